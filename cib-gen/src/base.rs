@@ -49,7 +49,7 @@ impl<'c> Base<'c> {
             let tag = source.slice(parsed.root_tag).to_owned();
             return Err(Problem::NotWhole(tag).at(Input::Base, parsed.root_tag));
         }
-        shape::check(source, &parsed.cib)?;
+        shape::check_structure(source, &parsed.cib)?;
         schema::check_not_newer(parsed, pacemaker)?;
         let pacemaker = pacemaker.or_else(|| writing_release(&parsed.cib));
         let release = pacemaker.unwrap_or_else(|| {

@@ -58,7 +58,7 @@ pub fn checklist(spec: &Spec, context: &ClusterContext<'_>) -> Result<Checklist,
         let input = ChecklistInput {
             spec,
             plan: &plan,
-            members: corosync::members(&plan, base, corosync),
+            members: corosync::corosync_members(&plan, base, corosync),
             has_corosync_conf: corosync.is_some(),
         };
         Ok(build_checklist(&input))
@@ -67,11 +67,13 @@ pub fn checklist(spec: &Spec, context: &ClusterContext<'_>) -> Result<Checklist,
 
 fn build_checklist(input: &ChecklistInput<'_>) -> Checklist {
     let hosts = input.hosts();
-    let hypervisors = hosts.iter().map(|host| host::section(host, input));
+    let hypervisors = hosts
+        .iter()
+        .map(|host| host::hypervisor_section(host, input));
     Checklist {
         hypervisors: hypervisors.collect(),
-        nodes: node::sections(&hosts, input),
-        drill: drill::sections(&hosts, input),
+        nodes: node::node_sections(&hosts, input),
+        drill: drill::fencing_test_sections(&hosts, input),
         notes: input.plan.notes.clone(),
     }
 }

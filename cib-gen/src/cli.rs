@@ -31,7 +31,7 @@ pub fn main() -> ExitCode {
     let arguments = Arguments::parse();
     let mut messages = Messages::new(use_color(arguments.color, io::stderr().is_terminal()));
     match run(&arguments, &mut messages) {
-        Ok(done) => print(&done, &mut messages),
+        Ok(done) => print_output(&done, &mut messages),
         Err(failure) => {
             messages.error(&failure);
             ExitCode::from(EXIT_ERROR)
@@ -55,7 +55,7 @@ fn run(arguments: &Arguments, messages: &mut Messages) -> Result<CommandOutput, 
     }
 }
 
-fn print(done: &CommandOutput, messages: &mut Messages) -> ExitCode {
+fn print_output(done: &CommandOutput, messages: &mut Messages) -> ExitCode {
     let mut stdout = io::stdout().lock();
     let written = stdout.write_all(&done.bytes).and_then(|()| stdout.flush());
     match written {

@@ -91,27 +91,31 @@ pub fn emit(
     let before = read_base(base.unwrap_or(&nothing))?;
     let after = read_base(&result)?;
     if format == Format::Configuration {
-        return Ok(configuration(&after));
+        return Ok(configuration_text(&after));
     }
     let [old, new] = [&before, &after].map(|parsed| Tree::new(parsed.raw_configuration()));
     let (old, new) = (old.root(), new.root());
     match format {
         Format::Patch => {
             let release = writing_release(&before.cib).map(|_| generated.plan.version);
-            patch::patch(&before.cib, old, new, release)
+            patch::render_patch(&before.cib, old, new, release)
         }
-        Format::Crmsh => crmsh::definitions(&changed_objects(old, new), new),
-        Format::Pcs => pcs::script(&changed_objects(old, new), old),
+        Format::Crmsh => crmsh::render_definitions(&changed_objects(old, new), new),
+        Format::Pcs => pcs::render_script(&changed_objects(old, new), old),
         Format::Xml | Format::Configuration | Format::Json => {
             let base = base.map(|_| &before);
-            return Ok(json::report(generated, base, &changed_objects(old, new)));
+            return Ok(json::render_report(
+                generated,
+                base,
+                &changed_objects(old, new),
+            ));
         }
     }
     .map_err(|inexpressible| inexpressible.into_error(format))
 }
 
 /// Returns the source text of the `<configuration>` element.
-fn configuration(parsed: &Parsed<'_>) -> String {
+fn configuration_text(parsed: &Parsed<'_>) -> String {
     let place = parsed.cib.configuration.as_ref().map(|own| own.place.whole);
     let text = place.map_or("<configuration/>", |place| parsed.source.slice(place));
     format!("{text}\n")

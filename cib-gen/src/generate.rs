@@ -15,7 +15,7 @@ use crate::base::context::ClusterContext;
 use crate::base::{self, Base};
 use crate::diagnostic::error::{Error, Input, Problem};
 use crate::diagnostic::note::Note;
-use crate::generate::document::document;
+use crate::generate::document::render_standalone_cib;
 use crate::generate::merge::{Merged, merge};
 use crate::generate::output::Generated;
 use crate::generate::prune::prune;
@@ -50,7 +50,7 @@ fn generate_or_merge(spec: &Spec, context: &ClusterContext<'_>) -> Result<Genera
     context.read(|base, corosync| {
         let mut plan = build_plan(spec, base, corosync, context.pacemaker)?;
         let Some(base) = base else {
-            let document = document(&plan);
+            let document = render_standalone_cib(&plan);
             return Ok(Generated {
                 configuration: document.clone(),
                 document,
@@ -59,7 +59,7 @@ fn generate_or_merge(spec: &Spec, context: &ClusterContext<'_>) -> Result<Genera
             });
         };
         let merged = merge(&plan, base)?;
-        check(spec, context, &plan, &merged, base)?;
+        verify_merged_result(spec, context, &plan, &merged, base)?;
         plan.notes.extend(merged.notes);
         Ok(Generated {
             document: merged.document,
@@ -92,7 +92,7 @@ pub fn plan(spec: &Spec, context: &ClusterContext<'_>) -> Result<Plan, Error> {
 
 /// Verifies the merged result: it must be valid, a second merge must change nothing, and some node must be able to run
 /// each device.
-fn check(
+fn verify_merged_result(
     spec: &Spec,
     context: &ClusterContext<'_>,
     planned: &Plan,
@@ -112,7 +112,7 @@ fn check(
             .into_iter()
             .next()
         else {
-            return verify::check(planned, &result.cluster, &before.cluster);
+            return verify::check_fencing_possible(planned, &result.cluster, &before.cluster);
         };
         Err(override_error(&again, result, &edit, before))
     })

@@ -21,7 +21,7 @@ impl Inventory {
     pub fn of_files(hypervisor: Hypervisor, files: &[SourceFile]) -> Result<Self, Error> {
         let mut domains: Vec<FoundDomain> = Vec::new();
         for (number, file) in files.iter().enumerate() {
-            let domain = file::read(&hypervisor.uri, number, file)?;
+            let domain = file::parse_domain_file(&hypervisor.uri, number, file)?;
             if let Some(first) = domains.iter().find(|other| other.is_same(&domain)) {
                 let problem = InventoryProblem::FileTwice {
                     domain: domain.name,
@@ -77,7 +77,7 @@ impl Inventory {
     pub fn spec(&self, naming: &Naming<'_>) -> Result<Spec, Error> {
         self.check_hypervisors()?;
         let mut spec = Spec::empty();
-        let assigned = assign::assign(self, naming, &mut spec.notes)?;
+        let assigned = assign::assign_domains_to_nodes(self, naming, &mut spec.notes)?;
         for (found, nodes) in self.found.iter().zip(assigned) {
             if nodes.is_empty() {
                 continue;

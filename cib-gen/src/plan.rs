@@ -19,7 +19,7 @@ pub(crate) use devices::watchdog::OPTION as WATCHDOG_TIMEOUT;
 pub(crate) use existing::stale::is_named_for_host;
 pub use options::ClusterOption;
 pub(crate) use options::timeout::OPTION as FENCING_TIMEOUT;
-pub(crate) use options::{contains, setting as option_setting};
+pub(crate) use options::{contains, existing_option_setting as option_setting};
 pub use topology::Level;
 use topology::Topology;
 
@@ -78,11 +78,15 @@ pub(crate) fn build_plan(
     };
     let membership = Membership::new(cluster, corosync);
     for guest in &spec.guests {
-        notes.extend(hypervisor::check(guest, spec, &membership)?);
+        notes.extend(hypervisor::check_hypervisor_is_not_node(
+            guest,
+            spec,
+            &membership,
+        )?);
     }
-    let mut devices = devices(spec, &membership, &mut ids)?;
-    devices::shared::note_left_behind(&devices, spec, &mut notes);
-    let levels = topology::levels(spec, cluster, &devices, &mut ids, &mut notes)?;
+    let mut devices = plan_devices(spec, &membership, &mut ids)?;
+    devices::shared::note_targets_not_in_spec(&devices, spec, &mut notes);
+    let levels = topology::plan_fencing_levels(spec, cluster, &devices, &mut ids, &mut notes)?;
     let topology = Topology {
         levels: &levels,
         cluster,
@@ -107,7 +111,11 @@ pub(crate) fn build_plan(
         spec, base, version, &mut notes,
     )?);
     topology.note_untried(&devices, &mut notes);
-    notes.extend(devices::watchdog::notes(spec, &membership, &devices));
+    notes.extend(devices::watchdog::sbd_requirement_notes(
+        spec,
+        &membership,
+        &devices,
+    ));
     if let Some(cluster) = cluster {
         note_base(spec, cluster, &devices, topology, &mut notes);
     }
@@ -145,7 +153,11 @@ fn note_base(
     existing::foreign::note_foreign_devices(cluster, devices, topology, &stale, notes);
     let mut left = existing::stale::stale_levels(spec, cluster, devices);
     let planned = topology.levels;
-    left.retain(|level| !planned.iter().any(|own| own.id == topology::id_of(level)));
+    left.retain(|level| {
+        !planned
+            .iter()
+            .any(|own| own.id == topology::level_id_or_empty(level))
+    });
     notes.extend(devices::watchdog::note_leftover_timeout(&left, cluster));
     let left = existing::stale::reported_ids(&stale, &left).into_iter();
     notes.extend(left.map(|id| Note::LeftBehind { id }));
@@ -153,15 +165,15 @@ fn note_base(
 }
 
 /// Plans the fence devices, without their delays. Reuses matching devices of the base.
-pub(crate) fn devices(
+pub(crate) fn plan_devices(
     spec: &Spec,
     membership: &Membership<'_, '_>,
     ids: &mut Ids,
 ) -> Result<Vec<Device>, Error> {
     let mut devices = Vec::new();
-    devices::first_level::add(spec, membership, ids, &mut devices)?;
-    devices::second_level::add(spec, membership, ids, &mut devices)?;
-    devices::connection::check(&devices)?;
+    devices::first_level::add_guest_devices(spec, membership, ids, &mut devices)?;
+    devices::second_level::add_second_level_devices(spec, membership, ids, &mut devices)?;
+    devices::connection::check_connection_parameters(&devices)?;
     if let Some(cluster) = membership.cluster {
         existing::matching::check_layouts(spec, &devices, cluster)?;
         existing::noop_actions::remove_noop_actions(&mut devices, cluster);

@@ -26,7 +26,7 @@ mod diagnose;
 mod verdict;
 
 pub use diagnose::Obstacle;
-pub(crate) use diagnose::packages;
+pub(crate) use diagnose::packages_with_agent;
 pub use verdict::{Verdict, verdicts};
 
 use crate::agent::Agent;
@@ -84,7 +84,7 @@ pub enum Reply {
 
 impl Reply {
     /// Returns the standard output if the program exited with status 0.
-    pub(crate) fn success(&self) -> Option<&str> {
+    pub(crate) fn stdout_if_successful(&self) -> Option<&str> {
         match self {
             Self::Ended {
                 code: Some(0),
@@ -97,7 +97,7 @@ impl Reply {
 }
 
 /// Looks up the reply for a subject.
-pub(crate) fn reply_to(replies: &[(Subject, Reply)], subject: Subject) -> Option<&Reply> {
+pub(crate) fn find_reply(replies: &[(Subject, Reply)], subject: Subject) -> Option<&Reply> {
     let found = replies.iter().find(|(about, _)| *about == subject);
     found.map(|(_, reply)| reply)
 }
@@ -109,7 +109,7 @@ pub fn connections(spec: &Spec) -> Vec<Question> {
     let used = own.filter(|(at, _)| spec.guests().iter().any(|guest| guest.hypervisor == *at));
     let question = |(at, hypervisor): (usize, &crate::spec::Hypervisor)| Question {
         subject: Subject::Hypervisor(at),
-        call: command::list_names(&hypervisor.uri),
+        call: command::virsh_list_names_call(&hypervisor.uri),
     };
     used.map(question).collect()
 }
@@ -118,21 +118,21 @@ pub fn connections(spec: &Spec) -> Vec<Question> {
 /// libvirt client.
 pub fn details(spec: &Spec, plan: &Plan, replies: &[(Subject, Reply)]) -> Vec<Question> {
     let answers = |guest: &Guest| {
-        let reply = reply_to(replies, Subject::Hypervisor(guest.hypervisor));
-        reply.is_some_and(|reply| reply.success().is_some())
+        let reply = find_reply(replies, Subject::Hypervisor(guest.hypervisor));
+        reply.is_some_and(|reply| reply.stdout_if_successful().is_some())
     };
     let mut questions = Vec::new();
     for (at, guest) in spec.guests().iter().enumerate() {
-        let Some((_, device, target)) = device_of(plan, guest) else {
+        let Some((_, device, target)) = first_level_device(plan, guest) else {
             continue;
         };
         if answers(guest) {
             questions.push(Question {
                 subject: Subject::Domain(at),
-                call: command::dominfo(&spec.hypervisor_of(guest).uri, &target.domain),
+                call: command::virsh_dominfo_call(&spec.hypervisor_of(guest).uri, &target.domain),
             });
         }
-        let status = command::domain_status(device, target);
+        let status = command::domain_status_call(device, target);
         let status = status.filter(|_| device.guest_agent() == Some(Agent::Virsh));
         questions.extend(status.map(|call| Question {
             subject: Subject::Status(at),
@@ -145,8 +145,8 @@ pub fn details(spec: &Spec, plan: &Plan, replies: &[(Subject, Reply)]) -> Vec<Qu
         let call = match device.guest_agent() {
             Some(Agent::Libvirt) => first
                 .filter(|guest| answers(guest))
-                .map(|_| command::glue_status(device)),
-            Some(Agent::Xvm | Agent::Virt) => command::agent_list(device),
+                .map(|_| command::stonith_status_call(device)),
+            Some(Agent::Xvm | Agent::Virt) => command::agent_list_action_call(device),
             // For `fence_virsh`, the status check of each domain already tests the connection.
             Some(Agent::Virsh) | None => None,
         };
@@ -154,17 +154,17 @@ pub fn details(spec: &Spec, plan: &Plan, replies: &[(Subject, Reply)]) -> Vec<Qu
             subject: Subject::Device(at),
             call,
         }));
-        let second = first.and_then(|guest| second_level(spec, guest, device));
+        let second = first.and_then(|guest| second_level_settings(spec, guest, device));
         questions.extend(second.map(|second| Question {
             subject: Subject::SecondLevel(at),
-            call: command::second_level_status(device, second.plug.as_deref()),
+            call: command::second_level_status_call(device, second.plug.as_deref()),
         }));
     }
     questions
 }
 
 /// Returns the guest's second-level settings, if `device` is the device planned from them.
-pub(crate) fn second_level<'s>(
+pub(crate) fn second_level_settings<'s>(
     spec: &'s Spec,
     guest: &Guest,
     device: &Device,
@@ -174,7 +174,7 @@ pub(crate) fn second_level<'s>(
 }
 
 /// Returns the index, device and target of the guest's first-level fence device.
-pub(crate) fn device_of<'p>(
+pub(crate) fn first_level_device<'p>(
     plan: &'p Plan,
     guest: &Guest,
 ) -> Option<(usize, &'p Device, &'p Target)> {

@@ -20,7 +20,7 @@ pub(crate) use hypervisor::connection::{
 pub use hypervisor::second_level::SecondLevel;
 pub use hypervisor::uri::Encryption;
 pub(crate) use hypervisor::uri::same_hypervisor;
-pub(crate) use name::{check_node, split as split_guest};
+pub(crate) use name::{check_node, split_node_and_domain as split_guest};
 pub(crate) use quorum::{NO_QUORUM_POLICY, Policy};
 pub use sbd::Sbd;
 pub(crate) use sbd::{SBD_AGENT, SBD_NAME};
@@ -112,7 +112,7 @@ impl Spec {
         let monitor = hypervisor.monitor.clone();
         let hypervisor = spec.add_hypervisor(hypervisor, encryption, None)?;
         for guest in guests {
-            let (node, domain) = name::split(guest);
+            let (node, domain) = name::split_node_and_domain(guest);
             spec.add(Guest {
                 node: node.to_owned(),
                 domain: domain.unwrap_or(node).to_owned(),
@@ -205,7 +205,7 @@ impl Spec {
     ) -> Result<usize, Error> {
         let checked = hypervisor::uri::check(&hypervisor.uri, hypervisor.agent, encryption);
         let mut notes = checked.map_err(|problem| problem.in_spec(span))?;
-        let checked = hypervisor::validate::check(&hypervisor)
+        let checked = hypervisor::validate::check_parameters(&hypervisor)
             .and_then(|told| self.check_distinct(&hypervisor).map(|()| told));
         notes.extend(checked.map_err(|problem| problem.in_spec(span))?);
         self.check_second_level(&hypervisor)?;

@@ -23,7 +23,9 @@ use cib_model::xml::{Root, XmlRecovery};
 use cib_model::{Cluster, Parsed, SourceFile, Span, Version, parse};
 use cib_rules::finding::Finding;
 use cib_rules::{Context, Rule, Severity, reading};
-use read_errors::{foreign_document, malformed_companion, map_to_original, syntax_finding};
+use read_errors::{
+    foreign_document, malformed_libvirt_xml_finding, map_to_original, syntax_finding,
+};
 use survey::CibInfo;
 
 use crate::linter::selector::RuleSelector;
@@ -308,7 +310,7 @@ impl Linter {
     ) -> Vec<RuleFindings> {
         let mut findings = Vec::new();
         for malformed in &companions.malformed {
-            let finding = malformed_companion(&malformed.it).in_file(malformed.file);
+            let finding = malformed_libvirt_xml_finding(&malformed.it).in_file(malformed.file);
             self.push_if_enabled(&mut findings, reading::XML_SYNTAX, finding);
         }
         let cluster = Cluster::with_agents(parsed, self.config.pacemaker, &self.config.agents);

@@ -218,7 +218,7 @@ impl<'c> Cluster<'c> {
         let references = References::new(cib);
         let known_version = version.or_else(|| options::writer_version(cib));
         let version = known_version.unwrap_or_else(facts::newest_release);
-        let primitives = resources::resolve(cib, &references, agents);
+        let primitives = resources::resolve_primitives(cib, &references, agents);
         let mut nodes = Nodes::new(cib, &primitives);
         nodes.are_listed &= !parsed.has_gap(Gap::Nodes);
         let devices = fencing::collect_devices(&primitives, version);
@@ -247,8 +247,8 @@ impl<'c> Cluster<'c> {
             scoped_sets: layout.scoped_sets,
             operations_in_use: Vec::new(),
             operation_kinds: OnceLock::new(),
-            resource_defaults: resources::defaults(cib, &references),
-            operation_defaults: resources::operations::defaults(cib, &references),
+            resource_defaults: resources::collect_rsc_defaults(cib, &references),
+            operation_defaults: resources::operations::collect_op_defaults(cib, &references),
             references,
             nodes,
             primitives,

@@ -6,7 +6,7 @@ use std::path::Path;
 use tempfile::NamedTempFile;
 
 use crate::run::{Invocation, RunError, RunOutput};
-use crate::tools::file_with;
+use crate::tools::temp_file_with_content;
 
 /// A temporary CIB file that `cibadmin` reads and changes instead of a live cluster.
 ///
@@ -23,7 +23,7 @@ impl CibFile {
 
     /// Creates a file with this document. If it does not validate, every `cibadmin` call exits with 78.
     pub fn with(cib: &[u8]) -> Result<Self, RunError> {
-        file_with(cib).map(Self)
+        temp_file_with_content(cib).map(Self)
     }
 
     /// Runs `CIB_file=... cibadmin ARGS`.

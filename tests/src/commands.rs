@@ -31,7 +31,7 @@ const CRM_MANUAL: &str = "/usr/share/crmsh/crm.8.adoc";
 
 /// Returns an error message for each unknown command or option in a shell line, split at `|`, `&&` and `;`. Checks only
 /// installed programs, and only if real tools are enabled.
-pub fn complaints(line: &str) -> Result<Vec<String>, RunError> {
+pub fn unknown_commands_and_options(line: &str) -> Result<Vec<String>, RunError> {
     let mut complaints = Vec::new();
     for command in line.replace("&&", "|").split(['|', ';']) {
         let words = command.split_whitespace();
@@ -140,7 +140,7 @@ mod tests {
             ("pcs resource clear x", None),
             ("pcs resource mend x", Some("resource mend")),
         ] {
-            let reported = complaints(line).unwrap();
+            let reported = unknown_commands_and_options(line).unwrap();
             let expected = wrong.map(|word| format!("has no `{word}`"));
             let is_right = match (&reported[..], expected) {
                 ([], None) => true,

@@ -28,7 +28,7 @@ pub fn count(
     let folder = tempfile::tempdir().map_err(valgrind_error)?;
     let counts = folder.path().join("counts");
     // Use one CPU: cached work is charged to the first caller, which would be random with several threads.
-    let on_one = Invocation::new("taskset").args(["--cpu-list", &one_processor(), "valgrind"]);
+    let on_one = Invocation::new("taskset").args(["--cpu-list", &allowed_cpu_number(), "valgrind"]);
     let counting = callgrind(on_one, &counts).arg(program).args(arguments);
     counting.stdin(stdin).run()?;
     let annotated = Invocation::new("callgrind_annotate")
@@ -43,7 +43,7 @@ pub fn count(
 /// # Errors
 ///
 /// If [`Invocation::run`] fails.
-pub fn functions(
+pub fn executed_function_names(
     program: &Path,
     arguments: impl IntoIterator<Item = impl AsRef<OsStr>>,
 ) -> Result<BTreeSet<String>, RunError> {
@@ -78,7 +78,7 @@ fn valgrind_error(source: std::io::Error) -> RunError {
 }
 
 /// Returns the number of a CPU that this process may use.
-fn one_processor() -> String {
+fn allowed_cpu_number() -> String {
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
     let allowed = status
         .lines()

@@ -14,7 +14,7 @@ use tempfile::TempDir;
 use crate::cluster::{ClusterError, enclosure};
 use crate::run::{Invocation, RunError, RunOutput};
 use crate::skip;
-use crate::tools::{Tool, file_with};
+use crate::tools::{Tool, temp_file_with_content};
 
 const SCRIPT: &str = include_str!("libvirt_host.sh");
 const NAMESPACES: [&str; 3] = ["--mount", "--propagation=private", "--net"];
@@ -53,7 +53,7 @@ pub fn require(what: &str) -> bool {
 /// Starts the daemon with this configuration and these options, and connects once. The exit code is 0 if the client is
 /// admitted, 1 if not, and 9 if the daemon exits by itself.
 pub fn connect(conf: &str, options: &[&str], uri: &str) -> Result<RunOutput, RunError> {
-    let file = file_with(conf.as_bytes())?;
+    let file = temp_file_with_content(conf.as_bytes())?;
     unshare()
         .args(["-c", SCRIPT, "libvirt_host.sh"])
         .arg(file.path())
@@ -114,7 +114,11 @@ impl LibvirtHost {
     }
 
     /// Runs `work`, and also returns the highest number of concurrent `program` processes seen in the meantime.
-    pub fn counting<T: Send>(&self, program: &str, work: impl FnOnce() -> T + Send) -> (T, usize) {
+    pub fn with_peak_process_count<T: Send>(
+        &self,
+        program: &str,
+        work: impl FnOnce() -> T + Send,
+    ) -> (T, usize) {
         thread::scope(|scope| {
             let work = scope.spawn(work);
             let mut most = 0;

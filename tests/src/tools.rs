@@ -188,7 +188,7 @@ pub fn crm_simulate(cib: impl Into<Vec<u8>>, options: &[&str]) -> Result<RunOutp
 
 /// Runs `crm_resource --meta --get-parameter NAME`, which prints a resource's meta-attribute if it is set.
 pub fn resource_meta(cib: &str, resource: &str, name: &str) -> Result<RunOutput, RunError> {
-    let file = file_with(cib.as_bytes())?;
+    let file = temp_file_with_content(cib.as_bytes())?;
     Invocation::new("crm_resource")
         .env("CIB_file", file.path())
         .args(["--resource", resource, "--meta", "--get-parameter", name])
@@ -207,8 +207,8 @@ pub fn iso8601(date: &str, hours_ahead: i8) -> Result<RunOutput, RunError> {
 
 /// Runs `crm_diff`, which prints the patch from one CIB to another. Exits with 0 if they are equal, and 1 if not.
 pub fn crm_diff(original: &[u8], new: &[u8]) -> Result<RunOutput, RunError> {
-    let original = file_with(original)?;
-    let new = file_with(new)?;
+    let original = temp_file_with_content(original)?;
+    let new = temp_file_with_content(new)?;
     Invocation::new("crm_diff")
         .arg("--original")
         .arg(original.path())
@@ -219,7 +219,7 @@ pub fn crm_diff(original: &[u8], new: &[u8]) -> Result<RunOutput, RunError> {
 
 /// Runs `cibadmin --query --show-access`, which annotates a CIB with the access that the ACLs give a local user.
 pub fn show_access(cib: &str, user: &str) -> Result<RunOutput, RunError> {
-    let file = file_with(cib.as_bytes())?;
+    let file = temp_file_with_content(cib.as_bytes())?;
     Invocation::new("cibadmin")
         .args(["--query", "--show-access=text", "--user", user])
         .env("CIB_file", file.path())
@@ -259,7 +259,7 @@ pub fn relax_ng_files(
 ///
 /// corosync looks for this machine's name or address in the node list, and reads the cluster key.
 pub fn corosync_test(conf: &[u8]) -> Result<RunOutput, RunError> {
-    let file = file_with(conf)?;
+    let file = temp_file_with_content(conf)?;
     Invocation::new("corosync")
         .args(["-t", "-c"])
         .arg(file.path())
@@ -286,7 +286,8 @@ pub fn stonith(
 /// An added first line puts the sockets into a folder that does not exist, so the daemon exits immediately. stderr has
 /// `Failed to bind socket` if it accepted the file, and `Can't load config file` if not.
 pub fn libvirtd(conf: &str) -> Result<RunOutput, RunError> {
-    let file = file_with(format!("unix_sock_dir = \"/nonexistent\"\n{conf}").as_bytes())?;
+    let file =
+        temp_file_with_content(format!("unix_sock_dir = \"/nonexistent\"\n{conf}").as_bytes())?;
     let pid = NamedTempFile::new().map_err(input_file_error)?;
     Invocation::new("libvirtd")
         .arg("-f")
@@ -298,7 +299,7 @@ pub fn libvirtd(conf: &str) -> Result<RunOutput, RunError> {
 
 /// Runs `virsh define` with the test driver, which needs no daemon. Exits with 0 if libvirt accepts the domain.
 pub fn define_domain(xml: &str) -> Result<RunOutput, RunError> {
-    let file = file_with(xml.as_bytes())?;
+    let file = temp_file_with_content(xml.as_bytes())?;
     Invocation::new("virsh")
         .args(["--quiet", "--connect", "test:///default", "define"])
         .arg(file.path())
@@ -310,7 +311,7 @@ pub fn schema_file(schema: &str) -> PathBuf {
     Path::new(SCHEMAS).join(format!("{schema}.rng"))
 }
 
-pub(crate) fn file_with(bytes: &[u8]) -> Result<NamedTempFile, RunError> {
+pub(crate) fn temp_file_with_content(bytes: &[u8]) -> Result<NamedTempFile, RunError> {
     NamedTempFile::new()
         .and_then(|mut file| file.write_all(bytes).map(|()| file))
         .map_err(input_file_error)

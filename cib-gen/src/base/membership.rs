@@ -83,7 +83,7 @@ impl<'k, 'c> Membership<'k, 'c> {
     pub(crate) fn nodes(&self) -> Vec<String> {
         let listed = self.cluster.and_then(Cluster::nodes);
         match listed {
-            Some(nodes) => names(nodes.iter()),
+            Some(nodes) => node_names(nodes.iter()),
             None => self.nodelist().unwrap_or_default(),
         }
     }
@@ -92,7 +92,7 @@ impl<'k, 'c> Membership<'k, 'c> {
     /// instead.
     pub(crate) fn nodes_needing_device(&self) -> Option<Vec<String>> {
         match self.cluster.and_then(Cluster::nodes) {
-            Some(nodes) => Some(names(
+            Some(nodes) => Some(node_names(
                 nodes.iter().filter(|node| node.kind != NodeKind::Guest),
             )),
             None => self.nodelist(),
@@ -114,7 +114,7 @@ impl<'k, 'c> Membership<'k, 'c> {
             (Some(node), ..) => return Ok(node.name.to_string()),
             (None, Some(nodes), _) => Problem::NoSuchNode {
                 name: guest.node.clone(),
-                known: names(nodes.iter()),
+                known: node_names(nodes.iter()),
             },
             (None, None, Some(list)) => {
                 let own = list
@@ -135,7 +135,7 @@ impl<'k, 'c> Membership<'k, 'c> {
 }
 
 /// Looks up a node by name. A node that the base does not list is treated as a member that has not joined yet.
-pub(crate) fn node_or_unlisted<'c>(cluster: &Cluster<'c>, name: &str) -> ClusterNode<'c> {
+pub(crate) fn node_or_assumed_member<'c>(cluster: &Cluster<'c>, name: &str) -> ClusterNode<'c> {
     let listed = cluster.node(name).cloned();
     listed.unwrap_or_else(|| unlisted_member(name.to_owned()))
 }
@@ -149,6 +149,6 @@ pub(crate) fn unlisted_member(name: String) -> ClusterNode<'static> {
     }
 }
 
-fn names<'n, 'c: 'n>(nodes: impl Iterator<Item = &'n ClusterNode<'c>>) -> Vec<String> {
+fn node_names<'n, 'c: 'n>(nodes: impl Iterator<Item = &'n ClusterNode<'c>>) -> Vec<String> {
     nodes.map(|node| node.name.to_string()).collect()
 }

@@ -16,7 +16,7 @@ pub(crate) fn default_release() -> Version {
 }
 
 /// Returns the newest schema that the release supports, up to [`SCHEMA`].
-pub(crate) fn schema_for(version: Version) -> &'static str {
+pub(crate) fn newest_schema_for_release(version: Version) -> &'static str {
     let most = default_release();
     let known = facts::schemas().iter();
     let mut known = known.filter(|schema| schema.release <= version && schema.release <= most);
@@ -32,7 +32,7 @@ mod tests {
 
     #[test]
     fn picks_newest_schema_of_release() {
-        let schema = |text: &str| schema_for(text.parse().unwrap());
+        let schema = |text: &str| newest_schema_for_release(text.parse().unwrap());
         assert_eq!(schema("2.1.5"), "pacemaker-3.9");
         assert_eq!(schema("3.0.2"), "pacemaker-3.9");
         assert_eq!(schema("2.1.4"), "pacemaker-3.8");

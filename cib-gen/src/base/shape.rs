@@ -6,7 +6,7 @@ use cib_model::{Cib, SourceFile, Span};
 
 use crate::diagnostic::error::{Error, Input, Problem};
 
-pub(super) fn check(source: &SourceFile, cib: &Cib<'_>) -> Result<(), Error> {
+pub(super) fn check_structure(source: &SourceFile, cib: &Cib<'_>) -> Result<(), Error> {
     if let Some(masked) = masked_value(source) {
         return Err(Problem::Masked.at(Input::Base, masked));
     }

@@ -11,7 +11,7 @@ use cib_model::value::{Boolean, Scalar as _};
 /// states, and a stale state would be trusted. Remote nodes are omitted too: the node that hosts the connection
 /// rewrites them. (Tested on a live 2.1.5 cluster.)
 pub(crate) fn offline_states<'c>(cib: &Cib<'c>) -> Status<'c> {
-    let states = states(cib).filter(|state| is_offline(state) && !is_remote(state));
+    let states = node_states(cib).filter(|state| is_offline(state) && !is_remote(state));
     let bare = states.map(|state| NodeState {
         id: state.id.clone(),
         uname: state.uname.clone(),
@@ -29,7 +29,7 @@ pub(crate) fn offline_states<'c>(cib: &Cib<'c>) -> Status<'c> {
 
 /// Whether the status section has any node state.
 pub(crate) fn has_node_states(cib: &Cib<'_>) -> bool {
-    states(cib).next().is_some()
+    node_states(cib).next().is_some()
 }
 
 /// Whether the cluster will fence the member once fencing is enabled: it is offline and did not shut down cleanly.
@@ -41,7 +41,7 @@ pub(crate) fn is_to_be_fenced(cib: &Cib<'_>, node: &str, startup_fencing: bool) 
         let name = state.uname.as_ref().map(Attr::as_str);
         name.is_some_and(|name| name.eq_ignore_ascii_case(node))
     };
-    let Some(state) = states(cib).find(named) else {
+    let Some(state) = node_states(cib).find(named) else {
         return startup_fencing;
     };
     if state.in_ccm.is_none() && state.crmd.is_none() {
@@ -52,7 +52,7 @@ pub(crate) fn is_to_be_fenced(cib: &Cib<'_>, node: &str, startup_fencing: bool) 
     is_offline(state) && (banned || expected.is_some_and(|expected| expected != "down"))
 }
 
-fn states<'s, 'c>(cib: &'s Cib<'c>) -> impl Iterator<Item = &'s NodeState<'c>> {
+fn node_states<'s, 'c>(cib: &'s Cib<'c>) -> impl Iterator<Item = &'s NodeState<'c>> {
     cib.status.iter().flat_map(|status| &status.node_states)
 }
 

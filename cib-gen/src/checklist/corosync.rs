@@ -12,7 +12,7 @@ use crate::plan::Plan;
 /// Returns the members listed in the base or `corosync.conf`, or else the guests.
 ///
 /// Existing node ids are kept, because Pacemaker treats a node with a new id as a different node.
-pub(super) fn members(
+pub(super) fn corosync_members(
     plan: &Plan,
     base: Option<&Base<'_>>,
     corosync: Option<&CorosyncConf<'_>>,
@@ -30,7 +30,7 @@ pub(super) fn members(
     members
         .map(|(name, id)| Member {
             id: id.or_else(|| free.next()).unwrap_or_default(),
-            addresses: addresses(&name, corosync),
+            addresses: node_addresses(&name, corosync),
             name,
         })
         .collect()
@@ -57,7 +57,7 @@ fn known_id(
     listed.into_iter().next().or(written)
 }
 
-fn addresses(name: &str, corosync: Option<&CorosyncConf<'_>>) -> Vec<String> {
+fn node_addresses(name: &str, corosync: Option<&CorosyncConf<'_>>) -> Vec<String> {
     let members = corosync.map(CorosyncConf::members).unwrap_or_default();
     let own = members
         .iter()

@@ -10,7 +10,7 @@ use crate::diagnostic::text::quoted_list;
 use crate::probe::command;
 
 /// Returns the host's checklist items. It needs only its own HTTPS service, not libvirt or SSH.
-pub(super) fn items(host: &Host<'_>, direct: &DirectDriver) -> Vec<Item> {
+pub(super) fn daemonless_host_items(host: &Host<'_>, direct: &DirectDriver) -> Vec<Item> {
     let port = host.port().unwrap_or(direct.port);
     vec![
         Item::new(format!(
@@ -41,7 +41,7 @@ pub(super) fn credentials_item(host: &Host<'_>, direct: &DirectDriver) -> Item {
     );
     Item::new(text)
         .verified_by(
-            command::list(&host.hypervisor.uri).line(),
+            command::virsh_list_call(&host.hypervisor.uri).line(),
             "a table, without a password prompt",
         )
         .with_file(file, content)

@@ -8,7 +8,7 @@ use crate::diagnostic::text::quoted_list;
 use crate::probe::command::quoted;
 
 /// Returns the item with sample domain XML. Only containers need it: a virtual machine gets its XML at installation.
-pub(super) fn items(host: &Host<'_>) -> Option<Item> {
+pub(super) fn domain_xml_item(host: &Host<'_>) -> Option<Item> {
     let first = host
         .targets
         .first()

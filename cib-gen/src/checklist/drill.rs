@@ -4,11 +4,14 @@ use super::item::{Item, Section};
 use super::situation::{ChecklistInput, Host};
 use crate::agent::Agent;
 use crate::diagnostic::note::Note;
-use crate::diagnostic::text::{per_line, quoted_list};
+use crate::diagnostic::text::{quoted_list, quoted_list_with_per_line_hint};
 use crate::plan::{DELAY, Device};
 use crate::probe::command;
 
-pub(super) fn sections(hosts: &[Host<'_>], input: &ChecklistInput<'_>) -> Vec<Section> {
+pub(super) fn fencing_test_sections(
+    hosts: &[Host<'_>],
+    input: &ChecklistInput<'_>,
+) -> Vec<Section> {
     let mut harmless = vec![
         Item::new("This command runs all tests of this section.")
             .verified_by("cib-gen probe SPEC", "`can be fenced` for each guest"),
@@ -38,13 +41,13 @@ fn connection_tests(host: &Host<'_>) -> Vec<Item> {
     if host.agent() == Agent::Libvirt {
         let text = format!("{} answers without a password prompt.", host.name());
         let prints = format!("a table with {domains}");
-        items.push(Item::new(text).verified_by(command::list(uri).line(), prints));
+        items.push(Item::new(text).verified_by(command::virsh_list_call(uri).line(), prints));
         items.extend(host.targets.iter().map(|target| {
             let text = format!(
                 "The domain `{}` exists and can be started again after a stop.",
                 target.domain
             );
-            let line = command::dominfo(uri, &target.domain).line();
+            let line = command::virsh_dominfo_call(uri, &target.domain).line();
             Item::new(text).verified_by(
                 line,
                 "`State: running` and `Persistent: yes`, among other lines",
@@ -68,7 +71,7 @@ fn connection_tests(host: &Host<'_>) -> Vec<Item> {
             host.name()
         );
         Item::new(text).verified_by(
-            command::second_level_status(device, plug).line(),
+            command::second_level_status_call(device, plug).line(),
             "`Status: ON`",
         )
     }));
@@ -87,18 +90,20 @@ fn glue_tests(device: &Device) -> Vec<Item> {
             "`{id}` reaches its hypervisor. Its monitor does the same check."
         ))
         .verified_by(
-            command::glue_status(device).line(),
+            command::stonith_status_call(device).line(),
             "no output, exit status 0 (`echo $?`)",
         ),
-        Item::new(format!("`{id}` has the correct targets."))
-            .verified_by(command::glue_hosts(device).line(), per_line(&nodes)),
+        Item::new(format!("`{id}` has the correct targets.")).verified_by(
+            command::stonith_list_call(device).line(),
+            quoted_list_with_per_line_hint(&nodes),
+        ),
     ]
 }
 
 fn virsh_tests(device: &Device) -> Vec<Item> {
     let status = device.targets.iter().filter_map(|target| {
         let text = format!("`{}` finds the domain `{}`.", device.id, target.domain);
-        let call = command::domain_status(device, target)?;
+        let call = command::domain_status_call(device, target)?;
         Some(Item::new(text).verified_by(call.line(), "`Status: ON`"))
     });
     status.collect()
@@ -113,7 +118,7 @@ fn virtd_tests(device: &Device) -> Vec<Item> {
         "`{}` finds the domains. Do not rely on its `status`: it is also `OFF` for a domain that does not exist.",
         device.id
     );
-    let list = command::agent_list(device).map(|call| {
+    let list = command::agent_list_action_call(device).map(|call| {
         Item::new(text).verified_by(
             call.line(),
             format!(
@@ -228,7 +233,7 @@ fn restart_test(host: &Host<'_>, domain: &str) -> Item {
             .verified_by("uptime -s", "a later time after the fencing");
     }
     Item::new(format!("{text} {}.", host.name())).verified_by(
-        command::domid(&host.local_uri(), domain).line(),
+        command::virsh_domid_call(&host.local_uri(), domain).line(),
         "a different number after the fencing",
     )
 }

@@ -6,28 +6,28 @@ use super::item::{Item, Section};
 use super::situation::{ChecklistInput, Host};
 use super::{direct, domain, listener, virtd};
 use crate::agent::Agent;
-use crate::diagnostic::text::per_line;
+use crate::diagnostic::text::quoted_list_with_per_line_hint;
 use crate::probe::command::quoted;
 use crate::spec::DEFAULT_URI;
 
-pub(super) fn section(host: &Host<'_>, input: &ChecklistInput<'_>) -> Section {
+pub(super) fn hypervisor_section(host: &Host<'_>, input: &ChecklistInput<'_>) -> Section {
     let title = format!("Hypervisor {}: {}", host.name(), host.hypervisor.uri);
-    if let Some(driver) = host.direct() {
-        let items = direct::items(host, driver);
+    if let Some(driver) = host.daemonless_driver() {
+        let items = direct::daemonless_host_items(host, driver);
         return Section { title, items };
     }
     let mut items = Vec::new();
     items.extend(daemon_item(host));
     match host.agent() {
-        Agent::Libvirt | Agent::Virsh => items.extend(listener::items(host, input)),
-        Agent::Xvm | Agent::Virt => items.extend(virtd::items(host, input)),
+        Agent::Libvirt | Agent::Virsh => items.extend(listener::transport_items(host, input)),
+        Agent::Xvm | Agent::Virt => items.extend(virtd::fence_virtd_items(host, input)),
     }
     if host.agent() == Agent::Virsh {
         items.extend(default_uri_item(host));
     }
     items.push(persistence_item(host));
     items.push(autostart_item(host));
-    items.extend(domain::items(host));
+    items.extend(domain::domain_xml_item(host));
     Section { title, items }
 }
 
@@ -84,7 +84,7 @@ fn persistence_item(host: &Host<'_>) -> Item {
             quoted(&host.local_uri()),
             host.list_column_flags()
         ),
-        per_line(&host.domains()),
+        quoted_list_with_per_line_hint(&host.domains()),
     )
 }
 
@@ -96,6 +96,6 @@ fn autostart_item(host: &Host<'_>) -> Item {
             quoted(&host.local_uri()),
             host.list_column_flags()
         ),
-        per_line(&host.domains()),
+        quoted_list_with_per_line_hint(&host.domains()),
     )
 }

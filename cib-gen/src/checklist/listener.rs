@@ -28,7 +28,7 @@ const CLIENT: [&str; 2] = [
 
 /// Returns the paths of the CA certificate, client certificate and key on a node. The URI's `pkipath` overrides their
 /// folder (docs/uri.rst).
-pub(super) fn certificates(host: &Host<'_>) -> [String; 3] {
+pub(super) fn client_tls_paths(host: &Host<'_>) -> [String; 3] {
     match host.uri_parameter("pkipath") {
         Some(folder) => ["cacert.pem", "clientcert.pem", "clientkey.pem"]
             .map(|file| format!("{}/{file}", folder.trim_end_matches('/'))),
@@ -46,7 +46,7 @@ pub(super) fn verify_command(authority: &str, own: &str) -> String {
     )
 }
 
-pub(super) fn items(host: &Host<'_>, input: &ChecklistInput<'_>) -> Vec<Item> {
+pub(super) fn transport_items(host: &Host<'_>, input: &ChecklistInput<'_>) -> Vec<Item> {
     let transport = host.uri.transport_name();
     let mut items = match transport {
         "tls" => tls_items(host),

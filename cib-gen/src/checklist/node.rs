@@ -9,16 +9,16 @@ use crate::agent::Agent;
 use crate::diagnostic::text::quoted_list;
 use crate::plan::Target;
 use crate::probe::command::quoted;
-use crate::probe::packages;
+use crate::probe::packages_with_agent;
 
 /// Returns the section for all nodes, followed by one section per node.
-pub(super) fn sections(hosts: &[Host<'_>], input: &ChecklistInput<'_>) -> Vec<Section> {
+pub(super) fn node_sections(hosts: &[Host<'_>], input: &ChecklistInput<'_>) -> Vec<Section> {
     let nodes = input.nodes();
     let mut all = agent_items(hosts);
     all.extend(hosts.iter().filter_map(credentials_item));
     all.extend(hosts.iter().filter_map(second_level_item));
     all.extend(cluster_stack_items(input));
-    all.extend(sbd::items(input));
+    all.extend(sbd::sbd_items(input));
     let mut sections = vec![Section {
         title: format!("Every node: {}", nodes.join(", ")),
         items: all,
@@ -37,7 +37,10 @@ fn agent_items(hosts: &[Host<'_>]) -> Vec<Item> {
             continue;
         }
         let name = agent.name();
-        let text = format!("`{name}` is installed: package {}.", packages(name));
+        let text = format!(
+            "`{name}` is installed: package {}.",
+            packages_with_agent(name)
+        );
         items.push(match agent {
             Agent::Libvirt => Item::new(text)
                 .verified_by(format!("stonith -L | grep -x {name}"), format!("`{name}`")),
@@ -68,7 +71,7 @@ fn second_level_item(host: &Host<'_>) -> Option<Item> {
 
 /// Returns the item for the credentials that a node needs to connect to a hypervisor.
 fn credentials_item(host: &Host<'_>) -> Option<Item> {
-    if let Some(driver) = host.direct() {
+    if let Some(driver) = host.daemonless_driver() {
         return Some(direct::credentials_item(host, driver));
     }
     match host.agent() {
@@ -129,7 +132,7 @@ fn etc_hosts_advice(host: &Host<'_>) -> &'static str {
 }
 
 fn certificate_item(host: &Host<'_>) -> Item {
-    let [authority, own, key] = listener::certificates(host);
+    let [authority, own, key] = listener::client_tls_paths(host);
     let text = format!(
         "The node has its certificates for {}: `{authority}`, `{own}`, and the key `{key}`, which only root can read.",
         host.name(),
@@ -201,7 +204,7 @@ fn node_section(target: &Target, host: &Host<'_>) -> Section {
                 "the same UUID as from `virsh -c {} domuuid {}` on {}",
                 quoted(&host.local_uri()),
                 target.domain,
-                host.virsh_machine()
+                host.machine_running_virsh()
             ),
         ),
     };

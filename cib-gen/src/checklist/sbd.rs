@@ -10,7 +10,7 @@ use crate::spec::Sbd;
 
 const FILES: &str = "/etc/default/sbd /etc/sysconfig/sbd";
 
-pub(super) fn items(input: &ChecklistInput<'_>) -> Vec<Item> {
+pub(super) fn sbd_items(input: &ChecklistInput<'_>) -> Vec<Item> {
     let Some(sbd) = &input.spec.sbd else {
         return Vec::new();
     };

@@ -133,13 +133,13 @@ impl Host<'_> {
     }
 
     /// Returns the driver if libvirt connects to the host directly, without a daemon there (ESX, Hyper-V).
-    pub(super) fn direct(&self) -> Option<&'static DirectDriver> {
+    pub(super) fn daemonless_driver(&self) -> Option<&'static DirectDriver> {
         let direct = self.uri.direct();
         direct.filter(|_| self.agent().talks_to_libvirt())
     }
 
     /// Names the machine on which the user runs `virsh` to list the guests.
-    pub(super) fn virsh_machine(&self) -> &str {
+    pub(super) fn machine_running_virsh(&self) -> &str {
         if self.uri.direct().is_some() {
             "a node"
         } else {

@@ -6,7 +6,7 @@
 use super::item::Item;
 use super::situation::{ChecklistInput, FIREWALL_CAPTION, Host};
 use crate::agent::Agent;
-use crate::diagnostic::text::per_line;
+use crate::diagnostic::text::quoted_list_with_per_line_hint;
 use crate::probe::command::quoted;
 
 /// The default path of the shared key, on nodes and hypervisors.
@@ -24,8 +24,8 @@ enum Listener {
     Channel,
 }
 
-pub(super) fn items(host: &Host<'_>, input: &ChecklistInput<'_>) -> Vec<Item> {
-    let listener = listener(host);
+pub(super) fn fence_virtd_items(host: &Host<'_>, input: &ChecklistInput<'_>) -> Vec<Item> {
+    let listener = listener_kind(host);
     let text = "`fence_virtd` is running and starts with the host. Install the package `fence-virtd` and, if they are separate packages, its plugins for libvirt and for the listener.";
     let mut items = vec![
         Item::new(text)
@@ -42,11 +42,13 @@ pub(super) fn items(host: &Host<'_>, input: &ChecklistInput<'_>) -> Vec<Item> {
         "virsh -c {} list --all {columns}",
         quoted(&host.local_uri())
     );
-    items.push(Item::new(text).verified_by(command, per_line(&host.domains())));
+    items.push(
+        Item::new(text).verified_by(command, quoted_list_with_per_line_hint(&host.domains())),
+    );
     items
 }
 
-fn listener(host: &Host<'_>) -> Listener {
+fn listener_kind(host: &Host<'_>) -> Listener {
     match host.agent() {
         Agent::Virt if host.parameter("ipaddr").is_some() => Listener::Tcp,
         Agent::Virt if host.parameter("vsock").is_some() => Listener::Vsock,
@@ -58,7 +60,7 @@ fn listener(host: &Host<'_>) -> Listener {
 
 /// Whether the listener needs a shared key. A serial line or channel belongs to one domain and needs none.
 pub(super) fn has_key(host: &Host<'_>) -> bool {
-    !matches!(listener(host), Listener::Serial | Listener::Channel)
+    !matches!(listener_kind(host), Listener::Serial | Listener::Channel)
 }
 
 pub(super) fn key_file<'h>(host: &'h Host<'_>) -> &'h str {

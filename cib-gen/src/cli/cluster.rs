@@ -40,10 +40,11 @@ impl ClusterArguments {
         if files.filter(|file| *file == "-").count() > 1 {
             return Err(Failure::Usage("only one file can be stdin"));
         }
-        let file = |path: &Option<OsString>| path.as_deref().map(input::file).transpose();
+        let file =
+            |path: &Option<OsString>| path.as_deref().map(input::read_nonempty_file).transpose();
         let base = if self.live {
             let bytes = cibadmin::query().map_err(Failure::Live)?;
-            Some(input::text("the running cluster", bytes)?)
+            Some(input::decode_text("the running cluster", bytes)?)
         } else {
             file(&self.base)?
         };

@@ -36,7 +36,7 @@ impl DiscoveryError {
             }
             Self::TimedOut { uri } | Self::Refused { uri, .. } => format!(
                 "make `{}` work without a password prompt, on each node: fence devices connect in the same way",
-                command::list(uri).line()
+                command::virsh_list_call(uri).line()
             ),
         }
     }

@@ -49,8 +49,11 @@ pub(super) fn relevant_findings(
     let linter = linter(Some(generated.plan.version));
     let report = linter.lint_cluster(&sources);
     let devices = &generated.plan.devices;
-    let is_ours =
-        |finding: &ReportedFinding| devices.iter().any(|device| is_about(finding, device));
+    let is_ours = |finding: &ReportedFinding| {
+        devices
+            .iter()
+            .any(|device| finding_concerns_device(finding, device))
+    };
     let concerned = |finding: &&ReportedFinding| {
         let is_quorum = finding.rule.area == Area::Quorum;
         let is_warning = finding.severity > Severity::Info;
@@ -94,7 +97,7 @@ fn to_message(finding: &ReportedFinding, file: Option<&FileReport>) -> LintMessa
     }
 }
 
-fn is_about(finding: &ReportedFinding, device: &Device) -> bool {
+fn finding_concerns_device(finding: &ReportedFinding, device: &Device) -> bool {
     let subject = &finding.subject;
     // The report truncates long ids.
     let same = match subject.id.strip_suffix('…') {

@@ -32,23 +32,23 @@ pub(super) struct GuestArguments {
     #[arg(long)]
     uuid: bool,
     /// The fence agent, if there is no specification [default: external/libvirt]
-    #[arg(long, value_parser = agents())]
+    #[arg(long, value_parser = agent_value_parser())]
     agent: Option<Agent>,
     /// One fence device per guest or per hypervisor, if there is no specification [default: hypervisor for `fence_xvm` and
     /// `fence_virt`, otherwise guest]
-    #[arg(long, value_parser = layouts())]
+    #[arg(long, value_parser = layout_value_parser())]
     layout: Option<Layout>,
     /// Allow URIs without encryption (+tcp)
     #[arg(long)]
     allow_insecure: bool,
 }
 
-fn agents() -> impl clap::builder::TypedValueParser<Value = Agent> {
+fn agent_value_parser() -> impl clap::builder::TypedValueParser<Value = Agent> {
     let known = Agent::ALL.map(Agent::name);
     PossibleValuesParser::new(known).map(|name| Agent::named(&name).unwrap_or_default())
 }
 
-fn layouts() -> impl clap::builder::TypedValueParser<Value = Layout> {
+fn layout_value_parser() -> impl clap::builder::TypedValueParser<Value = Layout> {
     let known = Layout::ALL.map(Layout::name);
     PossibleValuesParser::new(known).map(|name| Layout::named(&name).unwrap_or_default())
 }
@@ -60,7 +60,7 @@ impl GuestArguments {
     }
 
     /// Whether `--uri` or `--discover` names a hypervisor.
-    pub(super) fn names_hypervisor(&self) -> bool {
+    pub(super) fn has_hypervisor_flag(&self) -> bool {
         self.uri.is_some() || !self.discover.is_empty()
     }
 
@@ -141,9 +141,12 @@ impl GuestArguments {
                 "a `NODE:DOMAIN` after `--domains` is read as a file: write it before `--domains`, or after `--`",
             ));
         }
-        let files = self.domains.iter().map(|path| input::file(path));
+        let files = self
+            .domains
+            .iter()
+            .map(|path| input::read_nonempty_file(path));
         let files = files.collect::<Result<Vec<_>, _>>()?;
-        let located = |error| Failure::in_domains(error, &files);
+        let located = |error| Failure::from_domain_file_error(error, &files);
         let inventory = Inventory::of_files(self.hypervisor(uri), &files).map_err(located)?;
         self.spec_from_inventory(&inventory, mapping, context, located)
     }
@@ -176,7 +179,7 @@ impl GuestArguments {
         located: impl FnOnce(Error) -> Failure,
     ) -> Result<Spec, Failure> {
         let nodes = context.nodes();
-        let nodes = nodes.map_err(|error| Failure::located(error, None, context))?;
+        let nodes = nodes.map_err(|error| Failure::from_input_error(error, None, context))?;
         let by = if self.uuid {
             CalledBy::Uuid
         } else {
@@ -215,5 +218,5 @@ impl GuestArguments {
 
 /// Converts an error in the arguments, which has no file location.
 fn unlocated_failure(error: Error) -> Failure {
-    Failure::in_domains(error, &[])
+    Failure::from_domain_file_error(error, &[])
 }

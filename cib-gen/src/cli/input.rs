@@ -12,7 +12,10 @@ use crate::base::context::ClusterContext;
 use crate::spec::{Encryption, Spec};
 
 /// Reads and parses a specification file. An empty file is reported as naming no guests.
-pub(super) fn spec(path: &OsStr, encryption: Encryption) -> Result<(Spec, SourceFile), Failure> {
+pub(super) fn read_spec(
+    path: &OsStr,
+    encryption: Encryption,
+) -> Result<(Spec, SourceFile), Failure> {
     let (name, bytes) = read_bytes(path)?;
     let file = match SourceFile::from_bytes(name.as_str(), bytes) {
         Err(SourceError::Empty) => SourceFile::new(name, ""),
@@ -23,18 +26,18 @@ pub(super) fn spec(path: &OsStr, encryption: Encryption) -> Result<(Spec, Source
         Ok(spec) => Ok((spec, file)),
         Err(error) => {
             let nothing = ClusterContext::default();
-            Err(Failure::located(error, Some(&file), &nothing))
+            Err(Failure::from_input_error(error, Some(&file), &nothing))
         }
     }
 }
 
 /// Reads a file, which must not be empty.
-pub(super) fn file(path: &OsStr) -> Result<SourceFile, Failure> {
+pub(super) fn read_nonempty_file(path: &OsStr) -> Result<SourceFile, Failure> {
     let (name, bytes) = read_bytes(path)?;
-    text(&name, bytes)
+    decode_text(&name, bytes)
 }
 
-pub(super) fn text(name: &str, bytes: Vec<u8>) -> Result<SourceFile, Failure> {
+pub(super) fn decode_text(name: &str, bytes: Vec<u8>) -> Result<SourceFile, Failure> {
     SourceFile::from_bytes(name, bytes).map_err(|source| Failure::Text {
         name: name.to_owned(),
         source,

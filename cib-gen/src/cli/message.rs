@@ -53,7 +53,7 @@ impl Failure {
         clippy::needless_pass_by_value,
         reason = "`map_err` hands the error over"
     )]
-    pub(super) fn located(
+    pub(super) fn from_input_error(
         error: Error,
         spec: Option<&SourceFile>,
         context: &ClusterContext<'_>,
@@ -75,7 +75,7 @@ impl Failure {
         clippy::needless_pass_by_value,
         reason = "`map_err` hands the error over"
     )]
-    pub(super) fn in_domains(error: Error, files: &[SourceFile]) -> Self {
+    pub(super) fn from_domain_file_error(error: Error, files: &[SourceFile]) -> Self {
         let source = error.place.and_then(|place| match place.input {
             Input::Domain(number) => files.get(number),
             Input::Spec | Input::Base | Input::Corosync => None,

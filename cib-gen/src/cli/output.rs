@@ -17,14 +17,14 @@ use crate::generate::output::Generated;
 #[derive(Debug, Args)]
 pub(super) struct OutputArguments {
     /// The output format. For a running cluster, use patch
-    #[arg(long, value_name = "FORMAT", default_value = "xml", value_parser = format(), conflicts_with = "diff")]
+    #[arg(long, value_name = "FORMAT", default_value = "xml", value_parser = format_value_parser(), conflicts_with = "diff")]
     format: Format,
     /// Write to this file instead of stdout
     #[arg(short, long, value_name = "FILE", conflicts_with = "diff")]
     output: Option<OsString>,
 }
 
-fn format() -> impl TypedValueParser<Value = Format> {
+fn format_value_parser() -> impl TypedValueParser<Value = Format> {
     PossibleValuesParser::new(Format::ALL.map(Format::name)).map(|name| {
         let mut formats = Format::ALL.into_iter();
         let named = formats.find(|format| format.name() == name);
@@ -80,7 +80,7 @@ impl OutputArguments {
     }
 
     /// Renders the result in the selected format.
-    pub(super) fn text(
+    pub(super) fn render_result(
         &self,
         generated: &Generated,
         base: Option<&SourceFile>,

@@ -27,7 +27,7 @@ impl SourceArguments {
         let spec = self
             .words
             .iter()
-            .filter(|_| !self.guests.names_hypervisor());
+            .filter(|_| !self.guests.has_hypervisor_flag());
         spec.chain(self.guests.files())
     }
 
@@ -44,7 +44,7 @@ impl SourceArguments {
                 "several arguments without `--uri`: name one specification, or add `--uri` with the hypervisor of the guests",
             ));
         };
-        let (spec, file) = input::spec(file, self.guests.encryption())?;
+        let (spec, file) = input::read_spec(file, self.guests.encryption())?;
         Ok((spec, Some(file)))
     }
 }

@@ -21,7 +21,7 @@ const NEEDS_PYTHON_MODULE: Version = Version::new(2, 1, 6);
 pub(super) type Line = (&'static str, String);
 
 /// Returns the summary. It is empty if nothing changes, because a note already reports that.
-pub(super) fn lines(generated: &Generated, context: &ClusterContext<'_>) -> Vec<Line> {
+pub(super) fn summary_lines(generated: &Generated, context: &ClusterContext<'_>) -> Vec<Line> {
     let plan = &generated.plan;
     if context.base.is_some() && generated.edits.is_empty() {
         return Vec::new();
@@ -86,7 +86,7 @@ fn pluralize(number: usize, noun: &str) -> String {
 
 /// Returns what `cib-lint fencing` shows for the result once its nodes have joined.
 fn fencing_report(generated: &Generated, corosync: Option<&SourceFile>) -> Option<FencingReport> {
-    let source = SourceFile::new("the result", with_nodes(generated)?);
+    let source = SourceFile::new("the result", document_with_guests_as_nodes(generated)?);
     let parsed = parse(&source).ok()?;
     let cluster = Cluster::new(&parsed, Some(generated.plan.version));
     let companions = Companions::read(corosync.map_or(&[], std::slice::from_ref));
@@ -94,7 +94,7 @@ fn fencing_report(generated: &Generated, corosync: Option<&SourceFile>) -> Optio
 }
 
 /// Returns the result with the guests as its nodes, if it lists none.
-fn with_nodes(generated: &Generated) -> Option<String> {
+fn document_with_guests_as_nodes(generated: &Generated) -> Option<String> {
     let source = SourceFile::new("the result", generated.document.as_str());
     let parsed = parse(&source).ok()?;
     let cluster = Cluster::new(&parsed, None);

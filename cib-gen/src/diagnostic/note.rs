@@ -24,14 +24,14 @@ pub enum Note {
     },
     /// libvirt reads the login for the host from a file on the node.
     LoginInAuthConf {
-        /// The host.
+        /// The host name of the hypervisor.
         host: String,
         /// The name of the service in this file.
         service: &'static str,
     },
     /// `fence_virtd` cannot run on the hypervisor.
     DaemonElsewhere {
-        /// The hypervisor.
+        /// The host name of the hypervisor.
         host: String,
         /// The URI that the daemon needs.
         uri: String,
@@ -43,37 +43,37 @@ pub enum Note {
     },
     /// The agent ignores a parameter of the URI.
     UriParameterLost {
-        /// The agent.
+        /// The name of the fence agent.
         agent: &'static str,
-        /// The parameter.
+        /// The name of the parameter.
         name: String,
     },
     /// cib-gen does not know a parameter of the agent.
     ParameterUnknown {
-        /// The agent.
+        /// The name of the fence agent.
         agent: String,
-        /// The parameter.
+        /// The name of the parameter.
         name: String,
     },
     /// `virsh` on the hypervisor needs a default driver.
     DriverNotTold {
-        /// The hypervisor.
+        /// The host name of the hypervisor.
         host: String,
         /// The default URI that `virsh` needs on the hypervisor.
         uri: String,
     },
     /// A node reaches only its own hypervisor, and there are several.
     OwnHostOnly {
-        /// The hypervisor.
+        /// The host name of the hypervisor.
         host: String,
         /// The parameter that causes this.
         name: &'static str,
     },
     /// A guest is no longer in the specification, but remains a target of a shared device.
     TargetStays {
-        /// The node.
+        /// The name of the node.
         node: String,
-        /// The device.
+        /// The id of the fence device that the note is about.
         device: String,
     },
     /// Older releases of libvirt reject the path.
@@ -97,12 +97,12 @@ pub enum Note {
     HypervisorMayBeNode {
         /// The hypervisor's host.
         host: String,
-        /// The node.
+        /// The name of the node.
         node: String,
     },
     /// Fencing was disabled and is now enabled.
     FencingWasOff {
-        /// The option.
+        /// The name of the cluster option.
         name: String,
         /// The option's previous value.
         value: String,
@@ -111,7 +111,7 @@ pub enum Note {
     },
     /// A rule controlled whether fencing is enabled. It is now always enabled.
     FencingWasConditional {
-        /// The option.
+        /// The name of the cluster option.
         name: String,
         /// The id of the option set.
         set: String,
@@ -123,24 +123,24 @@ pub enum Note {
     },
     /// A member that is fenced as soon as fencing is enabled.
     FencedAtOnce {
-        /// The member.
+        /// The name of the cluster node.
         node: String,
     },
     /// Another device can also fence the guest.
     AlsoFencedBy {
-        /// The guest.
+        /// The node name of the guest.
         node: String,
-        /// The device.
+        /// The id of the fence device that the note is about.
         device: String,
     },
     /// A fence device that cib-gen did not create is used unchanged.
     Recognised {
-        /// The device.
+        /// The id of the fence device that the note is about.
         device: String,
     },
     /// An existing fence device was adopted and got its missing settings.
     Adopted {
-        /// The device.
+        /// The id of the fence device that the note is about.
         device: String,
     },
     /// A device or level that cib-gen created is no longer needed, but was not pruned.
@@ -162,9 +162,9 @@ pub enum Note {
     NotSaid(String),
     /// A secret that the specification does not contain.
     SecretNotSaid {
-        /// The device.
+        /// The id of the fence device that the note is about.
         device: String,
-        /// The parameter.
+        /// The name of the parameter.
         parameter: String,
     },
     /// The specification differs from the configuration that it was made from.
@@ -181,36 +181,36 @@ pub enum Note {
     },
     /// The cluster has one node, and the ban leaves no node for its device.
     OnlyNode {
-        /// The node.
+        /// The name of the node.
         node: String,
     },
     /// No delay is set, because a device that cib-gen did not create has one.
     DelayElsewhere {
-        /// The device.
+        /// The id of the fence device that the note is about.
         device: String,
     },
     /// The specification has a delay for a guest, but the cluster does not have two nodes.
     DelayLeftOut {
-        /// The guest.
+        /// The node name of the guest.
         node: String,
     },
     /// A constraint prefers a node from which the device is now banned.
     BanOverrules {
-        /// The constraint.
+        /// The id of the location constraint.
         constraint: String,
-        /// The device.
+        /// The id of the fence device that the note is about.
         device: String,
-        /// The node.
+        /// The name of the node.
         node: String,
     },
     /// A device no longer waits before it fences.
     DelayRemoved {
-        /// The device.
+        /// The id of the fence device that the note is about.
         device: String,
     },
     /// `ssh_options` of a device gets a prompt that all versions of its agent recognize.
     PromptChanged {
-        /// The device.
+        /// The id of the fence device that the note is about.
         device: String,
     },
     /// The user gave another device of cib-gen a random delay.
@@ -225,14 +225,14 @@ pub enum Note {
     },
     /// Hosts with so many members that the others have no quorum without them.
     NoMajorityWithout {
-        /// The hosts.
+        /// The host names of the hypervisors.
         hosts: Vec<String>,
         /// The number of cluster members.
         members: usize,
     },
     /// A device of several nodes has a random delay, because the release cannot delay only one target.
     LeftToChance {
-        /// The device.
+        /// The id of the fence device that the note is about.
         device: String,
     },
     /// The specification has a random delay, but the cluster does not have two nodes.
@@ -241,32 +241,32 @@ pub enum Note {
     NoPriorities,
     /// A secret parameter, which is readable in the configuration.
     Secret {
-        /// The agent.
+        /// The name of the fence agent.
         agent: String,
-        /// The hypervisor.
+        /// The host name of the hypervisor.
         host: String,
-        /// The parameter.
+        /// The name of the parameter.
         parameter: String,
     },
     /// A fencing level of a guest that cib-gen did not create.
     LevelOfOthers {
-        /// The guest.
+        /// The node name of the guest.
         node: String,
-        /// The level.
+        /// The id of the fencing level.
         level: String,
     },
     /// A node has fencing levels, and none contains the planned device.
     NeverTried {
-        /// The device.
+        /// The id of the fence device that the note is about.
         device: String,
-        /// The node.
+        /// The name of the node.
         node: String,
     },
     /// A guest gets fencing levels, and none contains a device that cib-gen did not create.
     NoLongerTried {
-        /// The device.
+        /// The id of the fence device that the note is about.
         device: String,
-        /// The guest.
+        /// The node name of the guest.
         node: String,
     },
     /// SBD must run in every guest, with its disks.
@@ -279,7 +279,7 @@ pub enum Note {
     QuorumDeviceDecides,
     /// A release that is too old to read the delay of a device.
     DelayNotRead {
-        /// The release.
+        /// The target Pacemaker release.
         version: String,
     },
     /// `priority-fencing-delay` is less than twice the device's delay, so it may have no effect.

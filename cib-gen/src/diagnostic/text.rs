@@ -42,7 +42,7 @@ fn quoted(name: impl AsRef<str>) -> String {
 }
 
 /// Lists names in backticks, and appends "one per line" if there are several.
-pub(crate) fn per_line<S: AsRef<str>>(names: &[S]) -> String {
+pub(crate) fn quoted_list_with_per_line_hint<S: AsRef<str>>(names: &[S]) -> String {
     match names {
         [_, _, ..] => format!("{}, one per line", quoted_list(names)),
         _ => quoted_list(names),

@@ -32,7 +32,7 @@ pub(super) struct ChangedObject<'t> {
 
 impl<'t> ElementPair<'t> {
     /// Returns the new version of the element, or the old one if it was removed.
-    pub(super) fn latest(self) -> Option<Element<'t>> {
+    pub(super) fn new_or_removed_element(self) -> Option<Element<'t>> {
         self.after.or(self.before)
     }
 
@@ -53,7 +53,9 @@ impl<'t> ElementPair<'t> {
 
     /// Returns the error for a format that cannot express this change.
     pub(super) fn inexpressible(self) -> Inexpressible {
-        let element = self.latest().map(|element| element.to_string());
+        let element = self
+            .new_or_removed_element()
+            .map(|element| element.to_string());
         let what = element.unwrap_or_default();
         let what = match self.operation() {
             "create" => format!("a new {what}"),
@@ -101,7 +103,7 @@ pub(super) fn changed_objects<'t>(
 ) -> Vec<ChangedObject<'t>> {
     let mut objects = Vec::new();
     for section in pair_children(before, after) {
-        let Some(tag) = section.latest().map(Element::tag) else {
+        let Some(tag) = section.new_or_removed_element().map(Element::tag) else {
             continue;
         };
         let object = |pair| ChangedObject { section: tag, pair };

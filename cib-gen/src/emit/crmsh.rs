@@ -7,8 +7,8 @@ use std::fmt::Write as _;
 
 use super::changes::{ChangedObject, ElementPair, Inexpressible, pair_children};
 use super::statement::{
-    LevelTarget, allow_only, level, name_and_value, nvset_pairs, operation, operations,
-    required_attribute,
+    LevelTarget, allow_only, name_and_value, nvset_pairs, operation_name_and_options, operations,
+    parse_level, required_attribute,
 };
 use super::tree::Element;
 
@@ -16,21 +16,24 @@ const HEADER: &str = "# For `crm configure load update FILE`; `-` is stdin\n";
 const NEXT_LINE: &str = " \\\n ";
 
 /// Renders the new and changed objects in crmsh syntax.
-pub(super) fn definitions(
+pub(super) fn render_definitions(
     objects: &[ChangedObject<'_>],
     after: Option<Element<'_>>,
 ) -> Result<String, Inexpressible> {
     let mut text = HEADER.to_owned();
-    for object in in_section(objects, "resources") {
+    for object in objects_in_section(objects, "resources") {
         text.push_str(&render_primitive(object.pair)?);
     }
-    for object in in_section(objects, "constraints") {
+    for object in objects_in_section(objects, "constraints") {
         text.push_str(&render_location(object.pair)?);
     }
-    if in_section(objects, "fencing-topology").next().is_some() {
+    if objects_in_section(objects, "fencing-topology")
+        .next()
+        .is_some()
+    {
         text.push_str(&render_topology(objects, after)?);
     }
-    for object in in_section(objects, "crm_config") {
+    for object in objects_in_section(objects, "crm_config") {
         text.push_str(&render_options(object.pair)?);
     }
     let known = ["resources", "constraints", "fencing-topology", "crm_config"];
@@ -43,7 +46,7 @@ pub(super) fn definitions(
     }
 }
 
-fn in_section<'o, 't>(
+fn objects_in_section<'o, 't>(
     objects: &'o [ChangedObject<'t>],
     section: &'static str,
 ) -> impl Iterator<Item = &'o ChangedObject<'t>> {
@@ -79,8 +82,8 @@ fn render_primitive(pair: ElementPair<'_>) -> Result<String, Inexpressible> {
     let kind: Vec<_> = kind.into_iter().flatten().collect();
     let mut text = format!(
         "primitive {} {}",
-        quoted(own, required_attribute(own, "id")?)?,
-        quoted(own, &kind.join(":"))?
+        quote_for_crmsh(own, required_attribute(own, "id")?)?,
+        quote_for_crmsh(own, &kind.join(":"))?
     );
     if let Some(description) = own.attribute("description") {
         push_pair(&mut text, own, "description", description)?;
@@ -95,7 +98,7 @@ fn render_primitive(pair: ElementPair<'_>) -> Result<String, Inexpressible> {
         }
     }
     for op in operations(own)? {
-        let (name, options) = operation(op)?;
+        let (name, options) = operation_name_and_options(op)?;
         text.extend([NEXT_LINE, " op ", name]);
         push_id(&mut text, op, keeps_ids)?;
         for (name, value) in options {
@@ -130,9 +133,9 @@ fn render_location(pair: ElementPair<'_>) -> Result<String, Inexpressible> {
         _ => return Err(own.inexpressible("the score")),
     };
     let [id, resource, node] = [
-        quoted(own, id?)?,
-        quoted(own, resource?)?,
-        quoted(own, node?)?,
+        quote_for_crmsh(own, id?)?,
+        quote_for_crmsh(own, resource?)?,
+        quote_for_crmsh(own, node?)?,
     ];
     Ok(format!("location {id} {resource} {score}: {node}\n"))
 }
@@ -150,10 +153,12 @@ fn render_topology(
     let mut said: Vec<(String, u32)> = Vec::new();
     let mut elements: Vec<_> = Vec::new();
     for element in levels {
-        let own = level(element)?;
+        let own = parse_level(element)?;
         let target = match own.target {
-            LevelTarget::Node(name) => format!("{}:", quoted(element, name)?),
-            LevelTarget::Pattern(pattern) => quoted(element, &format!("pattern:{pattern}"))?,
+            LevelTarget::Node(name) => format!("{}:", quote_for_crmsh(element, name)?),
+            LevelTarget::Pattern(pattern) => {
+                quote_for_crmsh(element, &format!("pattern:{pattern}"))?
+            }
             LevelTarget::Attribute(name, value) if [name, value].into_iter().all(is_word) => {
                 format!("attr:{name}={value}")
             }
@@ -179,11 +184,11 @@ fn render_topology(
         if index != next {
             return Err(element.inexpressible("an index that is not one more than the last"));
         }
-        text.extend([" ", &quoted(element, &devices)?]);
+        text.extend([" ", &quote_for_crmsh(element, &devices)?]);
         said.push((target, index));
     }
     if said.is_empty() {
-        let mut gone = in_section(objects, "fencing-topology");
+        let mut gone = objects_in_section(objects, "fencing-topology");
         return gone
             .next()
             .map_or(Ok(String::new()), |gone| Err(gone.pair.inexpressible()));
@@ -225,12 +230,12 @@ fn push_pair(
     name: &str,
     value: &str,
 ) -> Result<(), Inexpressible> {
-    text.extend([" ", name, "=", &quoted(element, value)?]);
+    text.extend([" ", name, "=", &quote_for_crmsh(element, value)?]);
     Ok(())
 }
 
 /// Quotes a word for crmsh's `shlex.split`. Rejects non-ASCII text, which crmsh would store literally as `&#233;`.
-fn quoted(element: Element<'_>, text: &str) -> Result<String, Inexpressible> {
+fn quote_for_crmsh(element: Element<'_>, text: &str) -> Result<String, Inexpressible> {
     if !text.bytes().all(|byte| (b' '..=b'~').contains(&byte)) {
         return Err(element.inexpressible("a letter that is not ASCII, or a line end,"));
     }

@@ -17,7 +17,7 @@ use crate::plan::{Device, Level, Parameter};
 const REDACTED: &str = "****";
 
 /// Renders the plan, its changes and its notes as JSON.
-pub(super) fn report(
+pub(super) fn render_report(
     generated: &Generated,
     base: Option<&Parsed<'_>>,
     changes: &[ChangedObject<'_>],
@@ -196,7 +196,7 @@ impl<'a> JsonPair<'a> {
 
 impl<'a> JsonChange<'a> {
     fn new(object: &ChangedObject<'a>) -> Self {
-        let element = object.pair.latest();
+        let element = object.pair.new_or_removed_element();
         Self {
             operation: object.pair.operation(),
             section: object.section,

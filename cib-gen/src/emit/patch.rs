@@ -11,7 +11,7 @@ use super::tree::Element;
 const FULL_VERSION_SINCE: Version = Version::new(3, 0, 1);
 
 /// Renders the patch from `before` to `after`. `release` is the target Pacemaker release, if known.
-pub(super) fn patch(
+pub(super) fn render_patch(
     cib: &Cib<'_>,
     before: Option<Element<'_>>,
     after: Option<Element<'_>>,

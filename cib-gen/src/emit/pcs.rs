@@ -8,8 +8,8 @@ use cib_model::cluster::{BOOTSTRAP_OPTIONS, WATCHDOG};
 
 use super::changes::{ChangedObject, ElementPair, Inexpressible, pair_children};
 use super::statement::{
-    LevelTarget, NameValue, allow_only, level, name_and_value, nvset_pairs, operation, operations,
-    required_attribute,
+    LevelTarget, NameValue, allow_only, name_and_value, nvset_pairs, operation_name_and_options,
+    operations, parse_level, required_attribute,
 };
 use super::tree::Element;
 
@@ -28,13 +28,16 @@ esac
 ";
 
 /// Renders the changes as a script of pcs commands.
-pub(super) fn script(
+pub(super) fn render_script(
     objects: &[ChangedObject<'_>],
     before: Option<Element<'_>>,
 ) -> Result<String, Inexpressible> {
     let mut script = Script::default();
     for object in objects {
-        match (object.section, object.pair.latest().map(Element::tag)) {
+        match (
+            object.section,
+            object.pair.new_or_removed_element().map(Element::tag),
+        ) {
             ("resources", Some("primitive")) => script.add_device_commands(object.pair)?,
             ("constraints", Some("rsc_location")) => {
                 script.add_location_commands(object.pair, objects)?;
@@ -82,7 +85,7 @@ impl Script {
             (None, Some(after)) => self.devices.push(create_command(after)?),
             (Some(before), Some(after)) => self.devices.extend(update_commands(before, after)?),
             (Some(before), None) if before.attribute("class") == Some("stonith") => {
-                let id = quoted(before, required_attribute(before, "id")?)?;
+                let id = quote_for_shell(before, required_attribute(before, "id")?)?;
                 self.removals.push(format!("stonith delete {id}"));
             }
             _ => return Err(pair.inexpressible()),
@@ -96,7 +99,9 @@ impl Script {
         objects: &[ChangedObject<'_>],
     ) -> Result<(), Inexpressible> {
         let Some(own) = pair.after else {
-            let gone = pair.latest().and_then(|own| own.attribute("rsc"));
+            let gone = pair
+                .new_or_removed_element()
+                .and_then(|own| own.attribute("rsc"));
             let goes = |object: &ChangedObject<'_>| {
                 let device = object.pair.before.filter(|own| own.tag() == "primitive");
                 object.pair.after.is_none()
@@ -105,7 +110,7 @@ impl Script {
             };
             // pcs removes constraints with their device.
             if let Some(own) = pair.before.filter(|_| !objects.iter().any(goes)) {
-                let id = quoted(own, required_attribute(own, "id")?)?;
+                let id = quote_for_shell(own, required_attribute(own, "id")?)?;
                 self.removals
                     .push(format!("constraint location delete {id}"));
             }
@@ -114,8 +119,8 @@ impl Script {
         for own in pair.before.into_iter().chain([own]) {
             allow_only(own, &["id", "rsc", "node", "score"], &[])?;
         }
-        let words =
-            ["id", "rsc", "node", "score"].map(|name| quoted(own, required_attribute(own, name)?));
+        let words = ["id", "rsc", "node", "score"]
+            .map(|name| quote_for_shell(own, required_attribute(own, name)?));
         let [id, resource, node, score] = words;
         self.locations.push(format!(
             "constraint location add -- {} {} {} \"$score\"{}",
@@ -126,18 +131,18 @@ impl Script {
 
     fn add_level_commands(&mut self, pair: ElementPair<'_>) -> Result<(), Inexpressible> {
         if let Some(before) = pair.before {
-            let own = level(before)?;
+            let own = parse_level(before)?;
             let target = target_argument(before, &own.target)?;
-            let index = quoted(before, own.index)?;
+            let index = quote_for_shell(before, own.index)?;
             self.old_levels
                 .push(format!("stonith level delete {index} $target {target}"));
         }
         if let Some(after) = pair.after {
-            let own = level(after)?;
+            let own = parse_level(after)?;
             let target = target_argument(after, &own.target)?;
-            let mut words = vec![quoted(after, own.index)?, target];
+            let mut words = vec![quote_for_shell(after, own.index)?, target];
             for device in own.devices {
-                words.push(quoted(after, device)?);
+                words.push(quote_for_shell(after, device)?);
             }
             // pcs treats `watchdog` as a missing device, so the level needs `--force`.
             let is_missing = words.iter().any(|word| word == WATCHDOG);
@@ -183,7 +188,8 @@ fn create_command(device: Element<'_>) -> Result<String, Inexpressible> {
     if device.attribute("class") != Some("stonith") {
         return Err(device.inexpressible("a class other than stonith"));
     }
-    let [id, kind] = ["id", "type"].map(|name| quoted(device, required_attribute(device, name)?));
+    let [id, kind] =
+        ["id", "type"].map(|name| quote_for_shell(device, required_attribute(device, name)?));
     let mut text = format!("stonith create {} {}", id?, kind?);
     text.push_str(&format_arguments(
         device,
@@ -228,7 +234,7 @@ fn update_commands(before: Element<'_>, after: Element<'_>) -> Result<Vec<String
         if !pair.differs() {
             continue;
         }
-        match pair.latest().map(Element::tag) {
+        match pair.new_or_removed_element().map(Element::tag) {
             Some(tag @ "instance_attributes") => {
                 parameters.extend(first_set_changes(pair, before, tag)?);
             }
@@ -237,7 +243,7 @@ fn update_commands(before: Element<'_>, after: Element<'_>) -> Result<Vec<String
             _ => return Err(pair.inexpressible()),
         }
     }
-    let id = quoted(after, required_attribute(after, "id")?)?;
+    let id = quote_for_shell(after, required_attribute(after, "id")?)?;
     let parameters = format_arguments(after, &parameters)?;
     let update = parameters + &of_operations.changed + &meta_arguments(after, &meta)?;
     let mut commands = Vec::new();
@@ -314,17 +320,17 @@ impl Operations {
             match (op.before, op.after) {
                 (None, Some(after)) => self.added.push(operation_arguments(after)?),
                 (Some(before), Some(after)) => {
-                    let name = operation(before)?.0;
+                    let name = operation_name_and_options(before)?.0;
                     let mut named = old.iter().filter(|op| op.attribute("name") == Some(name));
                     let is_first = named.next().map(|op| op.span()) == Some(before.span());
-                    if !is_first || operation(after)?.0 != name {
+                    if !is_first || operation_name_and_options(after)?.0 != name {
                         return Err(op.inexpressible());
                     }
                     self.changed.extend([" op", &operation_arguments(after)?]);
                 }
                 (Some(before), None) => {
                     self.removed
-                        .push(quoted(before, required_attribute(before, "id")?)?);
+                        .push(quote_for_shell(before, required_attribute(before, "id")?)?);
                 }
                 (None, None) => {}
             }
@@ -334,7 +340,7 @@ impl Operations {
 }
 
 fn operation_arguments(op: Element<'_>) -> Result<String, Inexpressible> {
-    let (name, options) = operation(op)?;
+    let (name, options) = operation_name_and_options(op)?;
     Ok(format!(
         " {name}{}",
         format_arguments(op, &as_changes(options))?
@@ -343,9 +349,11 @@ fn operation_arguments(op: Element<'_>) -> Result<String, Inexpressible> {
 
 fn target_argument(level: Element<'_>, target: &LevelTarget<'_>) -> Result<String, Inexpressible> {
     match target {
-        LevelTarget::Node(name) => quoted(level, name),
-        LevelTarget::Pattern(pattern) => quoted(level, &format!("regexp%{pattern}")),
-        LevelTarget::Attribute(name, value) => quoted(level, &format!("attrib%{name}={value}")),
+        LevelTarget::Node(name) => quote_for_shell(level, name),
+        LevelTarget::Pattern(pattern) => quote_for_shell(level, &format!("regexp%{pattern}")),
+        LevelTarget::Attribute(name, value) => {
+            quote_for_shell(level, &format!("attrib%{name}={value}"))
+        }
     }
 }
 
@@ -355,7 +363,7 @@ fn format_arguments(element: Element<'_>, changes: &[Change<'_>]) -> Result<Stri
     for (name, value) in changes {
         let value = match value {
             Some("") => return Err(element.inexpressible(&format!("the empty `{name}`"))),
-            Some(value) => quoted(element, value)?,
+            Some(value) => quote_for_shell(element, value)?,
             None => String::new(),
         };
         text.extend([" ", name, "=", &value]);
@@ -364,7 +372,7 @@ fn format_arguments(element: Element<'_>, changes: &[Change<'_>]) -> Result<Stri
 }
 
 /// Quotes a word for the shell. Rejects control characters.
-fn quoted(element: Element<'_>, text: &str) -> Result<String, Inexpressible> {
+fn quote_for_shell(element: Element<'_>, text: &str) -> Result<String, Inexpressible> {
     if text.chars().any(char::is_control) {
         return Err(element.inexpressible("a line end, or another control character,"));
     }

@@ -52,7 +52,7 @@ pub(super) fn name_and_value(pair: Element<'_>) -> Result<NameValue<'_>, Inexpre
 }
 
 /// Returns the name and options of an operation.
-pub(super) fn operation(
+pub(super) fn operation_name_and_options(
     operation: Element<'_>,
 ) -> Result<(&str, Vec<NameValue<'_>>), Inexpressible> {
     if let Some(child) = operation.children().next() {
@@ -104,7 +104,7 @@ pub(super) struct Level<'t> {
     pub(super) devices: Vec<&'t str>,
 }
 
-pub(super) fn level(level: Element<'_>) -> Result<Level<'_>, Inexpressible> {
+pub(super) fn parse_level(level: Element<'_>) -> Result<Level<'_>, Inexpressible> {
     const ATTRIBUTES: [&str; 7] = [
         "id",
         "index",

@@ -8,7 +8,7 @@ use cib_model::cib::{
 use cib_model::cluster::BOOTSTRAP_OPTIONS;
 
 use crate::base::ids::Ids;
-use crate::base::release::schema_for;
+use crate::base::release::newest_schema_for_release;
 use crate::generate::elements;
 use crate::plan::Plan;
 
@@ -17,7 +17,7 @@ use crate::plan::Plan;
 /// Its version is 0.1.0, like that of `cibadmin --empty`, so a configured cluster rejects it instead of losing its
 /// configuration. It omits `crm_feature_set`, which an older Pacemaker would reject, and the nodes: the cluster fills
 /// in both. The status is empty.
-pub(crate) fn document(plan: &Plan) -> String {
+pub(crate) fn render_standalone_cib(plan: &Plan) -> String {
     let mut ids = Ids::default();
     let mut options = Vec::new();
     for id in plan.element_ids() {
@@ -30,15 +30,15 @@ pub(crate) fn document(plan: &Plan) -> String {
     let primitives = plan
         .devices
         .iter()
-        .map(|device| elements::primitive(device, &mut ids));
+        .map(|device| elements::build_primitive(device, &mut ids));
     let items = primitives.map(Resource::Primitive).collect();
     let locations = plan
         .devices
         .iter()
         .flat_map(|device| device.bans.iter().map(move |node| (device, node)))
-        .map(|(device, node)| elements::ban(device, node, &mut ids))
+        .map(|(device, node)| elements::build_ban(device, node, &mut ids))
         .collect();
-    let levels: Vec<_> = plan.levels.iter().map(elements::level).collect();
+    let levels: Vec<_> = plan.levels.iter().map(elements::build_level).collect();
     let topology = (!levels.is_empty()).then(|| FencingTopology {
         levels,
         ..FencingTopology::default()
@@ -61,7 +61,7 @@ pub(crate) fn document(plan: &Plan) -> String {
         ..Configuration::default()
     };
     let cib = Cib {
-        validate_with: Some(Attr::new(schema_for(plan.version))),
+        validate_with: Some(Attr::new(newest_schema_for_release(plan.version))),
         admin_epoch: Some(Attr::new("0")),
         epoch: Some(Attr::new("1")),
         num_updates: Some(Attr::new("0")),

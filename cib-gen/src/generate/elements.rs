@@ -10,29 +10,29 @@ use crate::plan::{ClusterOption, Device, Level};
 use crate::spec::Monitor;
 
 /// Builds the `primitive` of a fence device.
-pub(crate) fn primitive(device: &Device, ids: &mut Ids) -> Primitive<'static> {
+pub(crate) fn build_primitive(device: &Device, ids: &mut Ids) -> Primitive<'static> {
     Primitive {
         id: Some(Attr::new(device.id.clone())),
         class: Some(Attr::new("stonith")),
         kind: Some(Attr::new(device.agent.clone())),
-        instance_attributes: vec![parameters(device, ids)],
+        instance_attributes: vec![build_device_attributes(device, ids)],
         operations: vec![Operations {
-            operations: vec![monitor(&device.id, &device.monitor, ids)],
+            operations: vec![build_monitor(&device.id, &device.monitor, ids)],
             ..Operations::default()
         }],
         ..Primitive::default()
     }
 }
 
-fn parameters(device: &Device, ids: &mut Ids) -> AttributeSet<'static> {
+fn build_device_attributes(device: &Device, ids: &mut Ids) -> AttributeSet<'static> {
     let wanted = device.parameters.iter();
     let wanted = wanted.filter_map(|own| Some((own.name.as_str(), own.value.as_deref()?)));
     let wanted: Vec<_> = wanted.collect();
-    parameters_with(&device.id, &wanted, ids)
+    build_instance_attributes(&device.id, &wanted, ids)
 }
 
 /// Builds the `instance_attributes` of the device with the id `owner`.
-pub(crate) fn parameters_with(
+pub(crate) fn build_instance_attributes(
     owner: &str,
     wanted: &[(&str, &str)],
     ids: &mut Ids,
@@ -40,7 +40,7 @@ pub(crate) fn parameters_with(
     let id = ids.take(&child_id(owner, "params"));
     let pairs = wanted
         .iter()
-        .map(|(name, value)| pair(owner, name, value, ids));
+        .map(|(name, value)| build_nvpair(owner, name, value, ids));
     AttributeSet {
         pairs: pairs.collect(),
         id: Some(Attr::new(id)),
@@ -49,7 +49,7 @@ pub(crate) fn parameters_with(
 }
 
 /// Builds an `nvpair` whose id is derived from its owner's.
-pub(crate) fn pair(owner: &str, name: &str, value: &str, ids: &mut Ids) -> NvPair<'static> {
+pub(crate) fn build_nvpair(owner: &str, name: &str, value: &str, ids: &mut Ids) -> NvPair<'static> {
     NvPair {
         id: Some(Attr::new(ids.take(&child_id(owner, name)))),
         name: Some(Attr::new(name.to_owned())),
@@ -58,7 +58,7 @@ pub(crate) fn pair(owner: &str, name: &str, value: &str, ids: &mut Ids) -> NvPai
     }
 }
 
-pub(crate) fn monitor(owner: &str, monitor: &Monitor, ids: &mut Ids) -> Operation<'static> {
+pub(crate) fn build_monitor(owner: &str, monitor: &Monitor, ids: &mut Ids) -> Operation<'static> {
     Operation {
         id: Some(Attr::new(ids.take(&child_id(owner, "monitor")))),
         name: Some(Attr::new("monitor")),
@@ -69,7 +69,7 @@ pub(crate) fn monitor(owner: &str, monitor: &Monitor, ids: &mut Ids) -> Operatio
 }
 
 /// Builds the constraint that bans a device from its target, so that a node does not have to fence itself.
-pub(crate) fn ban(device: &Device, node: &str, ids: &mut Ids) -> Location<'static> {
+pub(crate) fn build_ban(device: &Device, node: &str, ids: &mut Ids) -> Location<'static> {
     Location {
         id: Some(Attr::new(ids.take(&ban_id(&device.id)))),
         rsc: Some(Attr::new(device.id.clone())),
@@ -80,7 +80,7 @@ pub(crate) fn ban(device: &Device, node: &str, ids: &mut Ids) -> Location<'stati
 }
 
 /// Builds a `fencing-level` element.
-pub(crate) fn level(level: &Level) -> FencingLevel<'static> {
+pub(crate) fn build_level(level: &Level) -> FencingLevel<'static> {
     FencingLevel {
         id: Some(Attr::new(level.id.clone())),
         target: Some(Attr::new(level.node.clone())),
@@ -97,7 +97,7 @@ pub(crate) fn property_set(
     ids: &mut Ids,
 ) -> AttributeSet<'static> {
     let pairs = options.iter();
-    let pairs = pairs.map(|option| pair(id, option.name, &option.value, ids));
+    let pairs = pairs.map(|option| build_nvpair(id, option.name, &option.value, ids));
     AttributeSet {
         pairs: pairs.collect(),
         id: Some(Attr::new(id.to_owned())),

@@ -64,12 +64,12 @@ fn apply_plan<'b, 'c>(plan: &Plan, base: &'b Base<'c>) -> Merge<'b, 'c> {
     for id in plan.element_ids() {
         merge.ids.take(id);
     }
-    merge.options(&plan.options);
+    merge.merge_options(&plan.options);
     for device in &plan.devices {
-        merge.device(device);
+        merge.merge_device(device);
     }
     for level in &plan.levels {
-        merge.level(level);
+        merge.merge_level(level);
     }
     let sections = std::mem::take(&mut merge.sections);
     sections.write(&mut merge.edits, base);

@@ -36,7 +36,7 @@ pub(crate) fn prune(spec: &Spec, context: &ClusterContext<'_>) -> Result<Option<
     context.read(|base, corosync| {
         let Some(base) = base else { return Ok(None) };
         let membership = Membership::new(Some(&base.cluster), corosync);
-        let planned = plan::devices(spec, &membership, &mut base.ids.clone())?;
+        let planned = plan::plan_devices(spec, &membership, &mut base.ids.clone())?;
         let devices = stale::stale_devices(&base.cluster, &planned);
         let levels = stale::stale_levels(spec, &base.cluster, &planned);
         (!devices.is_empty() || !levels.is_empty())
@@ -56,7 +56,7 @@ fn remove_elements(
         .iter()
         .flat_map(|device| device_elements(device, base));
     let own = levels.iter();
-    let own = own.map(|level| (topology::id_of(level), level.place));
+    let own = own.map(|level| (topology::level_id_or_empty(level), level.place));
     let gone: Vec<_> = parts.chain(own).collect();
     check_unreferenced(&gone, base)?;
     let mut edits = Edits::new(source, base.cluster.cib);

@@ -13,7 +13,11 @@ use crate::plan::{Device, Plan};
 const SYMMETRIC: &str = "symmetric-cluster";
 
 /// Fails if no member except its target may run a device, or a guest cannot be fenced. Error spans refer to `base`.
-pub(crate) fn check(plan: &Plan, result: &Cluster<'_>, base: &Cluster<'_>) -> Result<(), Error> {
+pub(crate) fn check_fencing_possible(
+    plan: &Plan,
+    result: &Cluster<'_>,
+    base: &Cluster<'_>,
+) -> Result<(), Error> {
     for device in &plan.devices {
         let Some(others) = candidate_nodes(plan, device, result) else {
             continue;

@@ -48,7 +48,7 @@ impl Node<'_> {
 }
 
 /// Matches domains to nodes, and returns the matches grouped by hypervisor.
-pub(super) fn assign<'i>(
+pub(super) fn assign_domains_to_nodes<'i>(
     inventory: &'i Inventory,
     naming: &Naming<'_>,
     notes: &mut Vec<Note>,
@@ -108,7 +108,7 @@ impl<'i> DomainMatcher<'i> {
         if self.is_assigned(node) {
             return Err(Problem::GuestTwice(node.to_owned()).in_spec(None));
         }
-        let matches = self.positions(|domain| domain.has_name_or_uuid(identifier));
+        let matches = self.candidate_indexes_where(|domain| domain.has_name_or_uuid(identifier));
         let [at] = matches[..] else {
             let problem = if matches.is_empty() {
                 InventoryProblem::NoSuchDomain {
@@ -149,9 +149,9 @@ impl<'i> DomainMatcher<'i> {
             if self.is_assigned(node) {
                 continue;
             }
-            let exact = self.positions(|domain| domain.name == *node);
+            let exact = self.candidate_indexes_where(|domain| domain.name == *node);
             let matches = if exact.is_empty() {
-                self.positions(|domain| domain.name.eq_ignore_ascii_case(node))
+                self.candidate_indexes_where(|domain| domain.name.eq_ignore_ascii_case(node))
             } else {
                 exact
             };
@@ -175,7 +175,7 @@ impl<'i> DomainMatcher<'i> {
             if node.is_some() {
                 continue;
             }
-            let twins = self.positions(|other| other.is_same(domain));
+            let twins = self.candidate_indexes_where(|other| other.is_same(domain));
             if twins.len() > 1 {
                 return Err(self.ambiguity_error(&domain.name, &twins).at(domain.place));
             }
@@ -254,7 +254,7 @@ impl<'i> DomainMatcher<'i> {
         taken.any(|taken| taken.eq_ignore_ascii_case(node))
     }
 
-    fn positions(&self, is_meant: impl Fn(&FoundDomain) -> bool) -> Vec<usize> {
+    fn candidate_indexes_where(&self, is_meant: impl Fn(&FoundDomain) -> bool) -> Vec<usize> {
         let candidates = self.candidates.iter().enumerate();
         let matches = candidates.filter(|(_, it)| is_meant(it.domain));
         matches.map(|(at, _)| at).collect()

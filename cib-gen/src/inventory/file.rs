@@ -8,7 +8,11 @@ use super::found::FoundDomain;
 use crate::diagnostic::error::{Error, Input, InventoryProblem, Place, Problem};
 
 /// Parses the domain file with the index `number`. The domain's type must match the URI's driver.
-pub(super) fn read(uri: &str, number: usize, file: &SourceFile) -> Result<FoundDomain, Error> {
+pub(super) fn parse_domain_file(
+    uri: &str,
+    number: usize,
+    file: &SourceFile,
+) -> Result<FoundDomain, Error> {
     let input = Input::Domain(number);
     let refuse = |problem: InventoryProblem, span| problem.at(Some(Place { input, span }));
     if FileKind::of(file) != Some(FileKind::Domain) {

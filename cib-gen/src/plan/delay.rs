@@ -70,7 +70,7 @@ impl DelayPlanner<'_, '_> {
 
     /// Gives every device a random delay. The node whose fencing is delayed longer survives.
     fn assign_random_delays(&self, most: &str, devices: &mut [Device], notes: &mut Vec<Note>) {
-        let helps = two_members(self.membership, devices).is_some();
+        let helps = members_if_two_node_cluster(self.membership, devices).is_some();
         if !helps {
             notes.push(Note::RandomDelayLeftOut);
         }
@@ -155,7 +155,7 @@ impl DelayPlanner<'_, '_> {
         } = self;
         let explicit = spec.guests.iter().find(|guest| guest.delay.is_some());
         let cluster = membership.cluster;
-        let members = two_members(membership, devices);
+        let members = members_if_two_node_cluster(membership, devices);
         let targets = || devices.iter().flat_map(|device| &device.targets);
         let is_member = |node: &str| {
             let mut members = members.iter().flatten();
@@ -207,7 +207,9 @@ impl DelayPlanner<'_, '_> {
             members.iter().any(|member| {
                 let delay = cluster.fencing_delay(device, member);
                 device.can_fence(member) != Some(false)
-                    && self.topology.is_first(device.id(), devices, member)
+                    && self
+                        .topology
+                        .is_tried_no_later_than_planned(device.id(), devices, member)
                     && delay.is_some_and(|(_, most)| most > Duration::ZERO)
             })
         })
@@ -228,7 +230,10 @@ fn per_node_delay(device: &Device, node: &str, delay: &str, version: Version) ->
 }
 
 /// Returns the member names if the cluster has exactly two members.
-fn two_members(membership: &Membership<'_, '_>, devices: &[Device]) -> Option<Vec<String>> {
+fn members_if_two_node_cluster(
+    membership: &Membership<'_, '_>,
+    devices: &[Device],
+) -> Option<Vec<String>> {
     let count = membership.count();
     if count.is_some_and(|count| count != 2) {
         return None;

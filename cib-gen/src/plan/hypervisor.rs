@@ -8,7 +8,7 @@ use crate::diagnostic::note::Note;
 use crate::spec::{Guest, Spec};
 
 /// Rejects a hypervisor with a node's name. Returns a note if the names differ only by a DNS domain.
-pub(super) fn check(
+pub(super) fn check_hypervisor_is_not_node(
     guest: &Guest,
     spec: &Spec,
     membership: &Membership<'_, '_>,
@@ -25,7 +25,7 @@ pub(super) fn check(
     }
     let alike = names
         .iter()
-        .find(|node| is_short_for(node, host) || is_short_for(host, node));
+        .find(|node| is_short_host_name_of(node, host) || is_short_host_name_of(host, node));
     Ok(alike.map(|node| Note::HypervisorMayBeNode {
         host: host.to_owned(),
         node: node.clone(),
@@ -34,7 +34,7 @@ pub(super) fn check(
 
 /// Whether `short` is the first label of the host name `long`, as `a` is of `a.example.org`. Never true for an IP
 /// address.
-fn is_short_for(short: &str, long: &str) -> bool {
+fn is_short_host_name_of(short: &str, long: &str) -> bool {
     let Some((label, _)) = long.split_once('.') else {
         return false;
     };

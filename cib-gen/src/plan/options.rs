@@ -82,7 +82,10 @@ pub(super) fn names_to_write(
 }
 
 /// Returns the base's setting with exactly this name, even if the target release ignores it.
-pub(crate) fn setting<'c>(cluster: &Cluster<'c>, name: &str) -> Option<Setting<'c>> {
+pub(crate) fn existing_option_setting<'c>(
+    cluster: &Cluster<'c>,
+    name: &str,
+) -> Option<Setting<'c>> {
     let settings = [cluster.option(name), cluster.unread_option(name)];
     let mut settings = settings.into_iter().flatten();
     settings.find(|setting| setting.name == name)

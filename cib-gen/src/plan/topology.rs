@@ -8,7 +8,7 @@ use cib_model::{Cluster, Span};
 
 use super::device::Device;
 use crate::base::ids::{self, Ids};
-use crate::base::membership::node_or_unlisted;
+use crate::base::membership::node_or_assumed_member;
 use crate::diagnostic::error::{Error, Input, Problem};
 use crate::diagnostic::note::Note;
 use crate::spec::Spec;
@@ -29,7 +29,7 @@ pub struct Level {
 }
 
 /// Plans the levels of all guests that have several devices, or already have levels in the base.
-pub(super) fn levels(
+pub(super) fn plan_fencing_levels(
     spec: &Spec,
     cluster: Option<&Cluster<'_>>,
     devices: &[Device],
@@ -43,7 +43,7 @@ pub(super) fn levels(
         let known = known.unwrap_or_default();
         if let (Some(level), true) = (known.pattern_level, wanted.len() > 1) {
             let problem = Problem::LevelForMany {
-                level: id_of(level).to_owned(),
+                level: level_id_or_empty(level).to_owned(),
                 node: node.to_owned(),
             };
             return Err(problem.at(Input::Base, level.span()));
@@ -123,7 +123,7 @@ impl<'c> ExistingLevels<'c> {
         let theirs = self.foreign_levels(node, &found);
         notes.extend(theirs.iter().map(|(_, level)| Note::LevelOfOthers {
             node: node.to_owned(),
-            level: id_of(level).to_owned(),
+            level: level_id_or_empty(level).to_owned(),
         }));
         let behind = theirs.iter().map(|(index, _)| *index).max();
         let mut taken: Vec<_> = self.levels.iter().map(|(index, _)| *index).collect();
@@ -151,11 +151,11 @@ impl<'c> ExistingLevels<'c> {
             last = index;
             if is_generated(level, node) {
                 levels.push(Level {
-                    id: id_of(level).to_owned(),
+                    id: level_id_or_empty(level).to_owned(),
                     exists: true,
                     node: node.to_owned(),
                     index,
-                    devices: devices_with(level, device),
+                    devices: level_devices_including(level, device),
                 });
             }
         }
@@ -206,7 +206,7 @@ fn free_index(last: u8, later: Option<u8>, taken: &[u8]) -> Option<u8> {
 
 /// Returns the existing levels that apply to a node. `None` if that cannot be determined offline.
 fn effective_levels<'c>(cluster: &Cluster<'c>, node: &str) -> Option<Vec<&'c FencingLevel<'c>>> {
-    cluster.levels_for(&node_or_unlisted(cluster, node))
+    cluster.levels_for(&node_or_assumed_member(cluster, node))
 }
 
 pub(super) fn names_node(level: &FencingLevel<'_>, node: &str) -> bool {
@@ -220,29 +220,30 @@ fn names_device(level: &FencingLevel<'_>, device: &str) -> bool {
 
 /// Whether cib-gen created the level, regardless of its current devices.
 pub(super) fn is_generated(level: &FencingLevel<'_>, node: &str) -> bool {
-    ids::is_level_id(id_of(level), node)
+    ids::is_level_id(level_id_or_empty(level), node)
 }
 
-pub(crate) fn id_of<'c>(level: &'c FencingLevel<'_>) -> &'c str {
+pub(crate) fn level_id_or_empty<'c>(level: &'c FencingLevel<'_>) -> &'c str {
     level.id.as_ref().map_or("", Attr::as_str)
 }
 
-pub(super) fn target_of<'c>(level: &'c FencingLevel<'_>) -> &'c str {
+pub(super) fn level_target_or_empty<'c>(level: &'c FencingLevel<'_>) -> &'c str {
     level.target.as_ref().map_or("", Attr::as_str)
 }
 
 /// Whether cib-gen created the level, and this is its only device.
 pub(super) fn is_generated_with_only(level: &FencingLevel<'_>, device: &str) -> bool {
-    is_generated(level, target_of(level)) && devices_of(level).all(|name| name == device)
+    is_generated(level, level_target_or_empty(level))
+        && level_devices(level).all(|name| name == device)
 }
 
-pub(super) fn devices_of<'c>(level: &'c FencingLevel<'_>) -> impl Iterator<Item = &'c str> {
+pub(super) fn level_devices<'c>(level: &'c FencingLevel<'_>) -> impl Iterator<Item = &'c str> {
     let devices = level.devices.as_ref().map_or("", Attr::as_str);
     devices.split(',')
 }
 
 /// Returns the level's devices if they include `device`, to keep the user's additions. Otherwise returns only `device`.
-fn devices_with(level: &FencingLevel<'_>, device: &str) -> Vec<String> {
+fn level_devices_including(level: &FencingLevel<'_>, device: &str) -> Vec<String> {
     if names_device(level, device) {
         level
             .device_names()
@@ -263,16 +264,21 @@ pub(super) struct Topology<'p, 'c> {
 impl Topology<'_, '_> {
     /// Whether the topology lets the fencer use the device for the node. If a node has levels, devices outside them are
     /// never tried.
-    pub(super) fn may_use(&self, device: &str, node: &str) -> bool {
-        let Some(levels) = self.levels_for(node) else {
+    pub(super) fn fencer_may_use_device(&self, device: &str, node: &str) -> bool {
+        let Some(levels) = self.node_levels(node) else {
             return true;
         };
         levels.is_empty() || levels.iter().any(|(_, names)| names.contains(&device))
     }
 
     /// Whether the fencer uses the device against the node before any of the planned devices, or together with them.
-    pub(super) fn is_first(&self, device: &str, planned: &[Device], node: &str) -> bool {
-        let levels = self.levels_for(node).unwrap_or_default();
+    pub(super) fn is_tried_no_later_than_planned(
+        &self,
+        device: &str,
+        planned: &[Device],
+        node: &str,
+    ) -> bool {
+        let levels = self.node_levels(node).unwrap_or_default();
         if levels.is_empty() {
             return !planned.iter().any(|device| device.has_target(node));
         }
@@ -288,15 +294,18 @@ impl Topology<'_, '_> {
 
     /// Returns the node's levels as index and devices. A planned level replaces an existing one with the same id.
     /// `None` if that cannot be determined offline.
-    fn levels_for(&self, node: &str) -> Option<Vec<(u8, Vec<&str>)>> {
+    fn node_levels(&self, node: &str) -> Option<Vec<(u8, Vec<&str>)>> {
         let own = self.levels.iter();
         let own = own.filter(|level| level.node.eq_ignore_ascii_case(node));
         let theirs = self
             .cluster
             .map_or(Some(Vec::new()), |it| effective_levels(it, node))?;
-        let theirs = theirs
-            .into_iter()
-            .filter(|level| !self.levels.iter().any(|own| own.id == id_of(level)));
+        let theirs = theirs.into_iter().filter(|level| {
+            !self
+                .levels
+                .iter()
+                .any(|own| own.id == level_id_or_empty(level))
+        });
         let theirs = theirs.filter_map(|level| {
             let names = level.device_names().map(|(name, _)| name).collect();
             Some((level.valid_index()?, names))
@@ -312,7 +321,8 @@ impl Topology<'_, '_> {
     pub(super) fn note_untried(&self, devices: &[Device], notes: &mut Vec<Note>) {
         for device in devices {
             let mut targets = device.targets.iter();
-            let untried = targets.find(|target| !self.may_use(&device.id, &target.node));
+            let untried =
+                targets.find(|target| !self.fencer_may_use_device(&device.id, &target.node));
             notes.extend(untried.map(|target| Note::NeverTried {
                 device: device.id.clone(),
                 node: target.node.clone(),

@@ -61,32 +61,32 @@ impl Call {
 }
 
 /// Builds the `virsh` command that prints a table of all domains.
-pub(crate) fn list(uri: &str) -> Call {
+pub(crate) fn virsh_list_call(uri: &str) -> Call {
     Call::new("virsh", ["-c", uri, "list", "--all"])
 }
 
 /// Builds the `virsh` command that prints all domain names, one per line.
-pub(crate) fn list_names(uri: &str) -> Call {
+pub(crate) fn virsh_list_names_call(uri: &str) -> Call {
     Call::new("virsh", ["-q", "-c", uri, "list", "--all", "--name"])
 }
 
 /// Builds `virsh dominfo`, which shows a domain's state and whether it is persistent.
-pub(crate) fn dominfo(uri: &str, domain: &str) -> Call {
+pub(crate) fn virsh_dominfo_call(uri: &str, domain: &str) -> Call {
     Call::new("virsh", ["-q", "-c", uri, "dominfo", domain])
 }
 
 /// Builds `virsh domid`. The id changes each time the domain starts.
-pub(crate) fn domid(uri: &str, domain: &str) -> Call {
+pub(crate) fn virsh_domid_call(uri: &str, domain: &str) -> Call {
     Call::new("virsh", ["-c", uri, "domid", domain])
 }
 
 /// Builds `stonith -S`, which checks the connection of a cluster-glue device, as its monitor does.
-pub(crate) fn glue_status(device: &Device) -> Call {
+pub(crate) fn stonith_status_call(device: &Device) -> Call {
     stonith_call(device, "-S")
 }
 
 /// Builds `stonith -l`, which lists the targets of a cluster-glue device.
-pub(crate) fn glue_hosts(device: &Device) -> Call {
+pub(crate) fn stonith_list_call(device: &Device) -> Call {
     stonith_call(device, "-l")
 }
 
@@ -105,22 +105,22 @@ fn stonith_call(device: &Device, action: &str) -> Call {
 
 /// Builds the agent's `status` call, which exits with 0 if the domain runs and 2 if not. `None` for cluster-glue
 /// agents, which lack it.
-pub(crate) fn domain_status(device: &Device, target: &Target) -> Option<Call> {
+pub(crate) fn domain_status_call(device: &Device, target: &Target) -> Option<Call> {
     agent_call(device, "status", Some(target))
 }
 
 /// Builds the agent's `list` call, which prints the domains. `None` for cluster-glue agents.
-pub(crate) fn agent_list(device: &Device) -> Option<Call> {
+pub(crate) fn agent_list_action_call(device: &Device) -> Option<Call> {
     agent_call(device, "list", None)
 }
 
 /// Builds the `status` call of a second-level device. It prints `Status: ON` and exits with 0 if the host has power.
-pub(crate) fn second_level_status(device: &Device, plug: Option<&str>) -> Call {
+pub(crate) fn second_level_status_call(device: &Device, plug: Option<&str>) -> Call {
     stdin_call(device.agent.as_str(), "status", plug, device)
 }
 
 fn agent_call(device: &Device, action: &str, target: Option<&Target>) -> Option<Call> {
-    let program = device.guest_agent().and_then(program)?;
+    let program = device.guest_agent().and_then(agent_program)?;
     let domain = target.map(|target| target.domain.as_str());
     Some(stdin_call(program, action, domain, device))
 }
@@ -140,7 +140,7 @@ fn stdin_call(program: &str, action: &str, machine: Option<&str>, device: &Devic
 }
 
 /// Returns the agent's program name, or `None` for `external/libvirt`, which runs through `stonith`.
-pub(crate) fn program(agent: Agent) -> Option<&'static str> {
+pub(crate) fn agent_program(agent: Agent) -> Option<&'static str> {
     (agent != Agent::Libvirt).then(|| agent.name())
 }
 

@@ -223,8 +223,8 @@ fn redact_output(printed: &str, device: &Device) -> String {
 fn explain_missing_program(reason: &str, kind: CheckKind, agent: &str) -> Obstacle {
     let (program, packages) = match kind {
         CheckKind::Libvirt => ("virsh", "`libvirt-clients` or `libvirt-client`".to_owned()),
-        CheckKind::Glue => ("stonith", packages(agent)),
-        CheckKind::Virsh | CheckKind::Virtd => (agent, packages(agent)),
+        CheckKind::Glue => ("stonith", packages_with_agent(agent)),
+        CheckKind::Virsh | CheckKind::Virtd => (agent, packages_with_agent(agent)),
         CheckKind::Board => (agent, "that contains the agent".to_owned()),
     };
     Obstacle::new(
@@ -234,7 +234,7 @@ fn explain_missing_program(reason: &str, kind: CheckKind, agent: &str) -> Obstac
 }
 
 /// Returns the packages that contain an agent, joined by "or".
-pub(crate) fn packages(agent: &str) -> String {
+pub(crate) fn packages_with_agent(agent: &str) -> String {
     let packages: Vec<_> = facts::packages_of_agent(&format!("stonith:{agent}")).collect();
     quoted_alternatives(&packages)
 }

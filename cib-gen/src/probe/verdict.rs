@@ -4,7 +4,7 @@ use cib_model::libvirt::{is_readable_uuid, same_uuid};
 use cib_model::text::suggest;
 
 use super::diagnose::{CheckKind, Obstacle, diagnose_failure};
-use super::{Reply, Subject, device_of, reply_to, second_level};
+use super::{Reply, Subject, find_reply, first_level_device, second_level_settings};
 use crate::agent::Agent;
 use crate::diagnostic::text::quoted_list;
 use crate::plan::{Device, Plan, Target};
@@ -33,7 +33,7 @@ pub struct Verdict {
 pub fn verdicts(spec: &Spec, plan: &Plan, replies: &[(Subject, Reply)]) -> Vec<Verdict> {
     let guests = spec.guests().iter().enumerate();
     let asked = guests.filter_map(|(at, guest)| {
-        let (device_at, device, target) = device_of(plan, guest)?;
+        let (device_at, device, target) = first_level_device(plan, guest)?;
         Some(GuestReplies {
             spec,
             plan,
@@ -83,16 +83,16 @@ impl GuestReplies<'_> {
             device: self.device.id.clone(),
             state,
             problem,
-            second_level: self.second_level(),
+            second_level: self.second_level_obstacle(),
             unknown,
         }
     }
 
     /// Returns the problem, if any, with reaching the device that fences the guest's hypervisor.
-    fn second_level(&self) -> Option<Obstacle> {
+    fn second_level_obstacle(&self) -> Option<Obstacle> {
         let devices = self.plan.devices.iter().enumerate();
-        let mut devices =
-            devices.filter(|(_, device)| second_level(self.spec, self.guest, device).is_some());
+        let mut devices = devices
+            .filter(|(_, device)| second_level_settings(self.spec, self.guest, device).is_some());
         let (at, device) = devices.next()?;
         let reply = self.reply(Subject::SecondLevel(at));
         // Exit status 2 means that the machine is off, so the agent did reach it.
@@ -108,11 +108,11 @@ impl GuestReplies<'_> {
 
     /// Evaluates `external/libvirt`: the connection, the domain and the device must all work from this node.
     fn check_libvirt(&self) -> Result<(Option<String>, Option<String>), Obstacle> {
-        self.domain_list()?;
+        self.domain_list_output()?;
         let domain = self.domain_info()?;
         let device = self.reply(Subject::Device(self.device_at));
-        if device.is_some_and(|reply| reply.success().is_none()) {
-            return Err(self.obstacle(device, CheckKind::Glue));
+        if device.is_some_and(|reply| reply.stdout_if_successful().is_none()) {
+            return Err(self.diagnose_reply(device, CheckKind::Glue));
         }
         Ok((Some(domain.state), None))
     }
@@ -121,7 +121,7 @@ impl GuestReplies<'_> {
     /// persistent.
     fn check_virsh(&self) -> Result<(Option<String>, Option<String>), Obstacle> {
         let state = self.power_state()?;
-        if self.domain_list().is_ok() {
+        if self.domain_list_output().is_ok() {
             let domain = self.domain_info()?;
             return Ok((Some(domain.state), None));
         }
@@ -132,8 +132,8 @@ impl GuestReplies<'_> {
     /// Evaluates `fence_xvm` and `fence_virt`: `fence_virtd` must list the domain.
     fn check_virtd(&self) -> Result<(Option<String>, Option<String>), Obstacle> {
         let list = self.reply(Subject::Device(self.device_at));
-        let Some(seen) = list.and_then(Reply::success) else {
-            return Err(self.obstacle(list, CheckKind::Virtd));
+        let Some(seen) = list.and_then(Reply::stdout_if_successful) else {
+            return Err(self.diagnose_reply(list, CheckKind::Virtd));
         };
         // Each line is `NAME UUID STATE`. The agent's `status` is useless here: it reports OFF for a missing domain.
         let lines = seen.lines();
@@ -153,24 +153,27 @@ impl GuestReplies<'_> {
         Ok((state, Some(unknown.to_owned())))
     }
 
-    fn domain_list(&self) -> Result<&str, Obstacle> {
+    fn domain_list_output(&self) -> Result<&str, Obstacle> {
         let reply = self.reply(Subject::Hypervisor(self.guest.hypervisor));
         reply
-            .and_then(Reply::success)
-            .ok_or_else(|| self.obstacle(reply, CheckKind::Libvirt))
+            .and_then(Reply::stdout_if_successful)
+            .ok_or_else(|| self.diagnose_reply(reply, CheckKind::Libvirt))
     }
 
     /// Returns libvirt's information about the domain. Fails if the domain is missing or transient.
     fn domain_info(&self) -> Result<Domain, Obstacle> {
         let reply = self.reply(Subject::Domain(self.guest_at));
-        let Some(info) = reply.and_then(Reply::success) else {
+        let Some(info) = reply.and_then(Reply::stdout_if_successful) else {
             let missing = matches!(reply, Some(Reply::Ended { stderr, .. }) if stderr.contains("failed to get domain"));
             if missing {
-                let names = self.domain_list()?.lines().filter(|name| !name.is_empty());
+                let names = self
+                    .domain_list_output()?
+                    .lines()
+                    .filter(|name| !name.is_empty());
                 let uri = format!("`{}`", self.uri());
                 return Err(self.missing_domain_obstacle(&uri, &names.collect::<Vec<_>>()));
             }
-            return Err(self.obstacle(reply, CheckKind::Libvirt));
+            return Err(self.diagnose_reply(reply, CheckKind::Libvirt));
         };
         let domain = Domain {
             state: dominfo_field(info, "State")
@@ -196,7 +199,7 @@ impl GuestReplies<'_> {
         match reply {
             Some(Reply::Ended { code: Some(0), .. }) => Ok(Some("running".to_owned())),
             Some(Reply::Ended { code: Some(2), .. }) => Ok(Some("shut off".to_owned())),
-            _ => Err(self.obstacle(reply, CheckKind::Virsh)),
+            _ => Err(self.diagnose_reply(reply, CheckKind::Virsh)),
         }
     }
 
@@ -213,12 +216,12 @@ impl GuestReplies<'_> {
         Obstacle::new(format!("{place} has no domain `{name}`"), help)
     }
 
-    fn obstacle(&self, reply: Option<&Reply>, way: CheckKind) -> Obstacle {
+    fn diagnose_reply(&self, reply: Option<&Reply>, way: CheckKind) -> Obstacle {
         diagnose_failure(reply, way, self.uri(), self.device)
     }
 
     fn reply(&self, subject: Subject) -> Option<&Reply> {
-        reply_to(self.replies, subject)
+        find_reply(self.replies, subject)
     }
 
     fn uri(&self) -> &str {

@@ -9,7 +9,7 @@ use cib_model::cluster::FenceDevice;
 use cib_model::secrets::has_secret;
 use cib_model::value::{Duration, Scalar as _};
 use cib_model::{Cluster, facts};
-use time::{accepted_duration, monitor_of};
+use time::{accepted_duration, recover_monitor};
 use way::ExistingDevice;
 
 use crate::agent::{Agent, Layout};
@@ -36,12 +36,12 @@ impl Spec {
     /// [`Problem::NoDevices`] if no device fences a libvirt guest, and [`Problem::NotSaid`] if none of these devices
     /// can be expressed.
     pub fn from_cluster(cluster: &Cluster<'_>) -> Result<(Self, Vec<Note>), Error> {
-        read(cluster)
+        recover_spec(cluster)
     }
 }
 
 /// Derives the specification, and notes about the settings that it cannot express.
-fn read(cluster: &Cluster<'_>) -> Result<(Spec, Vec<Note>), Error> {
+fn recover_spec(cluster: &Cluster<'_>) -> Result<(Spec, Vec<Note>), Error> {
     let mut spec = Spec::empty();
     let mut notes = Vec::new();
     let mut left_out = None;
@@ -77,7 +77,7 @@ fn read(cluster: &Cluster<'_>) -> Result<(Spec, Vec<Note>), Error> {
     let long = |text: &String| Duration::read(text).is_ok_and(|own| own.milliseconds() >= twice);
     spec.priority_delay = spec.priority_delay.filter(long);
     spec.fencing_timeout = duration_option(cluster, FENCING_TIMEOUT, check_fencing_timeout);
-    spec.no_quorum_policy = policy(cluster);
+    spec.no_quorum_policy = recover_no_quorum_policy(cluster);
     Ok((spec, notes))
 }
 
@@ -94,7 +94,7 @@ impl ExistingDevice<'_, '_> {
         }
         let uri = self.uri()?;
         let (parameters, secrets) = self.parameters(&uri);
-        let monitor = monitor_of(self.device);
+        let monitor = recover_monitor(self.device);
         let hypervisor = Hypervisor {
             uri,
             agent: self.agent,
@@ -271,7 +271,7 @@ fn recover_delay(spec: &mut Spec, cluster: &Cluster<'_>) {
     }
 }
 
-fn policy(cluster: &Cluster<'_>) -> Option<Policy> {
+fn recover_no_quorum_policy(cluster: &Cluster<'_>) -> Option<Policy> {
     let option = cluster.option(NO_QUORUM_POLICY)?;
     let option = (!option.conditional).then_some(option)?;
     Policy::named(option.value.as_str())

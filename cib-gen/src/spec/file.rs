@@ -12,7 +12,7 @@ use cib_model::value::{Duration, Scalar as _};
 use serde::de::value::MapAccessDeserializer;
 use serde::de::{MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
-use table::{MonitorOverride, parameters, span, validated};
+use table::{MonitorOverride, span_from_range, validate_optional_value, validate_parameters};
 use toml::Spanned;
 
 use super::hypervisor::second_level;
@@ -117,22 +117,22 @@ impl Spec {
     ///
     /// Fails like [`Spec::new`], and also for invalid TOML and unknown keys. The error has a span in `text`.
     pub fn from_toml(text: &str, encryption: Encryption) -> Result<Self, Error> {
-        read(text, encryption)
+        parse_spec(text, encryption)
     }
 }
 
-fn read(text: &str, encryption: Encryption) -> Result<Spec, Error> {
+fn parse_spec(text: &str, encryption: Encryption) -> Result<Spec, Error> {
     let file: File = toml::from_str(text).map_err(|error| {
         if let Some(error) = wrong_file::detect_wrong_spec(text) {
             return error;
         }
-        let span = error.span().as_ref().map(span);
+        let span = error.span().as_ref().map(span_from_range);
         Problem::Toml(redact_uri(&reword_serde_error(error.message()))).in_spec(span)
     })?;
     let mut spec = Spec::empty();
     read_durations(&file, &mut spec)?;
     if let Some(policy) = &file.no_quorum_policy {
-        let place = span(&policy.span());
+        let place = span_from_range(&policy.span());
         let policy = Policy::read(policy.get_ref(), place);
         spec.no_quorum_policy = Some(policy.map_err(|problem| problem.in_spec(Some(place)))?);
     }
@@ -142,19 +142,22 @@ fn read(text: &str, encryption: Encryption) -> Result<Spec, Error> {
     };
     let monitor = monitor.apply_to(&Monitor::default())?;
     let sbd = file.sbd.as_ref();
-    spec.sbd = sbd.map(|sbd| sbd::read(sbd, &monitor)).transpose()?;
+    spec.sbd = sbd
+        .map(|sbd| sbd::parse_sbd_table(sbd, &monitor))
+        .transpose()?;
     // In an empty file, point the error at the start.
     let mut guests = Span::new(0, 0);
     for table in file.hypervisor {
-        guests = span(&table.guests.span());
-        let place = span(&table.uri.span());
+        guests = span_from_range(&table.guests.span());
+        let place = span_from_range(&table.uri.span());
         let monitor = MonitorOverride {
             interval: table.monitor_interval,
             timeout: table.monitor_timeout,
         }
         .apply_to(&monitor)?;
         let second_level = table.second_level;
-        let second_level = second_level.map(|second| second_level::read(second, &monitor));
+        let second_level =
+            second_level.map(|second| second_level::parse_second_level(second, &monitor));
         let agent = table.agent.or(file.agent).unwrap_or_default();
         let layout = table.layout.or(file.layout);
         let layout = layout.unwrap_or(agent.default_layout());
@@ -162,7 +165,7 @@ fn read(text: &str, encryption: Encryption) -> Result<Spec, Error> {
             uri: table.uri.into_inner(),
             agent,
             layout,
-            parameters: parameters(&table.parameters, |name| {
+            parameters: validate_parameters(&table.parameters, |name| {
                 super::hypervisor::parameters::check_name(agent, name).map(drop)
             })?,
             monitor: monitor.clone(),
@@ -174,22 +177,24 @@ fn read(text: &str, encryption: Encryption) -> Result<Spec, Error> {
         }
     }
     check_priority_delay(file.priority_fencing_delay.as_ref(), &spec)?;
-    spec.check_sbd(file.sbd.map(|sbd| span(&sbd.span())))?;
+    spec.check_sbd(file.sbd.map(|sbd| span_from_range(&sbd.span())))?;
     spec.finish(Some(guests))
 }
 
 /// Reads the cluster-wide delays and the fencing timeout.
 fn read_durations(file: &File, spec: &mut Spec) -> Result<(), Error> {
-    if let Some(delay) = validated(file.delay.as_ref(), time::check_delay)? {
+    if let Some(delay) = validate_optional_value(file.delay.as_ref(), time::check_delay)? {
         spec.delay = delay;
     }
-    spec.delay_max = validated(file.delay_max.as_ref(), time::check_delay_max)?;
+    spec.delay_max = validate_optional_value(file.delay_max.as_ref(), time::check_delay_max)?;
     let priority = file.priority_fencing_delay.as_ref();
-    spec.priority_delay = validated(priority, time::check_priority_delay)?;
+    spec.priority_delay = validate_optional_value(priority, time::check_priority_delay)?;
     let timeout = file.fencing_timeout.as_ref();
-    spec.fencing_timeout = validated(timeout, time::check_fencing_timeout)?;
+    spec.fencing_timeout = validate_optional_value(timeout, time::check_fencing_timeout)?;
     match (&file.delay, &spec.delay_max) {
-        (Some(delay), Some(_)) => Err(Problem::DelayAndRandom.in_spec(Some(span(&delay.span())))),
+        (Some(delay), Some(_)) => {
+            Err(Problem::DelayAndRandom.in_spec(Some(span_from_range(&delay.span()))))
+        }
         _ => Ok(()),
     }
 }
@@ -207,7 +212,7 @@ fn check_priority_delay(value: Option<&Spanned<String>>, spec: &Spec) -> Result<
         value: value.get_ref().clone(),
         reason: "is too short: it must be at least twice the longest delay of a device, so at least 20s with the default `delay`",
     };
-    Err(problem.in_spec(Some(span(&value.span()))))
+    Err(problem.in_spec(Some(span_from_range(&value.span()))))
 }
 
 fn parse_guest(
@@ -216,10 +221,10 @@ fn parse_guest(
     monitor: &Monitor,
     layout: Layout,
 ) -> Result<Guest, Error> {
-    let place = span(&entry.span());
+    let place = span_from_range(&entry.span());
     match entry.into_inner() {
         Entry::Text(text) => {
-            let (node, domain) = name::split(&text);
+            let (node, domain) = name::split_node_and_domain(&text);
             Ok(Guest {
                 node: node.to_owned(),
                 domain: domain.unwrap_or(node).to_owned(),
@@ -252,7 +257,7 @@ impl Table {
                     node: self.node.get_ref().clone(),
                     key,
                 };
-                Err(problem.in_spec(Some(span(&value.span()))))
+                Err(problem.in_spec(Some(span_from_range(&value.span()))))
             }
             _ => Ok(()),
         }
@@ -260,14 +265,14 @@ impl Table {
 }
 
 fn from_table(table: Table, hypervisor: usize, monitor: &Monitor) -> Result<Guest, Error> {
-    let delay = validated(table.delay.as_ref(), time::check_delay)?;
+    let delay = validate_optional_value(table.delay.as_ref(), time::check_delay)?;
     let monitor = MonitorOverride {
         interval: table.monitor_interval,
         timeout: table.monitor_timeout,
     }
     .apply_to(monitor)?;
-    let domain = validated(table.domain.as_ref(), name::check_domain)?;
-    let place = span(&table.node.span());
+    let domain = validate_optional_value(table.domain.as_ref(), name::check_domain)?;
+    let place = span_from_range(&table.node.span());
     let node = table.node.into_inner();
     Ok(Guest {
         domain_is_default: domain.is_none(),

@@ -11,7 +11,7 @@ use crate::diagnostic::error::Problem;
 const LONGEST: usize = 255;
 
 /// Splits `node:domain` into the node and the optional domain.
-pub(crate) fn split(guest: &str) -> (&str, Option<&str>) {
+pub(crate) fn split_node_and_domain(guest: &str) -> (&str, Option<&str>) {
     match guest.split_once(':') {
         Some((node, domain)) => (node, Some(domain)),
         None => (guest, None),

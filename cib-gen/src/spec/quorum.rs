@@ -30,13 +30,15 @@ impl Policy {
         });
         policy.ok_or_else(|| Problem::Policy {
             value: text.to_owned(),
-            known: values().map(|own| own.name.to_owned()).collect(),
+            known: no_quorum_policy_values()
+                .map(|own| own.name.to_owned())
+                .collect(),
         })
     }
 
     /// Looks up a policy by name, without a location.
     pub(crate) fn named(text: &str) -> Option<Self> {
-        let value = values().find(|own| own.name.eq_ignore_ascii_case(text))?;
+        let value = no_quorum_policy_values().find(|own| own.name.eq_ignore_ascii_case(text))?;
         Some(Self {
             value: value.name,
             span: None,
@@ -44,7 +46,7 @@ impl Policy {
     }
 }
 
-fn values() -> impl Iterator<Item = &'static facts::EnumValue> {
+fn no_quorum_policy_values() -> impl Iterator<Item = &'static facts::EnumValue> {
     let option = facts::cluster_option(NO_QUORUM_POLICY);
     option.into_iter().flat_map(|option| option.values)
 }

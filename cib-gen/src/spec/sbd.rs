@@ -5,7 +5,7 @@ use cib_model::value::{Duration, Scalar as _};
 use serde::Deserialize;
 use toml::Spanned;
 
-use super::file::table::{span, validated};
+use super::file::table::{span_from_range, validate_optional_value};
 use super::{Monitor, time};
 use crate::diagnostic::error::{Error, Problem};
 
@@ -47,8 +47,8 @@ const DISKS: [usize; 2] = [1, 3];
 
 const WRONG_COUNT: &str = "has the wrong number of disks: SBD can use one or three";
 
-pub(super) fn read(table: &Spanned<Table>, monitor: &Monitor) -> Result<Sbd, Error> {
-    let place = span(&table.span());
+pub(super) fn parse_sbd_table(table: &Spanned<Table>, monitor: &Monitor) -> Result<Sbd, Error> {
+    let place = span_from_range(&table.span());
     let wrong = |reason: &'static str| Problem::Sbd(reason).in_spec(Some(place));
     let table = table.get_ref();
     Ok(match (&table.devices, &table.watchdog_timeout) {
@@ -60,7 +60,10 @@ pub(super) fn read(table: &Spanned<Table>, monitor: &Monitor) -> Result<Sbd, Err
         (None, None) => return Err(wrong("has neither `devices` nor `watchdog-timeout`")),
         (Some(devices), None) => Sbd::Disks {
             devices: read_disks(devices)?,
-            message_wait: validated(table.message_wait.as_ref(), time::check_message_wait)?,
+            message_wait: validate_optional_value(
+                table.message_wait.as_ref(),
+                time::check_message_wait,
+            )?,
             monitor: monitor.clone(),
         },
         (None, Some(_)) if table.message_wait.is_some() => {
@@ -69,7 +72,8 @@ pub(super) fn read(table: &Spanned<Table>, monitor: &Monitor) -> Result<Sbd, Err
             ));
         }
         (None, Some(timeout)) => Sbd::Watchdog {
-            timeout: validated(Some(timeout), time::check_watchdog_timeout)?.unwrap_or_default(),
+            timeout: validate_optional_value(Some(timeout), time::check_watchdog_timeout)?
+                .unwrap_or_default(),
         },
     })
 }
@@ -77,16 +81,16 @@ pub(super) fn read(table: &Spanned<Table>, monitor: &Monitor) -> Result<Sbd, Err
 fn read_disks(devices: &Spanned<Vec<Spanned<String>>>) -> Result<Vec<String>, Error> {
     let mut paths: Vec<String> = Vec::new();
     for device in devices.get_ref() {
-        let path = validated(Some(device), check_disk)?.unwrap_or_default();
+        let path = validate_optional_value(Some(device), check_disk)?.unwrap_or_default();
         if paths.contains(&path) {
             let problem = Problem::Sbd("has the same disk twice");
-            return Err(problem.in_spec(Some(span(&device.span()))));
+            return Err(problem.in_spec(Some(span_from_range(&device.span()))));
         }
         paths.push(path);
     }
     if !DISKS.contains(&paths.len()) {
         let problem = Problem::Sbd(WRONG_COUNT);
-        return Err(problem.in_spec(Some(span(&devices.span()))));
+        return Err(problem.in_spec(Some(span_from_range(&devices.span()))));
     }
     Ok(paths)
 }

@@ -14,14 +14,14 @@ const NO_WAIT: &str = "is shorter than a second: both nodes would still fence at
 const SECOND: Duration = Duration::from_seconds(1);
 
 pub(crate) fn check_interval(text: &str) -> Result<(), Problem> {
-    check("monitor-interval", text, |time| {
+    check_duration("monitor-interval", text, |time| {
         let short = (time < SECOND).then_some("is shorter than a second");
         short.or((time > LONGEST).then_some(TOO_LONG))
     })
 }
 
 pub(crate) fn check_timeout(text: &str) -> Result<(), Problem> {
-    check("monitor-timeout", text, |time| {
+    check_duration("monitor-timeout", text, |time| {
         let short = "is shorter than the 20s that the agent recommends";
         let short = (time < MIN_TIMEOUT).then_some(short);
         short.or((time > LONGEST).then_some(TOO_LONG))
@@ -39,14 +39,14 @@ pub(crate) fn check_delay_max(text: &str) -> Result<(), Problem> {
 /// Validates `priority-fencing-delay`. It may exceed the default fencing timeout, which is raised for releases that
 /// count the delay.
 pub(crate) fn check_priority_delay(text: &str) -> Result<(), Problem> {
-    check("priority-fencing-delay", text, |time| {
+    check_duration("priority-fencing-delay", text, |time| {
         let short = (time < SECOND).then_some(NO_WAIT);
         short.or((time > LONGEST).then_some(TOO_LONG))
     })
 }
 
 fn check_wait(key: &'static str, text: &str) -> Result<(), Problem> {
-    check(key, text, |time| {
+    check_duration(key, text, |time| {
         if time < SECOND {
             Some(NO_WAIT)
         } else if time >= DEFAULT_FENCING_TIMEOUT {
@@ -58,7 +58,7 @@ fn check_wait(key: &'static str, text: &str) -> Result<(), Problem> {
 }
 
 pub(crate) fn check_fencing_timeout(text: &str) -> Result<(), Problem> {
-    check("fencing-timeout", text, |time| {
+    check_duration("fencing-timeout", text, |time| {
         let short = "is shorter than the 20s that the agent recommends";
         let short = (time < MIN_TIMEOUT).then_some(short);
         short.or((time > LONGEST).then_some(TOO_LONG))
@@ -74,14 +74,14 @@ pub(crate) fn check_watchdog_timeout(text: &str) -> Result<(), Problem> {
 }
 
 fn check_sbd(key: &'static str, text: &str) -> Result<(), Problem> {
-    check(key, text, |time| {
+    check_duration(key, text, |time| {
         let short = (time < SECOND).then_some("is shorter than a second");
         short.or((time > LONGEST).then_some(TOO_LONG))
     })
 }
 
 /// Accepts only a number with an optional unit. Pacemaker accepts more, but misreads it: `5month` is five minutes.
-fn check(
+fn check_duration(
     key: &'static str,
     text: &str,
     check_range: impl FnOnce(Duration) -> Option<&'static str>,

@@ -76,7 +76,7 @@ fn discovery_times_out_on_silent_host() {
     };
     assert_eq!(host.freeze().unwrap().code, 0);
     let both = ["--discover", HOST, "--discover", AGAIN];
-    let (ran, at_once) = host.counting("virsh", || discover(&host, &both));
+    let (ran, at_once) = host.with_peak_process_count("virsh", || discover(&host, &both));
     let silent = |uri| format!("no answer from `{uri}` within 20 seconds");
     refused(&ran, &[&silent(HOST), &silent(AGAIN)]);
     // Both ran in parallel, and no `virsh` process remains.

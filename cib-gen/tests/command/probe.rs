@@ -181,7 +181,7 @@ fn probe_checks_time_out_in_parallel() {
     let spec: String = spec
         .map(|(uri, guest)| hypervisor(uri, &format!("{guest:?}")))
         .collect();
-    let (ran, at_once) = host.counting("virsh", || probe(&host, &spec));
+    let (ran, at_once) = host.with_peak_process_count("virsh", || probe(&host, &spec));
     assert_eq!(ran.code, 1, "{ran:?}");
     for (node, uri) in guests.iter().zip(uris) {
         let expected = format!("CANNOT be fenced: `{uri}` does not answer within 20 seconds");

@@ -231,7 +231,7 @@ pub(crate) fn version(cib: &Cib<'_>) -> [u32; 3] {
     })
 }
 
-/// The kind of container file.
+/// The kind of file that bundles several files: a tar or zip archive, or supportconfig's `ha.txt`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ArchiveKind {
     /// A tar or zip archive.

@@ -33,7 +33,7 @@ pub(super) fn syntax_finding(flaw: &SyntaxError) -> Finding {
     Finding::new(subject, flaw.span, flaw.message.as_str()).help(flaw.help.as_str())
 }
 
-pub(super) fn malformed_companion(error: &XmlError) -> Finding {
+pub(super) fn malformed_libvirt_xml_finding(error: &XmlError) -> Finding {
     let subject = Subject::new("document", "");
     Finding::new(subject, error.span, error.message.as_str())
         .help("correct the XML here: libvirt reads nothing of a malformed document")

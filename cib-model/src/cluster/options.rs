@@ -311,7 +311,7 @@ impl<'c> Cluster<'c> {
     }
 
     /// Returns the default score of every node: zero, or `-INFINITY` in an opt-in cluster.
-    pub(crate) fn base_score(&self) -> Option<Score> {
+    pub(crate) fn default_node_score(&self) -> Option<Score> {
         let symmetric = self
             .is_symmetric()
             .or((!self.knows_options()).then_some(true))?;

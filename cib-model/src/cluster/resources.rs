@@ -43,7 +43,7 @@ pub struct ResolvedPrimitive<'c> {
     meta: PossibleSettings<'c>,
 }
 
-pub(crate) fn resolve<'c>(
+pub(crate) fn resolve_primitives<'c>(
     cib: &'c Cib<'c>,
     references: &References<'c>,
     agents: &[Agent],
@@ -80,7 +80,10 @@ pub(crate) fn resolve<'c>(
 }
 
 /// Collects the resource defaults from `rsc_defaults`.
-pub(crate) fn defaults<'c>(cib: &'c Cib<'c>, references: &References<'c>) -> SettingsByName<'c> {
+pub(crate) fn collect_rsc_defaults<'c>(
+    cib: &'c Cib<'c>,
+    references: &References<'c>,
+) -> SettingsByName<'c> {
     let configuration = cib.configuration.iter();
     let sections = configuration.filter_map(|it| it.rsc_defaults.as_ref());
     let sets = sections.flat_map(|section| &section.meta_attributes);

@@ -26,7 +26,7 @@ impl<'c> LayeredSets<'c> {
         sets.sort_by_key(|set| {
             let named =
                 first.is_some_and(|first| set.id.as_ref().is_some_and(|id| id.as_str() == first));
-            (!named, std::cmp::Reverse(score(set)))
+            (!named, std::cmp::Reverse(set_score(set)))
         });
         Self(sets)
     }
@@ -164,7 +164,7 @@ impl<'c> SettingsByName<'c> {
     }
 }
 
-fn score(set: &AttributeSet<'_>) -> Score {
+fn set_score(set: &AttributeSet<'_>) -> Score {
     let score = set.score.as_ref().and_then(|score| score.get().ok());
     score.unwrap_or(Score::ZERO)
 }

@@ -94,7 +94,7 @@ impl XmlRecovery {
     /// Returns a well-formed copy of the configuration. Returns `None` if the text has no configuration, if an error
     /// makes its meaning ambiguous, or if no recovery was needed.
     pub fn rest(&self) -> Option<&SourceFile> {
-        self.copies.last().map(EditedCopy::source)
+        self.copies.last().map(EditedCopy::edited_file)
     }
 
     /// Maps a span in the [recovered copy](Self::rest) back to the original text.

@@ -8,7 +8,7 @@ use crate::finding::Subject;
 
 /// Describes the agent and its resource or template for a message: "the agent `x` of `y`".
 pub(crate) fn describe_agent(primitive: &ResolvedPrimitive<'_>) -> String {
-    let (agent, id) = (primitive.agent_name(), subject(primitive).id);
+    let (agent, id) = (primitive.agent_name(), agent_subject(primitive).id);
     format!("the agent {} of {}", quote_value(&agent), quote_value(&id))
 }
 
@@ -22,7 +22,7 @@ pub(crate) fn describe_resource(primitive: &ResolvedPrimitive<'_>) -> String {
 }
 
 /// Returns the subject for the element that specifies the agent: the primitive or its template.
-pub(crate) fn subject(primitive: &ResolvedPrimitive<'_>) -> Subject {
+pub(crate) fn agent_subject(primitive: &ResolvedPrimitive<'_>) -> Subject {
     match primitive.template {
         Some(template) if primitive.primitive.kind.is_none() => {
             Subject::new("template", template.id.as_ref().map_or("", Attr::as_str))

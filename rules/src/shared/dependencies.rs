@@ -24,7 +24,7 @@ pub(crate) fn unmet_needs<'c>(cx: &Context<'c>, what: MissingConstraint) -> Vec<
     let needs = cx.needs();
     let unmet = needs
         .iter()
-        .filter(|need| missing_constraint(need) == Some(what));
+        .filter(|need| missing_constraint_kind(need) == Some(what));
     unmet
         .filter(|need| seen.insert(constraint_ends(cluster, need).map(ClusterResource::id)))
         .cloned()
@@ -32,7 +32,7 @@ pub(crate) fn unmet_needs<'c>(cx: &Context<'c>, what: MissingConstraint) -> Vec<
 }
 
 /// Returns the constraint that a dependency lacks. A missing colocation takes precedence over a missing order.
-fn missing_constraint(need: &Need<'_, '_>) -> Option<MissingConstraint> {
+fn missing_constraint_kind(need: &Need<'_, '_>) -> Option<MissingConstraint> {
     match (need.place, need.order) {
         (NeedPlace::Missing | NeedPlace::AnyRole(_), _) => Some(MissingConstraint::Colocation),
         (NeedPlace::Ensured, NeedOrder::Ensured) => None,

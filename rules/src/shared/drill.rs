@@ -45,7 +45,7 @@ pub(crate) fn placement_after<'c>(
 }
 
 /// Returns the nodes and roles of a primitive's running instances, promoted ones first.
-pub(crate) fn nodes_of<'c>(
+pub(crate) fn running_instances<'c>(
     placement: &Placement<'c>,
     resource: &str,
 ) -> Vec<(&'c str, InstanceRole)> {

@@ -18,7 +18,7 @@ pub(crate) enum Lifetime {
 }
 
 /// Reports each node whose boolean `attribute` is unconditionally true. `message` gets the name of the node.
-pub(crate) fn report_nodes_with(
+pub(crate) fn report_nodes_with_attribute(
     cx: &mut Context<'_>,
     attribute: &'static str,
     help: &str,
@@ -35,7 +35,10 @@ pub(crate) fn report_nodes_with(
     let cluster = cx.cluster;
     let mut reported = HashSet::new();
     for node in cluster.nodes().unwrap_or_default() {
-        if let Some(setting) = cluster.node_attribute(node, attribute).filter(is_on) {
+        if let Some(setting) = cluster
+            .node_attribute(node, attribute)
+            .filter(is_unconditionally_true)
+        {
             reported.insert(node.name.to_ascii_lowercase());
             let finding = found(&node.name, &setting, Lifetime::Permanent);
             cx.report(finding.fix_by_removing(cluster, setting.pair, Safety::Manual));
@@ -44,7 +47,7 @@ pub(crate) fn report_nodes_with(
     for status in cluster.node_statuses() {
         if let Some(setting) = cluster
             .transient_attribute(&status, attribute)
-            .filter(is_on)
+            .filter(is_unconditionally_true)
             && !reported.contains(&status.name.to_ascii_lowercase())
         {
             cx.report(found(status.name, &setting, Lifetime::Transient));
@@ -52,6 +55,6 @@ pub(crate) fn report_nodes_with(
     }
 }
 
-fn is_on(setting: &Setting<'_>) -> bool {
+fn is_unconditionally_true(setting: &Setting<'_>) -> bool {
     Boolean::read(setting.value.as_str()) == Ok(true) && !setting.conditional
 }

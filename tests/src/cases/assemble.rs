@@ -162,7 +162,7 @@ fn parse_elements(marked: &str) -> Option<Vec<Element>> {
     let mut elements = Vec::new();
     for node in document.root_element().children() {
         if node.is_element() {
-            let end = end_in_marked(marked, node.range().end - "<case>".len());
+            let end = end_offset_with_markers(marked, node.range().end - "<case>".len());
             elements.push(classify_element(&node, &marked[start..end])?);
             start = end;
         } else if !node.is_comment() && !node.text().unwrap_or_default().trim().is_empty() {
@@ -173,7 +173,7 @@ fn parse_elements(marked: &str) -> Option<Vec<Element>> {
 }
 
 /// Converts an end offset in the text without `«»` markers to one in the marked text, including a closing marker.
-fn end_in_marked(marked: &str, end: usize) -> usize {
+fn end_offset_with_markers(marked: &str, end: usize) -> usize {
     let mut plain = 0;
     for (at, character) in marked.char_indices() {
         let is_mark = matches!(character, '«' | '»');

@@ -123,7 +123,7 @@ impl Containers {
 
     /// Prepares to run a program on the first hypervisor.
     pub fn on_hypervisor(&self, program: impl AsRef<OsStr>) -> Invocation {
-        self.on_host(&site::hypervisor(0), program)
+        self.on_host(&site::hypervisor_name(0), program)
     }
 
     /// Prepares to run a program on the named hypervisor, such as `h1`. The exit code is not 0 if the hypervisor is

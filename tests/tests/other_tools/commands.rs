@@ -37,7 +37,7 @@ fn make_editable(mut cib: String) -> String {
 }
 
 /// Returns the number of findings of the rule, and the command suggested for the first.
-fn count_and_command(
+fn finding_count_and_suggested_command(
     rule: &'static Rule,
     example: &Example,
     cib: &str,
@@ -85,10 +85,10 @@ fn try_command(
         r#"provider="example" type="database""#,
         r#"provider="pacemaker" type="Stateful""#,
     );
-    let is_the_same = count_and_command(rule, example, &installed, tool)
-        == count_and_command(rule, example, &cib, tool);
+    let is_the_same = finding_count_and_suggested_command(rule, example, &installed, tool)
+        == finding_count_and_suggested_command(rule, example, &cib, tool);
     let cib = if is_the_same { installed } else { cib };
-    let (before, command) = count_and_command(rule, example, &cib, tool);
+    let (before, command) = finding_count_and_suggested_command(rule, example, &cib, tool);
     let command = command.filter(|_| schema != "none")?;
     let file = CibFile::with(cib.as_bytes()).unwrap();
     let home = tempfile::tempdir().unwrap();
@@ -99,7 +99,8 @@ fn try_command(
         .run()
         .unwrap();
     *count += 1;
-    let (after, _) = count_and_command(rule, example, &file.text().unwrap(), tool);
+    let (after, _) =
+        finding_count_and_suggested_command(rule, example, &file.text().unwrap(), tool);
     // A new fence device has placeholders, so it is only a first step if fencing is disabled.
     let is_a_step = command.contains("ip=ADDRESS") && after == before;
     let is_fixed = ran.code == 0 && (after < before || is_a_step);

@@ -43,7 +43,7 @@ fn differing_rules(one: &FindingCounts, other: &FindingCounts) -> BTreeSet<&'sta
     all.filter(differs).map(|(rule, _)| *rule).collect()
 }
 
-fn has_reason(rule: &str) -> bool {
+fn is_known_difference(rule: &str) -> bool {
     REASONS.iter().any(|(known, _)| *known == rule)
 }
 
@@ -63,7 +63,7 @@ fn output_of_five_releases_matches_xml_findings() {
         for release in releases {
             let text = read(&format!("crm-{release}-{cib}.txt"));
             let mut differing = differing_rules(&expected, &count_findings(cib, &text));
-            differing.retain(|rule| !has_reason(rule));
+            differing.retain(|rule| !is_known_difference(rule));
             assert!(differing.is_empty(), "{cib}, {release}: {differing:?}");
         }
     }
@@ -81,8 +81,8 @@ fn installed_crmsh_output_matches_xml_findings() {
     };
     let step = sample_or_full(files.len().div_ceil(SAMPLE_SIZE), 1);
     let files: Vec<_> = files.iter().step_by(step).collect();
-    let crm = CachedPrinter::new(Tool::Crm, show, is_complete);
-    let compared = parallel_filter_map(&files, |file| compare(&crm, file));
+    let crm = CachedPrinter::new(Tool::Crm, crm_configure_show, showed_whole_configuration);
+    let compared = parallel_filter_map(&files, |file| compare_xml_and_crm_findings(&crm, file));
     let same = compared.iter().filter(|(_, rules)| rules.is_empty());
     println!(
         "{} of {} configurations were shown; {} of these have the same findings as their XML",
@@ -95,7 +95,7 @@ fn installed_crmsh_output_matches_xml_findings() {
         println!("{rule} differs in {}: {reason}", others.count());
     }
     let unknown = compared.iter().flat_map(|(name, rules)| {
-        let unknown = rules.iter().filter(|rule| !has_reason(rule));
+        let unknown = rules.iter().filter(|rule| !is_known_difference(rule));
         unknown.map(move |rule| format!("{name}: {rule}"))
     });
     let unknown: Vec<_> = unknown.collect();
@@ -106,20 +106,23 @@ fn installed_crmsh_output_matches_xml_findings() {
     }
 }
 
-fn show(cib: &Path) -> Invocation {
+fn crm_configure_show(cib: &Path) -> Invocation {
     let crm = Invocation::new("crm").env("CIB_file", cib);
     crm.args(["configure", "show"])
 }
 
 /// Returns whether crmsh showed the whole configuration. Release 4.4.1 crashes on some bundles, and rejects schemas
 /// newer than the installed Pacemaker.
-fn is_complete(ran: &RunOutput) -> bool {
+fn showed_whole_configuration(ran: &RunOutput) -> bool {
     !ran.stderr.contains("Traceback") && !ran.stdout.trim().is_empty()
 }
 
 /// Returns a configuration's name and the rules whose findings differ in its crm output, or `None` if crmsh cannot show
 /// it.
-fn compare(crm: &CachedPrinter, file: &CorpusFile) -> Option<(String, BTreeSet<&'static str>)> {
+fn compare_xml_and_crm_findings(
+    crm: &CachedPrinter,
+    file: &CorpusFile,
+) -> Option<(String, BTreeSet<&'static str>)> {
     let name = file.path.file_stem()?.to_string_lossy().into_owned();
     let xml = String::from_utf8(file.bytes.clone()).ok()?;
     let text = crm.show(file)?;

@@ -69,7 +69,7 @@ fn agent_findings_agree_with_crmsh() {
         return announce(what, CRMSH);
     }
     let (count, per_agent) = sample_or_full(SAMPLE_SIZE, ALL);
-    let agents = metadata::agents(count);
+    let agents = metadata::sample_installed_agents(count);
     assert!(agents.len() >= 60, "{} agents", agents.len());
     let documents = [
         Cases::with_mistakes(&agents, per_agent),
@@ -102,5 +102,5 @@ fn crmsh_complaints(cases: &Cases) -> BTreeSet<Complaint> {
         .args(["-F", "configure", "verify"])
         .limit(LIMIT);
     let ran = verify.run().unwrap();
-    complaints::read(&format!("{}\n{}", ran.stdout, ran.stderr))
+    complaints::parse_complaints(&format!("{}\n{}", ran.stdout, ran.stderr))
 }

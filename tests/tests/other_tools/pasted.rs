@@ -51,7 +51,7 @@ fn recorded_by_script(text: &str) -> String {
 }
 
 /// Adds color codes as crm does.
-fn coloured(text: &str) -> String {
+fn add_colour_codes(text: &str) -> String {
     let lines = text.lines().map(|line| match line.split_once(' ') {
         Some((word, rest)) => format!("\u{1b}[32m{word}\u{1b}(B\u{1b}[m {rest}\n"),
         None => format!("{line}\n"),
@@ -103,7 +103,7 @@ fn pasted_variants(text: &str) -> Vec<(&'static str, String)> {
         ),
         ("a terminal", wrapped_by_terminal(text)),
         ("script", recorded_by_script(text)),
-        ("colours", coloured(text)),
+        ("colours", add_colour_codes(text)),
         ("empty lines", text.replace('\n', "\n\n")),
     ]
 }

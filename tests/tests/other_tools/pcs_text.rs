@@ -73,7 +73,7 @@ fn extra_findings(one: &FindingCounts, other: &FindingCounts) -> BTreeMap<&'stat
     more
 }
 
-fn by_rule(found: &FindingCounts) -> FindingCounts {
+fn sum_counts_by_rule(found: &FindingCounts) -> FindingCounts {
     let mut counts = FindingCounts::new();
     for ((rule, _), count) in found {
         *counts.entry((*rule, String::new())).or_default() += count;
@@ -81,7 +81,7 @@ fn by_rule(found: &FindingCounts) -> FindingCounts {
     counts
 }
 
-fn has_reason(rule: &str) -> bool {
+fn is_known_difference(rule: &str) -> bool {
     REASONS.iter().any(|(known, _)| *known == rule)
 }
 
@@ -98,12 +98,12 @@ fn output_of_many_releases_adds_no_findings() {
         let found = count_findings(&name, &read(&name));
         // Some pcs 0.9 releases do not show constraint ids.
         let (found, expected) = if name.contains("0.9.162") {
-            (by_rule(&found), by_rule(&expected))
+            (sum_counts_by_rule(&found), sum_counts_by_rule(&expected))
         } else {
             (found, expected.clone())
         };
         let mut more = extra_findings(&found, &expected);
-        more.retain(|rule, _| !has_reason(rule));
+        more.retain(|rule, _| !is_known_difference(rule));
         // cib-lint does not apply `pcs node attribute`, and reports that.
         let ignored = read(&name).matches("pcs -- node attribute").count();
         assert_eq!(
@@ -131,8 +131,8 @@ fn installed_pcs_output_adds_no_findings() {
     };
     let step = sample_or_full(files.len().div_ceil(SAMPLE_SIZE), 1);
     let files: Vec<_> = files.iter().step_by(step).collect();
-    let pcs = CachedPrinter::new(Tool::Pcs, show, is_complete);
-    let compared = parallel_filter_map(&files, |file| compare(&pcs, file));
+    let pcs = CachedPrinter::new(Tool::Pcs, pcs_config, showed_whole_configuration);
+    let compared = parallel_filter_map(&files, |file| compare_xml_and_pcs_findings(&pcs, file));
     let all: usize = compared.iter().map(|it| it.in_xml).sum();
     let less: usize = compared.iter().flat_map(|it| it.less.values()).sum();
     println!(
@@ -151,7 +151,10 @@ fn installed_pcs_output_adds_no_findings() {
         println!("{rule} finds {count} less: pcs does not show {reason}");
     }
     let more = compared.iter().flat_map(|it| {
-        let more = it.more.iter().filter(|(rule, _)| !has_reason(rule));
+        let more = it
+            .more
+            .iter()
+            .filter(|(rule, _)| !is_known_difference(rule));
         more.map(move |(rule, count)| format!("{}: {count} {rule}", it.name))
     });
     let more: Vec<_> = more.collect();
@@ -170,18 +173,18 @@ struct Comparison {
     less: BTreeMap<&'static str, usize>,
 }
 
-fn show(cib: &Path) -> Invocation {
+fn pcs_config(cib: &Path) -> Invocation {
     Invocation::new("pcs").arg("-f").arg(cib).arg("config")
 }
 
 /// Returns whether pcs showed the whole configuration. Release 0.11.5 crashes on templates, and rejects schemas newer
 /// than the installed Pacemaker.
-fn is_complete(ran: &RunOutput) -> bool {
+fn showed_whole_configuration(ran: &RunOutput) -> bool {
     ran.code == 0 && ran.stdout.contains("\nCluster Properties:")
 }
 
 /// Compares the findings in a configuration and its pcs output. Returns `None` if pcs cannot show it.
-fn compare(pcs: &CachedPrinter, file: &CorpusFile) -> Option<Comparison> {
+fn compare_xml_and_pcs_findings(pcs: &CachedPrinter, file: &CorpusFile) -> Option<Comparison> {
     let name = file.path.file_stem()?.to_string_lossy().into_owned();
     let text = pcs.show(file)?;
     let in_xml = count_findings(&name, &String::from_utf8(file.bytes.clone()).ok()?);

@@ -51,7 +51,7 @@ impl Version {
         }
     }
 
-    fn later(self, updates: u32) -> Self {
+    fn plus_num_updates(self, updates: u32) -> Self {
         let num_updates = self.num_updates + updates;
         Self {
             num_updates,
@@ -242,7 +242,7 @@ fn offline_replace_accepts_same_epoch_with_later_update() {
         num_updates: 30,
     };
     let file = CibFile::with(document(base, "base").as_bytes()).unwrap();
-    let ours = document(base.later(10_000), "ours");
+    let ours = document(base.plus_num_updates(10_000), "ours");
     assert_eq!(file.replace(ours).unwrap().code, 0);
     let text = file.text().unwrap();
     assert!(has_mark(&text, "ours"));
@@ -270,7 +270,9 @@ fn offline_replace_fails_after_concurrent_change() {
         Version::from_cib(&file.text().unwrap()).epoch,
         base.epoch + 1
     );
-    let refused = file.replace(document(base.later(10_000), "ours")).unwrap();
+    let refused = file
+        .replace(document(base.plus_num_updates(10_000), "ours"))
+        .unwrap();
     assert_eq!(refused.code, UPDATE_TOO_OLD, "{refused:?}");
     let text = file.text().unwrap();
     assert!(text.contains("theirs") && !has_mark(&text, "ours"));
@@ -290,7 +292,7 @@ fn live_replace_checks_the_version() {
     assert_eq!(refused.code, UPDATE_TOO_OLD, "{refused:?}");
 
     // With a margin for status updates, the same document is accepted.
-    let accepted = replace_live(&cluster, document(base.later(10_000), "ours"));
+    let accepted = replace_live(&cluster, document(base.plus_num_updates(10_000), "ours"));
     assert_eq!(accepted.code, 0, "{accepted:?}");
     wait_until_idle(&cluster);
     let text = cluster.cib().unwrap();
@@ -302,7 +304,7 @@ fn live_replace_checks_the_version() {
         .run("cibadmin", &["--modify", "--xml-pipe"], property("theirs"))
         .unwrap();
     assert_eq!(changed.code, 0, "{changed:?}");
-    let refused = replace_live(&cluster, document(base.later(10_000), "late"));
+    let refused = replace_live(&cluster, document(base.plus_num_updates(10_000), "late"));
     assert_eq!(refused.code, UPDATE_TOO_OLD, "{refused:?}");
     let text = cluster.cib().unwrap();
     assert!(text.contains("theirs") && !has_mark(&text, "late"));

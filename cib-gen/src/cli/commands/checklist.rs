@@ -12,7 +12,7 @@ pub(in crate::cli) fn run(
     let context = files.context(None);
     let (spec, file) = arguments.source.read(&context)?;
     let list = checklist(&spec, &context)
-        .map_err(|error| Failure::located(error, file.as_ref(), &context))?;
+        .map_err(|error| Failure::from_input_error(error, file.as_ref(), &context))?;
     let secrets = input_secrets(file.as_ref(), &context);
     for note in list.notes.iter().filter(|note| note.is_warning()) {
         messages.note(note, &secrets);

@@ -26,7 +26,7 @@ pub(in crate::cli) fn run(
     let (spec, file) = arguments.source.read(&context)?;
     let spec = arguments.apply_merge_flags(spec);
     let generated = generate(&spec, &context)
-        .map_err(|error| Failure::located(error, file.as_ref(), &context))?;
+        .map_err(|error| Failure::from_input_error(error, file.as_ref(), &context))?;
     let secrets = input_secrets(file.as_ref(), &context);
     let findings = findings::relevant_findings(&generated, context.corosync);
     if let Some(error) = findings.iter().find(|finding| finding.is_fatal) {
@@ -47,12 +47,15 @@ pub(in crate::cli) fn run(
         let color = use_color(color, io::stdout().is_terminal());
         render_diff(context.base, &generated, color).into_bytes()
     } else {
-        let text = arguments.output.text(&generated, context.base, messages);
-        let text = text.map_err(|error| Failure::located(error, file.as_ref(), &context))?;
+        let text = arguments
+            .output
+            .render_result(&generated, context.base, messages);
+        let text =
+            text.map_err(|error| Failure::from_input_error(error, file.as_ref(), &context))?;
         arguments.output.write_or_return(text, context.base)?
     };
     if !arguments.quiet {
-        for (heading, text) in summary::lines(&generated, &context) {
+        for (heading, text) in summary::summary_lines(&generated, &context) {
             messages.summary(heading, text, &secrets);
         }
     }

@@ -32,7 +32,7 @@ pub(in crate::cli) fn run(
 ) -> Result<CommandOutput, Failure> {
     let nothing = ClusterContext::default();
     let (spec, file) = arguments.source.read(&nothing)?;
-    let located = |error| Failure::located(error, file.as_ref(), &nothing);
+    let located = |error| Failure::from_input_error(error, file.as_ref(), &nothing);
     let plan = plan(&spec, &nothing).map_err(located)?;
     if !is_root() {
         messages.warning("this probe does not run as root: the cluster fences as root, with root's keys, and may get other results");
@@ -46,7 +46,7 @@ pub(in crate::cli) fn run(
     replies.extend(run_checks(&probe::details(&spec, &plan, &replies), &bar));
     bar.finish_and_clear();
     let verdicts = probe::verdicts(&spec, &plan, &replies);
-    let found: Vec<_> = verdicts.iter().flat_map(obstacles).collect();
+    let found: Vec<_> = verdicts.iter().flat_map(verdict_obstacles).collect();
     let helps: BTreeSet<_> = found
         .iter()
         .filter_map(|obstacle| obstacle.help.as_deref())
@@ -80,7 +80,7 @@ fn verdict_row(verdict: &Verdict) -> [String; 4] {
     ]
 }
 
-fn obstacles(verdict: &Verdict) -> impl Iterator<Item = &Obstacle> {
+fn verdict_obstacles(verdict: &Verdict) -> impl Iterator<Item = &Obstacle> {
     verdict.problem.iter().chain(&verdict.second_level)
 }
 

@@ -25,10 +25,10 @@ fn spec_from_configuration(
     arguments: &SpecArguments,
     messages: &mut Messages,
 ) -> Result<String, Failure> {
-    let source = input::file(file)?;
+    let source = input::read_nonempty_file(file)?;
     let recovered = recover(&source, arguments.pacemaker);
     let context = ClusterContext::of(&source);
-    let recovered = recovered.map_err(|error| Failure::located(error, None, &context))?;
+    let recovered = recovered.map_err(|error| Failure::from_input_error(error, None, &context))?;
     let secrets = input_secrets(None, &context);
     for note in &recovered.notes {
         messages.note(note, &secrets);

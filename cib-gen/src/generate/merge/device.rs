@@ -12,7 +12,7 @@ use crate::plan::{DELAY, Device, Parameter, current_delay};
 
 impl<'c> Merge<'_, 'c> {
     /// Updates the planned parameters and the monitor of an existing device. The user's other settings are kept.
-    pub(super) fn update(&mut self, device: &Device) {
+    pub(super) fn update_device(&mut self, device: &Device) {
         let Some(own) = self.base.cluster.fence_device(&device.id) else {
             return;
         };
@@ -52,7 +52,7 @@ impl<'c> Merge<'_, 'c> {
         let setting = cluster.device_parameter(own, &parameter.name);
         if parameter.name == DELAY {
             return device.targets.iter().all(|target| {
-                let wanted = parameter.delay_of(&target.node, cluster.version);
+                let wanted = parameter.base_delay_for_node(&target.node, cluster.version);
                 match current_delay(cluster, own, &target.node) {
                     None => setting.is_none() && wanted == Duration::ZERO,
                     current => current == Some(wanted),
@@ -73,8 +73,8 @@ impl<'c> Merge<'_, 'c> {
     fn set_parameter(&mut self, own: &FenceDevice<'c>, device: &Device, parameter: &Parameter) {
         let primitive = own.resource.primitive;
         let setting = self.base.cluster.device_parameter(own, &parameter.name);
-        let setting =
-            setting.filter(|setting| is_within(setting.pair.place.whole, primitive.place.whole));
+        let setting = setting
+            .filter(|setting| is_span_within(setting.pair.place.whole, primitive.place.whole));
         match (setting, &parameter.value) {
             (Some(setting), Some(value)) => self.edits.set(setting.value, value),
             (Some(setting), None) => self.edits.remove(setting.pair.place),
@@ -99,14 +99,14 @@ impl<'c> Merge<'_, 'c> {
         if let Some(set) = plain {
             return self.add_pair(set, &device.id, name, value);
         }
-        let set = elements::parameters_with(&device.id, &[(name, value)], &mut self.ids);
+        let set = elements::build_instance_attributes(&device.id, &[(name, value)], &mut self.ids);
         self.add(primitive.place, set.to_xml("instance_attributes"));
     }
 
     fn update_monitor(&mut self, primitive: &'c Primitive<'c>, device: &Device) {
         let Some(own) = primitive_monitor(primitive) else {
             let monitor =
-                elements::monitor(&device.id, &device.monitor, &mut self.ids).to_xml("op");
+                elements::build_monitor(&device.id, &device.monitor, &mut self.ids).to_xml("op");
             match primitive
                 .operations
                 .iter()
@@ -149,7 +149,7 @@ impl<'c> Merge<'_, 'c> {
     }
 
     /// Ensures that the device is banned from a node that it fences.
-    pub(super) fn ban(&mut self, device: &Device, node: &str) {
+    pub(super) fn ensure_ban(&mut self, device: &Device, node: &str) {
         let cluster = &self.base.cluster;
         if ban::is_banned(cluster, device, node) {
             return;
@@ -162,7 +162,7 @@ impl<'c> Merge<'_, 'c> {
                 .edits
                 .set_or_add(own.place, own.score.as_ref(), "score", &ban);
         }
-        let ban = elements::ban(device, node, &mut self.ids);
+        let ban = elements::build_ban(device, node, &mut self.ids);
         self.sections.constraints.push(ban.to_xml("rsc_location"));
     }
 }
@@ -186,6 +186,6 @@ fn same_duration<T: Scalar<Value = Duration>>(attr: Option<&Attr<'_, T>>, wanted
     own.is_some() && own == Duration::read(wanted).ok()
 }
 
-fn is_within(inner: Span, outer: Span) -> bool {
+fn is_span_within(inner: Span, outer: Span) -> bool {
     outer.start() <= inner.start() && inner.end() <= outer.end()
 }

@@ -28,20 +28,20 @@ impl<'b, 'c> Merge<'b, 'c> {
         }
     }
 
-    pub(super) fn device(&mut self, device: &Device) {
+    pub(super) fn merge_device(&mut self, device: &Device) {
         if device.exists {
-            self.update(device);
+            self.update_device(device);
             self.remove_obsolete_bans(device);
         } else {
-            let primitive = elements::primitive(device, &mut self.ids);
+            let primitive = elements::build_primitive(device, &mut self.ids);
             self.sections.resources.push(primitive.to_xml("primitive"));
         }
         for node in &device.bans {
-            self.ban(device, node);
+            self.ensure_ban(device, node);
         }
     }
 
-    pub(super) fn options(&mut self, options: &[ClusterOption]) {
+    pub(super) fn merge_options(&mut self, options: &[ClusterOption]) {
         if options.is_empty() {
             return;
         }
@@ -69,7 +69,7 @@ impl<'b, 'c> Merge<'b, 'c> {
         name: &str,
         value: &str,
     ) {
-        let pair = elements::pair(owner, name, value, &mut self.ids);
+        let pair = elements::build_nvpair(owner, name, value, &mut self.ids);
         self.add(set.place, pair.to_xml("nvpair"));
     }
 
@@ -83,11 +83,11 @@ impl<'b, 'c> Merge<'b, 'c> {
         let attr = cib.num_updates.as_ref();
         self.edits
             .set_or_add(cib.place, attr, "num_updates", &updates.to_string());
-        self.status();
+        self.keep_only_offline_states();
     }
 
     /// Reduces the status section to the states of offline nodes, which the cluster cannot rebuild.
-    pub(super) fn status(&mut self) {
+    pub(super) fn keep_only_offline_states(&mut self) {
         let cib = self.base.cluster.cib;
         let kept = status::offline_states(cib);
         let is_bare = kept.node_states.is_empty();

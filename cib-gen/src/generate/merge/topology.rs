@@ -8,9 +8,9 @@ use crate::plan::Level;
 
 impl Merge<'_, '_> {
     /// Adds a level, or updates the devices of one that cib-gen created. Its target and index never change.
-    pub(super) fn level(&mut self, level: &Level) {
+    pub(super) fn merge_level(&mut self, level: &Level) {
         if !level.exists {
-            let element = elements::level(level).to_xml("fencing-level");
+            let element = elements::build_level(level).to_xml("fencing-level");
             return self.sections.fencing_topology.push(element);
         }
         let mut known = self.base.cluster.cib.fencing_levels();

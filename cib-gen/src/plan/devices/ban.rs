@@ -6,13 +6,13 @@ use cib_model::cluster::{LocationScore, PlacementScore};
 use cib_model::value::Score;
 
 use crate::base::ids;
-use crate::base::membership::{Membership, node_or_unlisted};
+use crate::base::membership::{Membership, node_or_assumed_member};
 use crate::diagnostic::note::Note;
 use crate::plan::device::Device;
 
 /// Whether any constraint in the base bans the device from the node.
 pub(crate) fn is_banned(cluster: &Cluster<'_>, device: &Device, node: &str) -> bool {
-    placement(cluster, device, node).is_some_and(|placement| placement.is_banned())
+    existing_location_score(cluster, device, node).is_some_and(|placement| placement.is_banned())
 }
 
 /// Whether cib-gen created this constraint to ban the device from the node, regardless of its current score.
@@ -50,7 +50,8 @@ pub(in crate::plan) fn note_overruled_constraints(
     let bans = devices.iter();
     let bans = bans.flat_map(|device| device.bans.iter().map(move |node| (device, node)));
     for (device, node) in bans {
-        let Some(placement) = placement(cluster, device, node).filter(|own| !own.is_banned())
+        let Some(placement) =
+            existing_location_score(cluster, device, node).filter(|own| !own.is_banned())
         else {
             continue;
         };
@@ -74,7 +75,11 @@ pub(in crate::plan) fn note_overruled_constraints(
 }
 
 /// Returns the location score of an existing device on a node.
-fn placement<'c>(cluster: &Cluster<'c>, device: &Device, node: &str) -> Option<PlacementScore<'c>> {
+fn existing_location_score<'c>(
+    cluster: &Cluster<'c>,
+    device: &Device,
+    node: &str,
+) -> Option<PlacementScore<'c>> {
     let own = device.existing_device(cluster)?;
-    Some(cluster.placement(&own.resource, &node_or_unlisted(cluster, node)))
+    Some(cluster.placement(&own.resource, &node_or_assumed_member(cluster, node)))
 }

@@ -6,7 +6,7 @@ use crate::diagnostic::error::{Error, Problem};
 use crate::plan::device::Device;
 
 /// Returns an error for the first parameter with which a device is certain to fail.
-pub(in crate::plan) fn check(devices: &[Device]) -> Result<(), Error> {
+pub(in crate::plan) fn check_connection_parameters(devices: &[Device]) -> Result<(), Error> {
     for device in devices {
         let parameters = device.parameters.iter();
         let parameters = parameters.filter_map(|it| Some((it.name.as_str(), it.value.as_deref()?)));

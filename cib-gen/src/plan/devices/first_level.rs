@@ -10,7 +10,7 @@ use crate::plan::existing::matching;
 use crate::spec::{Guest, Hypervisor, Spec};
 
 /// Adds the devices of all guests.
-pub(in crate::plan) fn add(
+pub(in crate::plan) fn add_guest_devices(
     spec: &Spec,
     membership: &Membership<'_, '_>,
     ids: &mut Ids,
@@ -52,14 +52,20 @@ fn wanted_devices(spec: &Spec) -> Vec<WantedDevice<'_>> {
 
 impl WantedDevice<'_> {
     fn plan_device(&self, membership: &Membership<'_, '_>, ids: &mut Ids) -> Result<Device, Error> {
-        let targets = self.guests.iter().map(|guest| target(guest, membership));
+        let targets = self
+            .guests
+            .iter()
+            .map(|guest| target_from_guest(guest, membership));
         let mut targets = targets.collect::<Result<Vec<_>, _>>()?;
         let name = self.id_stem(&targets).to_owned();
         let cluster = membership.cluster;
         let known = match cluster {
-            Some(cluster) => {
-                matching::find((self.spec, self.hypervisor), &name, &targets, cluster)?
-            }
+            Some(cluster) => matching::find_matching_device(
+                (self.spec, self.hypervisor),
+                &name,
+                &targets,
+                cluster,
+            )?,
             None => None,
         };
         let (known, foreign) = known.map_or((None, None), |known| (Some(known.id), known.foreign));
@@ -79,7 +85,7 @@ impl WantedDevice<'_> {
             foreign,
             id: known.unwrap_or_else(|| ids.take(&ids::device_id(&name))),
             agent: self.hypervisor.agent.name().to_owned(),
-            parameters: parameters::parameters(self.hypervisor, &targets, current),
+            parameters: parameters::agent_parameters(self.hypervisor, &targets, current),
             monitor: monitor.clone(),
             bans: own.map(|target| target.node.clone()).collect(),
             targets,
@@ -96,7 +102,7 @@ impl WantedDevice<'_> {
 }
 
 /// Converts a guest to a target, with the cluster's spelling of the node name.
-pub(in crate::plan) fn target(
+pub(in crate::plan) fn target_from_guest(
     guest: &Guest,
     membership: &Membership<'_, '_>,
 ) -> Result<Target, Error> {

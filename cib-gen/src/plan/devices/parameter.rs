@@ -71,7 +71,7 @@ impl Parameter {
     }
 
     /// Interprets the value as [`DELAY`], and returns the delay for this node.
-    pub(crate) fn delay_of(&self, node: &str, version: Version) -> Duration {
+    pub(crate) fn base_delay_for_node(&self, node: &str, version: Version) -> Duration {
         let value = self.value.as_deref();
         value.map_or(Duration::ZERO, |value| base_delay(value, node, version))
     }

@@ -12,7 +12,7 @@ use crate::spec::{ADDRESS, Hypervisor, are_generated_ssh_options};
 const IDENTITY_FILE: &str = "identity_file";
 
 /// Returns the agent's connection and target parameters, without delays. `own` is the existing device, if any.
-pub(in crate::plan) fn parameters(
+pub(in crate::plan) fn agent_parameters(
     hypervisor: &Hypervisor,
     targets: &[Target],
     own: Option<(&Cluster<'_>, &FenceDevice<'_>)>,

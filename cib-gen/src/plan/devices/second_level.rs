@@ -3,7 +3,7 @@
 use cib_model::Cluster;
 use cib_model::cluster::FenceDevice;
 
-use super::first_level::target;
+use super::first_level::target_from_guest;
 use super::parameter::{HOST_LIST, HOST_MAP, Parameter};
 use super::parameters::host_map;
 use crate::base::ids::{self, Ids};
@@ -15,7 +15,7 @@ use crate::plan::existing::matching;
 use crate::spec::{Hypervisor, Monitor, SBD_AGENT, SBD_NAME, Sbd, SecondLevel, Spec};
 
 /// Appends the second-level devices to the first-level ones.
-pub(in crate::plan) fn add(
+pub(in crate::plan) fn add_second_level_devices(
     spec: &Spec,
     membership: &Membership<'_, '_>,
     ids: &mut Ids,
@@ -71,7 +71,7 @@ fn hypervisor_device<'s>(
 ) -> Result<WantedDevice<'s>, Error> {
     let guests = spec.guests.iter();
     let guests = guests.filter(|guest| spec.hypervisor_of(guest).is_same_machine_as(hypervisor));
-    let targets = guests.map(|guest| target(guest, membership));
+    let targets = guests.map(|guest| target_from_guest(guest, membership));
     let targets = targets.collect::<Result<Vec<_>, _>>()?;
     let own = second.parameters.iter();
     let mut parameters: Vec<_> = own
@@ -95,7 +95,10 @@ fn sbd_device<'s>(
     monitor: &Monitor,
     membership: &Membership<'_, '_>,
 ) -> Result<WantedDevice<'s>, Error> {
-    let targets = spec.guests.iter().map(|guest| target(guest, membership));
+    let targets = spec
+        .guests
+        .iter()
+        .map(|guest| target_from_guest(guest, membership));
     let targets = targets.collect::<Result<Vec<_>, _>>()?;
     let mut parameters = vec![Parameter::new("devices", disks.join(","))];
     parameters.extend(target_parameters(&targets, None));
@@ -163,7 +166,7 @@ impl WantedDevice<'_> {
             else {
                 continue;
             };
-            match reuse_obstacle(device, cluster, is_ours, owned.is_some()) {
+            match reason_not_reusable(device, cluster, is_ours, owned.is_some()) {
                 None => owned = Some(device.id().to_owned()),
                 Some(reason) => return Err(matching::foreign_device_error(device, node, reason)),
             }
@@ -179,7 +182,7 @@ impl WantedDevice<'_> {
 }
 
 /// Returns the reason why a matching device cannot be reused, or `None` if it can.
-fn reuse_obstacle(
+fn reason_not_reusable(
     device: &FenceDevice<'_>,
     cluster: &Cluster<'_>,
     is_ours: bool,

@@ -35,7 +35,11 @@ pub(in crate::plan) fn keep_existing_targets(
 }
 
 /// Adds a note for each target that is not in the specification.
-pub(in crate::plan) fn note_left_behind(devices: &[Device], spec: &Spec, notes: &mut Vec<Note>) {
+pub(in crate::plan) fn note_targets_not_in_spec(
+    devices: &[Device],
+    spec: &Spec,
+    notes: &mut Vec<Note>,
+) {
     let targets = devices.iter();
     let targets = targets.flat_map(|device| device.targets.iter().map(move |it| (device, it)));
     let left = targets.filter(|(_, target)| !is_guest(spec, &target.node));

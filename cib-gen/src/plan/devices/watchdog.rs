@@ -48,7 +48,7 @@ pub(crate) fn note_leftover_timeout(
 }
 
 /// Returns notes about SBD's requirements outside the CIB.
-pub(in crate::plan) fn notes(
+pub(in crate::plan) fn sbd_requirement_notes(
     spec: &Spec,
     membership: &Membership<'_, '_>,
     devices: &[Device],

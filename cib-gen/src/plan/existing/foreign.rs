@@ -27,11 +27,13 @@ pub(in crate::plan) fn note_foreign_devices(
             continue;
         }
         for node in topology::target_nodes(planned) {
-            if other.can_fence(node) != Some(true) || !before.may_use(other.id(), node) {
+            if other.can_fence(node) != Some(true)
+                || !before.fencer_may_use_device(other.id(), node)
+            {
                 continue;
             }
             let (device, node) = (other.id().to_owned(), node.to_owned());
-            if !topology.may_use(&device, &node) {
+            if !topology.fencer_may_use_device(&device, &node) {
                 notes.push(Note::NoLongerTried { device, node });
             } else if Agent::named(other.agent()).is_some() {
                 notes.push(Note::AlsoFencedBy { node, device });
@@ -59,6 +61,8 @@ pub(in crate::plan) fn note_uncovered_nodes(
 fn is_fenced_by_any(node: &str, cluster: &Cluster<'_>, topology: Topology<'_, '_>) -> bool {
     cluster.fence_devices().iter().any(|device| {
         let stopped = cluster.is_stopped(&device.resource).is_some();
-        !stopped && device.can_fence(node) != Some(false) && topology.may_use(device.id(), node)
+        !stopped
+            && device.can_fence(node) != Some(false)
+            && topology.fencer_may_use_device(device.id(), node)
     })
 }

@@ -20,7 +20,7 @@ pub(in crate::plan) struct MatchedDevice {
 pub(in crate::plan) const DUPLICATE_REASON: &str = "another device does the same";
 
 /// Finds the existing device for these targets. Fails if several devices match.
-pub(in crate::plan) fn find(
+pub(in crate::plan) fn find_matching_device(
     (spec, hypervisor): (&Spec, &Hypervisor),
     name: &str,
     targets: &[Target],

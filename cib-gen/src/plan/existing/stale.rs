@@ -38,8 +38,8 @@ pub(crate) fn stale_levels<'c>(
         is_stale || name == WATCHDOG && !(spec.has_watchdog() && is_for(node))
     };
     let (mut gone, mut left): (Vec<_>, Vec<_>) = cluster.cib.fencing_levels().partition(|level| {
-        let mut names = topology::devices_of(level);
-        let node = topology::target_of(level);
+        let mut names = topology::level_devices(level);
+        let node = topology::level_target_or_empty(level);
         topology::is_generated(level, node) && names.all(|name| is_needless(name, node))
     });
     left.retain(|level| level.valid_index().is_some());
@@ -64,8 +64,8 @@ pub(crate) fn reported_ids(
 ) -> Vec<String> {
     let is_stale = |name: &str| devices.iter().any(|device| device.id() == name);
     let own = levels.iter();
-    let own = own.filter(|level| !topology::devices_of(level).any(is_stale));
-    let own = own.map(|level| topology::id_of(level));
+    let own = own.filter(|level| !topology::level_devices(level).any(is_stale));
+    let own = own.map(|level| topology::level_id_or_empty(level));
     let all = devices.iter().map(|device| device.id()).chain(own);
     all.map(str::to_owned).collect()
 }

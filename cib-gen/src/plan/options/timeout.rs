@@ -28,15 +28,15 @@ pub(in crate::plan) fn plan_options(
     let known = base.and_then(|base| base.cluster.fencing_timeout());
     let limit = asked_time.or(known).unwrap_or(DEFAULT_FENCING_TIMEOUT);
     for device in devices.iter_mut() {
-        let own = agent_time(spec, device);
+        let own = total_agent_wait_time(spec, device);
         let waits = if has_delay(device) {
-            counted_delay(spec, base, version, device)
+            total_fencing_delay(spec, base, version, device)
         } else {
             Duration::ZERO
         };
         let needed = own.plus(waits);
         if own > Duration::ZERO && needed > limit {
-            let seconds = seconds(needed.plus(MIN_AGENT_TIME)).to_string();
+            let seconds = seconds_rounded_up(needed.plus(MIN_AGENT_TIME)).to_string();
             let mut names = vec!["pcmk_off_timeout", "pcmk_reboot_timeout"];
             // Keep a timeout that the specification sets explicitly.
             names.retain(|name| device.parameter(name).is_none());
@@ -55,11 +55,16 @@ pub(in crate::plan) fn plan_options(
     match asked {
         Some(asked) => Err(Problem::FencingTimeout {
             value: asked.to_owned(),
-            needed: format!("{}s", seconds(needed)),
+            needed: format!("{}s", seconds_rounded_up(needed)),
             what,
         }
         .in_spec(None)),
-        None => options::plan_option(base, version, OPTION, &format!("{}s", seconds(needed))),
+        None => options::plan_option(
+            base,
+            version,
+            OPTION,
+            &format!("{}s", seconds_rounded_up(needed)),
+        ),
     }
 }
 
@@ -71,7 +76,7 @@ fn required_timeout(
     devices: &[Device],
 ) -> (Duration, &'static str) {
     let waiting = devices.iter().filter(|device| has_delay(device));
-    let delays = waiting.map(|device| counted_delay(spec, base, version, device));
+    let delays = waiting.map(|device| total_fencing_delay(spec, base, version, device));
     let delay = delays.max().unwrap_or(Duration::ZERO);
     let watchdog = match &spec.sbd {
         Some(sbd @ Sbd::Watchdog { .. }) => sbd.wait_time().unwrap_or(Duration::ZERO),
@@ -85,7 +90,7 @@ fn required_timeout(
 }
 
 /// Returns the part of the fencing timeout that delays use up: the device's delay plus `priority-fencing-delay`.
-fn counted_delay(
+fn total_fencing_delay(
     spec: &Spec,
     base: Option<&Base<'_>>,
     version: Version,
@@ -114,7 +119,7 @@ fn has_delay(device: &Device) -> bool {
 /// `power_timeout` counts too: since 4.7.0, an agent run by the fencer has no limit of its own, so the fencer must wait
 /// that long. SBD needs 20% more than `msgwait` (SUSE Linux Enterprise High Availability, "Storage protection and
 /// SBD").
-fn agent_time(spec: &Spec, device: &Device) -> Duration {
+fn total_agent_wait_time(spec: &Spec, device: &Device) -> Duration {
     if device.agent == crate::spec::SBD_AGENT {
         let takes = spec.sbd.as_ref().and_then(Sbd::wait_time);
         let milliseconds = takes.map_or(0, Duration::milliseconds);
@@ -138,6 +143,6 @@ fn agent_time(spec: &Spec, device: &Device) -> Duration {
     )
 }
 
-fn seconds(time: Duration) -> u64 {
+fn seconds_rounded_up(time: Duration) -> u64 {
     time.milliseconds().div_ceil(1000)
 }

@@ -4,7 +4,7 @@ use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, WATCHDOG};
 use cib_model::secrets::has_secret;
 
-use super::time::monitor_of;
+use super::time::recover_monitor;
 use crate::agent::Agent;
 use crate::base::ids;
 use crate::diagnostic::error::Problem;
@@ -22,7 +22,7 @@ pub(super) fn recover_second_levels(spec: &mut Spec, cluster: &Cluster<'_>, note
             notes.extend(note_unmatched_device(spec, device));
             continue;
         }
-        match second_level(device, cluster, notes) {
+        match second_level_from_device(device, cluster, notes) {
             Err(problem) => notes.push(inexpressible_note(device, &problem)),
             Ok(level) => {
                 for at in hypervisors {
@@ -34,11 +34,11 @@ pub(super) fn recover_second_levels(spec: &mut Spec, cluster: &Cluster<'_>, note
     let mut devices = cluster.fence_devices().iter();
     let disks = devices
         .find(|device| device.agent() == SBD_AGENT && ids::is_device_id(device.id(), SBD_NAME));
-    spec.sbd = watchdog(spec, cluster);
+    spec.sbd = recover_diskless_sbd(spec, cluster);
     if let Some(device) = disks {
         let paths = cluster.device_parameter(device, "devices");
         let paths = paths.map_or("", |paths| paths.value.as_str()).split(',');
-        match Sbd::with_disks(paths.map(str::to_owned).collect(), monitor_of(device)) {
+        match Sbd::with_disks(paths.map(str::to_owned).collect(), recover_monitor(device)) {
             Ok(sbd) => spec.sbd = Some(sbd),
             Err(problem) => notes.push(inexpressible_note(device, &problem)),
         }
@@ -74,7 +74,7 @@ fn note_unmatched_device(spec: &Spec, device: &FenceDevice<'_>) -> Option<Note> 
     is_meant.then(|| Note::NotSaid(problem.to_string()))
 }
 
-fn second_level(
+fn second_level_from_device(
     device: &FenceDevice<'_>,
     cluster: &Cluster<'_>,
     notes: &mut Vec<Note>,
@@ -96,11 +96,11 @@ fn second_level(
     parameters.sort();
     let plug = cluster.plugs(device).into_iter().next();
     let plug = plug.map(|plug| plug.name.to_owned());
-    SecondLevel::new(device.agent(), parameters, plug, monitor_of(device))
+    SecondLevel::new(device.agent(), parameters, plug, recover_monitor(device))
 }
 
 /// Recovers diskless SBD, which needs the watchdog timeout option and a watchdog level that cib-gen created.
-fn watchdog(spec: &Spec, cluster: &Cluster<'_>) -> Option<Sbd> {
+fn recover_diskless_sbd(spec: &Spec, cluster: &Cluster<'_>) -> Option<Sbd> {
     let timeout = cluster.option(WATCHDOG_TIMEOUT)?;
     let mut levels = cluster.cib.fencing_levels();
     let waits = levels.any(|level| {

@@ -10,7 +10,7 @@ use crate::spec::Monitor;
 use crate::spec::time::{check_interval, check_timeout};
 
 /// Returns the device's monitor settings, with defaults for missing or unacceptable values.
-pub(super) fn monitor_of(device: &FenceDevice<'_>) -> Monitor {
+pub(super) fn recover_monitor(device: &FenceDevice<'_>) -> Monitor {
     let usual = Monitor::default();
     let Some(own) = primitive_monitor(device.resource.primitive) else {
         return usual;

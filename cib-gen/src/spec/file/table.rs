@@ -19,8 +19,8 @@ pub(in crate::spec) struct MonitorOverride {
 
 impl MonitorOverride {
     pub(in crate::spec) fn apply_to(self, above: &Monitor) -> Result<Monitor, Error> {
-        let interval = validated(self.interval.as_ref(), time::check_interval)?;
-        let timeout = validated(self.timeout.as_ref(), time::check_timeout)?;
+        let interval = validate_optional_value(self.interval.as_ref(), time::check_interval)?;
+        let timeout = validate_optional_value(self.timeout.as_ref(), time::check_timeout)?;
         Ok(Monitor {
             interval: interval.unwrap_or_else(|| above.interval.clone()),
             timeout: timeout.unwrap_or_else(|| above.timeout.clone()),
@@ -29,13 +29,13 @@ impl MonitorOverride {
 }
 
 /// Validates a `parameters` table. An error points at the offending name or value.
-pub(in crate::spec) fn parameters(
+pub(in crate::spec) fn validate_parameters(
     table: &BTreeMap<Spanned<String>, Spanned<String>>,
     check_name: impl Fn(&str) -> Result<(), Problem>,
 ) -> Result<Vec<(String, String)>, Error> {
     let mut parameters = Vec::new();
     for (name, value) in table {
-        let at = |place: &Spanned<String>| Some(span(&place.span()));
+        let at = |place: &Spanned<String>| Some(span_from_range(&place.span()));
         let checked = check_name(name.get_ref());
         checked.map_err(|problem| problem.in_spec(at(name)))?;
         let checked = check_value(name.get_ref(), value.get_ref());
@@ -46,16 +46,17 @@ pub(in crate::spec) fn parameters(
 }
 
 /// Validates an optional value with `check`, and attaches its span to any error.
-pub(in crate::spec) fn validated(
+pub(in crate::spec) fn validate_optional_value(
     value: Option<&Spanned<String>>,
     check: impl FnOnce(&str) -> Result<(), Problem>,
 ) -> Result<Option<String>, Error> {
     let Some(value) = value else { return Ok(None) };
-    check(value.get_ref()).map_err(|problem| problem.in_spec(Some(span(&value.span()))))?;
+    check(value.get_ref())
+        .map_err(|problem| problem.in_spec(Some(span_from_range(&value.span()))))?;
     Ok(Some(value.get_ref().clone()))
 }
 
-pub(in crate::spec) fn span(range: &Range<usize>) -> Span {
+pub(in crate::spec) fn span_from_range(range: &Range<usize>) -> Span {
     let offset = |at: usize| u32::try_from(at).unwrap_or(u32::MAX - 1);
     Span::new(offset(range.start), offset(range.end))
 }

@@ -10,11 +10,11 @@ use crate::spec::{DELAY, Guest, Hypervisor, Monitor, Sbd, SecondLevel, Spec};
 impl Spec {
     /// Renders the specification as TOML, which [`Spec::from_toml`] parses into an equal value.
     pub fn to_toml(&self) -> String {
-        write(self)
+        render_spec(self)
     }
 }
 
-fn write(spec: &Spec) -> String {
+fn render_spec(spec: &Spec) -> String {
     let mut top = String::new();
     if spec.delay != DELAY {
         push_line(&mut top, "delay", &spec.delay);
@@ -39,7 +39,7 @@ fn write(spec: &Spec) -> String {
         let guests = spec.guests.iter().filter(|guest| guest.hypervisor == at);
         hypervisor_table(hypervisor, &guests.collect::<Vec<_>>(), &usual)
     });
-    let sbd = spec.sbd.as_ref().map(sbd).unwrap_or_default();
+    let sbd = spec.sbd.as_ref().map(sbd_table).unwrap_or_default();
     let parts = [top, sbd].into_iter().chain(tables);
     let parts: Vec<_> = parts.filter(|part| !part.is_empty()).collect();
     parts.join("\n")
@@ -92,17 +92,17 @@ fn hypervisor_table(hypervisor: &Hypervisor, guests: &[&Guest], usual: &Monitor)
 }
 
 fn second_level_table(second: &SecondLevel, usual: &Monitor) -> String {
-    let mut keys = vec![format!("agent = {}", quoted(&second.agent))];
+    let mut keys = vec![format!("agent = {}", toml_string(&second.agent))];
     let plug = second.plug.iter().map(|plug| ("plug", plug.as_str()));
     let others = plug.chain(monitor_overrides(&second.monitor, usual));
-    keys.extend(others.map(|(name, value)| format!("{name} = {}", quoted(value))));
+    keys.extend(others.map(|(name, value)| format!("{name} = {}", toml_string(value))));
     if !second.parameters.is_empty() {
         keys.push(format!("parameters = {}", inline_table(&second.parameters)));
     }
     format!("{{ {} }}", keys.join(", "))
 }
 
-fn sbd(sbd: &Sbd) -> String {
+fn sbd_table(sbd: &Sbd) -> String {
     let mut text = "[sbd]\n".to_owned();
     match sbd {
         Sbd::Disks {
@@ -110,7 +110,7 @@ fn sbd(sbd: &Sbd) -> String {
             message_wait,
             ..
         } => {
-            let devices: Vec<_> = devices.iter().map(|device| quoted(device)).collect();
+            let devices: Vec<_> = devices.iter().map(|device| toml_string(device)).collect();
             let _ = writeln!(text, "devices = [{}]", devices.join(", "));
             if let Some(wait) = message_wait {
                 push_line(&mut text, "message-wait", wait);
@@ -124,7 +124,7 @@ fn sbd(sbd: &Sbd) -> String {
 fn inline_table(parameters: &[(String, String)]) -> String {
     let pairs = parameters.iter();
     let pairs: Vec<_> = pairs
-        .map(|(name, value)| format!("{} = {}", toml_key(name), quoted(value)))
+        .map(|(name, value)| format!("{} = {}", toml_key(name), toml_string(value)))
         .collect();
     format!("{{ {} }}", pairs.join(", "))
 }
@@ -136,7 +136,7 @@ fn guest_entry(guest: &Guest, usual: &Monitor) -> String {
         guest.delay.iter().map(|delay| ("delay", delay.as_str())),
     );
     if keys.is_empty() {
-        return quoted(&if guest.domain_is_default {
+        return toml_string(&if guest.domain_is_default {
             guest.node.clone()
         } else {
             format!("{}:{}", guest.node, guest.domain)
@@ -148,7 +148,7 @@ fn guest_entry(guest: &Guest, usual: &Monitor) -> String {
     keys.insert(0, ("node", &guest.node));
     let keys = keys.iter();
     let keys: Vec<_> = keys
-        .map(|(name, value)| format!("{name} = {}", quoted(value)))
+        .map(|(name, value)| format!("{name} = {}", toml_string(value)))
         .collect();
     format!("{{ {} }}", keys.join(", "))
 }
@@ -167,10 +167,10 @@ fn monitor_overrides<'m>(monitor: &'m Monitor, usual: &Monitor) -> Vec<(&'static
 }
 
 fn push_line(text: &mut String, key: &str, value: &str) {
-    let _ = writeln!(text, "{key} = {}", quoted(value));
+    let _ = writeln!(text, "{key} = {}", toml_string(value));
 }
 
-fn quoted(text: &str) -> String {
+fn toml_string(text: &str) -> String {
     Value::from(text).to_string()
 }
 
@@ -179,6 +179,6 @@ fn toml_key(name: &str) -> String {
     if !name.is_empty() && name.chars().all(is_bare) {
         name.to_owned()
     } else {
-        quoted(name)
+        toml_string(name)
     }
 }

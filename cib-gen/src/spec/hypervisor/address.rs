@@ -15,7 +15,7 @@ pub(crate) const ADDRESS: &str = "ipaddr";
 pub(crate) const CHANNEL: (&str, &str) = ("channel_address", "10.0.2.179");
 
 /// Checks that `fence_virt` and `fence_xvm` can use the configured addresses.
-pub(in crate::spec) fn check(hypervisor: &Hypervisor) -> Result<(), Problem> {
+pub(in crate::spec) fn check_fence_virt_addresses(hypervisor: &Hypervisor) -> Result<(), Problem> {
     match hypervisor.agent {
         Agent::Libvirt | Agent::Virsh => Ok(()),
         Agent::Xvm => check_multicast(hypervisor),
@@ -39,7 +39,7 @@ fn check_numeric(hypervisor: &Hypervisor, name: &str) -> Result<(), Problem> {
 /// Checks `multicast_address`. The agent's socket rejects an IPv4 address that is not multicast (tested).
 fn check_multicast(hypervisor: &Hypervisor) -> Result<(), Problem> {
     const NAME: &str = "multicast_address";
-    let address = hypervisor.parameter(NAME).map(address);
+    let address = hypervisor.parameter(NAME).map(parse_ip_address);
     if address.is_none_or(|address| address.is_some_and(|address| address.is_multicast())) {
         return Ok(());
     }
@@ -67,10 +67,10 @@ fn check_host(hypervisor: &Hypervisor) -> Result<(), Problem> {
 }
 
 fn is_address(text: &str) -> bool {
-    address(text).is_some()
+    parse_ip_address(text).is_some()
 }
 
 /// Parses an IP address, ignoring trailing whitespace as the agent does.
-fn address(text: &str) -> Option<IpAddr> {
+fn parse_ip_address(text: &str) -> Option<IpAddr> {
     text.trim_end().parse().ok()
 }

@@ -53,7 +53,11 @@ fn other_agent_hint(direct: &DirectDriver) -> String {
 }
 
 /// Returns notes about the extra setup that a host without a libvirt daemon needs.
-pub(in crate::spec) fn notes(uri: &LibvirtUri<'_>, text: &str, agent: Agent) -> Vec<Note> {
+pub(in crate::spec) fn daemonless_host_notes(
+    uri: &LibvirtUri<'_>,
+    text: &str,
+    agent: Agent,
+) -> Vec<Note> {
     let Some((direct, host)) = uri.direct().zip(uri.host.as_ref()) else {
         return Vec::new();
     };

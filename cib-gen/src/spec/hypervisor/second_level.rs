@@ -10,7 +10,9 @@ use toml::Spanned;
 use super::parameters::{check_known, check_value};
 use crate::diagnostic::error::{Error, Problem};
 use crate::spec::Monitor;
-use crate::spec::file::table::{MonitorOverride, parameters, span, validated};
+use crate::spec::file::table::{
+    MonitorOverride, span_from_range, validate_optional_value, validate_parameters,
+};
 
 /// The device that fences a whole hypervisor, with all its guests.
 #[derive(Debug, Clone, Eq)]
@@ -96,13 +98,16 @@ pub(crate) fn is_managed_parameter(name: &str) -> bool {
     MANAGED_PARAMETERS.contains(&name)
 }
 
-pub(in crate::spec) fn read(table: Spanned<Table>, above: &Monitor) -> Result<SecondLevel, Error> {
-    let place = span(&table.span());
+pub(in crate::spec) fn parse_second_level(
+    table: Spanned<Table>,
+    above: &Monitor,
+) -> Result<SecondLevel, Error> {
+    let place = span_from_range(&table.span());
     let table = table.into_inner();
-    let agent = validated(Some(&table.agent), check_agent)?.unwrap_or_default();
-    let parameters = parameters(&table.parameters, |name| check_name(name, &agent))?;
+    let agent = validate_optional_value(Some(&table.agent), check_agent)?.unwrap_or_default();
+    let parameters = validate_parameters(&table.parameters, |name| check_name(name, &agent))?;
     check_required(&agent, &parameters)
-        .map_err(|problem| problem.in_spec(Some(span(&table.agent.span()))))?;
+        .map_err(|problem| problem.in_spec(Some(span_from_range(&table.agent.span()))))?;
     let monitor = MonitorOverride {
         interval: table.monitor_interval,
         timeout: table.monitor_timeout,
@@ -110,7 +115,7 @@ pub(in crate::spec) fn read(table: Spanned<Table>, above: &Monitor) -> Result<Se
     Ok(SecondLevel {
         agent,
         parameters,
-        plug: validated(table.plug.as_ref(), check_plug)?,
+        plug: validate_optional_value(table.plug.as_ref(), check_plug)?,
         monitor: monitor.apply_to(above)?,
         span: Some(place),
     })

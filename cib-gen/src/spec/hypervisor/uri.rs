@@ -50,7 +50,7 @@ pub(in crate::spec) fn check(
         Some(_) => {}
         None => notes.extend(check_transport(&uri, text, agent).map_err(refused)?),
     }
-    notes.extend(direct::notes(&uri, text, agent));
+    notes.extend(direct::daemonless_host_notes(&uri, text, agent));
     // `fence_virtd` has its own URI, and cib-gen 0.1.0 accepted any path for these drivers, so keep accepting it.
     if agent.talks_to_libvirt() || !LEGACY_DRIVERS_WITHOUT_TRANSPORT.contains(&uri.driver.text) {
         notes.extend(check_path(&uri, text).map_err(refused)?);

@@ -14,7 +14,7 @@ use crate::diagnostic::note::Note;
 pub(crate) const LOCAL_TRANSPORTS: [&str; 3] = ["channel_address", "serial_device", "vsock"];
 
 /// Checks that a hypervisor's parameters are valid and consistent with its URI. Returns any warnings.
-pub(in crate::spec) fn check(hypervisor: &Hypervisor) -> Result<Vec<Note>, Problem> {
+pub(in crate::spec) fn check_parameters(hypervisor: &Hypervisor) -> Result<Vec<Note>, Problem> {
     let mut notes = Vec::new();
     for (name, value) in &hypervisor.parameters {
         notes.extend(check_name(hypervisor.agent, name)?);
@@ -25,7 +25,7 @@ pub(in crate::spec) fn check(hypervisor: &Hypervisor) -> Result<Vec<Note>, Probl
         Agent::Virsh => check_login(hypervisor)?,
         Agent::Xvm | Agent::Virt => {
             check_transport(hypervisor)?;
-            address::check(hypervisor)?;
+            address::check_fence_virt_addresses(hypervisor)?;
         }
     }
     if let Some(second) = &hypervisor.second_level {

@@ -26,7 +26,7 @@ pub(crate) fn validation_error(piece: &str) -> Option<String> {
     if let Some((key, _)) = piece.split_once(" = ") {
         return key_and_value(key, piece);
     }
-    commands::complaints(piece).unwrap().pop()
+    commands::unknown_commands_and_options(piece).unwrap().pop()
 }
 
 /// Validates a suggested URI, after filling in its placeholders.
@@ -49,7 +49,8 @@ fn check_flags(words: &[&str]) -> Option<String> {
     let known: Vec<_> = help.stdout.split_whitespace().collect();
     let mut flags = words.iter().filter(|word| word.starts_with("--"));
     let unknown = flags.find(|flag| !known.contains(flag))?;
-    let complaints = commands::complaints(&format!("cibadmin {unknown}")).unwrap();
+    let complaints =
+        commands::unknown_commands_and_options(&format!("cibadmin {unknown}")).unwrap();
     complaints.into_iter().next()
 }
 

@@ -89,7 +89,7 @@ fn validation_error(piece: &str, cases: &[Case]) -> Option<String> {
     if let Some(setting) = Setting::read(piece) {
         return setting.validation_error(cases);
     }
-    commands::complaints(piece).unwrap().pop()
+    commands::unknown_commands_and_options(piece).unwrap().pop()
 }
 
 /// Names to skip: generic placeholders, the `cib-lint` comment, and a setting of a file that cib-lint does not read.

@@ -60,7 +60,7 @@ impl Layout {
             bottom: top,
         };
         layout.place_nodes(graph, top);
-        layout.place_shared(graph, top);
+        layout.place_shared_devices(graph, top);
         layout.place_endpoints(graph, top);
         let all = [&layout.nodes, &layout.devices, &layout.endpoints];
         let bottoms = all.into_iter().flatten().map(|span| span.bottom());
@@ -96,7 +96,7 @@ impl Layout {
     }
 
     /// Places the shared devices: centred on their targets, but below all devices with a single target.
-    fn place_shared(&mut self, graph: &Graph<'_>, top: i64) {
+    fn place_shared_devices(&mut self, graph: &Graph<'_>, top: i64) {
         let devices = || graph.devices.iter().enumerate();
         let shared = devices().filter(|(_, device)| device.nodes.len() != 1);
         // A node without devices uses the device column for its explanation.

@@ -167,7 +167,7 @@ impl<'c> Cluster<'c> {
         let on = self.constraints_on(primitive);
         let mut reasons: Vec<&'c Location<'c>> = Vec::new();
         for index in self.distinct_candidates(primitive, &on) {
-            for reason in self.placement_at(&on, index).reasons {
+            for reason in self.placement_on_node_index(&on, index).reasons {
                 let is_new = !reasons.iter().any(|it| std::ptr::eq(*it, reason.location));
                 if reason.score < Some(Score::ZERO) && reason.score.is_some() && is_new {
                     reasons.push(reason.location);
@@ -181,12 +181,12 @@ impl<'c> Cluster<'c> {
     }
 
     /// Returns the constraint that bans a resource from the node with this index.
-    pub(in crate::cluster) fn ban_at(
+    pub(in crate::cluster) fn ban_on_node_index(
         &self,
         primitive: &ResolvedPrimitive<'c>,
         index: usize,
     ) -> Option<&'c Location<'c>> {
-        let placement = self.placement_at(&self.constraints_on(primitive), index);
+        let placement = self.placement_on_node_index(&self.constraints_on(primitive), index);
         let mut reasons = placement.reasons.iter();
         let ban = reasons.find(|reason| reason.score.is_some_and(Score::is_ban));
         ban.map(|reason| reason.location)
@@ -205,7 +205,8 @@ impl<'c> Cluster<'c> {
             return None;
         }
         let candidates = self.candidates(primitive);
-        let is_excluded = |index: usize| ExcludeBy::Bans.excludes(&self.placement_at(&on, index));
+        let is_excluded =
+            |index: usize| ExcludeBy::Bans.excludes(&self.placement_on_node_index(&on, index));
         let named = named_nodes.as_ref();
         // All nodes that no constraint names have the same score, so one represents them all.
         let mut others = candidates.indexes.iter().copied();
@@ -240,7 +241,8 @@ impl<'c> Cluster<'c> {
         if self.allows_all_nodes(named_nodes.as_ref()) {
             return false;
         }
-        let is_excluded = |index: &usize| exclude_by.excludes(&self.placement_at(&on, *index));
+        let is_excluded =
+            |index: &usize| exclude_by.excludes(&self.placement_on_node_index(&on, *index));
         let Candidates { indexes, all } = self.candidates(primitive);
         let is_closed = match &named_nodes {
             // All nodes that no constraint names have the same score, so one represents them all.
@@ -259,7 +261,7 @@ impl<'c> Cluster<'c> {
         named_nodes.is_some_and(BTreeSet::is_empty) && self.is_symmetric() != Some(false)
     }
 
-    pub(in crate::cluster) fn placement_at(
+    pub(in crate::cluster) fn placement_on_node_index(
         &self,
         on: &ResourceConstraints<'c>,
         index: usize,

@@ -354,7 +354,7 @@ impl<'v, 'c> Components<'v, 'c> {
         };
         let indexes = 0..cluster.nodes().map_or(0, <[_]>::len);
         for index in indexes.filter(|index| !allowed.contains(*index)) {
-            let Some(ban) = cluster.ban_at(primitive, index) else {
+            let Some(ban) = cluster.ban_on_node_index(primitive, index) else {
                 continue;
             };
             let is_new = !bans.iter().any(|(_, known)| std::ptr::eq(*known, ban));

@@ -197,7 +197,7 @@ struct OrderSet<'v, 'c> {
 
 impl<'v, 'c> OrderSet<'v, 'c> {
     /// Returns the actions that the next set waits for.
-    fn last(&self) -> &[OrderedAction<'v, 'c>] {
+    fn last_actions(&self) -> &[OrderedAction<'v, 'c>] {
         match self.actions.last() {
             Some(last) if self.is_sequential => std::slice::from_ref(last),
             _ => &self.actions,
@@ -205,7 +205,7 @@ impl<'v, 'c> OrderSet<'v, 'c> {
     }
 
     /// Returns the actions that wait for the previous set.
-    fn front(&self) -> &[OrderedAction<'v, 'c>] {
+    fn first_actions(&self) -> &[OrderedAction<'v, 'c>] {
         match self.actions.first() {
             Some(first) if self.is_sequential => std::slice::from_ref(first),
             _ => &self.actions,
@@ -377,12 +377,12 @@ impl<'v, 'c> OrderingsBuilder<'v, 'c> {
         let kind = self.order.binding();
         let is_upward = before.actions.iter().any(|it| it.action.is_upward());
         if before.needs_all || !is_upward {
-            self.add(kind, before.last(), set.front());
+            self.add(kind, before.last_actions(), set.first_actions());
         } else {
             // With `require-all="false"`, the next set waits for any member. The reverse order still waits for all.
             self.push(kind, false, &before.actions, &set.actions);
             if self.order.has_inverse(kind) {
-                self.push_inverse(kind, before.last(), set.front());
+                self.push_inverse(kind, before.last_actions(), set.first_actions());
             }
         }
     }

@@ -51,7 +51,7 @@ impl PrefilteredRegex {
             plain.saturating_sub(usize::from(rest[plain..].starts_with(['*', '+', '?', '{'])))
         };
         Some(Self {
-            regex: extended(text)?,
+            regex: compile_posix_regex(text)?,
             prefix: rest[..end].to_owned(),
         })
     }
@@ -147,7 +147,7 @@ fn is_literal_char(c: char) -> bool {
 
 /// Compiles a POSIX extended regular expression. Returns `None` if it is invalid, or if the regex library would
 /// interpret it differently from POSIX.
-pub(crate) fn extended(expression: &str) -> Option<Regex> {
+pub(crate) fn compile_posix_regex(expression: &str) -> Option<Regex> {
     Regex::new(expression)
         .ok()
         .filter(|_| is_portable_regex(expression))
@@ -156,7 +156,7 @@ pub(crate) fn extended(expression: &str) -> Option<Regex> {
 /// Returns the number of capture groups in a regular expression, or `None` if it is invalid or Pacemaker might
 /// interpret it differently.
 pub fn pattern_groups(expression: &str) -> Option<usize> {
-    let expression = extended(expression)?;
+    let expression = compile_posix_regex(expression)?;
     // `captures_len` includes the whole match.
     expression.captures_len().checked_sub(1)
 }
@@ -189,13 +189,13 @@ fn is_portable_regex(expression: &str) -> bool {
 /// assert_eq!(cib_model::cluster::pattern_refusal("db.*"), None);
 /// ```
 pub fn pattern_refusal(pattern: &str) -> Option<&'static str> {
-    refusal(pattern.strip_prefix('!').unwrap_or(pattern))
+    posix_regex_error(pattern.strip_prefix('!').unwrap_or(pattern))
 }
 
 /// Describes the syntax error in a POSIX extended regular expression. Returns `None` if no error is certain.
 ///
 /// Each case was tested with glibc's `regcomp` and `REG_EXTENDED`.
-pub(crate) fn refusal(expression: &str) -> Option<&'static str> {
+pub(crate) fn posix_regex_error(expression: &str) -> Option<&'static str> {
     let mut rest = expression;
     let mut open = 0_usize;
     let mut is_start = true;
@@ -264,7 +264,7 @@ fn is_repetition_count(text: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{Pattern, Patterns, refusal};
+    use super::{Pattern, Patterns, posix_regex_error};
 
     #[test]
     fn prefix_filter_rejects_no_match() {
@@ -288,7 +288,7 @@ mod tests {
         for expression in [
             "^a-1$", "^a_1$", "^$", "^a.1$", "^a", "a$", "^a|b$", "^a\\$",
         ] {
-            let regex = super::extended(expression);
+            let regex = super::compile_posix_regex(expression);
             for name in ["", "a", "a-1", "a_1", "xa-1", "a-11", "b", "a$"] {
                 let expected = regex.as_ref().map(|regex| regex.is_match(name));
                 let found = Pattern::from_regex(expression).matches(name);
@@ -331,7 +331,7 @@ mod tests {
             "[[:alpha:]",
             "^*",
         ] {
-            assert!(refusal(refused).is_some(), "{refused}");
+            assert!(posix_regex_error(refused).is_some(), "{refused}");
         }
         for accepted in [
             "",
@@ -349,7 +349,7 @@ mod tests {
             "\\d+",
             "a+?",
         ] {
-            assert_eq!(refusal(accepted), None, "{accepted}");
+            assert_eq!(posix_regex_error(accepted), None, "{accepted}");
         }
     }
 }

@@ -264,7 +264,7 @@ impl<'c> Cluster<'c> {
     /// Returns the score that the location scores are added to. In an opt-in cluster, a score of zero or more enables
     /// the node.
     fn starting_score(&self, reasons: &[LocationScore<'_>]) -> Option<Score> {
-        let base = self.base_score()?;
+        let base = self.default_node_score()?;
         let opted_in =
             |reason: &LocationScore<'_>| reason.score.is_some_and(|score| score >= Score::ZERO);
         if base.is_ban() && reasons.iter().any(opted_in) {

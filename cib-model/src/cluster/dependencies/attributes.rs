@@ -28,7 +28,8 @@ impl SetAttributes {
             }
             let needs = facts::agent_needs(&primitive.agent_name());
             let sets = needs.into_iter().flat_map(|it| it.sets);
-            for (name, _) in sets.flat_map(|pieces| cluster.expand_template(primitive, pieces)) {
+            for (name, _) in sets.flat_map(|pieces| cluster.expand_name_pattern(primitive, pieces))
+            {
                 match name.strip_suffix('*') {
                     Some(prefix) => set.prefixes.insert(prefix.to_owned()),
                     None => set.names.insert(name),

@@ -31,7 +31,7 @@ impl<'c> Cluster<'c> {
         let mut supplies = Vec::new();
         for (giver, primitive, needs) in self.resources_with_needs() {
             for it in needs.gives {
-                let values = self.thing_values(primitive, &it.source);
+                let values = self.dependency_names(primitive, &it.source);
                 supplies.extend(values.into_iter().map(|(value, _)| Supply {
                     giver,
                     is_promoted: it.promoted,
@@ -51,7 +51,7 @@ impl<'c> Cluster<'c> {
                 continue;
             }
             for it in needs.takes {
-                let values = self.thing_values(primitive, &it.source);
+                let values = self.dependency_names(primitive, &it.source);
                 requirements.extend(values.into_iter().map(|(value, named)| Requirement {
                     taker,
                     thing: it.source.thing,
@@ -105,12 +105,12 @@ impl<'c> Cluster<'c> {
 
     /// Returns the names of the things that a primitive provides or needs, each with the parameter that it comes from.
     /// Empty if a parameter is unset or unknown.
-    fn thing_values(
+    fn dependency_names(
         &self,
         primitive: &ResolvedPrimitive<'c>,
         source: &ThingSource,
     ) -> Vec<(String, Option<Setting<'c>>)> {
-        let certain = |name: &str| self.certain_parameter(primitive, name);
+        let certain = |name: &str| self.unconditional_parameter(primitive, name);
         let mut when = source.when.iter();
         let counts = when.all(|(name, values)| {
             certain(name).is_some_and(|it| values.contains(&it.value.as_str()))
@@ -119,7 +119,7 @@ impl<'c> Cluster<'c> {
         if !counts || source.unless.is_some_and(is_replaced) {
             return Vec::new();
         }
-        let values = self.expand_template(primitive, source.value);
+        let values = self.expand_name_pattern(primitive, source.value);
         let is_path = source.thing.nested;
         let tidied = values.into_iter().filter_map(|(value, named)| {
             let value = if is_path {
@@ -132,9 +132,12 @@ impl<'c> Cluster<'c> {
         tidied.collect()
     }
 
-    /// Expands a template with a primitive's parameters. Returns each result with the first parameter that it uses, or
-    /// an empty list if a parameter is unset or unknown.
-    pub(super) fn expand_template(
+    /// Substitutes a primitive's parameter values into a name pattern. A parameter with a list of words yields one name
+    /// per word.
+    ///
+    /// Each name comes with the setting of the pattern's first parameter, as its location. Returns no names if a
+    /// parameter is unset or its value is uncertain.
+    pub(super) fn expand_name_pattern(
         &self,
         primitive: &ResolvedPrimitive<'c>,
         pieces: &[Piece],
@@ -143,7 +146,7 @@ impl<'c> Cluster<'c> {
         for piece in pieces {
             let setting = piece
                 .parameter()
-                .and_then(|name| self.certain_parameter(primitive, name));
+                .and_then(|name| self.unconditional_parameter(primitive, name));
             let parts = match (piece, setting) {
                 (Piece::Text(text), _) => vec![*text],
                 (Piece::OrElse(name, otherwise), None) => {
@@ -166,7 +169,7 @@ impl<'c> Cluster<'c> {
     }
 
     /// Returns a parameter if its value is unconditional, not hidden and not empty.
-    fn certain_parameter(
+    fn unconditional_parameter(
         &self,
         primitive: &ResolvedPrimitive<'c>,
         name: &str,

@@ -126,7 +126,7 @@ impl<'c> StepDevice<'_, 'c> {
 impl<'v, 'c> FencingStep<'v, 'c> {
     /// Returns whether this step succeeds after the target has failed, or `None` if that is unknown.
     pub fn works(&self) -> Option<bool> {
-        self.combine(StepDevice::is_usable)
+        self.combine_device_results(StepDevice::is_usable)
     }
 
     /// Returns whether this step succeeds and actually stops the target. Heuristic devices do not stop it.
@@ -159,7 +159,7 @@ impl<'v, 'c> FencingStep<'v, 'c> {
         member_subset: &MemberSubset,
         cluster: &Cluster<'c>,
     ) -> Option<bool> {
-        self.combine(|device| device.is_usable_by_subset(member_subset, cluster))
+        self.combine_device_results(|device| device.is_usable_by_subset(member_subset, cluster))
     }
 
     /// Returns a copy of the step in which the devices whose hypervisor is `node` are unusable.
@@ -179,10 +179,13 @@ impl<'v, 'c> FencingStep<'v, 'c> {
 
     /// Returns whether this step would succeed if the target could fence itself.
     pub(super) fn works_with_self_fencing(&self) -> Option<bool> {
-        self.combine(|device| any(device.usable))
+        self.combine_device_results(|device| any(device.usable))
     }
 
-    fn combine(&self, usable: impl Fn(&StepDevice<'v, 'c>) -> Option<bool>) -> Option<bool> {
+    fn combine_device_results(
+        &self,
+        usable: impl Fn(&StepDevice<'v, 'c>) -> Option<bool>,
+    ) -> Option<bool> {
         let devices = self.devices.iter().map(usable);
         if self.level.is_some() {
             all(devices)

@@ -123,7 +123,7 @@ impl<'c> Cluster<'c> {
             .is_some_and(|levels| levels.is_empty());
         if self.fencing_enabled() != Some(false)
             && has_no_levels
-            && self.candidates_for(&node.name).any(ends_search)
+            && self.iter_possible_devices(&node.name).any(ends_search)
         {
             return None;
         }
@@ -171,7 +171,7 @@ impl<'c> Cluster<'c> {
     pub fn required_bmc_of(&self, node: &ClusterNode<'c>) -> Option<Endpoint<'c>> {
         let is_fenced = node.kind != NodeKind::Guest && self.fencing_enabled() != Some(false);
         // Without levels, every device with unknown targets is a candidate for every node, but none of them covers it.
-        let has_way = self.devices_known_for(&node.name).next().is_some()
+        let has_way = self.devices_known_to_target(&node.name).next().is_some()
             || !self.levels_for(node)?.is_empty();
         if !is_fenced || !has_way {
             return None;

@@ -175,7 +175,10 @@ impl<'c> Cluster<'c> {
     fn find_executors(&self, device: &FenceDevice<'c>) -> Executors {
         let constraints = self.constraints_on(&device.resource);
         let members = self.member_indexes();
-        let ask = |index: &usize| self.placement_at(&constraints, *index).is_allowed();
+        let ask = |index: &usize| {
+            self.placement_on_node_index(&constraints, *index)
+                .is_allowed()
+        };
         let by_node: BTreeMap<_, _> = match self.node_indexes_named_by(&constraints) {
             Some(named) => {
                 let named = named.iter().filter(|index| self.is_member(**index));

@@ -69,7 +69,7 @@ impl<'c> Cluster<'c> {
     /// Returns the devices that target this node and are not configured to be stopped, or `None` if an enabled device
     /// has unknown targets.
     pub fn devices_for(&self, node: &str) -> Option<Vec<&FenceDevice<'c>>> {
-        Some(self.devices_at(self.device_index.enabled_targeting(node)?.collect()))
+        Some(self.devices_by_indexes(self.device_index.enabled_targeting(node)?.collect()))
     }
 
     /// Returns whether [`Cluster::devices_for`] would find any device.
@@ -87,18 +87,24 @@ impl<'c> Cluster<'c> {
     /// Returns the devices that target this node or have unknown targets, including stopped ones.
     pub(super) fn possible_devices_for(&self, node: &str) -> Vec<&FenceDevice<'c>> {
         let unknown = self.device_index.unknown.iter().copied();
-        self.devices_at(self.device_index.targeting(node).chain(unknown).collect())
+        self.devices_by_indexes(self.device_index.targeting(node).chain(unknown).collect())
     }
 
     /// Like [`Cluster::possible_devices_for`], but lazy and unsorted, for callers that stop at the first match.
-    pub(super) fn candidates_for(&self, node: &str) -> impl Iterator<Item = &FenceDevice<'c>> {
+    pub(super) fn iter_possible_devices(
+        &self,
+        node: &str,
+    ) -> impl Iterator<Item = &FenceDevice<'c>> {
         let unknown = self.device_index.unknown.iter();
         let unknown = unknown.filter_map(|index| self.devices.get(*index));
-        self.devices_known_for(node).chain(unknown)
+        self.devices_known_to_target(node).chain(unknown)
     }
 
     /// Returns the devices that are known to target this node, including stopped ones.
-    pub(super) fn devices_known_for(&self, node: &str) -> impl Iterator<Item = &FenceDevice<'c>> {
+    pub(super) fn devices_known_to_target(
+        &self,
+        node: &str,
+    ) -> impl Iterator<Item = &FenceDevice<'c>> {
         let indexes = self.device_index.targeting(node);
         indexes.filter_map(|at| self.devices.get(at))
     }
@@ -109,7 +115,7 @@ impl<'c> Cluster<'c> {
     }
 
     /// Returns the devices with these indexes, in document order.
-    fn devices_at(&self, mut indexes: Vec<usize>) -> Vec<&FenceDevice<'c>> {
+    fn devices_by_indexes(&self, mut indexes: Vec<usize>) -> Vec<&FenceDevice<'c>> {
         indexes.sort_unstable();
         let devices = indexes.into_iter().filter_map(|at| self.devices.get(at));
         devices.collect()
@@ -133,7 +139,9 @@ impl<'c> Cluster<'c> {
     pub(super) fn can_be_fenced_by(&self, node: &str, device: &FenceDevice<'c>) -> Option<bool> {
         let at = self.index_of_device(device);
         match (&device.targets, at) {
-            (Targets::Known(_), Some(at)) => Some(self.device_index.by_target.has(node, at)),
+            (Targets::Known(_), Some(at)) => {
+                Some(self.device_index.by_target.device_lists_node(node, at))
+            }
             _ => device.can_fence(node),
         }
     }

@@ -10,17 +10,17 @@ impl<'c> Cluster<'c> {
     /// Returns whether `placement-strategy` enables placement by utilization. `None` if that depends on a rule or the
     /// options are unknown.
     pub fn counts_utilization(&self) -> Option<bool> {
-        self.has_strategy("placement-strategy", "default")
+        self.is_strategy_enabled("placement-strategy", "default")
     }
 
     /// Returns whether `node-health-strategy` moves resources off unhealthy nodes. `None` if that depends on a rule or
     /// the options are unknown.
     pub fn uses_node_health(&self) -> Option<bool> {
-        self.has_strategy("node-health-strategy", "none")
+        self.is_strategy_enabled("node-health-strategy", "none")
     }
 
     /// Returns whether a strategy option has a valid value other than `idle`, the default that disables it.
-    fn has_strategy(&self, name: &str, idle: &str) -> Option<bool> {
+    fn is_strategy_enabled(&self, name: &str, idle: &str) -> Option<bool> {
         match self.option(name) {
             Some(setting) if setting.conditional => None,
             Some(setting) => {

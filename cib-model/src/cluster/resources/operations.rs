@@ -39,7 +39,10 @@ impl<'c> OperationValue<'c> {
 }
 
 /// Collects the operation defaults from `op_defaults`.
-pub(crate) fn defaults<'c>(cib: &'c Cib<'c>, references: &References<'c>) -> SettingsByName<'c> {
+pub(crate) fn collect_op_defaults<'c>(
+    cib: &'c Cib<'c>,
+    references: &References<'c>,
+) -> SettingsByName<'c> {
     let configuration = cib.configuration.iter();
     let sections = configuration.filter_map(|it| it.op_defaults.as_ref());
     let sets = sections.flat_map(|section| &section.meta_attributes);

@@ -45,7 +45,7 @@ impl EditedCopy {
         }
     }
 
-    pub(super) fn source(&self) -> &SourceFile {
+    pub(super) fn edited_file(&self) -> &SourceFile {
         &self.source
     }
 
@@ -116,7 +116,7 @@ mod tests {
             edit(11, 11, "xx"),
         ];
         let copy = EditedCopy::new(&original, &edits);
-        assert_eq!(copy.source().text(), "b \"c\" xxd");
+        assert_eq!(copy.edited_file().text(), "b \"c\" xxd");
         let source_text = |start, end| original.slice(copy.original_span(Span::new(start, end)));
         assert_eq!(source_text(0, 1), "b");
         assert_eq!(source_text(2, 5), "“c”");

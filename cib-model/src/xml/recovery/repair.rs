@@ -57,7 +57,9 @@ impl<'s> Repair<'s> {
 
     /// Returns the latest corrected copy, or the original if there is none.
     fn text(&self) -> &SourceFile {
-        self.copies.last().map_or(self.source, EditedCopy::source)
+        self.copies
+            .last()
+            .map_or(self.source, EditedCopy::edited_file)
     }
 
     /// Records a parser error in the latest copy, and marks the repair as failed.

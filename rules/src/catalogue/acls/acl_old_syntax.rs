@@ -83,20 +83,20 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
     for role in &acls.roles {
-        for (kind, right) in rights(&role.read, &role.write, &role.deny) {
+        for (kind, right) in rights_with_kinds(&role.read, &role.write, &role.deny) {
             cx.report(permission_finding(upgrade, kind, right));
         }
     }
     for user in &acls.users {
         cx.report(user_finding(upgrade, user));
-        let own = rights(&user.read, &user.write, &user.deny);
+        let own = rights_with_kinds(&user.read, &user.write, &user.deny);
         for (kind, right) in own.filter(|(_, right)| lost_attribute(right).is_some()) {
             cx.report(permission_finding(upgrade, kind, right));
         }
     }
 }
 
-fn rights<'r>(
+fn rights_with_kinds<'r>(
     read: &'r [AclRight<'r>],
     write: &'r [AclRight<'r>],
     deny: &'r [AclRight<'r>],
@@ -127,7 +127,7 @@ fn user_finding(upgrade: Upgrade, user: &AclUser<'_>) -> Finding {
     for reference in &user.role_refs {
         finding = finding.related(reference.place.tag, "becomes a `<role>`");
     }
-    for (_, right) in rights(&user.read, &user.write, &user.deny) {
+    for (_, right) in rights_with_kinds(&user.read, &user.write, &user.deny) {
         finding = finding.related(right.place.tag, "moves to a separate role");
     }
     finding

@@ -66,14 +66,16 @@ fn check(cx: &mut Context<'_>) {
         let kind = |it: &AclPermission<'_>| it.kind.as_ref().map(|kind| kind.as_str().to_owned());
         let permissions = role.permissions.iter();
         let denials = permissions.filter(|it| kind(it).as_deref() == Some("deny"));
-        let denials: HashMap<_, _> = denials.map(|it| (selector(it), it)).collect();
+        let denials: HashMap<_, _> = denials.map(|it| (selecting_attributes(it), it)).collect();
         let allowing = role
             .permissions
             .iter()
             .filter(|it| kind(it).as_deref() != Some("deny"));
         for permission in allowing {
-            let (Some(kind), Some(denial)) = (&permission.kind, denials.get(&selector(permission)))
-            else {
+            let (Some(kind), Some(denial)) = (
+                &permission.kind,
+                denials.get(&selecting_attributes(permission)),
+            ) else {
                 continue;
             };
             let id = role.id.as_ref().map_or("", Attr::as_str);
@@ -96,7 +98,7 @@ fn check(cx: &mut Context<'_>) {
 }
 
 /// Returns the attributes that select the elements that a permission applies to.
-fn selector<'p>(it: &'p AclPermission<'_>) -> [Option<&'p str>; 4] {
+fn selecting_attributes<'p>(it: &'p AclPermission<'_>) -> [Option<&'p str>; 4] {
     let text = |attr: &'p Option<Attr<'_>>| attr.as_ref().map(Attr::as_str);
     let reference = it.reference.as_ref().map(Attr::as_str);
     [

@@ -74,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
         let Resource::Bundle(bundle) = resource else {
             continue;
         };
-        for container in containers(bundle) {
+        for container in containers_kept_by_upgrade(bundle) {
             if let Some(finding) = finding(cx.cluster, upgrade, bundle, container) {
                 cx.report(finding);
             }
@@ -83,7 +83,9 @@ fn check(cx: &mut Context<'_>) {
 }
 
 /// Returns the containers that survive the upgrade, which removes rkt bundles entirely.
-fn containers<'b>(bundle: &'b Bundle<'b>) -> impl Iterator<Item = &'b Container<'b>> {
+fn containers_kept_by_upgrade<'b>(
+    bundle: &'b Bundle<'b>,
+) -> impl Iterator<Item = &'b Container<'b>> {
     bundle.docker.iter().chain(&bundle.podman)
 }
 

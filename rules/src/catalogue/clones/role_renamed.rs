@@ -112,14 +112,14 @@ fn check(cx: &mut Context<'_>) {
 fn roles_in_attributes<'c>(cib: &'c Cib<'c>) -> Vec<RoleOccurrence<'c>> {
     let mut all = Vec::new();
     for (_, operation) in cib.scoped_operations() {
-        all.extend(occurrence(
+        all.extend(role_occurrence(
             "op",
             operation.id.as_ref(),
             operation.role.as_ref(),
         ));
     }
     for location in cib.locations() {
-        all.extend(occurrence(
+        all.extend(role_occurrence(
             "rsc_location",
             location.id.as_ref(),
             location.role.as_ref(),
@@ -127,30 +127,34 @@ fn roles_in_attributes<'c>(cib: &'c Cib<'c>) -> Vec<RoleOccurrence<'c>> {
     }
     for held in cib.scoped_rules() {
         let rule = held.rule();
-        all.extend(occurrence("rule", rule.id.as_ref(), rule.role.as_ref()));
+        all.extend(role_occurrence(
+            "rule",
+            rule.id.as_ref(),
+            rule.role.as_ref(),
+        ));
     }
     for colocation in cib.colocations() {
         let id = colocation.id.as_ref();
-        all.extend(occurrence(
+        all.extend(role_occurrence(
             "rsc_colocation",
             id,
             colocation.rsc_role.as_ref(),
         ));
-        all.extend(occurrence(
+        all.extend(role_occurrence(
             "rsc_colocation",
             id,
             colocation.with_rsc_role.as_ref(),
         ));
     }
     for ticket in cib.tickets() {
-        all.extend(occurrence(
+        all.extend(role_occurrence(
             "rsc_ticket",
             ticket.id.as_ref(),
             ticket.rsc_role.as_ref(),
         ));
     }
     for set in cib.resource_sets() {
-        all.extend(occurrence(
+        all.extend(role_occurrence(
             "resource_set",
             set.id.as_ref(),
             set.role.as_ref(),
@@ -159,7 +163,7 @@ fn roles_in_attributes<'c>(cib: &'c Cib<'c>) -> Vec<RoleOccurrence<'c>> {
     all
 }
 
-fn occurrence<'c, T>(
+fn role_occurrence<'c, T>(
     kind: &'static str,
     id: Option<&'c Attr<'c, Id>>,
     role: Option<&'c Attr<'c, T>>,

@@ -73,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let set = former.and_then(|former| cluster.option(former.name));
-        if set.is_some_and(|set| Some(set.value.as_str()) == value_of(pair)) {
+        if set.is_some_and(|set| Some(set.value.as_str()) == nvpair_value(pair)) {
             continue;
         }
         let effect = match former {
@@ -115,7 +115,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn value_of<'c>(pair: &'c cib_model::cib::NvPair<'_>) -> Option<&'c str> {
+fn nvpair_value<'c>(pair: &'c cib_model::cib::NvPair<'_>) -> Option<&'c str> {
     pair.value.as_ref().map(cib_model::cib::Attr::as_str)
 }
 

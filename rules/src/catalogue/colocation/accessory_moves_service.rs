@@ -11,7 +11,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::drill::{drill, is_true_for_all_scores, nodes_of, placement_after};
+use crate::shared::drill::{drill, is_true_for_all_scores, placement_after, running_instances};
 
 pub(crate) const RULE: Rule = Rule {
     id: "accessory-moves-service",
@@ -79,7 +79,7 @@ fn check(cx: &mut Context<'_>) {
     let pairs = cx.colocations().filter(|pair| {
         pair.is_together()
             && !all_agents_match(cluster, pair.dependent.resource, facts::is_reporter)
-            && accessories(cluster, pair.dependent.resource)
+            && non_essential_primitives(cluster, pair.dependent.resource)
                 .next()
                 .is_some()
     });
@@ -93,8 +93,8 @@ fn check(cx: &mut Context<'_>) {
     };
     for pair in pairs {
         let own = cluster.outermost(pair.dependent.resource);
-        let culprit = accessories(cluster, &own).find_map(|accessory| {
-            let (node, _) = *nodes_of(&before, accessory.id()).first()?;
+        let culprit = non_essential_primitives(cluster, &own).find_map(|accessory| {
+            let (node, _) = *running_instances(&before, accessory.id()).first()?;
             let event = Event::ResourceFails {
                 resource: accessory.id(),
                 instance: None,
@@ -106,7 +106,7 @@ fn check(cx: &mut Context<'_>) {
             let moved = within.find(|it| {
                 is_user_service(cluster, it) && has_moved_or_stopped(it.id(), &before, &after)
             })?;
-            let follows = match nodes_of(&after, moved.id()).first() {
+            let follows = match running_instances(&after, moved.id()).first() {
                 None => "stops with it",
                 Some((_, InstanceRole::Promoted)) => "is promoted on another node then",
                 Some((_, InstanceRole::Unpromoted)) => "is not promoted any more",
@@ -138,7 +138,7 @@ fn finding(pair: &ColocatedPair<'_, '_>, accessory: &str, node: &str, follows: &
 }
 
 /// Returns the non-essential primitives in a resource, such as consoles and backups.
-fn accessories<'v, 'c>(
+fn non_essential_primitives<'v, 'c>(
     cluster: &'v Cluster<'c>,
     resource: &ClusterResource<'c>,
 ) -> impl Iterator<Item = &'v ClusterResource<'c>> {
@@ -173,7 +173,10 @@ fn is_user_service<'c>(cluster: &Cluster<'c>, resource: &ClusterResource<'c>) ->
 /// Returns whether the resource ran before and has since moved or stopped. For a clone, only the promoted instance
 /// counts.
 fn has_moved_or_stopped(resource: &str, before: &Placement<'_>, after: &Placement<'_>) -> bool {
-    let (before, after) = (nodes_of(before, resource), nodes_of(after, resource));
+    let (before, after) = (
+        running_instances(before, resource),
+        running_instances(after, resource),
+    );
     match before[..] {
         [(node, _)] => !after.iter().any(|(at, _)| *at == node),
         [(node, InstanceRole::Promoted), ..] => !after.contains(&(node, InstanceRole::Promoted)),

@@ -12,7 +12,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::drill::{drill, is_true_for_all_scores, nodes_of, placement_after};
+use crate::shared::drill::{drill, is_true_for_all_scores, placement_after, running_instances};
 
 pub(crate) const RULE: Rule = Rule {
     id: "colocation-outweighed",
@@ -106,7 +106,11 @@ fn check(cx: &mut Context<'_>) {
         let Some(ends) = first_primitive_ids(cluster, resources) else {
             continue;
         };
-        let nodes = ends.map(|id| nodes_of(&started, id).first().map(|(node, _)| *node));
+        let nodes = ends.map(|id| {
+            running_instances(&started, id)
+                .first()
+                .map(|(node, _)| *node)
+        });
         // If they share a node from the start, that may be intended.
         let [Some(one), Some(other)] = nodes else {
             continue;
@@ -115,7 +119,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let are_together = |after: &Placement<'_>| {
-            let nodes = ends.map(|id| nodes_of(after, id).first().map(|(node, _)| *node));
+            let nodes = ends.map(|id| running_instances(after, id).first().map(|(node, _)| *node));
             let shared = nodes[0].filter(|_| nodes[0] == nodes[1]);
             shared.is_some_and(|it| can_run_elsewhere(cluster, pair.dependent.resource, it))
         };

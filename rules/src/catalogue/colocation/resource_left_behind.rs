@@ -14,7 +14,7 @@ use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
 use crate::shared::drill::{
-    drill, is_true_for_all_scores, nodes_of, placement_after, should_simulate,
+    drill, is_true_for_all_scores, placement_after, running_instances, should_simulate,
 };
 
 pub(crate) const RULE: Rule = Rule {
@@ -118,8 +118,8 @@ fn check(cx: &mut Context<'_>) {
             let after = known
                 .get_or_init(|| placement_after(&drill, event))
                 .as_ref()?;
-            let is_stopped = |it: &Placement<'_>| nodes_of(it, dependent.id()).is_empty();
-            let places = nodes_of(after, primary.id());
+            let is_stopped = |it: &Placement<'_>| running_instances(it, dependent.id()).is_empty();
+            let places = running_instances(after, primary.id());
             let (node, role) = *places.first()?;
             // Any instance of the clone in this role satisfies the colocation.
             let alike = places.iter().filter(|(_, other)| *other == role);

@@ -64,10 +64,10 @@ nodelist {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let Some(allowed) = Family::allowed(&conf.it) else {
+        let Some(allowed) = Family::only_allowed_family(&conf.it) else {
             continue;
         };
-        let addresses = addresses(&conf.it).into_iter();
+        let addresses = used_address_entries(&conf.it).into_iter();
         let mut refused = addresses.filter(|address| {
             let family = address.value.parse().map(Family::from_address);
             family.is_ok_and(|family| family != allowed)
@@ -116,7 +116,7 @@ impl Family {
 
     /// Returns the only address family that corosync allows, or `None` if it allows both (`exec/totemconfig.c`,
     /// `totem_config_get_ip_version`).
-    fn allowed(conf: &CorosyncConf<'_>) -> Option<Self> {
+    fn only_allowed_family(conf: &CorosyncConf<'_>) -> Option<Self> {
         let value = |name| conf.value(name).map(|entry| entry.value);
         match value("totem.ip_version") {
             Some("ipv4") => Some(Self::V4),
@@ -128,7 +128,7 @@ impl Family {
 }
 
 /// Returns the addresses that corosync uses: those in the `nodelist`, or else the `bindnetaddr` entries.
-fn addresses<'a, 'c>(conf: &'a CorosyncConf<'c>) -> Vec<&'a Entry<'c>> {
+fn used_address_entries<'a, 'c>(conf: &'a CorosyncConf<'c>) -> Vec<&'a Entry<'c>> {
     let members = conf.members();
     let links = members.iter().flat_map(Member::links);
     let of_nodes: Vec<_> = links.map(|link| link.address).collect();

@@ -64,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
         let over_tcp = uris.iter().flat_map(UrisTo::all);
         let mut over_tcp = over_tcp.filter(|uri| uri.goes_over("tcp"));
         let used = over_tcp.next();
-        let (severity, who) = exposure(conf, used.is_some());
+        let (severity, who) = severity_and_who_gets_access(conf, used.is_some());
         let message = format!("`auth_tcp` is `none`: {who} is root on this hypervisor");
         let subject = Subject::new("setting", setting.name);
         let mut finding = Finding::new(subject, setting.span, message)
@@ -82,7 +82,10 @@ fn check(cx: &mut Context<'_>) {
 }
 
 /// Returns the severity, and a phrase for the users who get access.
-fn exposure(conf: &LibvirtdConf<'_>, is_used: bool) -> (Severity, &'static str) {
+fn severity_and_who_gets_access(
+    conf: &LibvirtdConf<'_>,
+    is_used: bool,
+) -> (Severity, &'static str) {
     let listens = conf.flag("listen_tcp") == Some(true);
     if is_used || listens && !listens_on_loopback_only(conf) {
         (Severity::Error, "anyone who reaches the port")

@@ -104,7 +104,8 @@ fn check<'c>(cx: &mut Context<'c>) {
             finding = finding.related(device.span, "fails for this node");
         }
         if devices().next().is_none()
-            && let Some((device, target)) = suggestions.find(|| similar_target(cluster, node))
+            && let Some((device, target)) =
+                suggestions.find(|| target_differing_by_dns_domain(cluster, node))
         {
             let label = format!(
                 "{} has a target with a similar name",
@@ -179,7 +180,7 @@ fn unusable_device_help(
 }
 
 /// Finds a fence target that names the same host with or without its DNS domain.
-fn similar_target<'d, 'c>(
+fn target_differing_by_dns_domain<'d, 'c>(
     cluster: &'d Cluster<'c>,
     node: &ClusterNode<'c>,
 ) -> Option<(&'d FenceDevice<'c>, &'d Target<'c>)> {

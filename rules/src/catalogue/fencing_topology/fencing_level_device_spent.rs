@@ -88,7 +88,7 @@ fn check(cx: &mut Context<'_>) {
             for device in &step.devices {
                 let spent = used.get(&(device.name, together));
                 if let Some(spent) =
-                    spent.filter(|_| has_single_runner(device, &fencing.node, cluster))
+                    spent.filter(|_| at_most_one_other_node_can_run(device, &fencing.node, cluster))
                     && seen.insert(device.span)
                 {
                     cx.report(finding(step.level, device, *spent, &fencing.node));
@@ -103,7 +103,7 @@ fn check(cx: &mut Context<'_>) {
 }
 
 /// Returns whether the device is usable, and at most one node other than the target can run it.
-fn has_single_runner<'c>(
+fn at_most_one_other_node_can_run<'c>(
     device: &StepDevice<'_, 'c>,
     target: &ClusterNode<'_>,
     cluster: &Cluster<'c>,

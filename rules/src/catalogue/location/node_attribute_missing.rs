@@ -104,7 +104,7 @@ fn missing_required_attribute<'c>(
     };
     let members = cluster.members()?;
     let mut seen = HashSet::new();
-    let attributes = expressions(rule)
+    let attributes = attribute_expressions(rule)
         .into_iter()
         .filter_map(|it| it.attribute.as_ref());
     let mut missing = attributes.filter(|attribute| {
@@ -120,7 +120,7 @@ fn missing_required_attribute<'c>(
     })
 }
 
-fn expressions<'c>(rule: &'c NodeRule<'c>) -> Vec<&'c Expression<'c>> {
+fn attribute_expressions<'c>(rule: &'c NodeRule<'c>) -> Vec<&'c Expression<'c>> {
     let conditions = rule.all_conditions().into_iter();
     let expressions = conditions.filter_map(|condition| match condition {
         Condition::Expression(expression) => Some(expression),

@@ -6,7 +6,7 @@ use crate::context::Context;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::node_modes::report_nodes_with;
+use crate::shared::node_modes::report_nodes_with_attribute;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-in-maintenance",
@@ -47,7 +47,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let help = "end maintenance mode when the work is done";
-    report_nodes_with(cx, "maintenance", help, |name, _| {
+    report_nodes_with_attribute(cx, "maintenance", help, |name, _| {
         format!(
             "the node {} is in maintenance mode: Pacemaker does not start, stop or monitor its resources",
             quote_value(name)

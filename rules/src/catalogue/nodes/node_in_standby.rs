@@ -6,7 +6,7 @@ use crate::context::Context;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::node_modes::{Lifetime, report_nodes_with};
+use crate::shared::node_modes::{Lifetime, report_nodes_with_attribute};
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-in-standby",
@@ -48,7 +48,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let help = "end standby when the work is done";
-    report_nodes_with(cx, "standby", help, |name, lifetime| {
+    report_nodes_with_attribute(cx, "standby", help, |name, lifetime| {
         let how_long = match lifetime {
             Lifetime::Permanent => "",
             Lifetime::Transient => " until its next restart",

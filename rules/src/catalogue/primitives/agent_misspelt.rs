@@ -102,7 +102,7 @@ fn padded_class_finding(
     let to = class.as_str().trim();
     let mut edits = cx.cluster.edits();
     edits.set(class, to);
-    Finding::new(agents::subject(primitive), class.span(), message)
+    Finding::new(agents::agent_subject(primitive), class.span(), message)
         .help(format!("write {}", quote_value(to)))
         .fix(Fix::new(
             Safety::Unsafe,
@@ -140,5 +140,5 @@ fn finding(primitive: &ResolvedPrimitive<'_>, attr: &Attr<'_>, meant: &[&str]) -
         agents::describe_agent(primitive)
     );
     let help = format!("did you mean {}?", quote_list(meant, "or"));
-    Finding::new(agents::subject(primitive), attr.span(), message).help(help)
+    Finding::new(agents::agent_subject(primitive), attr.span(), message).help(help)
 }

@@ -77,7 +77,7 @@ fn finding(
         agents::describe_agent(primitive),
         quote_list(meant, "or")
     );
-    let finding = Finding::new(agents::subject(primitive), provider.span(), message);
+    let finding = Finding::new(agents::agent_subject(primitive), provider.span(), message);
     let finding = finding.help(format!("use {}", quote_list(meant, "or")));
     // Offer a fix only for a single OCF match: agents of the same name may differ, and another class needs more
     // changes.

@@ -291,7 +291,7 @@ fn check_resource_kind<'c>(
         return None;
     }
     let outer = resource.map(|resource| cluster.outermost(resource));
-    let outer = outer.filter(|outer| known.kinds.contains(&kind_of(outer)));
+    let outer = outer.filter(|outer| known.kinds.contains(&resource_meta_kind(outer)));
     let why = format!("it applies only to {}", describe_kinds(known));
     Some(match outer {
         Some(outer) => Cause::belongs_on(why, outer),
@@ -364,7 +364,7 @@ fn is_fence_device(cluster: &Cluster<'_>, meta: &ScopedMeta<'_>) -> bool {
     class.is_none_or(|class| class == "stonith" || class.is_empty())
 }
 
-fn kind_of(resource: &ClusterResource<'_>) -> MetaKind {
+fn resource_meta_kind(resource: &ClusterResource<'_>) -> MetaKind {
     match resource.element {
         ResourceElement::Primitive(_) => MetaKind::Primitive,
         ResourceElement::Group(_) => MetaKind::Group,

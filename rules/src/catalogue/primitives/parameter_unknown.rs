@@ -145,7 +145,7 @@ fn check(cx: &mut Context<'_>) {
             if !shows_commands || is_shared || finding.fix.is_some() {
                 return finding;
             }
-            let changes = changes(first.id(), &given.setting);
+            let changes = remove_or_move_changes(first.id(), &given.setting);
             changes.into_iter().fold(finding, Finding::change)
         });
     }
@@ -218,7 +218,7 @@ fn add_help_and_fix<'v, 'c>(
 }
 
 /// Returns the changes that remove the parameter, or move it to the meta-attributes if it is one.
-fn changes(primitive: &str, setting: &Setting<'_>) -> Vec<Change> {
+fn remove_or_move_changes(primitive: &str, setting: &Setting<'_>) -> Vec<Change> {
     let (name, id) = (setting.name, primitive.to_owned());
     if facts::is_option_of_operations(name) || facts::former_meta_attribute(name).is_some() {
         return Vec::new();

@@ -101,14 +101,14 @@ fn check(cx: &mut Context<'_>) {
             let message = format!(
                 "{vm_id} waits for {inner_id}, which may run on its guest node {node}: {then}"
             );
-            Finding::new(subject(order), inner.span(), message).help(format!(
+            Finding::new(order_subject(order), inner.span(), message).help(format!(
                 "ban {inner_id} from {node}, or remove the order constraint"
             ))
         } else {
             let message = format!(
                 "{inner_id} may run on the guest node {node}, where it always starts after {vm_id}"
             );
-            Finding::new(subject(order), inner.span(), message)
+            Finding::new(order_subject(order), inner.span(), message)
                 .severity(Severity::Info)
                 .help("remove the order constraint if the resource should run on the guest node")
         };
@@ -116,7 +116,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn subject(order: &Order<'_>) -> Subject {
+fn order_subject(order: &Order<'_>) -> Subject {
     Subject::new("rsc_order", order.id.as_ref().map_or("", Attr::as_str))
 }
 

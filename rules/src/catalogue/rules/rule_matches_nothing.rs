@@ -78,14 +78,14 @@ fn check(cx: &mut Context<'_>) {
         let ScopedRule::Set(rule, set) = held else {
             continue;
         };
-        let index = index.get_or_insert_with(|| UsageIndex::new(cx.cluster));
+        let index = index.get_or_insert_with(|| UsedAgentsAndOperations::new(cx.cluster));
         for condition in rule.all_conditions() {
             if !cx.cluster.is_evaluated(held, condition) {
                 continue;
             }
             let found = match condition {
-                Condition::Resource(expression) => index.agent(expression),
-                Condition::Operation(expression) => index.operation(expression),
+                Condition::Resource(expression) => index.check_rsc_expression(expression),
+                Condition::Operation(expression) => index.check_op_expression(expression),
                 _ => None,
             };
             if let Some((severity, place, message, help)) = found {
@@ -103,7 +103,7 @@ fn check(cx: &mut Context<'_>) {
 type FindingParts = (Severity, Span, String, String);
 
 /// An index of the agents and operations that the cluster uses.
-struct UsageIndex<'c> {
+struct UsedAgentsAndOperations<'c> {
     /// The class, provider and type of every agent, in all combinations with `None` as a wildcard.
     agents: HashSet<[Option<&'c str>; 3]>,
     names: HashSet<&'c str>,
@@ -111,7 +111,7 @@ struct UsageIndex<'c> {
     intervals: HashSet<(&'c str, u64)>,
 }
 
-impl<'c> UsageIndex<'c> {
+impl<'c> UsedAgentsAndOperations<'c> {
     fn new(cluster: &Cluster<'c>) -> Self {
         let mut agents = HashSet::new();
         for primitive in cluster.primitives() {
@@ -146,7 +146,7 @@ impl<'c> UsageIndex<'c> {
         }
     }
 
-    fn agent(&self, expression: &RscExpression<'_>) -> Option<FindingParts> {
+    fn check_rsc_expression(&self, expression: &RscExpression<'_>) -> Option<FindingParts> {
         let wanted = [&expression.class, &expression.provider, &expression.kind];
         let wanted = wanted.map(|part| part.as_ref().map(Attr::as_str));
         if self.agents.contains(&wanted) {
@@ -166,7 +166,7 @@ impl<'c> UsageIndex<'c> {
         ))
     }
 
-    fn operation(&self, expression: &OpExpression<'_>) -> Option<FindingParts> {
+    fn check_op_expression(&self, expression: &OpExpression<'_>) -> Option<FindingParts> {
         let name = expression.name.as_ref()?;
         if !self.names.contains(name.as_str()) {
             let actions = facts::actions().iter().map(|action| action.name);

@@ -71,7 +71,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(stronger) = &second.set.score else {
             continue;
         };
-        if !together || score(&second) <= score(&first) {
+        if !together || set_score(&second) <= set_score(&first) {
             continue;
         }
         let message = format!(
@@ -86,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn score(held: &ScopedSet<'_>) -> Score {
+fn set_score(held: &ScopedSet<'_>) -> Score {
     let score = held.set.score.as_ref().and_then(|score| score.get().ok());
     score.unwrap_or(Score::ZERO)
 }

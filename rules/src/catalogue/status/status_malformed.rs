@@ -102,7 +102,7 @@ fn check_history(cx: &mut Context<'_>, status: &NodeStatus<'_>, resource: &LrmRe
     };
     let mut ids = HashSet::new();
     for operation in &resource.operations {
-        let wrong = problem(operation).or_else(|| {
+        let wrong = first_unreadable_part(operation).or_else(|| {
             let id = operation.id.as_ref()?;
             let again = !ids.insert(id.as_str());
             again.then_some((
@@ -122,7 +122,7 @@ fn check_history(cx: &mut Context<'_>, status: &NodeStatus<'_>, resource: &LrmRe
 }
 
 /// Returns the span and description of the first part of an operation result that Pacemaker cannot read.
-fn problem(operation: &LrmOperation<'_>) -> Option<(Span, &'static str)> {
+fn first_unreadable_part(operation: &LrmOperation<'_>) -> Option<(Span, &'static str)> {
     let tag = operation.place.tag;
     if operation.id.is_none() {
         return Some((tag, "has no id: Pacemaker ignores it"));

@@ -69,7 +69,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let mut members = members(cluster).peekable();
+    let mut members = all_tag_members(cluster).peekable();
     if !cluster.knows_resources() || !cluster.knows_constraints() || members.peek().is_none() {
         return;
     }
@@ -124,7 +124,7 @@ fn check(cx: &mut Context<'_>) {
 }
 
 /// Returns the members of all tags, each with the id of its tag.
-fn members<'c>(cluster: &Cluster<'c>) -> impl Iterator<Item = (&'c str, &'c Attr<'c>)> {
+fn all_tag_members<'c>(cluster: &Cluster<'c>) -> impl Iterator<Item = (&'c str, &'c Attr<'c>)> {
     cluster.cib.tags().flat_map(|tag| {
         let id = tag.id.as_ref().map_or("", Attr::as_str);
         let members = tag.references.iter();

@@ -52,7 +52,7 @@ impl Site {
     pub fn hypervisor_of(&self, node: &str) -> String {
         let has = |nodes: &Vec<String>| nodes.iter().any(|own| own == node);
         let at = self.hypervisors.iter().position(has);
-        hypervisor(at.expect("a node of the site"))
+        hypervisor_name(at.expect("a node of the site"))
     }
 
     /// Returns the input for `site.sh`, with one line per hypervisor.
@@ -60,7 +60,7 @@ impl Site {
         let mut text = String::new();
         let mut addresses = (1..).map(node_address);
         for (at, nodes) in self.hypervisors.iter().enumerate() {
-            let _ = write!(text, "{} {}", hypervisor(at), hypervisor_address(at));
+            let _ = write!(text, "{} {}", hypervisor_name(at), hypervisor_address(at));
             for (node, address) in nodes.iter().zip(&mut addresses) {
                 let _ = write!(text, " {node}={address}");
             }
@@ -120,7 +120,7 @@ pub fn companions() -> Vec<(String, String)> {
     files
 }
 
-pub(super) fn hypervisor(at: usize) -> String {
+pub(super) fn hypervisor_name(at: usize) -> String {
     format!("h{}", at + 1)
 }
 

@@ -155,7 +155,10 @@ impl Cases {
     }
 
     /// Returns the case that contains the element with this id, or all cases that use the agent with this name.
-    pub(crate) fn about<'c>(&'c self, name: &'c str) -> impl Iterator<Item = &'c Case> {
+    pub(crate) fn cases_with_id_or_agent<'c>(
+        &'c self,
+        name: &'c str,
+    ) -> impl Iterator<Item = &'c Case> {
         self.cases.iter().filter(move |case| {
             let is_own = ["p", "q", "t", "c"]
                 .iter()
@@ -165,7 +168,7 @@ impl Cases {
     }
 
     /// Returns the case at a byte offset.
-    pub(crate) fn at(&self, place: usize) -> Option<&Case> {
+    pub(crate) fn case_at_offset(&self, place: usize) -> Option<&Case> {
         self.cases.iter().find(|case| case.place.contains(&place))
     }
 }

@@ -62,7 +62,7 @@ const IGNORED_MESSAGES: [&str; 3] = ["got no meta-data, does this RA exist?", "c
 /// # Panics
 ///
 /// If a message is not recognized.
-pub(crate) fn read(output: &str) -> BTreeSet<Complaint> {
+pub(crate) fn parse_complaints(output: &str) -> BTreeSet<Complaint> {
     output.lines().flat_map(parse_line).collect()
 }
 

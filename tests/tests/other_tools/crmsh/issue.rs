@@ -1,6 +1,6 @@
 //! The issues that crmsh or cib-lint can report for a primitive.
 
-/// The kind of an issue.
+/// The kind of mistake that crmsh or cib-lint reports for a primitive.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Kind {
     /// The agent does not exist.

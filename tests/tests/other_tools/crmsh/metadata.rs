@@ -10,7 +10,7 @@ use cib_model::facts::Agent;
 const UNREADABLE: &str = "ocf:heartbeat:AoEtarget";
 
 /// Returns about `count` agents, sampled evenly across classes and providers.
-pub(crate) fn agents(count: usize) -> Vec<Agent> {
+pub(crate) fn sample_installed_agents(count: usize) -> Vec<Agent> {
     let mut installed = installed().unwrap();
     installed.retain(|agent| agent.name != UNREADABLE);
     let step = (installed.len() / count).max(1);
@@ -18,7 +18,13 @@ pub(crate) fn agents(count: usize) -> Vec<Agent> {
     let halves = chosen.chunks(chosen.len().div_ceil(2));
     thread::scope(|scope| {
         let workers: Vec<_> = halves
-            .map(|half| scope.spawn(|| half.iter().filter_map(|agent| read(agent)).collect()))
+            .map(|half| {
+                scope.spawn(|| {
+                    half.iter()
+                        .filter_map(|agent| load_agent_metadata(agent))
+                        .collect()
+                })
+            })
             .collect();
         let workers = workers.into_iter();
         let agents = workers.map(|worker| worker.join().unwrap());
@@ -26,7 +32,7 @@ pub(crate) fn agents(count: usize) -> Vec<Agent> {
     })
 }
 
-fn read(agent: &Installed) -> Option<Agent> {
+fn load_agent_metadata(agent: &Installed) -> Option<Agent> {
     let printed = SourceFile::new(agent.name.as_str(), metadata(agent).unwrap()?);
     Some(Agent::from_metadata(&agent.name, &printed).unwrap())
 }

@@ -52,12 +52,12 @@ impl<'a> Primitive<'a> {
             number,
             name: agent.name.clone().into_owned(),
             parameters: Vec::new(),
-            operations: vec![operation(agent, "monitor")],
+            operations: vec![recommended_operation(agent, "monitor")],
             meta: Vec::new(),
             frame: Frame::Alone,
         };
         if agent.class() == "ocf" {
-            let others = ["start", "stop"].map(|name| operation(agent, name));
+            let others = ["start", "stop"].map(|name| recommended_operation(agent, name));
             primitive.operations.extend(others);
         }
         let corrected = primitive.corrected.clone();
@@ -66,20 +66,20 @@ impl<'a> Primitive<'a> {
             primitive.set(parameter);
         }
         for group in &corrected.one_of {
-            if !group.iter().any(|name| primitive.has(name)) {
+            if !group.iter().any(|name| primitive.has_parameter(name)) {
                 primitive.set(corrected.parameter(&group[0]).unwrap());
             }
         }
         primitive
     }
 
-    pub(crate) fn has(&self, name: &str) -> bool {
+    pub(crate) fn has_parameter(&self, name: &str) -> bool {
         self.parameters.iter().any(|(known, _)| known == name)
     }
 
     /// Sets a parameter to a valid value, unless it is already set.
     pub(crate) fn set(&mut self, parameter: &AgentParameter) {
-        if !self.has(&parameter.name) {
+        if !self.has_parameter(&parameter.name) {
             let value = self.value(parameter);
             self.parameters
                 .push((parameter.name.clone().into_owned(), value));
@@ -112,7 +112,7 @@ impl<'a> Primitive<'a> {
     }
 
     /// Puts the primitive into a clone with this option enabled.
-    pub(crate) fn clone_with(&mut self, option: &'static str) {
+    pub(crate) fn wrap_in_clone(&mut self, option: &'static str) {
         self.frame = Frame::Clone;
         self.meta = vec![(option, "true")];
     }
@@ -124,7 +124,7 @@ impl<'a> Primitive<'a> {
             Frame::Alone => self.element("primitive", &format!("p{number}")),
             Frame::Clone => format!(
                 "<clone id=\"c{number}\">\n{}{}</clone>\n",
-                pairs("meta_attributes", &format!("c{number}-m"), &self.meta),
+                nvset_xml("meta_attributes", &format!("c{number}-m"), &self.meta),
                 self.element("primitive", &format!("p{number}"))
             ),
             Frame::Template => format!(
@@ -151,10 +151,10 @@ impl<'a> Primitive<'a> {
         };
         let meta = match self.frame {
             Frame::Clone => String::new(),
-            _ => pairs("meta_attributes", &format!("{id}-m"), &self.meta),
+            _ => nvset_xml("meta_attributes", &format!("{id}-m"), &self.meta),
         };
         let mut text = format!("<{tag} id=\"{id}\" {agent}>\n{meta}");
-        text += &pairs("instance_attributes", &format!("{id}-i"), &self.parameters);
+        text += &nvset_xml("instance_attributes", &format!("{id}-i"), &self.parameters);
         text += "<operations>\n";
         for (at, operation) in self.operations.iter().enumerate() {
             writeln!(text, "<op id=\"{id}-o{at}\" {}/>", operation.attributes()).unwrap();
@@ -183,7 +183,7 @@ fn must_be_set(agent: &Agent, parameter: &AgentParameter) -> bool {
 }
 
 /// Creates an operation with the longest interval and timeout that the agent recommends for any role.
-pub(crate) fn operation(agent: &Agent, name: &str) -> Operation {
+pub(crate) fn recommended_operation(agent: &Agent, name: &str) -> Operation {
     let longest = |time: fn(&AgentAction) -> Option<Duration>| {
         let times = agent.actions_called(name).filter_map(time);
         times.map(Duration::milliseconds).max()
@@ -203,13 +203,13 @@ pub(crate) fn operation(agent: &Agent, name: &str) -> Operation {
     }
 }
 
-fn pairs(tag: &str, id: &str, pairs: &[(impl AsRef<str>, impl AsRef<str>)]) -> String {
+fn nvset_xml(tag: &str, id: &str, pairs: &[(impl AsRef<str>, impl AsRef<str>)]) -> String {
     if pairs.is_empty() {
         return String::new();
     }
     let mut text = format!("<{tag} id=\"{id}\">\n");
     for (at, (name, value)) in pairs.iter().enumerate() {
-        let (name, value) = (escaped(name.as_ref()), escaped(value.as_ref()));
+        let (name, value) = (escape_xml(name.as_ref()), escape_xml(value.as_ref()));
         writeln!(
             text,
             r#"<nvpair id="{id}{at}" name="{name}" value="{value}"/>"#
@@ -219,7 +219,7 @@ fn pairs(tag: &str, id: &str, pairs: &[(impl AsRef<str>, impl AsRef<str>)]) -> S
     text + &format!("</{tag}>\n")
 }
 
-fn escaped(text: &str) -> String {
+fn escape_xml(text: &str) -> String {
     text.replace('&', "&amp;")
         .replace('<', "&lt;")
         .replace('"', "&quot;")

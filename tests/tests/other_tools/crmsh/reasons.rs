@@ -72,7 +72,7 @@ pub(crate) struct Reason {
     pub(crate) why: &'static str,
 }
 
-const fn any_case(kind: Kind, why: &'static str) -> Reason {
+const fn reason_for_all_cases(kind: Kind, why: &'static str) -> Reason {
     Reason {
         kind,
         agents: "",
@@ -84,59 +84,59 @@ const fn any_case(kind: Kind, why: &'static str) -> Reason {
 
 /// Mistakes that only cib-lint reports, and why that is correct.
 pub(crate) static ONLY_CIB_LINT: [Reason; 12] = [
-    any_case(
+    reason_for_all_cases(
         Kind::ValueInvalid,
         "crmsh looks at no value; the agent refuses this one, or takes it for another",
     ),
-    any_case(
+    reason_for_all_cases(
         Kind::ParameterDeprecated,
         "crmsh does not read what is deprecated; the agent itself advises against it",
     ),
-    any_case(
+    reason_for_all_cases(
         Kind::GivenTwice,
         "crmsh knows no old names; only one of the two counts",
     ),
-    any_case(
+    reason_for_all_cases(
         Kind::IntervalLow,
         "crmsh compares no intervals; the agent itself advises against it",
     ),
-    any_case(
+    reason_for_all_cases(
         Kind::DefaultTimeoutLow,
         "crmsh knows a default from op_defaults only; without one, 20 seconds count",
     ),
     Reason {
         mistake: "low_timeout_of_role",
-        ..any_case(
+        ..reason_for_all_cases(
             Kind::TimeoutLow,
             "crmsh finds no monitor of a role behind one without, and none by the role's other name",
         )
     },
-    any_case(
+    reason_for_all_cases(
         Kind::ValueShared,
         "crmsh reads `unique` of each parameter alone, and no `unique-group`",
     ),
-    any_case(
+    reason_for_all_cases(
         Kind::NotPromotable,
         "crmsh does not look at the clone; the agent has no such actions",
     ),
-    any_case(
+    reason_for_all_cases(
         Kind::NotMigratable,
         "crmsh does not look at the option; the agent has no such actions",
     ),
-    any_case(
+    reason_for_all_cases(
         Kind::NotNotifiable,
         "crmsh does not look at the clone; the agent has no such action",
     ),
     Reason {
         agents: "stonith:external/",
-        ..any_case(
+        ..reason_for_all_cases(
             Kind::AgentUnknown,
             "Pacemaker prints metadata of whatever is called `external/`, and crmsh takes that for an agent",
         )
     },
     Reason {
         agents: "stonith:fence_",
-        ..any_case(
+        ..reason_for_all_cases(
             Kind::ParameterMissing,
             "crmsh takes for optional what has an older name as well; the agent refuses to work without either",
         )
@@ -147,7 +147,7 @@ pub(crate) static ONLY_CIB_LINT: [Reason; 12] = [
 pub(crate) static ONLY_CRMSH: [Reason; 10] = [
     Reason {
         mistake: "agent_of_own",
-        ..any_case(
+        ..reason_for_all_cases(
             Kind::AgentUnknown,
             "somebody's own, or newer than the catalogue; the host alone knows whether it is installed",
         )
@@ -155,25 +155,25 @@ pub(crate) static ONLY_CRMSH: [Reason; 10] = [
     Reason {
         mistake: "agent_of_own",
         agents: "stonith:external/",
-        ..any_case(
+        ..reason_for_all_cases(
             Kind::ParameterUnknown,
             "crmsh takes the agent for one without parameters, and it is not known",
         )
     },
     Reason {
         agents: "stonith:",
-        ..any_case(Kind::ValueShared, TWO_DEVICES)
+        ..reason_for_all_cases(Kind::ValueShared, TWO_DEVICES)
     },
     Reason {
         agents: "stonith:fence_watchdog",
-        ..any_case(
+        ..reason_for_all_cases(
             Kind::IntervalZero,
             "the fencer itself is the device, and there is nothing to monitor",
         )
     },
     Reason {
         agents: "stonith:fence_mpath",
-        ..any_case(
+        ..reason_for_all_cases(
             Kind::IntervalZero,
             "its monitor checks nothing, and always reports success",
         )
@@ -181,12 +181,12 @@ pub(crate) static ONLY_CRMSH: [Reason; 10] = [
     Reason {
         agents: "stonith:fence_sbd",
         name: "devices",
-        ..any_case(Kind::ParameterMissing, "4.17 works without")
+        ..reason_for_all_cases(Kind::ParameterMissing, "4.17 works without")
     },
     Reason {
         mistake: "misspelt_agent",
         agents: "stonith:external/",
-        ..any_case(
+        ..reason_for_all_cases(
             Kind::ParameterUnknown,
             "crmsh takes the agent for one without parameters; there is none, and that is said",
         )
@@ -194,19 +194,19 @@ pub(crate) static ONLY_CRMSH: [Reason; 10] = [
     Reason {
         mistake: "hyphen_in_parameter",
         agents: "stonith:fence_",
-        ..any_case(Kind::ParameterUnknown, SAME_NAME)
+        ..reason_for_all_cases(Kind::ParameterUnknown, SAME_NAME)
     },
     Reason {
         mistake: "known_to_all",
         agents: "ocf:",
-        ..any_case(
+        ..reason_for_all_cases(
             Kind::ParameterUnknown,
             "the library of all agents reads it, though no agent says so",
         )
     },
     Reason {
         mistake: "long_unit",
-        ..any_case(
+        ..reason_for_all_cases(
             Kind::TimeoutLow,
             "crmsh does not know the unit, and Pacemaker reads its first letters only",
         )
@@ -217,29 +217,29 @@ pub(crate) static ONLY_CRMSH: [Reason; 10] = [
 pub(crate) static REPORTED_BY_NEITHER: [Reason; 10] = [
     Reason {
         agents: "ocf:pacemaker:",
-        ..any_case(Kind::ValueShared, "that of Debian 11 lets it be shared")
+        ..reason_for_all_cases(Kind::ValueShared, "that of Debian 11 lets it be shared")
     },
     Reason {
         agents: "stonith:",
-        ..any_case(Kind::ValueShared, TWO_DEVICES)
+        ..reason_for_all_cases(Kind::ValueShared, TWO_DEVICES)
     },
     Reason {
         agents: "ocf:heartbeat:portblock",
-        ..any_case(Kind::NotPromotable, "that of 4.18 can be promoted")
+        ..reason_for_all_cases(Kind::NotPromotable, "that of 4.18 can be promoted")
     },
     Reason {
         agents: "ocf:pacemaker:HealthIOWait",
         name: "yellow_limit",
-        ..any_case(Kind::ValueInvalid, "that of Debian 11 takes any text")
+        ..reason_for_all_cases(Kind::ValueInvalid, "that of Debian 11 takes any text")
     },
     Reason {
         agents: "ocf:pacemaker:SysInfo",
         name: "disk_unit",
-        ..any_case(Kind::ValueInvalid, "that of Debian 11 takes any text")
+        ..reason_for_all_cases(Kind::ValueInvalid, "that of Debian 11 takes any text")
     },
     Reason {
         agents: "ocf:heartbeat:openstack-info",
-        ..any_case(
+        ..reason_for_all_cases(
             Kind::DefaultTimeoutLow,
             "4.7 asks for no more than the default",
         )
@@ -247,22 +247,22 @@ pub(crate) static REPORTED_BY_NEITHER: [Reason; 10] = [
     Reason {
         name: "port",
         agents: "stonith:fence_virt",
-        ..any_case(Kind::ParameterDeprecated, OLD_NAME)
+        ..reason_for_all_cases(Kind::ParameterDeprecated, OLD_NAME)
     },
     Reason {
         name: "port",
         agents: "stonith:fence_virt",
-        ..any_case(Kind::GivenTwice, OLD_NAME)
+        ..reason_for_all_cases(Kind::GivenTwice, OLD_NAME)
     },
     Reason {
         name: "port",
         agents: "stonith:fence_xvm",
-        ..any_case(Kind::ParameterDeprecated, OLD_NAME)
+        ..reason_for_all_cases(Kind::ParameterDeprecated, OLD_NAME)
     },
     Reason {
         name: "port",
         agents: "stonith:fence_xvm",
-        ..any_case(Kind::GivenTwice, OLD_NAME)
+        ..reason_for_all_cases(Kind::GivenTwice, OLD_NAME)
     },
 ];
 

@@ -24,7 +24,7 @@ struct OurFinding<'r> {
 /// cib-lint's findings about agents, by case number.
 type Findings<'r> = BTreeMap<usize, Vec<OurFinding<'r>>>;
 
-fn findings<'r>(cases: &Cases, report: &'r Report) -> Findings<'r> {
+fn findings_by_case<'r>(cases: &Cases, report: &'r Report) -> Findings<'r> {
     let mut findings = Findings::new();
     for finding in report.findings() {
         let rule = finding.rule.id;
@@ -37,26 +37,26 @@ fn findings<'r>(cases: &Cases, report: &'r Report) -> Findings<'r> {
                 ours.push(OurFinding { rule, text });
             }
         };
-        add(case_of(cases, finding), &finding.message);
+        add(case_containing_finding(cases, finding), &finding.message);
     }
     findings
 }
 
-fn report(cases: &Cases) -> Report {
+fn lint_cases(cases: &Cases) -> Report {
     let mut config = Config::default();
     config.pacemaker = Some(PACEMAKER);
     Linter::new(config).lint(&SourceFile::new("cib.xml", cases.text.as_str()))
 }
 
 /// Returns the case that contains a finding's span, or else its subject, because a default is defined outside the case.
-fn case_of<'c>(cases: &'c Cases, finding: &'c ReportedFinding) -> Option<&'c Case> {
+fn case_containing_finding<'c>(cases: &'c Cases, finding: &'c ReportedFinding) -> Option<&'c Case> {
     let place = finding.primary.span.range().start;
-    let at = cases.at(place);
-    at.or_else(|| cases.about(&finding.subject.id).next())
+    let at = cases.case_at_offset(place);
+    at.or_else(|| cases.cases_with_id_or_agent(&finding.subject.id).next())
 }
 
 /// Returns whether a finding reports this issue and names its parameter, operation or agent.
-fn reports(finding: &OurFinding<'_>, issue: &Issue) -> bool {
+fn finding_reports_issue(finding: &OurFinding<'_>, issue: &Issue) -> bool {
     let (_, rules) = RULES.iter().find(|(kind, _)| *kind == issue.kind).unwrap();
     let rule = finding.rule;
     // One message lists all operations that use the default: `... 40s for start, 1min for stop`.
@@ -106,12 +106,12 @@ pub(crate) struct Verdict {
 impl Verdict {
     /// Compares crmsh's complaints about a document with cib-lint's findings, and adds the result.
     pub(crate) fn add_document(&mut self, cases: &Cases, complaints: &BTreeSet<Complaint>) {
-        let report = report(cases);
-        let findings = findings(cases, &report);
+        let report = lint_cases(cases);
+        let findings = findings_by_case(cases, &report);
         self.primitives += cases.cases.len();
         let mut of_case = BTreeMap::<_, BTreeSet<_>>::new();
         for complaint in complaints {
-            let mut about = cases.about(&complaint.about).peekable();
+            let mut about = cases.cases_with_id_or_agent(&complaint.about).peekable();
             assert!(about.peek().is_some(), "of nothing known: {complaint:?}");
             for case in about {
                 of_case
@@ -138,15 +138,24 @@ impl Verdict {
         ours: &[OurFinding<'_>],
     ) {
         for issue in complaints {
-            if ours.iter().any(|finding| reports(finding, issue)) {
+            if ours
+                .iter()
+                .any(|finding| finding_reports_issue(finding, issue))
+            {
                 *self.agreed.entry(issue.kind).or_default() += 1;
             } else {
                 self.record_difference(Difference::Refuted, case, issue, "");
             }
         }
         for finding in ours {
-            let issue = case.wrong.iter().find(|issue| reports(finding, issue));
-            if complaints.iter().any(|issue| reports(finding, issue)) {
+            let issue = case
+                .wrong
+                .iter()
+                .find(|issue| finding_reports_issue(finding, issue));
+            if complaints
+                .iter()
+                .any(|issue| finding_reports_issue(finding, issue))
+            {
                 continue;
             }
             match issue {
@@ -161,7 +170,11 @@ impl Verdict {
         }
         for issue in &case.wrong {
             let is_said = complaints.contains(issue);
-            if !is_said && !ours.iter().any(|finding| reports(finding, issue)) {
+            if !is_said
+                && !ours
+                    .iter()
+                    .any(|finding| finding_reports_issue(finding, issue))
+            {
                 self.record_difference(Difference::Unsaid, case, issue, "");
             }
         }

@@ -139,14 +139,14 @@ impl Graph {
     }
 
     fn add(&mut self, from: Event, to: Event, by: Option<usize>) {
-        let from = self.vertex(from);
-        let to = self.vertex(to);
+        let from = self.get_or_add_vertex(from);
+        let to = self.get_or_add_vertex(to);
         if let Some(edges) = self.edges.get_mut(from) {
             edges.push(Edge { to, by });
         }
     }
 
-    fn vertex(&mut self, event: Event) -> Vertex {
+    fn get_or_add_vertex(&mut self, event: Event) -> Vertex {
         let next = self.events.len();
         let vertex = *self.vertices.entry(event).or_insert(next);
         if vertex == next {

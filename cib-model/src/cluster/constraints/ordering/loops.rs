@@ -103,7 +103,9 @@ impl<'o, 'v, 'c> LoopFinder<'o, 'v, 'c> {
             let known = broken.clone();
             let count = self.graph.events.len();
             let mut components = tarjan::strongly_connected_components(count, |of| {
-                self.edges(of, &known).map(|edge| edge.to).collect()
+                self.outgoing_edges(of, &known)
+                    .map(|edge| edge.to)
+                    .collect()
             });
             // A loop of starts usually implies a loop of stops. Report it once, for the starts.
             components.sort_by_key(|component| !self.has_start_action(component));
@@ -121,7 +123,7 @@ impl<'o, 'v, 'c> LoopFinder<'o, 'v, 'c> {
                 broken.extend(self.order_index(Some(closing)));
                 loops.extend(self.orderings.get(closing).map(|ordering| OrderingLoop {
                     closed_by: ordering.order,
-                    steps: self.steps(cycle),
+                    steps: self.cycle_to_steps(cycle),
                 }));
             }
             if loops.len() == found {
@@ -145,7 +147,7 @@ impl<'o, 'v, 'c> LoopFinder<'o, 'v, 'c> {
     }
 
     /// Returns the outgoing edges of a vertex, except those of the `broken` order constraints.
-    fn edges<'s>(
+    fn outgoing_edges<'s>(
         &'s self,
         of: Vertex,
         broken: &'s HashSet<usize>,
@@ -167,7 +169,7 @@ impl<'o, 'v, 'c> LoopFinder<'o, 'v, 'c> {
     ) -> Option<(usize, Cycle)> {
         let within: HashSet<Vertex> = component.iter().copied().collect();
         let inner = |from: Vertex| {
-            let edges = self.edges(from, broken);
+            let edges = self.outgoing_edges(from, broken);
             edges.filter(|edge| within.contains(&edge.to))
         };
         let all = component
@@ -203,7 +205,7 @@ impl<'o, 'v, 'c> LoopFinder<'o, 'v, 'c> {
     }
 
     /// Converts a cycle to steps between resource actions, skipping junction vertices.
-    fn steps(&self, mut cycle: Cycle) -> Vec<OrderingStep<'v, 'c>> {
+    fn cycle_to_steps(&self, mut cycle: Cycle) -> Vec<OrderingStep<'v, 'c>> {
         let is_junction =
             |vertex: Vertex| matches!(self.graph.events.get(vertex), Some(Event::Junction(_)));
         if cycle.first().is_some_and(|(from, _)| is_junction(*from)) {
@@ -220,15 +222,15 @@ impl<'o, 'v, 'c> LoopFinder<'o, 'v, 'c> {
                     edge = next;
                 }
             }
-            steps.extend(self.step(from, edge));
+            steps.extend(self.edge_to_step(from, edge));
         }
         steps
     }
 
     /// Converts an edge to a step. Returns `None` for an implicit edge from an action to itself.
-    fn step(&self, from: Vertex, edge: Edge) -> Option<OrderingStep<'v, 'c>> {
-        let first = self.action(from)?;
-        let then = self.action(edge.to)?;
+    fn edge_to_step(&self, from: Vertex, edge: Edge) -> Option<OrderingStep<'v, 'c>> {
+        let first = self.vertex_action(from)?;
+        let then = self.vertex_action(edge.to)?;
         let by = match edge.by {
             Some(by) => {
                 let ordering = self.orderings.get(by)?;
@@ -244,7 +246,7 @@ impl<'o, 'v, 'c> LoopFinder<'o, 'v, 'c> {
         Some(OrderingStep { first, then, by })
     }
 
-    fn action(&self, vertex: Vertex) -> Option<(&'v ClusterResource<'c>, OrderAction)> {
+    fn vertex_action(&self, vertex: Vertex) -> Option<(&'v ClusterResource<'c>, OrderAction)> {
         match *self.graph.events.get(vertex)? {
             Event::Begins(at, action) | Event::Done(at, action) => {
                 Some((self.cluster.resources().get(at)?, action))

@@ -42,7 +42,7 @@ impl<'c> Cluster<'c> {
     pub fn fencing_action(&self) -> Option<FenceAction> {
         match self.option("fencing-action") {
             Some(setting) if setting.conditional => None,
-            Some(setting) if is_off(setting.value.as_str()) => Some(FenceAction::Off),
+            Some(setting) if is_off_action(setting.value.as_str()) => Some(FenceAction::Off),
             _ => Some(FenceAction::Reboot),
         }
     }
@@ -161,7 +161,7 @@ fn override_parameter_names(asked: FenceAction) -> (&'static str, &'static str) 
     }
 }
 
-fn is_off(text: &str) -> bool {
+fn is_off_action(text: &str) -> bool {
     ["off", "poweroff"]
         .iter()
         .any(|off| text.eq_ignore_ascii_case(off))

@@ -33,7 +33,7 @@ pub fn base_delay_is_read(text: &str, version: Version) -> bool {
     if is_single_delay(text, version) {
         return delay_is_read(text) && Duration::is_literal(text);
     }
-    let mut entries = entries(text);
+    let mut entries = delay_map_entries(text);
     let Some(first) = entries.next() else {
         return false;
     };
@@ -60,7 +60,7 @@ fn default_delay(text: &str, version: Version) -> Duration {
     if version >= EXACT_NAMES_SINCE {
         return parse_delay(text.trim());
     }
-    let first = entries(text).next().unwrap_or_default();
+    let first = delay_map_entries(text).next().unwrap_or_default();
     if first.contains(':') {
         return Duration::ZERO;
     }
@@ -68,7 +68,7 @@ fn default_delay(text: &str, version: Version) -> Duration {
 }
 
 /// Splits a delay map at semicolons, spaces and tabs.
-fn entries(text: &str) -> impl Iterator<Item = &str> {
+fn delay_map_entries(text: &str) -> impl Iterator<Item = &str> {
     let entries = text.split([';', ' ', '\t']);
     entries.filter(|entry| !entry.is_empty())
 }
@@ -105,7 +105,7 @@ impl<'c> Cluster<'c> {
         let limit = Duration::read(max.value.as_str()).ok()?;
         let text = base.value.as_str();
         let one = is_single_delay(text, self.version).then_some(text);
-        let map = entries(text).filter(|_| one.is_none());
+        let map = delay_map_entries(text).filter(|_| one.is_none());
         let delays = map.map(|entry| entry.rsplit_once(':').map_or(entry, |(_, delay)| delay));
         let delays = one.into_iter().chain(delays);
         let longest = delays
@@ -155,7 +155,7 @@ pub fn base_delay(text: &str, node: &str, version: Version) -> Duration {
     if is_single_delay(text, version) {
         return parse_delay(text);
     }
-    let own = entries(text).find_map(|entry| {
+    let own = delay_map_entries(text).find_map(|entry| {
         let (name, delay) = entry.split_once(':')?;
         let same = if version >= EXACT_NAMES_SINCE {
             node.eq_ignore_ascii_case(name)

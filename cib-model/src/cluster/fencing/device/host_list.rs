@@ -48,8 +48,8 @@ pub(in crate::cluster) fn iter_host_list(text: &str) -> impl Iterator<Item = Hos
         (!skipped).then(|| HostEntry {
             host,
             plug: None,
-            host_range: range_in(text, host),
-            range: range_in(text, word),
+            host_range: subslice_range(text, host),
+            range: subslice_range(text, word),
         })
     })
 }
@@ -85,8 +85,8 @@ pub fn host_map_entries(text: &str, version: Version) -> Vec<HostEntry<'_>> {
         is_whole.then(|| HostEntry {
             host,
             plug: Some(plug),
-            host_range: range_in(text, host),
-            range: range_in(text, word),
+            host_range: subslice_range(text, host),
+            range: subslice_range(text, word),
         })
     };
     words.filter_map(entry).collect()
@@ -147,15 +147,15 @@ pub fn host_domain_entries<'t>(text: &'t str) -> Vec<HostEntry<'t>> {
         HostEntry {
             host,
             plug: word.rsplit_once(':').map(|(_, domain)| domain),
-            host_range: range_in(text, host),
-            range: range_in(text, word),
+            host_range: subslice_range(text, host),
+            range: subslice_range(text, word),
         }
     };
     words.filter(|word| !word.is_empty()).map(entry).collect()
 }
 
 /// Returns the byte range of `part` within `text`. `part` must be a slice of `text`.
-fn range_in(text: &str, part: &str) -> Range<usize> {
+fn subslice_range(text: &str, part: &str) -> Range<usize> {
     let start = part.as_ptr() as usize - text.as_ptr() as usize;
     start..start + part.len()
 }

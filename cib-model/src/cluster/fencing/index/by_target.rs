@@ -52,16 +52,18 @@ impl<'c> DevicesByTarget<'c> {
 
     /// Returns the indexes of the devices that list this node, in ascending order.
     pub(in crate::cluster::fencing) fn devices(&self, node: &str) -> impl Iterator<Item = usize> {
-        self.indexes_for(node).iter().map(|at| *at as usize)
+        self.device_indexes_for_node(node)
+            .iter()
+            .map(|at| *at as usize)
     }
 
     /// Returns whether the device with this index lists this node.
-    pub(in crate::cluster::fencing) fn has(&self, node: &str, device: usize) -> bool {
-        let part = self.indexes_for(node);
+    pub(in crate::cluster::fencing) fn device_lists_node(&self, node: &str, device: usize) -> bool {
+        let part = self.device_indexes_for_node(node);
         u32::try_from(device).is_ok_and(|at| part.binary_search(&at).is_ok())
     }
 
-    fn indexes_for(&self, node: &str) -> &[u32] {
+    fn device_indexes_for_node(&self, node: &str) -> &[u32] {
         let part = self.ranges.get(&*lowercase_key(node));
         part.map_or(&[], |part| &self.device_indexes[to_usize_range(part)])
     }

@@ -143,7 +143,7 @@ mod tests {
     use crate::cluster::Cluster;
     use crate::text::SourceFile;
 
-    fn device(id: &str, agent: &str, parameters: &[(&str, &str)]) -> String {
+    fn fence_device_xml(id: &str, agent: &str, parameters: &[(&str, &str)]) -> String {
         let pairs = parameters.iter().map(|(name, value)| {
             format!(r#"<nvpair id="{id}-{name}" name="{name}" value="{value}"/>"#)
         });
@@ -155,7 +155,10 @@ mod tests {
 
     /// Returns the node, the domain and the source text at the span of each fenced domain.
     fn machines(agent: &str, parameters: &[(&str, &str)]) -> Vec<(String, String, String)> {
-        let text = format!("<resources>{}</resources>", device("f", agent, parameters));
+        let text = format!(
+            "<resources>{}</resources>",
+            fence_device_xml("f", agent, parameters)
+        );
         let source = SourceFile::new("cib.xml", text);
         let parsed = parse(&source).unwrap();
         let cluster = Cluster::new(&parsed, None);

@@ -23,7 +23,7 @@ impl Cluster<'_> {
     /// Returns the hypervisors of a node's libvirt devices. A device that names no host is represented by its
     /// connection parameters.
     fn hypervisors_of(&self, node: &str) -> HashSet<String> {
-        let devices = self.devices_known_for(node);
+        let devices = self.devices_known_to_target(node);
         let devices = devices.filter(|device| device.known.is_some_and(|agent| agent.libvirt));
         let host = devices.map(|device| {
             let endpoint = self.endpoint(device);

@@ -64,7 +64,7 @@ pub(super) fn unsupported_clone_option(
     if agent.class() != "ocf" || agent.can(action) {
         return None;
     }
-    primitive.clone_with(option);
+    primitive.wrap_in_clone(option);
     Some(vec![Issue::new(kind, &agent.name)])
 }
 

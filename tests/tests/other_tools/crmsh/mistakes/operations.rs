@@ -5,7 +5,7 @@
 use cib_model::facts::AgentAction;
 
 use crate::crmsh::issue::{Issue, Kind};
-use crate::crmsh::primitive::{Operation, Primitive, operation};
+use crate::crmsh::primitive::{Operation, Primitive, recommended_operation};
 
 pub(super) fn low_timeout(primitive: &mut Primitive<'_>, pick: usize) -> Option<Vec<Issue>> {
     let operation = pick_timed_operation(primitive, pick, 1000)?;
@@ -32,8 +32,8 @@ pub(super) fn low_timeout_of_role(
         .filter_map(|action| action.role.as_deref())
         .collect();
     let role = *of_roles.get(pick % of_roles.len().max(1))?;
-    primitive.clone_with("promotable");
-    let others = ["promote", "demote"].map(|name| operation(primitive.agent, name));
+    primitive.wrap_in_clone("promotable");
+    let others = ["promote", "demote"].map(|name| recommended_operation(primitive.agent, name));
     primitive.operations.extend(others);
     let monitor = primitive.operation("monitor")?;
     monitor.role = Some(role.to_owned());
@@ -140,6 +140,8 @@ fn pick_timed_operation<'p>(
 }
 
 fn add_operation(primitive: &mut Primitive<'_>, name: &str) -> Issue {
-    primitive.operations.push(operation(primitive.agent, name));
+    primitive
+        .operations
+        .push(recommended_operation(primitive.agent, name));
     Issue::new(Kind::ActionUnknown, name)
 }

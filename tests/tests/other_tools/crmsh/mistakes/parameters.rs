@@ -100,7 +100,7 @@ pub(super) fn shared_value(primitive: &mut Primitive<'_>, pick: usize) -> Option
     primitive.set(agent.parameter(name)?);
     primitive.frame = Frame::Twins;
     let groups = unique.iter().chain(&primitive.corrected.unique);
-    let names = groups.filter_map(|group| group.iter().find(|name| primitive.has(name)));
+    let names = groups.filter_map(|group| group.iter().find(|name| primitive.has_parameter(name)));
     Some(
         names
             .map(|name| Issue::new(Kind::ValueShared, name))
