@@ -323,8 +323,8 @@ impl Linter {
         context.upgrade = upgrade;
         context.now = self.config.now;
         context.profiles = &self.config.profiles;
-        context.simulates_large_clusters = self.config.drill;
-        context.wants_details = !self.is_brief;
+        context.drills_all = self.config.drill;
+        context.advises = !self.is_brief;
         context.shows_commands = language != Language::Xml;
         let rules = &self.config.rules;
         let mut found = threads::map(self.threads(parsed.source), rules, || {
@@ -334,7 +334,7 @@ impl Linter {
                 (rule.check)(&mut context);
                 let found = context.take_findings().into_iter();
                 let found = found.map(|it| {
-                    if context.wants_details {
+                    if context.advises {
                         (*rule, help::with_command(it, &commands))
                     } else {
                         (*rule, help::strip_details(it))

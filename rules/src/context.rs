@@ -31,9 +31,9 @@ pub struct Context<'c> {
     /// The profiles whose vendor recommendations are checked.
     pub profiles: &'c [&'static Profile],
     /// Whether rules simulate failures even in large clusters.
-    pub simulates_large_clusters: bool,
+    pub drills_all: bool,
     /// Whether the output uses more of a finding than its span, severity and message. If not, rules may omit the rest.
-    pub wants_details: bool,
+    pub advises: bool,
     /// Whether the help shows crmsh or pcs commands. If not, rules may omit [`Finding::changes`].
     pub shows_commands: bool,
     findings: Vec<Finding>,
@@ -55,8 +55,8 @@ impl<'c> Context<'c> {
             upgrade: None,
             now: None,
             profiles: &[],
-            simulates_large_clusters: false,
-            wants_details: true,
+            drills_all: false,
+            advises: true,
             shows_commands: true,
             findings: Vec::new(),
             cache: Arc::default(),
@@ -85,7 +85,7 @@ impl<'c> Context<'c> {
         finding: Finding,
         add_details: impl FnOnce(Finding) -> Finding,
     ) {
-        let finding = if self.wants_details {
+        let finding = if self.advises {
             add_details(finding)
         } else {
             finding

@@ -19,7 +19,7 @@ pub(crate) fn drill<'c>(cx: &Context<'c>) -> Option<Arc<Drill<'c, 'c>>> {
 pub(crate) fn should_simulate(cx: &Context<'_>) -> bool {
     cx.cluster.members().is_some_and(|members| {
         let pairs = members.len().saturating_mul(cx.cluster.primitives().len());
-        cx.simulates_large_clusters || pairs <= MAX_NODE_PRIMITIVE_PAIRS
+        cx.drills_all || pairs <= MAX_NODE_PRIMITIVE_PAIRS
     })
 }
 

@@ -240,7 +240,7 @@ fn idle_rules_never_find_anything() {
 #[test]
 fn disabling_advice_does_not_change_findings() {
     let mut left_out = 0;
-    let set = |context: &mut Context<'_>, is_on| context.wants_details = is_on;
+    let set = |context: &mut Context<'_>, is_on| context.advises = is_on;
     with_both_settings(set, |_, [brief, whole], title| {
         left_out += brief.iter().filter(|it| it.help.is_none()).count();
         let [brief, whole] = [brief, whole].map(|found| {
