@@ -21,13 +21,14 @@ mod platforms;
 mod profiles;
 mod secrets;
 
+pub use agent::catalogue::reload::is_reloadable;
 pub(crate) use agent::catalogue::{AgentCorrection, agent_corrections};
 pub use agent::catalogue::{
     ReadByAnyAgent, agent, agent_names, packages_of_agent, read_by_any_agent,
 };
 pub use agent::{
     Agent, AgentAction, AgentParameter, AgentSuggestion, ParameterKind, ParameterValueError,
-    ReadBoolean,
+    ReadBoolean, ReloadMetadata,
 };
 pub(crate) use connections::{
     ConnectionParameter, ConnectionType, UriParameterFact, UriValueType, connection_type,

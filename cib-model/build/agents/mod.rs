@@ -7,6 +7,7 @@ mod any;
 mod corrections;
 mod format;
 mod merged;
+mod reload;
 
 use std::collections::BTreeMap;
 use std::error::Error;
@@ -29,6 +30,7 @@ pub(super) fn generate_tables() -> Result<String, Box<dyn Error>> {
         .iter()
         .map(|agent| tables.pack_agent(agent))
         .collect();
+    reload::write(&mut code, &mut tables, &packages)?;
     tables.write(&mut code, &rows)?;
     any::write(&mut code)?;
     corrections::write(&mut code)?;

@@ -49,6 +49,9 @@ pub(crate) struct ParameterRow {
     /// The other parameters in the same unique group.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) unique_with: Vec<String>,
+    /// Whether the metadata has `reloadable="1"` (OCF 1.1).
+    #[serde(default, skip_serializing_if = "is_not")]
+    pub(crate) reloadable: bool,
     #[serde(default, skip_serializing_if = "is_not")]
     pub(crate) deprecated: bool,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -75,6 +78,9 @@ pub(crate) struct ActionRow {
     pub(crate) on_target: bool,
     #[serde(default, skip_serializing_if = "is_not")]
     pub(crate) automatic: bool,
+    /// The OCF version that the agent declares. Recorded only for `reload` and `reload-agent`, whose meaning depends on it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) ocf_version: Option<String>,
     #[serde(default, rename = "in", skip_serializing_if = "Vec::is_empty")]
     pub(crate) versions: Vec<String>,
 }

@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
-use cib_model::facts::Agent;
+use cib_model::facts::{Agent, ReloadMetadata};
 use cib_model::input::SourceError;
 use cib_model::{SourceFile, XmlError};
 use format::Package;
@@ -68,8 +68,16 @@ pub struct Release {
     pub source: String,
     /// The version of the source package.
     pub version: String,
-    /// The agents, each with its binary package.
-    pub agents: Vec<(String, Agent)>,
+    /// The agents in this version.
+    pub agents: Vec<PackagedAgent>,
+}
+
+/// The metadata of an agent in one version of its package.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PackagedAgent {
+    package: String,
+    metadata: Agent,
+    reload: ReloadMetadata,
 }
 
 /// The parameters whose defaults vary and must not be imported, from `facts/agents/unstable.toml`.
@@ -112,7 +120,7 @@ pub fn releases(folder: &Path) -> Result<Vec<Release>, ImportError> {
     let path = folder.join(PACKAGE_INDEX);
     let list = fs::read_to_string(&path).map_err(|error| ImportError::File(path, error))?;
     let unstable = UnstableDefaults::read()?;
-    let mut releases: BTreeMap<(&str, &str), Vec<(String, Agent)>> = BTreeMap::new();
+    let mut releases: BTreeMap<(&str, &str), Vec<PackagedAgent>> = BTreeMap::new();
     for line in list.lines() {
         let fields: Vec<_> = line.split('\t').collect();
         let [file, package, source, version] = fields[..] else {
@@ -129,10 +137,16 @@ pub fn releases(folder: &Path) -> Result<Vec<Release>, ImportError> {
         let printed = SourceFile::from_bytes(file, bytes);
         let printed = printed.map_err(|error| ImportError::Text(path.clone(), error))?;
         let agent = Agent::from_metadata(&name, &printed);
-        let mut agent = agent.map_err(|error| ImportError::Xml(path, error))?;
+        let mut agent = agent.map_err(|error| ImportError::Xml(path.clone(), error))?;
+        let reload = ReloadMetadata::parse(&printed);
+        let reload = reload.map_err(|error| ImportError::Xml(path, error))?;
         unstable.remove_from(&mut agent);
         let release = releases.entry((source, version)).or_default();
-        release.push((package.to_owned(), agent));
+        release.push(PackagedAgent {
+            package: package.to_owned(),
+            metadata: agent,
+            reload,
+        });
     }
     let releases = releases.into_iter();
     Ok(releases

@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
 
-use cib_model::facts::{Agent, AgentAction, AgentParameter, ParameterKind};
+use cib_model::facts::{Agent, AgentAction, AgentParameter, ParameterKind, ReloadMetadata};
 
 use crate::Release;
 use crate::format::{ActionRow, AgentRow, Package, ParameterRow};
@@ -45,7 +45,7 @@ pub(super) fn remove(package: &mut Package, release: &Release) {
         if release
             .agents
             .iter()
-            .any(|(_, agent)| agent.name == row.name)
+            .any(|agent| agent.metadata.name == row.name)
         {
             row.versions.retain(|known| known != version);
             remove_rows(&mut row.parameters, version);
@@ -69,7 +69,8 @@ pub(super) fn add(package: &mut Package, release: &Release) {
     package.versions.push(release.version.clone());
     package.versions.sort_by(|a, b| compare_versions(a, b));
     package.versions.dedup();
-    for (binary, agent) in &release.agents {
+    for packaged in &release.agents {
+        let (binary, agent, reload) = (&packaged.package, &packaged.metadata, &packaged.reload);
         let mut known = package.agent.iter();
         let at = known.position(|row| row.name == agent.name);
         let at = at.unwrap_or_else(|| {
@@ -85,9 +86,16 @@ pub(super) fn add(package: &mut Package, release: &Release) {
             row.packages.sort();
         }
         row.versions.push(release.version.clone());
-        add_rows(&mut row.parameters, parameter_rows(agent), &release.version);
-        let actions = agent.actions.iter().map(action_row).collect();
-        add_rows(&mut row.actions, actions, &release.version);
+        add_rows(
+            &mut row.parameters,
+            parameter_rows(agent, reload),
+            &release.version,
+        );
+        let actions = agent
+            .actions
+            .iter()
+            .map(|action| action_row(action, reload));
+        add_rows(&mut row.actions, actions.collect(), &release.version);
     }
     package.agent.sort_by(|a, b| a.name.cmp(&b.name));
     compact_versions(package);
@@ -152,7 +160,7 @@ fn compact_version_list(versions: &mut Vec<String>, all: &[String]) {
     }
 }
 
-fn parameter_rows(agent: &Agent) -> Vec<ParameterRow> {
+fn parameter_rows(agent: &Agent, reload: &ReloadMetadata) -> Vec<ParameterRow> {
     let row = |parameter: &AgentParameter| {
         let group = agent
             .unique
@@ -180,6 +188,7 @@ fn parameter_rows(agent: &Agent) -> Vec<ParameterRow> {
             required: parameter.required,
             unique: group.is_some(),
             unique_with: others.map(|name| name.clone().into_owned()).collect(),
+            reloadable: reload.reloadable.iter().any(|name| *name == parameter.name),
             deprecated: parameter.deprecated,
             replaced_by: words(&parameter.replaced_by),
             versions: Vec::new(),
@@ -188,7 +197,8 @@ fn parameter_rows(agent: &Agent) -> Vec<ParameterRow> {
     agent.parameters.iter().map(row).collect()
 }
 
-fn action_row(action: &AgentAction) -> ActionRow {
+fn action_row(action: &AgentAction, reload: &ReloadMetadata) -> ActionRow {
+    let is_reload = matches!(&*action.name, "reload" | "reload-agent");
     ActionRow {
         name: action.name.clone().into_owned(),
         role: action.role.clone().map(std::borrow::Cow::into_owned),
@@ -197,6 +207,7 @@ fn action_row(action: &AgentAction) -> ActionRow {
         interval: action.interval.map(|time| time.to_string()),
         on_target: action.on_target,
         automatic: action.automatic,
+        ocf_version: reload.ocf_version.clone().filter(|_| is_reload),
         versions: Vec::new(),
     }
 }

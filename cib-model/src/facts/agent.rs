@@ -10,6 +10,7 @@ mod values;
 use std::borrow::Cow;
 use std::path::Path;
 
+pub use metadata::ReloadMetadata;
 pub use suggestion::AgentSuggestion;
 pub use values::{ParameterValueError, ReadBoolean};
 

@@ -5,3 +5,4 @@ mod experiments;
 mod fence_agents;
 mod parameters;
 mod platforms;
+mod reload;

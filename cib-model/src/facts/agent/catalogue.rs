@@ -1,5 +1,7 @@
 //! The built-in catalogue of packaged agents, and the corrections to their metadata.
 
+pub(crate) mod reload;
+
 use std::borrow::Cow;
 
 use tables::{
@@ -13,10 +15,12 @@ use crate::value::Duration;
 /// The tables that the build script generates from `facts/agents/`.
 #[expect(clippy::unreadable_literal, reason = "nobody reads it")]
 mod tables {
+    use super::reload::PackedReload;
     use super::{
         AgentCorrection, AllowedValues, PackedAction, PackedAgent, PackedKind, PackedParameter,
         PackedRange, ReadByAnyAgent,
     };
+    use crate::value::Version;
 
     include!(concat!(env!("OUT_DIR"), "/agents.rs"));
 }
@@ -151,8 +155,7 @@ pub fn read_by_any_agent(class: &str, name: &str) -> Option<&'static ReadByAnyAg
 /// assert!(facts::agent("ocf:heartbeat:IPadr2").is_none());
 /// ```
 pub fn agent(name: &str) -> Option<Agent> {
-    let at = AGENTS.binary_search_by(|agent| unpack_text(agent.name).cmp(name));
-    let packed = AGENTS.get(at.ok()?)?;
+    let packed = find_packed(name)?;
     let agent = Agent {
         name: Cow::Borrowed(unpack_text(packed.name)),
         parameters: unpack_rows(packed.parameters, AGENT_PARAMETERS)
@@ -191,6 +194,11 @@ pub(crate) fn agent_corrections(name: &str) -> Vec<&'static AgentCorrection> {
     corrections
         .filter(|correction| correction.agents.contains(&name))
         .collect()
+}
+
+fn find_packed(name: &str) -> Option<&'static PackedAgent> {
+    let at = AGENTS.binary_search_by(|agent| unpack_text(agent.name).cmp(name));
+    AGENTS.get(at.ok()?)
 }
 
 fn unpack_parameter(packed: &PackedParameter) -> AgentParameter {

@@ -98,6 +98,42 @@ impl Agent {
     }
 }
 
+/// The parts of an agent's metadata that control reloads and that [`Agent`] lacks. Public only for the catalogue importer.
+#[doc(hidden)]
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ReloadMetadata {
+    /// The OCF version in the `version` element.
+    pub ocf_version: Option<String>,
+    /// The parameters with `reloadable="1"`.
+    pub reloadable: Vec<String>,
+}
+
+impl ReloadMetadata {
+    /// Parses the metadata XML of an agent.
+    ///
+    /// # Errors
+    ///
+    /// Returns [`XmlError`] if the XML is not well-formed.
+    pub fn parse(metadata: &SourceFile) -> Result<Self, XmlError> {
+        let document = Document::parse_with_type_declaration(metadata)?;
+        let root = document.root();
+        let mut version = children(root, "version").take(1).flat_map(Node::content);
+        let ocf_version = version.find_map(|content| match content {
+            Content::Text(text, _) => Some(text.trim().to_owned()),
+            Content::Element(_) => None,
+        });
+        let reloadable = grandchildren(root, "parameters", "parameter")
+            .filter(|node| is_true_attribute(*node, "reloadable"))
+            .filter_map(|node| attribute(node, "name"))
+            .collect();
+        Ok(Self {
+            ocf_version,
+            reloadable,
+        })
+    }
+}
+
 /// Groups parameter names by their unique group, in order of first appearance.
 fn collect_unique_groups(members: Vec<(String, String)>) -> Vec<Vec<Cow<'static, str>>> {
     let mut groups: Vec<(String, Vec<_>)> = Vec::new();
