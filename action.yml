@@ -11,6 +11,14 @@ inputs:
   arguments:
     description: More arguments for cib-lint, such as `--fail-on error` or `--output sarif:cib.sarif`
     default: ""
+  diff-from:
+    description: >-
+      A git revision, such as `origin/main`. The job summary then shows what the change since that revision does to the cluster.
+      The first of `files` must be the CIB, and the checkout must include the revision.
+    default: ""
+  diff-arguments:
+    description: More arguments for `cib-lint diff`, such as `--fail-on regression`
+    default: ""
 
 runs:
   using: composite
@@ -46,3 +54,14 @@ runs:
         read -rd '' -a files <<<"$FILES" || true
         read -rd '' -a arguments <<<"$ARGUMENTS" || true
         cib-lint --format github "${arguments[@]}" "${files[@]}"
+    - name: Show what the change does
+      if: ${{ !cancelled() && inputs.diff-from != '' }}
+      shell: bash
+      env:
+        FILES: ${{ inputs.files }}
+        DIFF_FROM: ${{ inputs.diff-from }}
+        DIFF_ARGUMENTS: ${{ inputs.diff-arguments }}
+      run: |
+        read -rd '' -a files <<<"$FILES" || true
+        read -rd '' -a arguments <<<"$DIFF_ARGUMENTS" || true
+        cib-lint diff --format markdown "${arguments[@]}" -- "$DIFF_FROM:${files[0]}" "${files[0]}" | tee -a "$GITHUB_STEP_SUMMARY"

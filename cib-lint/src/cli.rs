@@ -48,6 +48,7 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
 fn dispatch(args: Args) -> u8 {
     match args.command {
         Some(Command::Fencing(options)) => commands::fencing::run(&options, args.color),
+        Some(Command::Diff(options)) => commands::diff::run(&options, args.color),
         Some(Command::Needs(options)) => commands::needs::run(&options, args.color),
         Some(Command::Drill(options)) => commands::drill::run(&options, args.color),
         Some(Command::Explain { rule }) => commands::catalogue::explain(&rule, args.color),

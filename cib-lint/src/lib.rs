@@ -20,6 +20,8 @@
 
 #[cfg(feature = "cli")]
 pub mod cli;
+#[cfg(feature = "fencing")]
+pub mod compare;
 mod compat;
 pub mod drill;
 pub mod explain;

@@ -10,6 +10,8 @@ pub mod cibadmin;
 pub mod crm_resource;
 #[cfg(feature = "diff")]
 pub mod diff;
+#[cfg(feature = "cli")]
+pub(crate) mod git;
 #[cfg(feature = "manual")]
 pub mod manual;
 #[cfg(feature = "live")]

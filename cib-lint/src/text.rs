@@ -2,6 +2,7 @@
 
 #[cfg(feature = "html")]
 pub(crate) mod html;
+pub(crate) mod markdown;
 pub(crate) mod phrases;
 pub(crate) mod sanitize;
 pub(crate) mod stable_hash;

@@ -42,6 +42,7 @@
 
 mod constraints;
 mod dependencies;
+pub(crate) mod effective;
 mod fencing;
 mod index;
 mod nodes;

@@ -37,6 +37,7 @@ pub mod cluster;
 mod compat;
 pub mod connection;
 pub mod corosync;
+pub mod diff;
 pub mod drill;
 pub mod facts;
 pub mod input;

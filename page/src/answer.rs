@@ -2,6 +2,7 @@
 
 use std::io;
 
+use cib_lint::compare::{self, DiffReport};
 use cib_lint::{Area, Config, Linter, drill, fencing, input, render};
 use cib_model::SourceFile;
 use cib_model::value::DateTime;
@@ -19,6 +20,44 @@ struct Answer {
 struct Report {
     html: String,
     markdown: String,
+}
+
+#[derive(Serialize)]
+struct Comparison {
+    notes: Vec<String>,
+    /// The report, or `None` if the files cannot be compared.
+    diff: Option<Diff>,
+}
+
+#[derive(Serialize)]
+struct Diff {
+    text: String,
+    markdown: String,
+}
+
+/// Compares two configurations, and returns the JSON response.
+pub(crate) fn compare(
+    old: Vec<(String, Vec<u8>)>,
+    new: Vec<(String, Vec<u8>)>,
+    now: DateTime,
+) -> Vec<u8> {
+    const WIDTH: usize = 90;
+    let (old, new) = (input::read(old), input::read(new));
+    let mut notes = [old.notes, new.notes].concat();
+    let is_complete = !old
+        .not_checked
+        .iter()
+        .chain(&new.not_checked)
+        .any(|it| it.cause.is_unread());
+    let mut config = Config::default();
+    config.now = Some(now);
+    let report = DiffReport::new(&old.sources, &new.sources, &Linter::new(config));
+    let report = report.map_err(|error| notes.push(error.to_string())).ok();
+    let diff = report.filter(|_| is_complete).map(|report| Diff {
+        text: text(|out| compare::text(&report, false, WIDTH, out)),
+        markdown: text(|out| compare::markdown(&report, out)),
+    });
+    json(&Comparison { notes, diff })
 }
 
 /// Lints the files. Returns the decoded sources and the JSON response.

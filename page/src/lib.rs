@@ -56,6 +56,16 @@ pub extern "C" fn check(now: f64) -> usize {
     keep(answer)
 }
 
+/// Compares the first `old_count` added files with the others, and returns the length of the JSON response.
+#[unsafe(no_mangle)]
+pub extern "C" fn compare(old_count: usize, now: f64) -> usize {
+    let mut old = std::mem::take(&mut *locked(&FILES));
+    let new = old.split_off(old_count.min(old.len()));
+    #[expect(clippy::cast_possible_truncation, reason = "it is a time of today")]
+    let now = DateTime::from_epoch_seconds(now as i64);
+    keep(answer::compare(old, new, now))
+}
+
 /// Simulates failures for the files of the last check, and returns the length of the JSON response.
 #[unsafe(no_mangle)]
 pub extern "C" fn drill() -> usize {

@@ -23,6 +23,9 @@ let worker;
 // The worker's current task: "check", then "drill", then "" when idle.
 let task = "";
 let patience;
+// The files that were checked last, and those that they are compared with, if any.
+let currentFiles = [];
+let oldFiles;
 
 async function compiled() {
   const packed = Uint8Array.from(atob(document.getElementById("linter").textContent), (c) => c.charCodeAt(0));
@@ -45,7 +48,7 @@ function begin(module, exercise = []) {
       return;
     }
     if (task === "check") {
-      task = "drill";
+      task = data.diff === undefined ? "drill" : "";
       show(data);
     } else {
       task = "";
@@ -90,7 +93,8 @@ async function check(files) {
   patience = setTimeout(() => {
     say("Checking …");
   }, PATIENCE);
-  worker.postMessage(files);
+  currentFiles = files;
+  worker.postMessage({ files, oldFiles });
 }
 
 // Showing the report
@@ -107,7 +111,17 @@ function parse(html) {
   return new DOMParser().parseFromString(html, "text/html").body.childNodes;
 }
 
-function show({ notes, report }) {
+function diffNodes({ text }) {
+  const [heading, lines] = [document.createElement("h1"), document.createElement("pre")];
+  heading.textContent = "What the change does";
+  lines.textContent = text;
+  const section = document.createElement("main");
+  section.className = "diff";
+  section.append(heading, lines);
+  return [section];
+}
+
+function show({ notes, report, diff }) {
   clearTimeout(patience);
   const told = notes.map((note) => {
     const line = document.createElement("p");
@@ -118,8 +132,8 @@ function show({ notes, report }) {
   box.className = "notes";
   box.append(...told);
   const unwanted = all("input[name=severity]:not(:checked)").map((box) => box.value);
-  result.replaceChildren(...(told.length ? [box] : []), ...parse(report?.html ?? ""));
-  markdown = report?.markdown ?? "";
+  result.replaceChildren(...(told.length ? [box] : []), ...(diff ? diffNodes(diff) : parse(report?.html ?? "")));
+  markdown = (diff ?? report)?.markdown ?? "";
   copy.disabled = !markdown;
   say([...notes, result.querySelector("h1")?.textContent].join(" "), false);
   // Open external links in a new tab, so that the user keeps the text in the editor.
@@ -245,6 +259,16 @@ document.getElementById("example").addEventListener("click", () => {
   rename(example.name);
   text.value = new TextDecoder().decode(example.bytes);
   checkText();
+});
+const compare = document.getElementById("compare");
+compare.addEventListener("click", () => {
+  if (!currentFiles.length) {
+    say("Load the old configuration first");
+    return;
+  }
+  oldFiles = oldFiles ? undefined : currentFiles.map((file) => ({ ...file, name: `old ${file.name}` }));
+  compare.setAttribute("aria-pressed", String(Boolean(oldFiles)));
+  check(currentFiles);
 });
 copy.addEventListener("click", async () => {
   try {

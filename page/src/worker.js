@@ -1,5 +1,5 @@
 // Runs the linter in a web worker, so that the page stays responsive. The first message is the compiled module, and
-// later ones are lists of files.
+// later ones have the files to check or compare.
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 let linter;
@@ -30,7 +30,13 @@ addEventListener("message", ({ data }) => {
     linter.check(0);
     return;
   }
-  data.forEach(add);
+  if (data.oldFiles) {
+    data.oldFiles.forEach(add);
+    data.files.forEach(add);
+    postMessage(answer(linter.compare(data.oldFiles.length, Date.now() / 1000)));
+    return;
+  }
+  data.files.forEach(add);
   postMessage(answer(linter.check(Date.now() / 1000)));
   // The simulation is slower, so it is sent separately after the report.
   postMessage(answer(linter.drill()));

@@ -174,6 +174,23 @@ fn add_format_rows(table: &Table, input: &Path) {
     }
 }
 
+/// Adds a row for the diff of a change that moves resources: a ban from the first node.
+fn add_diff_row(table: &Table, old: &Path, new: &Path) -> Outcome<()> {
+    let ban =
+        r#"<constraints><rsc_location id="ban" rsc-pattern=".*" node="n0" score="-INFINITY"/>"#;
+    fs::write(
+        new,
+        fs::read_to_string(old)?.replacen("<constraints>", ban, 1),
+    )?;
+    table.row(
+        "  diff",
+        "cib-lint",
+        &["diff", LINT, &old.to_string_lossy()],
+        new,
+    );
+    Ok(())
+}
+
 fn compare(folders: &[&OsString]) -> Outcome<()> {
     let temporary = tempfile::tempdir()?;
     let file = |name: &str, text: &str| -> Outcome<PathBuf> {
@@ -186,7 +203,7 @@ fn compare(folders: &[&OsString]) -> Outcome<()> {
     let table = Table {
         folders: folders.iter().map(|it| workspace.join(it)).collect(),
     };
-    println!("In each column: ms by the clock, ms of the processors, MB.");
+    println!("In each column: wall-clock ms, CPU ms, MB.");
     println!("{:39}{:>28}{:>28}", "", "parse alone", "crm_verify");
     let uri = "qemu+ssh://root@host/system";
     let small = workspace.join("tests/fixtures/healthy/postgresql-pgsql.xml");
@@ -206,6 +223,7 @@ fn compare(folders: &[&OsString]) -> Outcome<()> {
             let (healthy, _) = text.split_once("<status>").unwrap_or((&text, ""));
             let healthy = file("healthy.xml", &format!("{healthy}</cib>"))?;
             table.row("  drill", "cib-lint", &["drill"], &healthy);
+            add_diff_row(&table, &healthy, &temporary.path().join("changed.xml"))?;
         }
         if resources == 600 {
             add_format_rows(&table, &path);

@@ -130,7 +130,7 @@ pub(super) struct GenerateArguments {
     /// The Pacemaker release of the cluster [default: the release that wrote the base]
     #[arg(long, value_name = "VERSION", value_parser = parse_release)]
     pub(super) pacemaker: Option<Version>,
-    /// Show the changes as a diff, instead of the configuration
+    /// Show the changes as a diff, and what they restart, instead of the configuration
     #[arg(long)]
     pub(super) diff: bool,
     /// Do not print the summary of the changes; warnings and errors are still printed

@@ -1,5 +1,7 @@
 //! The summary on stderr: what cib-gen added, which node survives a split, and what can still go wrong.
 
+pub(super) mod effects;
+
 use cib_lint::fencing::{Coverage, FencingReport, Outcome, Split};
 use cib_model::input::Companions;
 use cib_model::text::apply_edits;

@@ -146,3 +146,31 @@ fn shared_device_has_a_ban_only_while_it_has_one_target() {
     let two = merge(&one, &["a", "b"]);
     assert!(!two.contains("<rsc_location"), "{two}");
 }
+
+#[test]
+fn diff_reports_what_restarts() {
+    let folder = tempfile::tempdir().unwrap();
+    let run = |base: &str, arguments: &[&str]| {
+        let file = folder.path().join("cib.xml");
+        std::fs::write(&file, base).unwrap();
+        let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_cib-gen"));
+        let output = command
+            .args(arguments)
+            .arg("--base")
+            .arg(file)
+            .args(["a", "b"])
+            .output()
+            .unwrap();
+        [output.stdout, output.stderr].map(|it| String::from_utf8(it).unwrap())
+    };
+    let empty = r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration><crm_config/>
+        <nodes><node id="1" uname="a"/><node id="2" uname="b"/></nodes><resources/><constraints/></configuration><status/></cib>"#;
+    let [fenced, _] = run(empty, &["--uri", "qemu+ssh://root@kvm1/system"]);
+    let [_, summary] = run(&fenced, &["--diff", "--uri", "qemu+ssh://root@kvm2/system"]);
+    assert!(summary.contains("restart fence-a and fence-b"), "{summary}");
+    let [_, summary] = run(empty, &["--diff", "--uri", "qemu+ssh://root@kvm1/system"]);
+    assert!(
+        summary.contains("start fence-a and fence-b; nothing stops"),
+        "{summary}"
+    );
+}

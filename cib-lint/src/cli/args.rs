@@ -20,6 +20,7 @@ use crate::linter::selector::RuleSelector;
 use crate::report::hints;
 
 mod commands;
+pub(super) mod diff;
 mod values;
 
 /// The headings of the help, in its order.

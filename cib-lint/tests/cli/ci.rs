@@ -165,7 +165,10 @@ fn github_action_annotates_and_fails() {
         let runner = Runner::new(cib);
         let setting = "export HOME=$PWD GITHUB_ACTION_PATH=$PWD GITHUB_OUTPUT=output GITHUB_PATH=path FILES=cib.xml\n";
         let steps = action["runs"]["steps"].as_sequence().unwrap();
-        let scripts = steps.iter().filter_map(|step| step.as_mapping_get("run"));
+        let unconditional = steps
+            .iter()
+            .filter(|step| step.as_mapping_get("if").is_none());
+        let scripts = unconditional.filter_map(|step| step.as_mapping_get("run"));
         let ran: Vec<_> = scripts
             .map(|script| {
                 runner.run(
@@ -225,4 +228,34 @@ fn readme_ci_command_reports_and_fails() {
         "{log}"
     );
     assert_eq!(runner.count_findings("cib.sarif"), 3);
+}
+
+#[test]
+fn github_action_writes_diff_to_job_summary() {
+    let action = Yaml::load_from_str(ACTION).unwrap().remove(0);
+    let step = action["runs"]["steps"]
+        .as_sequence()
+        .unwrap()
+        .last()
+        .unwrap();
+    let cib = |value: &str| {
+        format!(
+            "node 1: a\nprimitive web ocf:heartbeat:apache params port={value}\nproperty cib-bootstrap-options: stonith-enabled=false\n"
+        )
+    };
+    let runner = Runner::new(&cib("81"));
+    runner.0.write("old", cib("80"));
+    let setup = "cib-lint() { \"$BUILT\" \"$@\"; }; printf '#!/bin/sh\\ncat old\\n' >bin/git; chmod +x bin/git
+        FILES=cib.xml DIFF_FROM=origin/main DIFF_ARGUMENTS= GITHUB_STEP_SUMMARY=summary\n";
+    let (succeeds, _) = runner.run(
+        &["-eo", "pipefail"],
+        &format!("{setup}{}", step["run"].as_str().unwrap()),
+    );
+    assert!(!succeeds);
+    assert!(
+        runner
+            .0
+            .read("summary")
+            .contains("| **restart** | web on a |")
+    );
 }

@@ -17,6 +17,7 @@ mod bytes;
 mod ci;
 mod commands;
 mod crm;
+mod diff;
 mod encodings;
 mod exit_codes;
 mod files;

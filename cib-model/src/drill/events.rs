@@ -55,6 +55,20 @@ impl<'v> Drill<'v, '_> {
         ))
     }
 
+    /// Returns what runs before any event. Empty if that is not known.
+    pub(crate) fn initial_placement(&self) -> Placement<'v> {
+        match (&self.model, self.initial_state()) {
+            (Ok(model), Ok(state)) => placement(model, state),
+            _ => Placement::default(),
+        }
+    }
+
+    /// Returns whether a primitive is inside a clone.
+    pub(crate) fn is_cloned(&self, resource: &str) -> bool {
+        let resource = self.cluster.resource(resource);
+        resource.is_some_and(|it| self.cluster.is_instance(it))
+    }
+
     /// Returns the instance that fails in `event`, and its current role.
     pub(super) fn failing_instance(&self, event: &Event<'v>) -> Option<(&Unit<'v>, InstanceRole)> {
         let (model, state) = (
@@ -265,7 +279,11 @@ fn settle_or_explain<'v>(
     state: &ClusterState,
     traced: &TracedResources,
 ) -> Result<Settled<'v>, NotKnown<'v>> {
-    settle(model, state, traced).map_err(|why| match why {
+    settle(model, state, traced).map_err(|error| explain_unsettled(model, error))
+}
+
+pub(super) fn explain_unsettled<'v>(model: &Model<'v>, error: SettleError) -> NotKnown<'v> {
+    match error {
         SettleError::TooLarge => not_known("the cluster is too large for a drill"),
         SettleError::Endless(None) => not_known("the cluster never settles"),
         SettleError::Endless(Some(unit)) => {
@@ -278,7 +296,7 @@ fn settle_or_explain<'v>(
                 resource: Some(id),
             }
         }
-    })
+    }
 }
 
 /// Converts a cluster state into a [`Placement`], replacing indexes with resource and node names.

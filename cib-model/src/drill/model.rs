@@ -287,6 +287,12 @@ impl<'v> Model<'v> {
         None
     }
 
+    /// Returns each group member with the member that follows it.
+    pub(super) fn group_neighbors(&self) -> impl Iterator<Item = (usize, usize)> {
+        let within_groups = self.colocations.iter().filter(|it| it.constraint.is_none());
+        within_groups.map(|it| (it.primary, it.dependent))
+    }
+
     /// Returns whether the resource is a member of a group.
     pub(super) fn is_group_member(&self, unit: usize) -> bool {
         let parent = self.units[unit].parent;

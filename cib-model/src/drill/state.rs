@@ -2,7 +2,7 @@
 
 pub(super) mod history;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::model::{Model, ModelNode, UnitKind};
 use super::outcome::InstanceRole;
@@ -19,6 +19,8 @@ pub(super) struct ClusterState {
     pub(super) failed: Vec<(usize, usize)>,
     /// The resource that has failed and has not been recovered yet.
     pub(super) pending_failure: Option<usize>,
+    /// The running resources that must restart because the configuration has changed.
+    pub(super) redefined: BTreeSet<usize>,
     /// The resources that `on-fail` keeps stopped on all nodes.
     pub(super) stopped: Vec<usize>,
     /// The current promotion scores, keyed by primitive and node. An anonymous clone uses the primitives of its first
@@ -70,6 +72,7 @@ impl ClusterState {
             running: vec![None; model.units.len()],
             failed: Vec::new(),
             pending_failure: None,
+            redefined: BTreeSet::new(),
             stopped: Vec::new(),
             promotion: model.promotion.clone(),
             recorded_scores: BTreeMap::new(),

@@ -65,6 +65,16 @@ pub(super) fn settle<'v>(
     from: &ClusterState,
     traced: &TracedResources,
 ) -> Result<Settled<'v>, SettleError> {
+    settle_observed(model, from, traced, |_, _, _| {})
+}
+
+/// Like [`settle`], and calls `observe` for each transition, with the states before and after it and its restarts.
+pub(super) fn settle_observed<'v>(
+    model: &Model<'v>,
+    from: &ClusterState,
+    traced: &TracedResources,
+    mut observe: impl FnMut(&ClusterState, &ClusterState, &[Option<RestartReason>]),
+) -> Result<Settled<'v>, SettleError> {
     let mut state = from.clone();
     let (mut last_change, mut last_changed_unit) = (None, None);
     let mut log = TransitionLog::default();
@@ -76,6 +86,7 @@ pub(super) fn settle<'v>(
             blockers,
         } = execute_transition(model, &state, &decision);
         log.add(model, (&state, &next), &restarts);
+        observe(&state, &next, &restarts);
         next.normalize_clones(model);
         if next == state {
             // If a queried resource is still blocked, the final decision explains it better than an earlier move.
@@ -128,6 +139,7 @@ fn execute_transition(
     let restarts = actions.restarts(state);
     let mut next = state.clone();
     next.pending_failure = None;
+    next.redefined.clear();
     for (at, unit) in model.units.iter().enumerate() {
         // An unmanaged resource is left as it is while its node is online.
         let is_left_alone =
@@ -260,6 +272,7 @@ impl Actions<'_, '_> {
         running.is_some_and(|it| {
             Some(it.node) == self.nodes[leaf]
                 && self.state.pending_failure != Some(leaf)
+                && !self.state.redefined.contains(&leaf)
                 && (action != OrderAction::Promote || it.role == InstanceRole::Promoted)
         })
     }

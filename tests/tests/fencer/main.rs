@@ -6,6 +6,7 @@
 )]
 
 mod actions;
+mod changes;
 mod containers;
 mod executors;
 mod levels;

@@ -131,3 +131,37 @@ fn compare_xml_and_crm_findings(
         differing_rules(&count_findings(&name, &xml), &count_findings(&name, &text)),
     ))
 }
+
+#[test]
+fn installed_crmsh_output_has_no_diff_from_xml() {
+    let what = "the diff of a CIB and its crm output";
+    if !require(what, &[Tool::Crm]) {
+        return;
+    }
+    let Some(files) = corpus::files(what).unwrap() else {
+        return;
+    };
+    let step = sample_or_full(files.len().div_ceil(SAMPLE_SIZE), 1);
+    let files: Vec<_> = files.iter().step_by(step).collect();
+    let crm = CachedPrinter::new(Tool::Crm, show, is_complete);
+    let mut config = cib_lint::Config::default();
+    config.rules.clear();
+    let linter = cib_lint::Linter::new(config);
+    let differences = parallel_filter_map(&files, |file| {
+        let xml = cib_model::SourceFile::from_bytes("cib.xml", file.bytes.clone()).ok()?;
+        let text = cib_model::SourceFile::new("cib.crm", crm.show(file)?);
+        let difference = match cib_lint::compare::DiffReport::new(&[xml], &[text], &linter) {
+            Ok(report) => report.changes.first().map(|change| format!("{change:?}")),
+            Err(error) => Some(error.to_string()),
+        };
+        Some(difference.map(|it| format!("{}: {it}", file.path.display())))
+    });
+    let shown = differences.len();
+    let differences: Vec<_> = differences.into_iter().flatten().collect();
+    println!(
+        "{shown} of {} configurations were shown; {} differ",
+        files.len(),
+        differences.len()
+    );
+    assert!(shown > 0 && differences.is_empty(), "{differences:#?}");
+}

@@ -21,8 +21,8 @@
 
 mod agent_scores;
 mod agents;
-mod clusters;
-mod prepared;
+pub(crate) mod clusters;
+pub(crate) mod prepared;
 mod scores;
 mod simulation;
 

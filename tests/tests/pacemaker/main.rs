@@ -2,6 +2,7 @@
 
 mod colocation;
 mod dates;
+mod diff;
 mod drill;
 mod fixes;
 mod guides;

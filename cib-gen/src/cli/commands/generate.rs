@@ -2,6 +2,7 @@
 
 use std::io::{self, IsTerminal as _};
 
+use crate::cli::summary::effects;
 use cib_lint::system::diff;
 use cib_model::SourceFile;
 use clap::ColorChoice;
@@ -55,7 +56,15 @@ pub(in crate::cli) fn run(
         arguments.output.write_or_return(text, context.base)?
     };
     if !arguments.quiet {
-        for (heading, text) in summary::summary_lines(&generated, &context) {
+        let mut lines = summary::summary_lines(&generated, &context);
+        if arguments.diff {
+            lines.extend(effects::lines(
+                &generated,
+                context.base,
+                arguments.pacemaker,
+            ));
+        }
+        for (heading, text) in lines {
             messages.summary(heading, text, &secrets);
         }
     }

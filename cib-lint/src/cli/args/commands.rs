@@ -49,6 +49,23 @@ Examples:
   cib-lint drill --why shop cib.xml                   why the resource runs there, and not elsewhere"
     )]
     Drill(DrillArgs),
+    /// Compare two configurations, and show what the change does to the running cluster
+    ///
+    /// If NEW is a script of crm or pcs commands, it is applied to OLD.
+    #[command(
+        override_usage = "cib-lint diff [OPTIONS] OLD NEW\n       cib-lint diff [OPTIONS] --live NEW",
+        after_help = "\
+Exit status:
+  0  nothing that runs is disturbed, and nothing gets worse
+  1  something is disturbed, gets worse, or cannot be predicted (see --fail-on)
+  2  wrong usage, or a file that cannot be read
+
+Examples:
+  cib-lint diff cib.xml new.xml
+  cib-lint diff --live change.sh
+  cib-lint diff --format markdown origin/main:cib.xml cib.xml"
+    )]
+    Diff(super::diff::DiffArgs),
     /// Explain a rule: what it finds, why that is a problem, and what to do
     Explain {
         /// Id of the rule, as in a report

@@ -3,6 +3,8 @@
 mod running;
 mod unknown;
 
+pub(in crate::drill) use running::free_instance;
+
 use super::{ClusterState, NodeState};
 use crate::cluster::{Cluster, Membership, NodeStatus};
 use crate::drill::model::Model;
@@ -26,6 +28,26 @@ pub(in crate::drill) fn from_status<'v>(
     if !runs && !(0..model.nodes.len()).any(is_there) {
         return Ok(None);
     }
+    read_fail_counts(model, cluster, &mut state);
+    add_promotion_scores(model, cluster, &mut state);
+    let pending_failure = state
+        .pending_failure
+        .map(|it| (model.units[it].id, state.running[it]));
+    state.normalize_clones(model);
+    // Renumbering may have changed the index of the failed instance.
+    state.pending_failure = pending_failure.and_then(|(id, running)| {
+        let mut units = 0..model.units.len();
+        units.find(|at| model.units[*at].id == id && state.running[*at] == running)
+    });
+    Ok(Some(state))
+}
+
+/// Bans each resource from the nodes on which it has reached its migration threshold.
+pub(in crate::drill) fn read_fail_counts(
+    model: &Model<'_>,
+    cluster: &Cluster<'_>,
+    state: &mut ClusterState,
+) {
     for count in cluster.fail_counts() {
         let Some(node) = node_index(model, count.node.name)
             .filter(|_| cluster.reached_threshold(&count, None).is_some())
@@ -40,20 +62,9 @@ pub(in crate::drill) fn from_status<'v>(
         let unit = units.position(|it| it.id == name && it.number.to_string() == number);
         state.failed.extend(unit.map(|unit| (unit, node)));
     }
-    add_promotion_scores(model, cluster, &mut state);
-    let pending_failure = state
-        .pending_failure
-        .map(|it| (model.units[it].id, state.running[it]));
-    state.normalize_clones(model);
-    // Renumbering may have changed the index of the failed instance.
-    state.pending_failure = pending_failure.and_then(|(id, running)| {
-        let mut units = 0..model.units.len();
-        units.find(|at| model.units[*at].id == id && state.running[*at] == running)
-    });
-    Ok(Some(state))
 }
 
-fn node_index(model: &Model<'_>, name: &str) -> Option<usize> {
+pub(in crate::drill) fn node_index(model: &Model<'_>, name: &str) -> Option<usize> {
     let mut nodes = model.nodes.iter();
     nodes.position(|node| node.name.eq_ignore_ascii_case(name))
 }

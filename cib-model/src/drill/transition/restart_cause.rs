@@ -45,22 +45,28 @@ impl RestartCause {
         let mut orderings = Vec::new();
         let mut not_interleaved = None;
         // This loop ends: each restart points to an instance whose start or stop was determined earlier.
-        while let Some(RestartReason::Ordered { order, first }) = restarts[at] {
-            if waits_for_other_node(model, next, order, (first, at)) {
-                not_interleaved = Some(model.orderings[order].then);
-            }
-            orderings.push(order);
-            at = first;
+        loop {
+            at = match restarts[at] {
+                Some(RestartReason::Ordered { order, first }) => {
+                    if waits_for_other_node(model, next, order, (first, at)) {
+                        not_interleaved = Some(model.orderings[order].then);
+                    }
+                    orderings.push(order);
+                    first
+                }
+                Some(RestartReason::InGroup { first }) => first,
+                _ => break,
+            };
         }
         orderings.reverse();
         let old = state.running[at].map(|it| it.node);
         let new = next.running[at].map(|it| it.node);
-        let Some(first) = orderings.first().map(|it| &model.orderings[*it]) else {
+        if at == unit {
             return Self::from_move(model, next, (unit, old?, new?));
-        };
-        let action = match first.then_action {
+        }
+        let action = match orderings.first().map(|it| model.orderings[*it].then_action) {
             _ if restarts[at].is_some() && old == new => CausingAction::Fail,
-            OrderAction::Stop => CausingAction::Stop,
+            Some(OrderAction::Stop) => CausingAction::Stop,
             _ if old == new => CausingAction::Promote,
             _ => CausingAction::Start,
         };

@@ -11,6 +11,10 @@ use crate::drill::state::ClusterState;
 pub(in crate::drill) enum RestartReason {
     /// The instance itself has failed.
     Failed,
+    /// The configuration of the instance has changed.
+    Redefined,
+    /// The preceding group member `first` starts or restarts.
+    InGroup { first: usize },
     /// The ordering with the index `order` forces the restart, because the instance `first` starts, stops or is
     /// promoted.
     Ordered { order: usize, first: usize },
@@ -40,6 +44,17 @@ impl Actions<'_, '_> {
         if let Some(pending_failure) = state.pending_failure.filter(|it| self.starts[*it]) {
             restarts[pending_failure] = Some(RestartReason::Failed);
         }
+        for &leaf in &state.redefined {
+            if self.starts[leaf] && state.running[leaf].map(|it| it.node) == self.nodes[leaf] {
+                restarts[leaf] = Some(RestartReason::Redefined);
+            }
+        }
+        let stays = |leaf: usize| {
+            self.starts[leaf]
+                && state.running[leaf].is_some()
+                && !is_new(leaf)
+                && self.model.units[leaf].is_managed
+        };
         // Marks group members restarted by a stop ordering. These do not restart resources ordered after their group.
         let mut quiet = vec![false; self.starts.len()];
         let mut changed = true;
@@ -50,13 +65,20 @@ impl Actions<'_, '_> {
                 restarts[leaf].get_or_insert(after);
                 quiet[leaf] = self.model.is_group_member(leaf);
             }
+            for (first, then) in self.model.group_neighbors() {
+                let is_forced = is_new(first) || restarts[first].is_some();
+                if is_forced && stays(then) && restarts[then].is_none() {
+                    restarts[then] = Some(RestartReason::InGroup { first });
+                    quiet[then] = quiet[first];
+                    changed = true;
+                }
+            }
             let orderings = self.model.orderings.iter().enumerate();
             let orderings = orderings
                 .filter(|(_, it)| it.then_action == OrderAction::Start && it.is_symmetrical);
             for (at, order) in orderings {
                 for &leaf in self.model.leaves(order.then) {
-                    let stays = self.starts[leaf] && state.running[leaf].is_some() && !is_new(leaf);
-                    if !stays || restarts[leaf].is_some() {
+                    if !stays(leaf) || restarts[leaf].is_some() {
                         continue;
                     }
                     let first = order.first.iter().find_map(|(unit, action)| {

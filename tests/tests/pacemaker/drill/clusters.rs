@@ -7,7 +7,7 @@ use crate::random::Random;
 
 /// An optional feature of a generated cluster, beyond primitives, nodes and options without fencing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Feature {
+pub(crate) enum Feature {
     Locations,
     Stickiness,
     Groups,
@@ -23,7 +23,7 @@ pub(super) enum Feature {
 }
 
 /// All features.
-pub(super) const ALL: [Feature; 12] = [
+pub(crate) const ALL: [Feature; 12] = [
     Feature::Locations,
     Feature::Stickiness,
     Feature::Groups,
@@ -87,7 +87,7 @@ struct ClusterBuilder<'f> {
 }
 
 /// Generates a cluster. The same seed and features always give the same one.
-pub(super) fn cluster(seed: u64, features: &[Feature]) -> String {
+pub(crate) fn cluster(seed: u64, features: &[Feature]) -> String {
     let mut random = Random::new(seed);
     let most = if with_probability(&mut random, 70) {
         4

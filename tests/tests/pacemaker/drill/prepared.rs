@@ -12,7 +12,7 @@ use roxmltree::{Document, Node};
 type Edit = (Range<usize>, String);
 
 /// Prepares a CIB with an empty status section.
-pub(super) fn without_status(cib: &str) -> Option<String> {
+pub(crate) fn without_status(cib: &str) -> Option<String> {
     let document = Document::parse(cib).ok()?;
     let root = document.root_element();
     let statuses = root.children().filter(|it| it.has_tag_name("status"));
@@ -23,7 +23,7 @@ pub(super) fn without_status(cib: &str) -> Option<String> {
 }
 
 /// Prepares a CIB and keeps its status section.
-pub(super) fn with_status(cib: &str) -> Option<String> {
+pub(crate) fn with_status(cib: &str) -> Option<String> {
     prepare(cib, &Document::parse(cib).ok()?, Vec::new())
 }
 

@@ -72,14 +72,21 @@ fn unit_for_history(
 ) -> Option<usize> {
     let number = history.id.strip_prefix(id)?.strip_prefix(':');
     let number = number.and_then(|it| it.parse::<u32>().ok());
-    (0..model.units.len()).find(|at| {
+    free_instance(model, state, id, number, node)
+}
+
+/// Returns an instance of a primitive that is not running yet, and can run on `node`. `number` selects a unique instance.
+pub(in crate::drill) fn free_instance(
+    model: &Model<'_>,
+    state: &ClusterState,
+    id: &str,
+    number: Option<u32>,
+    node: usize,
+) -> Option<usize> {
+    model.instances_of(id).iter().copied().find(|at| {
         let unit = &model.units[*at];
         let is_own = !unit.is_unique || number.is_none_or(|it| it == unit.number);
-        matches!(unit.kind, UnitKind::Primitive)
-            && unit.id == id
-            && is_own
-            && state.running[*at].is_none()
-            && group_runs_on(model, state, *at, node)
+        is_own && state.running[*at].is_none() && group_runs_on(model, state, *at, node)
     })
 }
 

@@ -1,0 +1,89 @@
+//! `cib-lint diff`: shows what a change does to the running cluster.
+
+use std::error::Error;
+use std::path::Path;
+
+use crate::cli::args::diff::{DiffArgs, DiffFormat, DiffResult};
+use crate::cli::args::{Color, LintArgs};
+use crate::cli::input::{self, Inputs};
+use crate::cli::output::{self, Stream};
+use crate::cli::settings::scope;
+use crate::cli::{EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS};
+use crate::compare::{self, DiffReport};
+use crate::system::git;
+use crate::text::sanitize::plain;
+
+pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> u8 {
+    compare(args, color).unwrap_or_else(|error| {
+        output::print_messages(&error.to_string().lines().collect::<Vec<_>>());
+        EXIT_ERROR
+    })
+}
+
+fn compare(args: &DiffArgs, color: Color) -> Result<u8, Box<dyn Error>> {
+    let limit = args.archive.unpack_limit;
+    let (old, new) = match (&args.paths[..], args.live) {
+        ([old, new], false) if [old, new] == [Path::new("-"); 2] => {
+            return Err("only one of OLD and NEW can be standard input".into());
+        }
+        ([old, new], false) => (read(old, limit)?, read(new, limit)?),
+        ([new], true) => (input::read(&[], true, limit), read(new, limit)?),
+        _ => return Err("name two configurations, OLD and NEW, or --live and NEW".into()),
+    };
+    old.print_notes();
+    new.print_notes();
+    if !old.is_complete() || !new.is_complete() {
+        return Ok(EXIT_ERROR);
+    }
+    let not_checked = [old.not_checked(), new.not_checked()].concat();
+    let [old, new] =
+        [old, new].map(|inputs| inputs.clusters.into_iter().flatten().collect::<Vec<_>>());
+    let lint_args = LintArgs {
+        pacemaker: args.pacemaker,
+        config: args.config.clone(),
+        no_config: args.no_config,
+        ..LintArgs::default()
+    };
+    let (scopes, jobs) = scope::assign(&lint_args, vec![new])?;
+    let old_sources: Vec<_> = old.into_iter().map(|it| it.source).collect();
+    let new_sources: Vec<_> = jobs
+        .into_iter()
+        .flat_map(|job| job.files)
+        .map(|it| it.source)
+        .collect();
+    let mut report = DiffReport::new(&old_sources, &new_sources, &scopes[0].linter)?;
+    report.not_checked = not_checked;
+
+    let terminal = output::terminal_options(Stream::Stdout, color);
+    output::print(Stream::Stdout, |out| match args.format {
+        DiffFormat::Text => compare::text(&report, terminal.color, terminal.width, out),
+        DiffFormat::Markdown => compare::markdown(&report, out),
+        DiffFormat::Json => compare::json(&report, out),
+    })?;
+    let fails = args.fail_on.iter().any(|result| match result {
+        DiffResult::Change => !report.changes.is_empty(),
+        DiffResult::Disruption => report.is_disruptive(),
+        DiffResult::Regression => report.is_regression(),
+        DiffResult::Unknown => !report.known,
+        DiffResult::Never => false,
+    });
+    Ok(if fails { EXIT_FINDINGS } else { EXIT_CLEAN })
+}
+
+/// Reads a file, folder or archive. A name with a colon that is no file means `REVISION:PATH` in git.
+fn read(path: &Path, limit: u64) -> Result<Inputs, String> {
+    let in_git = path
+        .to_str()
+        .filter(|_| !path.exists())
+        .and_then(|it| it.split_once(':'));
+    let Some((revision, file)) = in_git else {
+        return Ok(input::read(&[path.to_owned()], false, limit));
+    };
+    match git::show(revision, file) {
+        Ok(bytes) => Ok(input::read_bytes(path, bytes, limit)),
+        Err(error) => Err(format!(
+            "cannot read {}: there is no such file, and {error}",
+            plain(&path.to_string_lossy())
+        )),
+    }
+}

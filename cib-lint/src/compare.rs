@@ -1,0 +1,211 @@
+//! The report of `cib-lint diff`: what has changed between two configurations, and what that does to the running cluster.
+//!
+//! [`DiffReport`] is plain data with secrets redacted. Each format has its own file.
+//!
+//! ```
+//! use cib_lint::compare::DiffReport;
+//! use cib_lint::{Config, Linter};
+//! use cib_model::SourceFile;
+//!
+//! let old = "node 1: a\nprimitive web systemd:nginx\nproperty cib-bootstrap-options: stonith-enabled=false\n";
+//! let new = old.replace("nginx", "nginx meta target-role=Stopped");
+//! let (old, new) = (SourceFile::new("old.crm", old), SourceFile::new("new.crm", new));
+//! let report = DiffReport::new(&[old], &[new], &Linter::new(Config::default()))?;
+//! assert_eq!(report.actions[0].action, "stop");
+//! assert!(report.is_disruptive());
+//! # Ok::<(), cib_lint::compare::CompareError>(())
+//! ```
+
+mod build;
+mod json;
+mod load;
+mod markdown;
+mod regressions;
+mod rows;
+mod terminal;
+
+pub use json::json;
+pub use load::CompareError;
+pub use markdown::markdown;
+use serde::Serialize;
+pub use terminal::text;
+
+use crate::report::not_checked::NotChecked;
+
+/// The differences between two configurations, and their consequences. The JSON schema is `diff-v1.schema.json`.
+#[derive(Debug, Clone, Serialize)]
+#[non_exhaustive]
+pub struct DiffReport {
+    /// The name of the old configuration.
+    pub old: String,
+    /// The name of the new configuration.
+    pub new: String,
+    /// Whether the actions could be predicted. If not, `actions` is empty and `reason` explains why.
+    pub known: bool,
+    /// The reason why the actions could not be predicted.
+    pub reason: Option<String>,
+    /// The state that the prediction starts from: `status` or `cold-start`.
+    pub start: Option<&'static str>,
+    /// The objects that differ.
+    pub changes: Vec<Change>,
+    /// The actions on resources, direct ones first.
+    pub actions: Vec<Action>,
+    /// The actions on nodes.
+    pub fencing: Vec<NodeAction>,
+    /// The changes that do more than they seem to.
+    pub traps: Vec<Trap>,
+    /// The new findings, the nodes that lose fencing, and the failures with a worse outcome.
+    pub worse: Vec<Consequence>,
+    /// The solved findings, the nodes that gain fencing, and the failures with a better outcome.
+    pub better: Vec<Consequence>,
+    /// The assumptions behind the prediction, and the values that could not be compared.
+    pub notes: Vec<String>,
+    /// The parts of the input that were skipped.
+    pub not_checked: Vec<NotChecked>,
+}
+
+/// An object that differs.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Change {
+    /// The way in which it differs.
+    pub change: ChangeKind,
+    /// The kind of the object, such as `primitive` or `cluster options`.
+    pub object: &'static str,
+    /// The id, or the name of a node. Empty for options and defaults.
+    pub id: String,
+    /// The old id of a renamed object.
+    pub old_id: Option<String>,
+    /// A one-line description, which can be empty.
+    pub summary: String,
+    /// The line in the new configuration; in the old one for a removed object.
+    pub line: Option<u32>,
+    /// The properties that differ.
+    pub properties: Vec<Property>,
+}
+
+/// The way in which an object or a property differs.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum ChangeKind {
+    /// Only the new configuration has it.
+    Added,
+    /// Only the old configuration has it.
+    Removed,
+    /// Both have it, with different values.
+    Modified,
+    /// It is probably the same object under a new id.
+    Renamed,
+}
+
+/// A property of an object that differs.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Property {
+    /// The way in which it differs.
+    pub change: ChangeKind,
+    /// One of `definition`, `parameter`, `meta`, `utilization` and `operation`.
+    pub kind: &'static str,
+    /// The name.
+    pub name: String,
+    /// The old value. `None` if it was not set, or is secret.
+    pub old: Option<String>,
+    /// The new value. `None` if it is not set, or is secret.
+    pub new: Option<String>,
+    /// Whether the values are secret.
+    pub secret: bool,
+    /// The line in the new configuration; in the old one for a removed property.
+    pub line: Option<u32>,
+}
+
+/// An action on one resource.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Action {
+    /// The id of the primitive.
+    pub resource: String,
+    /// The instance number, for unique clones only.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub instance: Option<u32>,
+    /// One of `start`, `stop`, `restart`, `reload`, `move`, `migrate`, `promote` and `demote`.
+    pub action: &'static str,
+    /// The node on which the resource runs before. `None` for a start.
+    pub from: Option<String>,
+    /// The node on which the resource runs afterwards. `None` for a stop.
+    pub to: Option<String>,
+    /// Whether the action stops, moves or demotes something that runs.
+    pub disruptive: bool,
+    /// Whether a change concerns this resource itself. Otherwise the action is a side effect.
+    pub direct: bool,
+    /// The last link of the chain, such as `comes after fs-data in the group db`. Empty for a direct action.
+    pub reason: String,
+    /// The resources through which the effect spreads, starting with the one that was changed.
+    pub chain: Vec<String>,
+    /// The changes that cause the action.
+    pub causes: Vec<Cause>,
+}
+
+/// A change, or one property of it, that causes an action.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Cause {
+    /// An index into [`DiffReport::changes`].
+    pub change: usize,
+    /// An index into [`Change::properties`]. `None` if the object as a whole is the cause.
+    pub property: Option<usize>,
+}
+
+/// An action on a node.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct NodeAction {
+    /// The node.
+    pub node: String,
+    /// The action: `unfence`.
+    pub action: &'static str,
+    /// The changed fence device that causes it.
+    pub device: String,
+}
+
+/// A change with a surprising effect.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Trap {
+    /// The kind, such as `renamed-address`.
+    pub kind: &'static str,
+    /// An index into [`DiffReport::changes`].
+    pub change: usize,
+    /// The effect.
+    pub message: String,
+    /// The safe way to reach the same goal.
+    pub help: String,
+}
+
+/// Something that is worse or better with the new configuration.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Consequence {
+    /// One of `finding`, `fencing` and `failure`.
+    pub kind: &'static str,
+    /// The description.
+    pub message: String,
+    /// The rule of a finding.
+    pub rule: Option<&'static str>,
+    /// The severity of a finding.
+    pub severity: Option<&'static str>,
+}
+
+impl DiffReport {
+    /// Returns whether applying the change stops, moves or demotes something that runs, now or through a trap.
+    pub fn is_disruptive(&self) -> bool {
+        self.actions.iter().any(|it| it.disruptive)
+            || !self.fencing.is_empty()
+            || !self.traps.is_empty()
+    }
+
+    /// Returns whether anything gets worse. A new finding of the severity `info` does not count.
+    pub fn is_regression(&self) -> bool {
+        self.worse.iter().any(|it| it.severity != Some("info"))
+    }
+}

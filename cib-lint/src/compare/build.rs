@@ -1,0 +1,211 @@
+//! Builds the report from the model's comparison: adds line numbers, and redacts secrets.
+
+use cib_model::SourceFile;
+use cib_model::diff::{self, ActionKind, Diff, DiffOptions, Effects, PropertyKind};
+use cib_model::secrets::Secrets;
+
+use super::load::{CompareError, Side};
+use super::{
+    Action, Cause, Change, ChangeKind, DiffReport, NodeAction, Property, Trap, regressions,
+};
+use crate::linter::Linter;
+use crate::text::phrases::{count, short_list};
+
+impl DiffReport {
+    /// Compares two configurations. Each is a CIB in any supported form, optionally with related files such as `corosync.conf`.
+    /// If `new` is a script of crm or pcs commands, it is applied to `old`.
+    ///
+    /// The linter supplies the findings, the Pacemaker release and the time.
+    pub fn new(
+        old: &[SourceFile],
+        new: &[SourceFile],
+        linter: &Linter,
+    ) -> Result<Self, CompareError> {
+        let secrets = Secrets::of(old.iter().chain(new));
+        let old = Side::new(old, None)?;
+        let old_cib = old.parse(&secrets)?;
+        let new = Side::new(new, Some(&old_cib))?;
+        let new_cib = new.parse(&secrets)?;
+        let mut options = DiffOptions::default();
+        options.pacemaker = linter.config().pacemaker;
+        options.now = linter.config().now;
+        let diff = Diff::new(&old_cib, &new_cib, &options)?;
+
+        let builder = Builder {
+            old: &old,
+            new: &new,
+            secrets: &secrets,
+        };
+        let (mut worse, mut better) =
+            regressions::find([(&old, &old_cib), (&new, &new_cib)], &diff, linter);
+        for consequence in worse.iter_mut().chain(&mut better) {
+            secrets.hide_in_message(&mut consequence.message);
+        }
+        let effects = diff.effects.as_ref().ok();
+        let unfenced = effects
+            .iter()
+            .flat_map(|it| &it.unfenced)
+            .map(|it| NodeAction {
+                node: builder.redact(&it.node),
+                action: "unfence",
+                device: builder.redact(&it.device),
+            });
+        let traps = diff.traps.iter().map(|it| Trap {
+            kind: it.kind.name(),
+            change: it.change,
+            message: builder.redact(&it.message),
+            help: builder.redact(&it.help),
+        });
+        Ok(Self {
+            old: old.source.name().to_owned(),
+            new: new.source.name().to_owned(),
+            known: effects.is_some(),
+            reason: diff
+                .effects
+                .as_ref()
+                .err()
+                .map(|it| builder.redact(&it.reason)),
+            start: effects.map(|it| {
+                if it.is_from_status {
+                    "status"
+                } else {
+                    "cold-start"
+                }
+            }),
+            changes: diff.changes.iter().map(|it| builder.change(it)).collect(),
+            actions: effects
+                .iter()
+                .flat_map(|it| &it.actions)
+                .map(|it| builder.action(it))
+                .collect(),
+            fencing: unfenced.collect(),
+            traps: traps.collect(),
+            worse,
+            better,
+            notes: notes(&diff, effects)
+                .iter()
+                .map(|it| builder.redact(it))
+                .collect(),
+            not_checked: Vec::new(),
+        })
+    }
+}
+
+fn notes(diff: &Diff, effects: Option<&Effects>) -> Vec<String> {
+    let mut notes = Vec::new();
+    if let Some(effects) = effects {
+        if !effects.unknown_agents.is_empty() {
+            let agents = short_list(&effects.unknown_agents, 5);
+            notes.push(format!("no metadata for {agents}: a changed parameter is assumed to cause a restart, not a reload"));
+        }
+        if !effects.is_from_status
+            && effects
+                .actions
+                .iter()
+                .any(|it| it.kind == ActionKind::Promote)
+        {
+            notes.push("the agent ranks the instances for promotion, so it can choose another node than the one shown".to_owned());
+        }
+    }
+    match &diff.not_compared[..] {
+        [] => {}
+        [only] => notes.push(format!("not compared: {only}")),
+        [first, rest @ ..] => notes.push(format!(
+            "not compared: {first}, and {}",
+            count(rest.len(), "other")
+        )),
+    }
+    notes
+}
+
+struct Builder<'b> {
+    old: &'b Side<'b>,
+    new: &'b Side<'b>,
+    secrets: &'b Secrets<'b>,
+}
+
+impl Builder<'_> {
+    fn redact(&self, text: &str) -> String {
+        let mut text = text.to_owned();
+        self.secrets.hide_in_value(&mut text);
+        text
+    }
+
+    fn redact_optional(&self, text: Option<&String>) -> Option<String> {
+        text.map(|text| self.redact(text))
+    }
+
+    /// Returns the configuration that the span of a change points into.
+    fn side(&self, kind: diff::ChangeKind) -> &Side<'_> {
+        if kind == diff::ChangeKind::Removed {
+            self.old
+        } else {
+            self.new
+        }
+    }
+
+    fn change(&self, change: &diff::Change) -> Change {
+        Change {
+            change: change_kind(change.kind),
+            object: change.object.name(),
+            id: self.redact(&change.id),
+            old_id: self.redact_optional(change.old_id.as_ref()),
+            summary: self.redact(&change.summary),
+            line: self.side(change.kind).line(change.span),
+            properties: change
+                .properties
+                .iter()
+                .map(|it| self.property(it))
+                .collect(),
+        }
+    }
+
+    fn property(&self, property: &diff::PropertyChange) -> Property {
+        let value = |value: &Option<String>| {
+            self.redact_optional(value.as_ref().filter(|_| !property.is_secret))
+        };
+        Property {
+            change: change_kind(property.kind),
+            kind: match property.property {
+                PropertyKind::Parameter => "parameter",
+                PropertyKind::Meta => "meta",
+                PropertyKind::Utilization => "utilization",
+                PropertyKind::Operation => "operation",
+                _ => "definition",
+            },
+            name: self.redact(&property.name),
+            old: value(&property.old),
+            new: value(&property.new),
+            secret: property.is_secret,
+            line: self.side(property.kind).line(property.span),
+        }
+    }
+
+    fn action(&self, action: &diff::Action) -> Action {
+        let causes = action.causes.iter().map(|it| Cause {
+            change: it.change,
+            property: it.property,
+        });
+        Action {
+            resource: self.redact(&action.resource),
+            instance: action.instance,
+            action: action.kind.name(),
+            from: self.redact_optional(action.from.as_ref()),
+            to: self.redact_optional(action.to.as_ref()),
+            disruptive: action.kind.is_disruptive(),
+            direct: action.is_direct,
+            reason: self.redact(&action.reason),
+            chain: action.chain.iter().map(|it| self.redact(it)).collect(),
+            causes: causes.collect(),
+        }
+    }
+}
+
+fn change_kind(kind: diff::ChangeKind) -> ChangeKind {
+    match kind {
+        diff::ChangeKind::Added => ChangeKind::Added,
+        diff::ChangeKind::Removed => ChangeKind::Removed,
+        diff::ChangeKind::Renamed => ChangeKind::Renamed,
+        _ => ChangeKind::Modified,
+    }
+}

@@ -1,0 +1,118 @@
+//! Writes a diff report as Markdown, for a pull request.
+
+use std::io::{self, Write};
+
+use super::{ChangeKind, DiffReport, rows};
+use crate::text::markdown::inline;
+
+/// The longest list. Code hosts limit a comment to about 65,000 characters.
+const MAX_LINES: usize = 100;
+
+/// Writes the report as Markdown.
+pub fn markdown(report: &DiffReport, out: &mut dyn Write) -> io::Result<()> {
+    writeln!(out, "### cib-lint diff\n\n**{}**", rows::summary(report))?;
+    if !report.changes.is_empty() {
+        changes(report, out)?;
+        actions(report, out)?;
+    }
+    let traps = report
+        .traps
+        .iter()
+        .map(|it| format!("{}. Safe way: {}", it.message, it.help));
+    list("Traps", traps, out)?;
+    list(
+        "Worse than before",
+        report
+            .worse
+            .iter()
+            .map(|it| rows::describe_consequence(it, true)),
+        out,
+    )?;
+    list(
+        "Better than before",
+        report
+            .better
+            .iter()
+            .map(|it| rows::describe_consequence(it, false)),
+        out,
+    )?;
+    list("Notes", report.notes.iter().cloned(), out)
+}
+
+/// Writes the changes in a code block. No line can close it, because each one starts with a sign or is indented by four spaces.
+fn changes(report: &DiffReport, out: &mut dyn Write) -> io::Result<()> {
+    let lines = rows::change_lines(report).into_iter().map(|line| {
+        let prefix = match line.kind {
+            _ if line.is_property => "   ".to_owned(),
+            // In the `diff` syntax, `!` marks a changed line.
+            ChangeKind::Modified | ChangeKind::Renamed => "!".to_owned(),
+            kind => kind.sign().to_string(),
+        };
+        let effect = if line.effect.is_empty() {
+            String::new()
+        } else {
+            format!("  # {}", line.effect)
+        };
+        format!("{prefix} {}{effect}", line.text)
+    });
+    writeln!(out, "\n```diff")?;
+    let omitted = write_limited(lines, out)?;
+    writeln!(out, "```")?;
+    write_omitted(omitted, out)
+}
+
+fn actions(report: &DiffReport, out: &mut dyn Write) -> io::Result<()> {
+    writeln!(out, "\n#### {}\n", inline(&rows::actions_heading(report)))?;
+    let mut lines = Vec::new();
+    for (is_direct, kind) in [(true, ""), (false, "side effect: ")] {
+        for row in rows::action_rows(report, is_direct) {
+            let verb = if row.is_disruptive {
+                format!("**{}**", row.verb)
+            } else {
+                row.verb.to_owned()
+            };
+            lines.push(format!(
+                "| {verb} | {} | {kind}{} |",
+                inline(&row.subject),
+                inline(&row.reason)
+            ));
+        }
+    }
+    if lines.is_empty() {
+        return writeln!(out, "- {}", inline(&rows::no_actions(report)));
+    }
+    writeln!(out, "| action | resource | why |\n|---|---|---|")?;
+    let omitted = write_limited(lines.into_iter(), out)?;
+    write_omitted(omitted, out)
+}
+
+fn list(
+    heading: &str,
+    lines: impl ExactSizeIterator<Item = String>,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    if lines.len() == 0 {
+        return Ok(());
+    }
+    writeln!(out, "\n#### {heading}\n")?;
+    let omitted = write_limited(lines.map(|line| format!("- {}", inline(&line))), out)?;
+    write_omitted(omitted, out)
+}
+
+/// Writes the first lines, and returns the number of the others.
+fn write_limited(
+    mut lines: impl Iterator<Item = String>,
+    out: &mut dyn Write,
+) -> io::Result<usize> {
+    for line in lines.by_ref().take(MAX_LINES) {
+        writeln!(out, "{line}")?;
+    }
+    Ok(lines.count())
+}
+
+fn write_omitted(omitted: usize, out: &mut dyn Write) -> io::Result<()> {
+    if omitted == 0 {
+        return Ok(());
+    }
+    writeln!(out, "\n{omitted} more; the text and JSON formats have all.")
+}

@@ -1,0 +1,269 @@
+//! Finds what gets worse or better: fencing of nodes, outcomes of failures, and findings.
+
+use cib_model::diff::{Diff, EventChange, Harm, Scenario};
+use cib_model::input::Companions;
+use cib_model::{Cluster, Parsed, SourceFile};
+use cib_rules::{Area, Category};
+use foldhash::{HashMap, HashSet};
+
+use super::Consequence;
+use super::load::{Side, copy};
+use crate::fencing::{Coverage, FencingReport};
+use crate::linter::Linter;
+use crate::report::ReportedFinding;
+use crate::text::phrases::short_list;
+
+const MAX_NAMES: usize = 6;
+
+/// Returns what gets worse and what gets better.
+pub(super) fn find(
+    sides: [(&Side<'_>, &Parsed<'_>); 2],
+    diff: &Diff,
+    linter: &Linter,
+) -> (Vec<Consequence>, Vec<Consequence>) {
+    if diff.changes.is_empty() {
+        return (Vec::new(), Vec::new());
+    }
+    let [(old, _), (new, _)] = sides;
+    // Both sides get the same related files, so that only the change of the CIB makes a difference.
+    let related = if new.related.is_empty() {
+        &old.related
+    } else {
+        &new.related
+    };
+    let version = Cluster::new(sides[0].1, linter.config().pacemaker).version;
+    let companions = Companions::read(related);
+    let [old_fencing, new_fencing] =
+        sides.map(|(_, cib)| FencingReport::new(&Cluster::new(cib, Some(version)), &companions));
+    let [old_findings, new_findings] =
+        [old, new].map(|side| findings(side.configuration(), related, linter));
+
+    let renamed = diff
+        .changes
+        .iter()
+        .filter_map(|it| Some((it.old_id.as_deref()?, it.id.as_str())));
+    let renames: HashMap<_, _> = renamed.collect();
+    let changed = diff
+        .changes
+        .iter()
+        .flat_map(|it| it.properties.iter().map(|it| &it.name).chain([&it.id]));
+    let changed: HashSet<_> = changed.collect();
+    // Rules see less in crm and pcs text than in XML. Between these forms, a finding on an unchanged object comes from the form.
+    let is_comparable = |finding: &&ReportedFinding| {
+        old.is_text() == new.is_text()
+            || changed.contains(&finding.subject.id)
+            || matches!(finding.rule.area, Area::Fencing | Area::Quorum)
+    };
+    let consequences = |is_worse: bool,
+                        reports: [&Option<FencingReport>; 2],
+                        findings: [&[ReportedFinding]; 2]| {
+        let message = if is_worse {
+            "can no longer be fenced"
+        } else {
+            "can now be fenced"
+        };
+        let mut all: Vec<_> = fencing_gaps(reports, message).into_iter().collect();
+        all.extend(failures(&diff.events, is_worse));
+        let only = only_in(findings, &renames)
+            .into_iter()
+            .filter(is_comparable);
+        all.extend(only.map(|finding| Consequence {
+            kind: "finding",
+            message: finding.message.clone(),
+            rule: Some(finding.rule.id),
+            severity: Some(finding.severity.name()),
+        }));
+        all
+    };
+    (
+        consequences(
+            true,
+            [&new_fencing, &old_fencing],
+            [&new_findings, &old_findings],
+        ),
+        consequences(
+            false,
+            [&old_fencing, &new_fencing],
+            [&old_findings, &new_findings],
+        ),
+    )
+}
+
+fn findings(cib: &SourceFile, related: &[SourceFile], linter: &Linter) -> Vec<ReportedFinding> {
+    let sources: Vec<_> = [cib].into_iter().chain(related).map(copy).collect();
+    let findings = linter
+        .review(&sources)
+        .report
+        .files
+        .into_iter()
+        .flat_map(|file| file.findings);
+    // A change does not replace the status section.
+    findings
+        .filter(|it| it.rule.category != Category::State)
+        .collect()
+}
+
+/// Returns the findings of the first list that have no counterpart of the same rule and object in the second.
+fn only_in<'f>(
+    [findings, others]: [&'f [ReportedFinding]; 2],
+    renames: &HashMap<&'f str, &'f str>,
+) -> Vec<&'f ReportedFinding> {
+    let key = |finding: &'f ReportedFinding| {
+        let id = finding.subject.id.as_str();
+        (
+            finding.rule.id,
+            finding.severity,
+            finding.subject.kind,
+            renames.get(id).copied().unwrap_or(id),
+        )
+    };
+    let mut unmatched: HashMap<_, Vec<&str>> = HashMap::default();
+    for other in others {
+        unmatched
+            .entry(key(other))
+            .or_default()
+            .push(&other.message);
+    }
+    let mut only: Vec<_> = findings.iter().collect();
+    // Identical findings are paired first, so that the one that is reported is the one that is new.
+    for needs_same_message in [true, false] {
+        only.retain(|finding| {
+            let messages = unmatched.entry(key(finding)).or_default();
+            let position = messages
+                .iter()
+                .position(|it| !needs_same_message || *it == finding.message);
+            position.map(|it| messages.swap_remove(it)).is_none()
+        });
+    }
+    only
+}
+
+/// Describes the nodes that cannot be fenced according to the first report, but can according to the second.
+fn fencing_gaps(
+    [report, other]: [&Option<FencingReport>; 2],
+    message: &str,
+) -> Option<Consequence> {
+    let other: HashMap<_, _> = other
+        .as_ref()?
+        .nodes
+        .iter()
+        .map(|it| (&it.name, it.coverage))
+        .collect();
+    let is_fenced = |coverage: &Coverage| !coverage.is_gap();
+    let gaps = report
+        .as_ref()?
+        .gaps()
+        .filter(|node| other.get(&node.name).is_some_and(is_fenced));
+    let names: Vec<_> = gaps.map(|node| node.name.clone()).collect();
+    (!names.is_empty()).then(|| {
+        consequence(
+            "fencing",
+            format!("{} {message}", short_list(&names, MAX_NAMES)),
+        )
+    })
+}
+
+/// Describes the failures whose outcome is worse, or better. Resources with the same outcome share a line.
+fn failures(events: &[EventChange], is_worse: bool) -> Vec<Consequence> {
+    let mut groups: Vec<(&EventChange, Vec<String>)> = Vec::new();
+    for event in events.iter().filter(|it| it.is_worse == is_worse) {
+        let mut of_scenario = groups
+            .iter_mut()
+            .rev()
+            .take_while(|(first, _)| first.scenario == event.scenario);
+        match of_scenario
+            .find(|(first, _)| first.harm == event.harm && first.otherwise == event.otherwise)
+        {
+            Some((_, resources)) => resources.push(event.resource.clone()),
+            None => groups.push((event, vec![event.resource.clone()])),
+        }
+    }
+    // Failures of single resources with the same outcome share a line too.
+    let mut lines: Vec<(Vec<&Scenario>, String)> = Vec::new();
+    let mut by_outcome = HashMap::default();
+    for (event, resources) in &groups {
+        let outcome = describe_outcome(event, resources);
+        let index = match event.scenario {
+            Scenario::ResourceFails { node: None, .. } => {
+                *by_outcome.entry(outcome.clone()).or_insert(lines.len())
+            }
+            _ => lines.len(),
+        };
+        match lines.get_mut(index) {
+            Some((scenarios, _)) => scenarios.push(&event.scenario),
+            None => lines.push((vec![&event.scenario], outcome)),
+        }
+    }
+    let lines = lines
+        .iter()
+        .map(|(scenarios, outcome)| format!("{}, {outcome}", describe_scenarios(scenarios)));
+    lines.map(|line| consequence("failure", line)).collect()
+}
+
+/// Describes one event, or the failures of several resources.
+fn describe_scenarios(scenarios: &[&Scenario]) -> String {
+    match scenarios {
+        [Scenario::NodeFails(node)] => format!("if {node} fails"),
+        [Scenario::NodeReturns(node)] => format!("when {node} returns after a failure"),
+        [
+            Scenario::ResourceFails {
+                resource,
+                node: Some(node),
+            },
+        ] => format!("if {resource} fails on {node}"),
+        [Scenario::ColdStart] => "after a cold start".to_owned(),
+        _ => {
+            let resources = scenarios.iter().filter_map(|it| match it {
+                Scenario::ResourceFails { resource, .. } => Some(resource.clone()),
+                _ => None,
+            });
+            let resources: Vec<_> = resources.collect();
+            let one_of = if resources.len() > 1 { "one of " } else { "" };
+            format!("if {one_of}{} fails", short_list(&resources, MAX_NAMES))
+        }
+    }
+}
+
+fn describe_outcome(event: &EventChange, resources: &[String]) -> String {
+    let (s, is) = if resources.len() == 1 {
+        ("s", "is")
+    } else {
+        ("", "are")
+    };
+    let nodes = short_list(&event.otherwise, MAX_NAMES);
+    let (bad, good) = match &event.harm {
+        Harm::NotPromoted => (
+            format!("{is} promoted nowhere"),
+            format!("{is} promoted on {nodes}"),
+        ),
+        Harm::Separated(other) => (
+            format!("run{s} apart from {other}"),
+            format!("run{s} with {other}"),
+        ),
+        Harm::MovesBack => (format!("move{s} back"), format!("stay{s} on {nodes}")),
+        _ => (format!("run{s} nowhere"), format!("run{s} on {nodes}")),
+    };
+    let good = if event.otherwise.is_empty() {
+        format!("{is} stopped")
+    } else {
+        good
+    };
+    let (now, before) = if event.is_worse {
+        (bad, good)
+    } else {
+        (good, bad)
+    };
+    format!(
+        "{} {now} (before: {before})",
+        short_list(resources, MAX_NAMES)
+    )
+}
+
+fn consequence(kind: &'static str, message: String) -> Consequence {
+    Consequence {
+        kind,
+        message,
+        rule: None,
+        severity: None,
+    }
+}

@@ -1,0 +1,312 @@
+//! The lines of a diff report that the terminal and Markdown formats share.
+
+use foldhash::HashMap;
+
+use super::{Action, Cause, Change, ChangeKind, Consequence, DiffReport, Property};
+use crate::text::phrases::{count, line, name, short_comma_list};
+
+const MAX_NAMES: usize = 4;
+
+/// A changed object, or one of its properties.
+pub(super) struct ChangeLine {
+    pub(super) kind: ChangeKind,
+    pub(super) is_property: bool,
+    pub(super) text: String,
+    /// The direct actions that it causes, such as `restarts fs-data`. It can be empty.
+    pub(super) effect: String,
+}
+
+/// An action, or several that differ only in the instance or the node.
+pub(super) struct ActionRow {
+    pub(super) verb: &'static str,
+    pub(super) is_disruptive: bool,
+    /// The resource with its nodes, such as `vip from pg1 to pg2`.
+    pub(super) subject: String,
+    pub(super) reason: String,
+}
+
+impl ChangeKind {
+    pub(super) fn sign(self) -> char {
+        match self {
+            Self::Added => '+',
+            Self::Removed => '-',
+            Self::Modified | Self::Renamed => '~',
+        }
+    }
+}
+
+pub(super) fn change_lines(report: &DiffReport) -> Vec<ChangeLine> {
+    let mut actions: HashMap<_, Vec<&Action>> = HashMap::default();
+    for action in report.actions.iter().filter(|it| it.direct) {
+        for cause in &action.causes {
+            actions
+                .entry((cause.change, cause.property))
+                .or_default()
+                .push(action);
+        }
+    }
+    let effect = |change, property| {
+        actions
+            .get(&(change, property))
+            .map(|it| describe_effect(it))
+            .unwrap_or_default()
+    };
+    let mut lines = Vec::new();
+    for (index, change) in report.changes.iter().enumerate() {
+        let is_whole = matches!(change.change, ChangeKind::Added | ChangeKind::Removed);
+        let has_summary = !change.summary.is_empty()
+            && (is_whole || change.properties.is_empty() && change.old_id.is_none());
+        let text = match &change.old_id {
+            Some(old_id) => format!(
+                "{} {} -> {} (renamed)",
+                change.object,
+                name(old_id),
+                name(&change.id)
+            ),
+            None if has_summary => format!("{}: {}", title(change), line(&change.summary)),
+            None => title(change),
+        };
+        lines.push(ChangeLine {
+            kind: change.change,
+            is_property: false,
+            text,
+            effect: effect(index, None),
+        });
+        for (number, property) in change.properties.iter().enumerate() {
+            // The summary has the definition of a new object, and a removed one needs no details.
+            let is_shown = change.change != ChangeKind::Removed
+                && !(has_summary && property.kind == "definition");
+            lines.extend(is_shown.then(|| ChangeLine {
+                kind: property.change,
+                is_property: true,
+                text: describe_property(property, is_whole),
+                effect: effect(index, Some(number)),
+            }));
+        }
+    }
+    lines
+}
+
+fn title(change: &Change) -> String {
+    format!("{} {}", change.object, name(&change.id))
+        .trim_end()
+        .to_owned()
+}
+
+fn label(property: &Property) -> String {
+    let prefix = match property.kind {
+        "meta" => "meta ",
+        "utilization" => "utilization ",
+        "operation" => "op ",
+        _ => "",
+    };
+    format!("{prefix}{}", name(&property.name))
+}
+
+fn describe_property(property: &Property, is_of_new_object: bool) -> String {
+    let value = |value: &Option<String>| {
+        value
+            .as_ref()
+            .map_or_else(|| "(not set)".to_owned(), |it| format!("\"{}\"", line(it)))
+    };
+    let values = match property.change {
+        ChangeKind::Added if property.secret => "(secret, added)".to_owned(),
+        ChangeKind::Removed if property.secret => "(secret, removed)".to_owned(),
+        _ if property.secret => "(secret, changed)".to_owned(),
+        _ if is_of_new_object => value(&property.new),
+        _ => format!("{} -> {}", value(&property.old), value(&property.new)),
+    };
+    format!("{}: {values}", label(property))
+}
+
+fn describe_effect(actions: &[&Action]) -> String {
+    let mut by_verb: Vec<(&str, Vec<String>)> = Vec::new();
+    for action in actions {
+        match by_verb.iter_mut().find(|(verb, _)| *verb == action.action) {
+            Some((_, resources)) if resources.last() == Some(&action.resource) => {}
+            Some((_, resources)) => resources.push(action.resource.clone()),
+            None => by_verb.push((action.action, vec![action.resource.clone()])),
+        }
+    }
+    let parts = by_verb
+        .iter()
+        .map(|(verb, resources)| format!("{verb}s {}", short_comma_list(resources, MAX_NAMES)));
+    parts.collect::<Vec<_>>().join("; ")
+}
+
+/// Returns the rows of the direct actions, or those of the side effects.
+pub(super) fn action_rows(report: &DiffReport, is_direct: bool) -> Vec<ActionRow> {
+    let actions: Vec<_> = report
+        .actions
+        .iter()
+        .filter(|it| it.direct == is_direct)
+        .collect();
+    let is_same = |one: &&Action, other: &&Action| {
+        (&one.resource, one.action, &one.reason, &one.causes)
+            == (&other.resource, other.action, &other.reason, &other.causes)
+            && !matches!(one.action, "move" | "migrate")
+    };
+    let rows = actions.chunk_by(is_same).map(|actions| {
+        let first = actions[0];
+        let mut nodes: Vec<_> = actions
+            .iter()
+            .filter_map(|it| it.from.clone().or_else(|| it.to.clone()))
+            .collect();
+        nodes.sort();
+        nodes.dedup();
+        let place = match (&first.from, &first.to) {
+            (Some(from), Some(to)) if from != to => format!("from {} to {}", name(from), name(to)),
+            _ => format!("on {}", short_comma_list(&nodes, MAX_NAMES)),
+        };
+        let instance = first
+            .instance
+            .filter(|_| actions.len() == 1)
+            .map(|it| format!(":{it}"))
+            .unwrap_or_default();
+        ActionRow {
+            verb: first.action,
+            is_disruptive: first.disruptive,
+            subject: format!("{}{instance} {place}", name(&first.resource)),
+            reason: if is_direct {
+                describe_causes(report, &first.causes)
+            } else {
+                line(&first.reason)
+            },
+        }
+    });
+    let unfenced = report
+        .fencing
+        .iter()
+        .filter(|_| !is_direct)
+        .map(|it| ActionRow {
+            verb: it.action,
+            is_disruptive: true,
+            subject: name(&it.node),
+            reason: format!("{} provides unfencing, and has changed", name(&it.device)),
+        });
+    unfenced.chain(rows).collect()
+}
+
+/// Names the changed lines, as in `options of fs-data (line 31)`.
+fn describe_causes(report: &DiffReport, causes: &[Cause]) -> String {
+    let described = causes.iter().take(2).map(|cause| {
+        let change = &report.changes[cause.change];
+        let (text, kind, line) = match cause.property.map(|it| &change.properties[it]) {
+            Some(property) if change.id.is_empty() => {
+                (label(property), property.change, property.line)
+            }
+            Some(property) => (
+                format!("{} of {}", label(property), name(&change.id)),
+                property.change,
+                property.line,
+            ),
+            None if change.change == ChangeKind::Renamed => {
+                ("renamed".to_owned(), change.change, change.line)
+            }
+            None if change.change == ChangeKind::Added => {
+                (format!("new {}", title(change)), change.change, change.line)
+            }
+            None => (title(change), change.change, change.line),
+        };
+        match (kind, line) {
+            (ChangeKind::Removed, Some(line)) => format!("{text} (removed, old line {line})"),
+            (ChangeKind::Removed, None) => format!("{text} (removed)"),
+            (_, Some(line)) => format!("{text} (line {line})"),
+            (_, None) => text,
+        }
+    });
+    let mut described: Vec<_> = described.collect();
+    described.extend((causes.len() > 2).then(|| format!("{} more", causes.len() - 2)));
+    described.join(", ")
+}
+
+/// Returns the heading of the actions, which names the state that the prediction starts from.
+pub(super) fn actions_heading(report: &DiffReport) -> String {
+    match report.start {
+        Some("status") => format!(
+            "When you apply this (from the status in {})",
+            name(&report.old)
+        ),
+        Some(_) => format!(
+            "When you apply this (from a cold start: {} has no status)",
+            name(&report.old)
+        ),
+        None => "When you apply this".to_owned(),
+    }
+}
+
+/// Returns the sentence that replaces an empty list of actions.
+pub(super) fn no_actions(report: &DiffReport) -> String {
+    match &report.reason {
+        Some(reason) => format!("not known, because {}", line(reason)),
+        None => "no resource starts, stops or moves".to_owned(),
+    }
+}
+
+pub(super) fn describe_consequence(consequence: &Consequence, is_worse: bool) -> String {
+    match consequence.rule.zip(consequence.severity) {
+        Some((rule, severity)) => {
+            let state = if is_worse { "new" } else { "solved" };
+            format!(
+                "{state} {severity}: {} [{rule}]",
+                line(&consequence.message)
+            )
+        }
+        None => line(&consequence.message),
+    }
+}
+
+/// Returns the closing line, such as `2 changes: 2 restarts, 1 move. 1 failure is worse. No new findings.`
+pub(super) fn summary(report: &DiffReport) -> String {
+    if report.changes.is_empty() {
+        return "No changes.".to_owned();
+    }
+    let kinds = [
+        ("stop", "stop"),
+        ("restart", "restart"),
+        ("move", "move"),
+        ("migrate", "migration"),
+        ("demote", "demotion"),
+        ("promote", "promotion"),
+        ("reload", "reload"),
+        ("start", "start"),
+    ];
+    let counts = kinds.map(|(verb, noun)| {
+        (
+            report.actions.iter().filter(|it| it.action == verb).count(),
+            noun,
+        )
+    });
+    let counts = counts.into_iter().chain([
+        (report.fencing.len(), "unfenced node"),
+        (report.traps.len(), "trap"),
+    ]);
+    let mut parts: Vec<_> = counts
+        .filter(|(number, _)| *number > 0)
+        .map(|(number, noun)| count(number, noun))
+        .collect();
+    if !report.known {
+        parts.insert(0, "actions not known".to_owned());
+    } else if parts.is_empty() {
+        parts.push("no actions".to_owned());
+    }
+    let mut sentences = vec![format!(
+        "{}: {}",
+        count(report.changes.len(), "change"),
+        parts.join(", ")
+    )];
+    let worse = |kind: &str| report.worse.iter().filter(|it| it.kind == kind).count();
+    if worse("fencing") > 0 {
+        sentences.push("Fencing is lost".to_owned());
+    }
+    match worse("failure") {
+        0 => {}
+        1 => sentences.push("1 failure is worse".to_owned()),
+        failures => sentences.push(format!("{failures} failures are worse")),
+    }
+    sentences.push(match worse("finding") {
+        0 => "No new findings".to_owned(),
+        findings => count(findings, "new finding"),
+    });
+    sentences.join(". ") + "."
+}

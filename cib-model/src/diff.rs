@@ -1,0 +1,133 @@
+//! Compares two configurations, and predicts what the cluster does when the new one replaces the old one.
+//!
+//! | module | step |
+//! |---|---|
+//! | `objects` | reduces a configuration to objects with effective values, so that its form does not matter |
+//! | `changes` | compares the objects, and detects renames |
+//! | `effects` | runs the [drill's](crate::drill) scheduler, and links each action to the changes that cause it |
+//! | `resilience` | finds the failures that have another outcome after the change |
+//! | `traps` | finds changes that do more than they seem to |
+//!
+//! ```
+//! use cib_model::diff::{ActionKind, Diff, DiffOptions};
+//! use cib_model::{SourceFile, parse};
+//!
+//! let old = r#"<configuration><constraints/><nodes><node id="1" uname="a"/></nodes>
+//!   <crm_config><cluster_property_set id="o"><nvpair id="f" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
+//!   <resources><primitive id="web" class="systemd" type="nginx"/></resources>
+//! </configuration>"#;
+//! let new = SourceFile::new("new.xml", old.replace("nginx", "httpd"));
+//! let old = SourceFile::new("old.xml", old);
+//! let diff = Diff::new(&parse(&old)?, &parse(&new)?, &DiffOptions::default())?;
+//! assert_eq!(diff.changes[0].id, "web");
+//! assert_eq!(diff.effects?.actions[0].kind, ActionKind::Restart);
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
+
+mod causes;
+mod changes;
+mod effects;
+mod objects;
+mod resilience;
+mod sections;
+mod traps;
+
+pub use causes::Cause;
+pub use changes::{Change, ChangeKind, PropertyChange};
+pub use effects::{Action, Effects, NotPredicted, Unfencing};
+pub use objects::{ObjectKind, PropertyKind};
+pub use resilience::{EventChange, Harm, Scenario};
+pub use sections::Fragment;
+pub use traps::{Trap, TrapKind};
+
+use crate::cib::Parsed;
+use crate::cluster::Cluster;
+pub use crate::drill::reconfigure::ActionKind;
+use crate::drill::reconfigure::Reconfiguration;
+use crate::value::{DateTime, Version};
+
+/// The settings of a comparison.
+#[derive(Debug, Clone, Default)]
+#[non_exhaustive]
+pub struct DiffOptions {
+    /// The Pacemaker release of the cluster. The default is the release that wrote the old configuration.
+    pub pacemaker: Option<Version>,
+    /// The time at which date rules are evaluated, in UTC. Without it, the effects of such rules are not predicted.
+    pub now: Option<DateTime>,
+}
+
+/// The differences between two configurations, and their consequences.
+///
+/// The value of a secret parameter is replaced by `******`. To redact secrets that also occur in other values, use
+/// [`Secrets`](crate::secrets::Secrets).
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Diff {
+    /// The objects that differ: options and nodes, then resources, then constraints and the rest.
+    pub changes: Vec<Change>,
+    /// The actions that the cluster takes when the new configuration is applied.
+    pub effects: Result<Effects, NotPredicted>,
+    /// The failures that have a better or worse outcome. Empty if the effects are not predicted.
+    pub events: Vec<EventChange>,
+    /// The changes that do more than they seem to.
+    pub traps: Vec<Trap>,
+    /// The parts that could not be compared, such as ``the parameter `passwd` of `ipmi1`, whose value is masked``.
+    pub not_compared: Vec<String>,
+}
+
+impl Diff {
+    /// Compares two configurations. The cluster starts from the status section of `old`, or from a cold start if it has none.
+    ///
+    /// # Errors
+    ///
+    /// [`Fragment`] if one of them is incomplete, so that its missing objects would appear as removed or added.
+    pub fn new(
+        old: &Parsed<'_>,
+        new: &Parsed<'_>,
+        options: &DiffOptions,
+    ) -> Result<Self, Fragment> {
+        let old_cluster = Cluster::new(old, options.pacemaker);
+        let version = Some(old_cluster.version);
+        let new_cluster = Cluster::new(new, version);
+        let comparison = changes::compare(&old_cluster, &new_cluster);
+        sections::check(&old_cluster, &new_cluster, &comparison.changes)?;
+        let mut diff = Self {
+            changes: comparison.changes,
+            effects: Ok(Effects::none(&old_cluster)),
+            events: Vec::new(),
+            traps: Vec::new(),
+            not_compared: comparison.not_compared,
+        };
+        if diff.changes.is_empty() && !comparison.is_reordered {
+            return Ok(diff);
+        }
+        let applied = sections::apply(old, new);
+        let applied = Cluster::new(&applied, version);
+        let reconfiguration = Reconfiguration::new(&old_cluster, &applied, options.now);
+        diff.effects = match &reconfiguration {
+            Ok(reconfiguration) => {
+                // The order of resources breaks ties in the scheduler. It is worth showing only if it might move something.
+                if comparison.is_reordered && reconfiguration.has_moves() {
+                    diff.changes.push(Change::resource_order());
+                }
+                diff.events = resilience::compare(reconfiguration, &old_cluster, &diff.changes);
+                Ok(Effects::new(
+                    reconfiguration,
+                    [&old_cluster, &applied],
+                    &diff.changes,
+                ))
+            }
+            Err(_) if diff.changes.is_empty() => diff.effects,
+            Err(reason) => Err(NotPredicted {
+                reason: reason.reason.clone(),
+            }),
+        };
+        diff.traps = traps::find(
+            &old_cluster,
+            &applied,
+            &diff.changes,
+            diff.effects.as_ref().ok(),
+        );
+        Ok(diff)
+    }
+}

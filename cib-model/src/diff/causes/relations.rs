@@ -1,0 +1,124 @@
+//! Indexes the changes by primitive, and the primitives by the groups and constraints that connect them.
+
+use std::collections::BTreeMap;
+
+use crate::cib::Attr;
+use crate::cluster::{Cluster, ClusterResource, OrderKind};
+use crate::diff::{Change, ObjectKind};
+use crate::text::hash::HashMap;
+use crate::value::Score;
+
+pub(super) struct Relations<'c> {
+    /// The indexes of the changes of each primitive, of its group or clone, and of the constraints on these.
+    changes: BTreeMap<&'c str, Vec<usize>>,
+    /// For each primitive, the primitives that it can move or stop, each with the reason.
+    neighbors: HashMap<&'c str, Vec<(&'c str, String)>>,
+}
+
+impl<'c> Relations<'c> {
+    pub(super) fn new(clusters: [&Cluster<'c>; 2], changes: &[Change]) -> Self {
+        let mut relations = Self {
+            changes: BTreeMap::new(),
+            neighbors: HashMap::default(),
+        };
+        for (index, change) in changes.iter().enumerate() {
+            let names: Vec<_> = match change.object {
+                object if object.is_resource() => {
+                    change.old_id.iter().chain([&change.id]).collect()
+                }
+                object if object.is_constraint() || object == ObjectKind::Tag => {
+                    change.references.iter().collect()
+                }
+                _ => continue,
+            };
+            for cluster in clusters {
+                let targets = names
+                    .iter()
+                    .filter_map(|name| cluster.resolve_constraint_target(name));
+                for primitive in targets.flat_map(|target| primitives(cluster, target.resources()))
+                {
+                    let indexes = relations.changes.entry(primitive).or_default();
+                    if indexes.last() != Some(&index) {
+                        indexes.push(index);
+                    }
+                }
+            }
+        }
+        relations.connect(clusters[1]);
+        relations
+    }
+
+    fn connect(&mut self, cluster: &Cluster<'c>) {
+        for group in cluster.resources().iter().filter(|it| it.is_group()) {
+            for pair in primitives(cluster, &[group]).windows(2) {
+                for (from, to) in [(pair[0], pair[1]), (pair[1], pair[0])] {
+                    self.link(
+                        &[from],
+                        &[to],
+                        &format!("is in the group {} with {from}", group.id()),
+                    );
+                }
+            }
+        }
+        for pair in cluster.colocations() {
+            let id = pair.colocation.id.as_ref().map_or("", Attr::as_str);
+            let verb = if pair.score < Some(Score::ZERO) {
+                "avoids"
+            } else {
+                "runs with"
+            };
+            let ends = [pair.primary.resource, pair.dependent.resource];
+            // The preferences of the dependent also move the primary.
+            for [from, to] in [ends, [ends[1], ends[0]]] {
+                let reason = format!("{verb} {} (colocation {id})", from.id());
+                self.link(
+                    &primitives(cluster, &[from]),
+                    &primitives(cluster, &[to]),
+                    &reason,
+                );
+            }
+        }
+        for ordering in cluster
+            .orderings()
+            .iter()
+            .filter(|it| it.kind == OrderKind::Mandatory && !it.is_inverse)
+        {
+            let id = ordering.order.id.as_ref().map_or("", Attr::as_str);
+            let then: Vec<_> = ordering.then.iter().map(|it| it.resource).collect();
+            for first in &ordering.first {
+                let reason = format!("comes after {} (order {id})", first.resource.id());
+                self.link(
+                    &primitives(cluster, &[first.resource]),
+                    &primitives(cluster, &then),
+                    &reason,
+                );
+            }
+        }
+    }
+
+    fn link(&mut self, from: &[&'c str], to: &[&'c str], reason: &str) {
+        for from in from {
+            let neighbors = self.neighbors.entry(from).or_default();
+            neighbors.extend(to.iter().map(|to| (*to, reason.to_owned())));
+        }
+    }
+
+    pub(super) fn changes_of(&self, primitive: &str) -> impl Iterator<Item = usize> {
+        self.changes.get(primitive).into_iter().flatten().copied()
+    }
+
+    pub(super) fn changed_resources(&self) -> impl Iterator<Item = &'c str> {
+        self.changes.keys().copied()
+    }
+
+    pub(super) fn neighbors(&self, primitive: &str) -> &[(&'c str, String)] {
+        self.neighbors.get(primitive).map_or(&[], Vec::as_slice)
+    }
+}
+
+fn primitives<'c>(cluster: &Cluster<'c>, resources: &[&ClusterResource<'c>]) -> Vec<&'c str> {
+    let within = resources
+        .iter()
+        .flat_map(|resource| cluster.primitives_within(resource));
+    within.map(ClusterResource::id).collect()
+}

@@ -1,0 +1,298 @@
+//! Compares the objects of two configurations, and detects renames.
+
+use std::collections::BTreeSet;
+
+use super::objects::{self, Object, ObjectKind, PropertyKind, Renames, Value};
+use super::sections::is_text;
+use crate::cluster::Cluster;
+use crate::text::Span;
+use crate::text::hash::{HashMap, HashSet};
+
+/// The text that replaces a secret.
+const MASK: &str = "******";
+
+/// The way in which an object or a property differs.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ChangeKind {
+    /// Only the new configuration has it.
+    Added,
+    /// Only the old configuration has it.
+    Removed,
+    /// Both have it, with different values.
+    Modified,
+    /// It has a new id, and is otherwise so similar that it is probably the same object.
+    Renamed,
+}
+
+/// An object that differs between two configurations.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Change {
+    /// The way in which it differs.
+    pub kind: ChangeKind,
+    /// The kind of the object.
+    pub object: ObjectKind,
+    /// The id, or the name of a node. Empty for options and defaults.
+    pub id: String,
+    /// The old id of a renamed object.
+    pub old_id: Option<String>,
+    /// A one-line description, such as `vip never runs on pg1`. It can be empty.
+    pub summary: String,
+    /// The properties that differ. For an added or removed object, all its properties.
+    pub properties: Vec<PropertyChange>,
+    /// The object's span in the new configuration; in the old one if it was removed.
+    pub span: Span,
+    /// The resources that the object names, before or after the change.
+    pub(super) references: Vec<String>,
+}
+
+/// A property of an object that differs.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct PropertyChange {
+    /// Whether it was added, removed or modified.
+    pub kind: ChangeKind,
+    /// The kind of the property.
+    pub property: PropertyKind,
+    /// The name, such as `ip`, `target-role` or `monitor`.
+    pub name: String,
+    /// The old value.
+    pub old: Option<String>,
+    /// The new value.
+    pub new: Option<String>,
+    /// Whether the values are secret, and therefore replaced by `******`.
+    pub is_secret: bool,
+    /// The value's span in the new configuration; in the old one if it was removed.
+    pub span: Span,
+}
+
+impl Change {
+    pub(super) fn resource_order() -> Self {
+        Self {
+            kind: ChangeKind::Modified,
+            object: ObjectKind::ResourceOrder,
+            id: String::new(),
+            old_id: None,
+            summary: "Pacemaker places resources of equal priority in the order of the file"
+                .to_owned(),
+            properties: Vec::new(),
+            span: Span::NONE,
+            references: Vec::new(),
+        }
+    }
+
+    /// Returns whether one of the properties with these names differs.
+    pub(super) fn touches(&self, names: &[&str]) -> bool {
+        self.properties
+            .iter()
+            .any(|it| names.contains(&it.name.as_str()))
+    }
+}
+
+#[derive(Default)]
+pub(super) struct Comparison {
+    pub(super) changes: Vec<Change>,
+    pub(super) not_compared: Vec<String>,
+    /// Whether the resources that both have are in a different order.
+    pub(super) is_reordered: bool,
+}
+
+pub(super) fn compare(old: &Cluster<'_>, new: &Cluster<'_>) -> Comparison {
+    let is_compared = comparable(old, new);
+    let collect = |cluster: &Cluster<'_>, renames: &Renames| {
+        let mut objects = objects::collect(cluster, renames);
+        objects.retain(&is_compared);
+        objects
+    };
+    let new_objects = collect(new, &Renames::default());
+    let mut renames = Renames::default();
+    let mut old_objects = collect(old, &renames);
+    // Inner resources come first: a renamed group is recognised by the new ids of its members.
+    for kind in [
+        ObjectKind::Primitive,
+        ObjectKind::Group,
+        ObjectKind::Clone,
+        ObjectKind::Bundle,
+        ObjectKind::Tag,
+    ] {
+        let found = find_renames(&old_objects, &new_objects, |it| it == kind);
+        if !found.is_empty() {
+            renames.extend(found);
+            old_objects = collect(old, &renames);
+        }
+    }
+    renames.extend(find_renames(&old_objects, &new_objects, |it| {
+        it.is_constraint() || it == ObjectKind::Alert
+    }));
+
+    let new_id = |object: &Object| {
+        let renamed = renames
+            .get(&object.id)
+            .filter(|_| object.kind != ObjectKind::Node);
+        renamed.unwrap_or(&object.id).clone()
+    };
+    let mut unmatched: HashMap<_, _> = old_objects
+        .iter()
+        .map(|it| ((it.kind, new_id(it)), it))
+        .collect();
+    let mut comparison = Comparison::default();
+    let mut seen = HashSet::default();
+    for object in new_objects
+        .iter()
+        .filter(|it| seen.insert((it.kind, &it.id)))
+    {
+        comparison.add(
+            unmatched.remove(&(object.kind, object.id.clone())),
+            Some(object),
+        );
+    }
+    for object in &old_objects {
+        if let Some(removed) = unmatched.remove(&(object.kind, new_id(object))) {
+            comparison.add(Some(removed), None);
+        }
+    }
+    comparison.changes.sort_by_key(|it| it.object);
+    comparison.is_reordered =
+        !is_text(old.parsed()) && !is_text(new.parsed()) && order(old, new) != order(new, old);
+    comparison
+}
+
+/// Returns a filter that drops used templates, and nodes unless both configurations list them.
+fn comparable<'v>(
+    old: &'v Cluster<'_>,
+    new: &'v Cluster<'_>,
+) -> impl Fn(&Object) -> bool + use<'v> {
+    let primitives = old.cib.primitives().chain(new.cib.primitives());
+    let used: HashSet<String> = primitives
+        .filter_map(|it| Some(it.template.as_ref()?.as_str().to_owned()))
+        .collect();
+    let lists_nodes =
+        |cluster: &Cluster<'_>| cluster.nodes().is_some() && cluster.cib.nodes().next().is_some();
+    let has_nodes = lists_nodes(old) && lists_nodes(new);
+    move |object| match object.kind {
+        ObjectKind::Template => !used.contains(&object.id),
+        ObjectKind::Node => has_nodes,
+        _ => true,
+    }
+}
+
+/// Returns the top-level resources of `cluster` that `other` has too, in document order.
+fn order<'c>(cluster: &Cluster<'c>, other: &Cluster<'_>) -> Vec<&'c str> {
+    let is_top = |cluster: &Cluster<'_>, id: &str| {
+        cluster
+            .resource(id)
+            .is_some_and(|it| cluster.container_of(it).is_none())
+    };
+    let ids = cluster.resources().iter().map(|it| it.id());
+    ids.filter(|id| is_top(cluster, id) && is_top(other, id))
+        .collect()
+}
+
+/// Pairs removed with added objects that have the same definition and parameters, where there is only one candidate each.
+fn find_renames(old: &[Object], new: &[Object], is_wanted: impl Fn(ObjectKind) -> bool) -> Renames {
+    let only_in = |objects: &[Object], others: &[Object]| {
+        let ids: HashSet<_> = others.iter().map(|it| (it.kind, &it.id)).collect();
+        let mut by_signature: HashMap<String, Vec<String>> = HashMap::default();
+        for object in objects
+            .iter()
+            .filter(|it| is_wanted(it.kind) && !ids.contains(&(it.kind, &it.id)))
+        {
+            by_signature
+                .entry(signature(object))
+                .or_default()
+                .push(object.id.clone());
+        }
+        by_signature
+    };
+    let added = only_in(new, old);
+    let pairs = only_in(old, new)
+        .into_iter()
+        .filter_map(
+            |(signature, old_ids)| match (&old_ids[..], &added.get(&signature)?[..]) {
+                ([old_id], [new_id]) => Some((old_id.clone(), new_id.clone())),
+                _ => None,
+            },
+        );
+    pairs.collect()
+}
+
+fn signature(object: &Object) -> String {
+    let properties = object.properties.iter().filter(|((kind, name), value)| {
+        matches!(kind, PropertyKind::Definition | PropertyKind::Parameter)
+            && name != "description"
+            && !value.is_secret
+    });
+    let properties: Vec<_> = properties.map(|(key, value)| (key, &value.text)).collect();
+    format!("{:?} {properties:?}", object.kind)
+}
+
+impl Comparison {
+    fn add(&mut self, old: Option<&Object>, new: Option<&Object>) {
+        let Some(object) = new.or(old) else { return };
+        let both = || old.into_iter().chain(new);
+        let keys: BTreeSet<_> = both().flat_map(|it| it.properties.keys()).collect();
+        let mut properties = Vec::new();
+        for key in keys {
+            let [old_value, new_value] = [old, new].map(|object| object?.properties.get(key));
+            match old_value.zip(new_value) {
+                Some((old, new)) if old.is_masked || new.is_masked => {
+                    self.not_compared.push(format!(
+                        "`{}` of `{}`, whose value is masked",
+                        key.1, object.id
+                    ));
+                }
+                Some((old, new)) if old.text == new.text => {}
+                _ => properties.push(PropertyChange::new(key, old_value, new_value)),
+            }
+        }
+        let old_id = old.map(|it| it.id.clone()).filter(|id| *id != object.id);
+        let kind = match (old, new) {
+            (None, _) => ChangeKind::Added,
+            (_, None) => ChangeKind::Removed,
+            _ if old_id.is_some() => ChangeKind::Renamed,
+            _ if properties.is_empty() => return,
+            _ => ChangeKind::Modified,
+        };
+        self.changes.push(Change {
+            kind,
+            object: object.kind,
+            id: object.id.clone(),
+            old_id,
+            summary: object.summary.clone(),
+            properties,
+            span: object.span,
+            references: both().flat_map(|it| it.references.clone()).collect(),
+        });
+    }
+}
+
+impl PropertyChange {
+    fn new(
+        (property, name): &(PropertyKind, String),
+        old: Option<&Value>,
+        new: Option<&Value>,
+    ) -> Self {
+        let is_secret = old.into_iter().chain(new).any(|it| it.is_secret);
+        let text = |value: &Value| {
+            if is_secret {
+                MASK.to_owned()
+            } else {
+                value.text.clone()
+            }
+        };
+        Self {
+            kind: match (old, new) {
+                (None, _) => ChangeKind::Added,
+                (_, None) => ChangeKind::Removed,
+                _ => ChangeKind::Modified,
+            },
+            property: *property,
+            name: name.clone(),
+            old: old.map(text),
+            new: new.map(text),
+            is_secret,
+            span: new.or(old).map_or(Span::NONE, |it| it.span),
+        }
+    }
+}

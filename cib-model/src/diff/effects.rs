@@ -1,0 +1,127 @@
+//! The actions that the cluster takes when a new configuration is applied.
+
+use super::causes::{Cause, Explainer};
+use super::{ActionKind, Change};
+use crate::cluster::{Cluster, NodeStatus};
+use crate::drill::reconfigure::Reconfiguration;
+
+/// The actions that follow a change, assuming that there is quorum and that every operation succeeds.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Effects {
+    /// Whether the simulation starts from the status section of the old configuration. Otherwise it starts from a cold start.
+    pub is_from_status: bool,
+    /// The actions on resources. Direct ones come first, and every other action follows the one that causes it.
+    pub actions: Vec<Action>,
+    /// The nodes that are unfenced.
+    pub unfenced: Vec<Unfencing>,
+    /// The agents that are assumed not to reload, because neither the status section nor the catalogue describes them.
+    pub unknown_agents: Vec<String>,
+}
+
+/// An action on one resource, and its reason.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Action {
+    /// The id of the primitive.
+    pub resource: String,
+    /// The instance number, for unique clones only.
+    pub instance: Option<u32>,
+    /// The action.
+    pub kind: ActionKind,
+    /// The node on which the resource runs before. `None` for a start.
+    pub from: Option<String>,
+    /// The node on which the resource runs afterwards. `None` for a stop.
+    pub to: Option<String>,
+    /// Whether a change concerns this resource itself. Otherwise the action is a side effect.
+    pub is_direct: bool,
+    /// The last link of the chain, such as `comes after fs-data in the group db`. Empty for a direct action.
+    pub reason: String,
+    /// The resources through which the effect spreads, starting with the one that was changed. Empty for a direct action.
+    pub chain: Vec<String>,
+    /// The changes that cause the action. For a move, these are the changes that can affect the placement.
+    pub causes: Vec<Cause>,
+}
+
+/// A node that is unfenced again.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Unfencing {
+    /// The node.
+    pub node: String,
+    /// The changed device that has `provides=unfencing`.
+    pub device: String,
+}
+
+/// The reason why the effects of a change cannot be predicted.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("{reason}")]
+#[non_exhaustive]
+pub struct NotPredicted {
+    /// A clause that can follow `because`.
+    pub reason: String,
+}
+
+impl Effects {
+    /// Returns the effects of a configuration that has not changed.
+    pub(super) fn none(old: &Cluster<'_>) -> Self {
+        Self {
+            is_from_status: old.node_statuses().iter().any(NodeStatus::is_member),
+            actions: Vec::new(),
+            unfenced: Vec::new(),
+            unknown_agents: Vec::new(),
+        }
+    }
+
+    pub(super) fn new(
+        reconfiguration: &Reconfiguration<'_, '_>,
+        clusters: [&Cluster<'_>; 2],
+        changes: &[Change],
+    ) -> Self {
+        let explanations = Explainer::new(clusters, changes).explain(&reconfiguration.actions);
+        let actions =
+            reconfiguration
+                .actions
+                .iter()
+                .zip(explanations)
+                .map(|(action, explanation)| Action {
+                    resource: action.resource.to_owned(),
+                    instance: action.instance,
+                    kind: action.kind,
+                    from: action.from.map(str::to_owned),
+                    to: action.to.map(str::to_owned),
+                    is_direct: explanation.reason.is_empty(),
+                    reason: explanation.reason,
+                    chain: explanation.chain,
+                    causes: explanation.causes,
+                });
+        let mut actions: Vec<_> = actions.collect();
+        let position = |id: &str| {
+            clusters
+                .iter()
+                .rev()
+                .find_map(|cluster| Some(cluster.resource(id)?.number()))
+        };
+        actions.sort_by_cached_key(|it| {
+            (
+                !it.is_direct,
+                it.chain.len(),
+                position(&it.resource),
+                it.kind,
+            )
+        });
+        let unfenced = reconfiguration
+            .unfenced
+            .iter()
+            .map(|(node, device)| Unfencing {
+                node: (*node).to_owned(),
+                device: (*device).to_owned(),
+            });
+        Self {
+            is_from_status: reconfiguration.is_from_status,
+            actions,
+            unfenced: unfenced.collect(),
+            unknown_agents: reconfiguration.unknown_agents.iter().cloned().collect(),
+        }
+    }
+}

@@ -1,0 +1,88 @@
+//! Writes rules on one line, in a syntax close to that of crm and pcs.
+
+use super::{Builder, text};
+use crate::cib::{Attr, Condition, DateExpression, DateParts, Rule};
+
+const DATE_PARTS: [&str; 11] = [
+    "years",
+    "weekyears",
+    "months",
+    "weeks",
+    "yeardays",
+    "monthdays",
+    "weekdays",
+    "days",
+    "hours",
+    "minutes",
+    "seconds",
+];
+
+impl<'c> Builder<'_, 'c> {
+    /// Describes the rules of an nvset, of which one must be satisfied.
+    pub(super) fn describe_rules(&self, rules: &'c [Rule<'c>]) -> String {
+        let rules: Vec<_> = rules.iter().map(|rule| self.describe_rule(rule)).collect();
+        rules.join(" or ")
+    }
+
+    /// Describes the conditions of a rule, as in `not_defined pingd or pingd lte 0`.
+    pub(super) fn describe_rule(&self, rule: &'c Rule<'c>) -> String {
+        describe(self.cluster.resolved_rule(rule))
+    }
+}
+
+fn describe(rule: &Rule<'_>) -> String {
+    let conditions = rule.conditions.iter().map(|condition| match condition {
+        Condition::Rule(inner) => match &inner.id_ref {
+            Some(id) => format!("rule {}", id.as_str()),
+            None => format!("({})", describe(inner)),
+        },
+        Condition::Expression(it) => {
+            let (attribute, operation) = (text(it.attribute.as_ref()), text(it.operation.as_ref()));
+            if operation.ends_with("defined") {
+                return format!("{operation} {attribute}");
+            }
+            let source = it
+                .value_source
+                .as_ref()
+                .filter(|source| source.as_str() != "literal");
+            format!(
+                "{attribute} {operation} {}",
+                words([it.kind.as_ref(), source, it.value.as_ref()])
+            )
+        }
+        Condition::Date(date) => describe_date(date),
+        Condition::Resource(it) => format!(
+            "resource {}",
+            words([it.class.as_ref(), it.provider.as_ref(), it.kind.as_ref()])
+        ),
+        Condition::Operation(it) => {
+            format!("op {}", words([it.name.as_ref(), it.interval.as_ref()]))
+        }
+    });
+    let operator = if rule.is_any() { " or " } else { " and " };
+    conditions.collect::<Vec<_>>().join(operator)
+}
+
+fn describe_date(date: &DateExpression<'_>) -> String {
+    let mut words = vec!["date".to_owned(), text(date.operation.as_ref()).to_owned()];
+    words.extend(date.start.iter().map(|it| format!("start={}", it.as_str())));
+    words.extend(date.end.iter().map(|it| format!("end={}", it.as_str())));
+    let parts = |parts: &DateParts<'_>| {
+        let present = DATE_PARTS
+            .iter()
+            .filter_map(|name| Some(format!("{name}={}", parts.part(name)?.as_str())));
+        present.collect::<Vec<_>>()
+    };
+    words.extend(
+        date.durations
+            .iter()
+            .chain(&date.date_specs)
+            .flat_map(parts),
+    );
+    words.join(" ")
+}
+
+fn words<const N: usize>(attributes: [Option<&Attr<'_>>; N]) -> String {
+    let present: Vec<_> = attributes.into_iter().flatten().map(Attr::as_str).collect();
+    present.join(" ")
+}

@@ -1,0 +1,317 @@
+//! Runs the drill's events before and after a change, and finds those with a better or worse outcome.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{Change, ChangeKind};
+use crate::cluster::Cluster;
+use crate::drill::reconfigure::Reconfiguration;
+use crate::drill::{Drill, Event, InstanceRole, Placement};
+use crate::text::hash::HashMap;
+use crate::value::{Role, Score};
+
+/// An event that is simulated with both configurations.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum Scenario {
+    /// This node fails.
+    NodeFails(String),
+    /// This node returns after a failure.
+    NodeReturns(String),
+    /// A resource fails, and cannot start on its node again.
+    ResourceFails {
+        /// The primitive.
+        resource: String,
+        /// The node of the instance, for a clone.
+        node: Option<String>,
+    },
+    /// The whole cluster starts.
+    ColdStart,
+}
+
+/// A bad outcome for one resource.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum Harm {
+    /// It runs nowhere.
+    RunsNowhere,
+    /// It runs, but no instance is promoted.
+    NotPromoted,
+    /// It runs apart from this resource, with which the old configuration colocates it.
+    Separated(String),
+    /// It moves to the node that returns, which interrupts it a second time.
+    MovesBack,
+}
+
+/// A bad outcome that only one of the two configurations has.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct EventChange {
+    /// Whether the new configuration has it.
+    pub is_worse: bool,
+    /// The event.
+    pub scenario: Scenario,
+    /// The primitive that is affected.
+    pub resource: String,
+    /// The bad outcome.
+    pub harm: Harm,
+    /// The nodes on which the resource runs, or is promoted, with the other configuration.
+    pub otherwise: Vec<String>,
+}
+
+/// The nodes of each running primitive, by its id in the new configuration, and whether it is promoted there.
+type Locations<'v> = BTreeMap<&'v str, Vec<(&'v str, bool)>>;
+
+/// One of the two configurations.
+struct Side<'d, 'v, 'c> {
+    drill: &'d Drill<'v, 'c>,
+    /// The new ids of renamed primitives. Empty for the new configuration.
+    renames: HashMap<&'v str, &'v str>,
+}
+
+/// The state that an event should preserve.
+struct Expected<'v> {
+    /// The services that run with both configurations, and whether they are promoted with both.
+    services: BTreeMap<&'v str, bool>,
+    /// The mandatory colocations of the old configuration: the dependent, the primary, and whether the primary must be promoted.
+    pairs: Vec<(&'v str, &'v str, bool)>,
+}
+
+pub(super) fn compare<'v>(
+    reconfiguration: &Reconfiguration<'v, '_>,
+    old: &'v Cluster<'_>,
+    changes: &'v [Change],
+) -> Vec<EventChange> {
+    let renamed = changes.iter().filter(|it| it.kind == ChangeKind::Renamed);
+    let before = Side {
+        drill: &reconfiguration.before,
+        renames: renamed
+            .filter_map(|it| Some((it.old_id.as_deref()?, it.id.as_str())))
+            .collect(),
+    };
+    let after = Side {
+        drill: &reconfiguration.after,
+        renames: HashMap::default(),
+    };
+    let expected = Expected::new(old, &before, &after);
+    let new_events = after.events();
+    let mut found = Vec::new();
+    for (scenario, old_event) in before.events() {
+        let Some(new_event) = new_events.get(&scenario) else {
+            continue;
+        };
+        let (Some(old_result), Some(new_result)) = (
+            before.result(&old_event, &expected),
+            after.result(new_event, &expected),
+        ) else {
+            continue;
+        };
+        if old_result.1 == new_result.1 {
+            continue;
+        }
+        // The outcome can depend on the promotion scores that agents set. Report only what is true for all of them.
+        let (old_harms, new_harms) = (
+            before.possible_harms(&old_event, &expected),
+            after.possible_harms(new_event, &expected),
+        );
+        for (is_worse, harms, other_harms, other) in [
+            (true, &new_harms, &old_harms, &old_result.0),
+            (false, &old_harms, &new_harms, &new_result.0),
+        ] {
+            let is_certain = |harm: &&(&str, Harm)| {
+                harms.iter().all(|it| it.contains(*harm))
+                    && !other_harms.iter().any(|it| it.contains(*harm))
+            };
+            for (resource, harm) in harms.iter().take(1).flatten().filter(is_certain) {
+                let nodes = other.get(resource).into_iter().flatten();
+                let needs_promotion = expected.services.get(resource) == Some(&true);
+                let nodes = nodes.filter(|(_, is_promoted)| {
+                    *is_promoted || !needs_promotion || *harm == Harm::RunsNowhere
+                });
+                found.push(EventChange {
+                    is_worse,
+                    scenario: scenario.clone(),
+                    resource: (*resource).to_owned(),
+                    harm: harm.clone(),
+                    otherwise: nodes.map(|(node, _)| (*node).to_owned()).collect(),
+                });
+            }
+        }
+    }
+    found
+}
+
+type Harms<'v> = BTreeSet<(&'v str, Harm)>;
+
+impl<'v> Side<'_, 'v, '_> {
+    fn new_id(&self, id: &'v str) -> &'v str {
+        self.renames.get(id).copied().unwrap_or(id)
+    }
+
+    fn events(&self) -> BTreeMap<Scenario, Event<'v>> {
+        let events = self.drill.events().into_iter().filter_map(|event| {
+            let scenario = match event {
+                Event::Start => Scenario::ColdStart,
+                Event::NodeFails(node) => Scenario::NodeFails(node.to_owned()),
+                Event::NodeReturns(node) => Scenario::NodeReturns(node.to_owned()),
+                Event::ResourceFails { resource, node, .. } => Scenario::ResourceFails {
+                    resource: self.new_id(resource).to_owned(),
+                    node: self.drill.is_cloned(resource).then(|| node.to_owned()),
+                },
+                Event::Now | Event::NodeStandby(_) => return None,
+            };
+            Some((scenario, event))
+        });
+        events.collect()
+    }
+
+    fn locations(&self, placement: &Placement<'v>) -> Locations<'v> {
+        let mut locations = Locations::new();
+        for instance in &placement.instances {
+            if let Some(node) = instance.node {
+                let nodes = locations.entry(self.new_id(instance.resource)).or_default();
+                nodes.push((node, instance.role == InstanceRole::Promoted));
+            }
+        }
+        locations
+    }
+
+    /// Returns the outcome of an event with the assumed promotion scores.
+    fn result(
+        &self,
+        event: &Event<'v>,
+        expected: &Expected<'v>,
+    ) -> Option<(Locations<'v>, Harms<'v>)> {
+        let locations = self.locations(&self.drill.placement_after(event).ok()?);
+        let harms = match event {
+            Event::NodeReturns(node) => {
+                let while_down = self.drill.placement_after(&Event::NodeFails(node)).ok()?;
+                expected.moves_back(node, &self.locations(&while_down), &locations)
+            }
+            _ => expected.harms(&locations),
+        };
+        Some((locations, harms))
+    }
+
+    /// Returns the harms of an event for each set of promotion scores that leads to another outcome.
+    fn possible_harms(&self, event: &Event<'v>, expected: &Expected<'v>) -> Vec<Harms<'v>> {
+        let mut all: Vec<_> = self
+            .result(event, expected)
+            .map(|(_, harms)| harms)
+            .into_iter()
+            .collect();
+        for other in self.drill.play(event).otherwise {
+            let after = self.locations(&other.after);
+            all.push(match event {
+                Event::NodeReturns(node) => {
+                    expected.moves_back(node, &self.locations(&other.before), &after)
+                }
+                _ => expected.harms(&after),
+            });
+        }
+        all
+    }
+}
+
+impl<'v> Expected<'v> {
+    fn new(cluster: &'v Cluster<'_>, before: &Side<'_, 'v, '_>, after: &Side<'_, 'v, '_>) -> Self {
+        let current = |side: &Side<'_, 'v, '_>| side.locations(&side.drill.initial_placement());
+        let (old, new) = (current(before), current(after));
+        let is_promoted =
+            |nodes: &[(&str, bool)]| nodes.iter().any(|(_, is_promoted)| *is_promoted);
+        // A fence device is usually banned from its target, and need not run to be used.
+        let services = cluster
+            .primitives()
+            .iter()
+            .filter(|it| it.class() != "stonith");
+        let services = services.filter_map(|primitive| {
+            let id = before.new_id(primitive.id());
+            Some((id, is_promoted(old.get(id)?) && is_promoted(new.get(id)?)))
+        });
+
+        let first = |resource| Some(before.new_id(cluster.first_primitive(resource)?.id()));
+        let mut pairs = Vec::new();
+        for pair in cluster.colocations() {
+            if pair.score == Some(Score::INFINITY)
+                && pair.is_about_nodes()
+                && !pair.dependent.resource.is_clone()
+            {
+                let ends = first(pair.dependent.resource).zip(first(pair.primary.resource));
+                pairs.extend(ends.map(|(dependent, primary)| {
+                    (
+                        dependent,
+                        primary,
+                        pair.primary.role == Some(Role::Promoted),
+                    )
+                }));
+            }
+        }
+        for group in cluster.resources().iter().filter(|it| it.is_group()) {
+            let members: Vec<_> = cluster
+                .members_of(group)
+                .map(|it| before.new_id(it.id()))
+                .collect();
+            pairs.extend(members.windows(2).map(|pair| (pair[1], pair[0], false)));
+        }
+        Self {
+            services: services.collect(),
+            pairs,
+        }
+    }
+
+    fn harms(&self, locations: &Locations<'v>) -> Harms<'v> {
+        let mut harms = Harms::new();
+        for (service, needs_promotion) in &self.services {
+            match locations.get(service) {
+                None => harms.extend([(*service, Harm::RunsNowhere)]),
+                Some(nodes) if *needs_promotion && !nodes.iter().any(|it| it.1) => {
+                    harms.extend([(*service, Harm::NotPromoted)])
+                }
+                Some(_) => {}
+            }
+        }
+        for (dependent, primary, needs_promotion) in &self.pairs {
+            let (Some(nodes), Some(primary_nodes)) =
+                (locations.get(dependent), locations.get(primary))
+            else {
+                continue;
+            };
+            let has_primary = |node: &str| {
+                primary_nodes
+                    .iter()
+                    .any(|it| it.0 == node && (it.1 || !needs_promotion))
+            };
+            if self.services.contains_key(dependent)
+                && !nodes.iter().all(|(node, _)| has_primary(node))
+            {
+                harms.insert((dependent, Harm::Separated((*primary).to_owned())));
+            }
+        }
+        harms
+    }
+
+    fn moves_back(
+        &self,
+        node: &str,
+        while_down: &Locations<'v>,
+        after: &Locations<'v>,
+    ) -> Harms<'v> {
+        let moves = |service: &str, needs_promotion: bool| {
+            let active = |locations: &Locations<'v>| {
+                let nodes = locations.get(service).into_iter().flatten();
+                nodes
+                    .filter(|it| it.1 || !needs_promotion)
+                    .map(|it| it.0)
+                    .collect::<Vec<_>>()
+            };
+            let (from, to) = (active(while_down), active(after));
+            to.contains(&node) && from.iter().any(|it| !to.contains(it))
+        };
+        let moved = self
+            .services
+            .iter()
+            .filter(|(service, is_promoted)| moves(service, **is_promoted));
+        moved
+            .map(|(service, _)| (*service, Harm::MovesBack))
+            .collect()
+    }
+}

@@ -1,0 +1,137 @@
+//! Handles the sections that one of the two configurations lacks.
+
+use super::{Change, ChangeKind, ObjectKind};
+use crate::cib::gap::Gap;
+use crate::cib::{Node, Parsed};
+use crate::cluster::Cluster;
+
+/// The error for a configuration that lacks a part of what the other one has.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error(
+    "{file} is only a part of a configuration: it lacks {missing}, which would appear as {appearance}"
+)]
+#[non_exhaustive]
+pub struct Fragment {
+    /// The name of the incomplete file.
+    pub file: String,
+    /// An example of what it lacks, such as ``the primitive `vip` ``.
+    pub missing: String,
+    appearance: &'static str,
+}
+
+/// Rejects a comparison that would report an object as removed or added only because a file does not include its section.
+pub(super) fn check(
+    old: &Cluster<'_>,
+    new: &Cluster<'_>,
+    changes: &[Change],
+) -> Result<(), Fragment> {
+    for (cluster, other, kind, appearance) in [
+        (new, old, ChangeKind::Removed, "deleted"),
+        (old, new, ChangeKind::Added, "new"),
+    ] {
+        let is_missing = |change: &&Change| {
+            let mut properties = change.properties.iter();
+            let lacks_option = change.object.is_options() && properties.any(|it| it.kind == kind);
+            (change.kind == kind || lacks_option)
+                && !has_all(cluster, change.object)
+                && has_all(other, change.object)
+        };
+        if let Some(change) = changes.iter().find(is_missing) {
+            let missing = match change.object {
+                object if object.is_options() => format!("the {}", object.name()),
+                object => format!("the {} `{}`", object.name(), change.id),
+            };
+            return Err(Fragment {
+                file: cluster.parsed().source.name().to_owned(),
+                missing,
+                appearance,
+            });
+        }
+    }
+    Ok(())
+}
+
+/// Returns whether a configuration is known to have all objects of a kind.
+fn has_all(cluster: &Cluster<'_>, object: ObjectKind) -> bool {
+    match object {
+        ObjectKind::Options => cluster.knows_options(),
+        _ if object.is_resource() || object == ObjectKind::Template => cluster.knows_resources(),
+        _ if object.is_constraint() => cluster.knows_constraints(),
+        // The other sections are optional, so only a complete configuration shows that they are empty.
+        _ => cluster.knows_resources() && cluster.knows_constraints(),
+    }
+}
+
+/// Returns the CIB right after `new` is applied: its configuration, with the status and the nodes of `old`.
+///
+/// The controller adds a member again if the new configuration lacks it.
+pub(super) fn apply<'a>(old: &Parsed<'a>, new: &Parsed<'a>) -> Parsed<'a> {
+    let mut cib = new.cib.clone();
+    cib.status.clone_from(&old.cib.status);
+    cib.dc_uuid.clone_from(&old.cib.dc_uuid);
+    let configuration = cib.configuration.get_or_insert_default();
+    let nodes = &mut configuration.nodes.get_or_insert_default().nodes;
+    for old_node in old.cib.nodes() {
+        match nodes.iter_mut().find(|node| node.uname == old_node.uname) {
+            // The status section refers to the id, which crm and pcs output can omit.
+            Some(node) => node.id.clone_from(&old_node.id),
+            None if new.has_gap(Gap::Nodes) || new.cib.nodes().next().is_none() => {
+                nodes.push(old_node.clone())
+            }
+            None => nodes.push(Node {
+                instance_attributes: Vec::new(),
+                utilization: Vec::new(),
+                ..old_node.clone()
+            }),
+        }
+    }
+    // `check` has shown that the new configuration has everything that the old one has in these sections.
+    if let Some(old) = &old.cib.configuration {
+        if old.crm_config.is_some() {
+            configuration.crm_config.get_or_insert_default();
+        }
+        if old.resources.is_some() {
+            configuration.resources.get_or_insert_default();
+        }
+        if old.constraints.is_some() {
+            configuration.constraints.get_or_insert_default();
+        }
+    }
+    if is_text(old) || is_text(new) {
+        keep_resource_order(old, &mut cib);
+    }
+    let gaps = new.gaps.iter().copied();
+    Parsed {
+        cib,
+        root: new.root,
+        root_tag: new.root_tag,
+        source: new.source,
+        gaps: gaps.filter(|gap| old.has_gap(*gap)).collect(),
+        document: new.document.clone(),
+    }
+}
+
+/// Returns whether a configuration was translated from crm or pcs syntax. Both tools sort their output.
+pub(super) fn is_text(parsed: &Parsed<'_>) -> bool {
+    parsed.has_gap(Gap::Ids)
+}
+
+/// Sorts the resources as in `old`, with new ones last, as `crm configure load update` does.
+fn keep_resource_order(old: &Parsed<'_>, cib: &mut crate::cib::Cib<'_>) {
+    let ids = old
+        .cib
+        .resources()
+        .filter_map(|resource| Some(resource.id()?.as_str()));
+    let positions: crate::text::hash::HashMap<&str, usize> = ids.zip(0..).collect();
+    let Some(resources) = cib
+        .configuration
+        .as_mut()
+        .and_then(|it| it.resources.as_mut())
+    else {
+        return;
+    };
+    resources.items.sort_by_cached_key(|resource| {
+        let position = resource.id().and_then(|id| positions.get(id.as_str()));
+        position.copied().unwrap_or(usize::MAX)
+    });
+}

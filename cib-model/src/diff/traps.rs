@@ -1,0 +1,191 @@
+//! Finds changes that do more, or less, than they seem to. Each was observed on a real cluster.
+
+use super::causes::is_in_digest;
+use super::{ActionKind, Change, ChangeKind, Effects, ObjectKind};
+use crate::cluster::{Cluster, ResolvedPrimitive};
+use crate::value::{Boolean, Scalar as _};
+
+/// The kind of a [`Trap`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum TrapKind {
+    /// A running IP address is renamed, and goes down unnoticed.
+    RenamedAddress,
+    /// Another running resource is renamed, and can stay down.
+    RenamedResource,
+    /// An unmanaged resource is removed, and therefore stopped.
+    RemovedUnmanaged,
+    /// A resource is changed or removed in maintenance mode, and is restarted or stopped later.
+    DuringMaintenance,
+    /// A device that provides unfencing is changed, which restarts other resources.
+    UnfencingDevice,
+    /// Fencing is enabled without a fence device, which freezes the cluster.
+    FencingWithoutDevice,
+}
+
+impl TrapKind {
+    /// Returns the name for programs, such as `renamed-address`.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::RenamedAddress => "renamed-address",
+            Self::RenamedResource => "renamed-resource",
+            Self::RemovedUnmanaged => "removed-unmanaged",
+            Self::DuringMaintenance => "during-maintenance",
+            Self::UnfencingDevice => "unfencing-device",
+            Self::FencingWithoutDevice => "fencing-without-device",
+        }
+    }
+}
+
+/// A change with a surprising effect, and the safe way to make it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Trap {
+    /// The kind.
+    pub kind: TrapKind,
+    /// An index into [`Diff::changes`](super::Diff::changes).
+    pub change: usize,
+    /// The effect, on one line.
+    pub message: String,
+    /// The safe way to reach the same goal.
+    pub help: String,
+}
+
+pub(super) fn find(
+    old: &Cluster<'_>,
+    new: &Cluster<'_>,
+    changes: &[Change],
+    effects: Option<&Effects>,
+) -> Vec<Trap> {
+    let mut traps = Vec::new();
+    for (index, change) in changes.iter().enumerate() {
+        let found = match change.object {
+            ObjectKind::Primitive => of_primitive(old, new, change, effects),
+            _ => None,
+        };
+        let freezes = new.lacks_fencing() && !old.lacks_fencing() && leaves_no_device(change, old);
+        let is_reported = traps
+            .iter()
+            .any(|it: &Trap| it.kind == TrapKind::FencingWithoutDevice);
+        let frozen = (freezes && !is_reported).then(|| {
+            let message = "fencing is enabled, but no fence device exists: Pacemaker no longer starts or recovers resources";
+            (TrapKind::FencingWithoutDevice, message.to_owned(), "add a fence device in the same change".to_owned())
+        });
+        traps.extend(
+            found
+                .into_iter()
+                .chain(frozen)
+                .map(|(kind, message, help)| Trap {
+                    kind,
+                    change: index,
+                    message,
+                    help,
+                }),
+        );
+    }
+    traps
+}
+
+/// Returns whether a change enables fencing or removes a fence device.
+fn leaves_no_device(change: &Change, old: &Cluster<'_>) -> bool {
+    let is_device = || primitive(old, &change.id).is_some_and(|it| it.class() == "stonith");
+    change.touches(&["stonith-enabled", "fencing-enabled"])
+        || change.kind == ChangeKind::Removed && is_device()
+}
+
+fn of_primitive(
+    old: &Cluster<'_>,
+    new: &Cluster<'_>,
+    change: &Change,
+    effects: Option<&Effects>,
+) -> Option<(TrapKind, String, String)> {
+    let (id, old_id) = (&change.id, change.old_id.as_ref().unwrap_or(&change.id));
+    let old_primitive = primitive(old, old_id)?;
+    if old.is_stopped(old_primitive).is_some() {
+        return None;
+    }
+    let is_gone = matches!(change.kind, ChangeKind::Removed | ChangeKind::Renamed);
+    let is_redefined = !is_gone && change.properties.iter().any(is_in_digest);
+    let is_frozen = new.switched_on("maintenance-mode").is_some();
+    let stays_unmanaged = primitive(new, id).is_some_and(|it| !is_gone && is_unmanaged(new, it));
+    if is_frozen && (is_gone || is_redefined) || stays_unmanaged && is_redefined {
+        let action = if is_gone {
+            "stops"
+        } else {
+            "restarts or reloads"
+        };
+        return Some((
+            TrapKind::DuringMaintenance,
+            format!(
+                "`{old_id}` is not managed, so nothing happens now: Pacemaker {action} it as soon as it is managed again"
+            ),
+            format!(
+                "plan the interruption for the end of the maintenance, or apply the change to the service yourself and run \
+                 `crm_resource --refresh --resource {old_id}` before the maintenance ends"
+            ),
+        ));
+    }
+    let keeps_orphans = new.switched_off("stop-orphan-resources").is_some();
+    if is_gone && is_unmanaged(old, old_primitive) && !keeps_orphans {
+        return Some((
+            TrapKind::RemovedUnmanaged,
+            format!("Pacemaker stops `{old_id}` although it is unmanaged: that setting is removed together with the resource"),
+            "to keep the service running, first set the cluster option `stop-orphan-resources=false`".to_owned(),
+        ));
+    }
+    // If the effects are not predicted, assume that the resource runs.
+    let stops = effects.is_none_or(|it| {
+        it.actions
+            .iter()
+            .any(|action| action.resource == *old_id && action.kind == ActionKind::Stop)
+    });
+    if change.kind == ChangeKind::Renamed && stops && old_primitive.class() != "stonith" {
+        let is_address = old_primitive
+            .agent()
+            .is_some_and(|it| matches!(it.as_str(), "IPaddr" | "IPaddr2" | "IPv6addr"));
+        let (kind, subject) = if is_address {
+            (TrapKind::RenamedAddress, "address")
+        } else {
+            (TrapKind::RenamedResource, "service")
+        };
+        return Some((
+            kind,
+            format!(
+                "the {subject} can stay down until the next monitor: if the probe of `{id}` finds it running, nothing starts it \
+                 after `{old_id}` has stopped"
+            ),
+            format!(
+                "stop `{old_id}` with `target-role=Stopped`, wait until it has stopped, then rename and start it"
+            ),
+        ));
+    }
+    let unfences = match effects {
+        Some(effects) => effects.unfenced.iter().any(|it| it.device == *id),
+        None => {
+            is_redefined
+                && old
+                    .meta(old_primitive, "provides")
+                    .is_some_and(|it| it.value.as_str() == "unfencing")
+        }
+    };
+    unfences.then(|| {
+        (
+            TrapKind::UnfencingDevice,
+            format!("`{id}` provides unfencing: changing it unfences nodes again, and restarts the resources on them"),
+            "plan an outage; to change only the disks of `fence_scsi` or `fence_mpath`, use `pcs stonith update-scsi-devices`".to_owned(),
+        )
+    })
+}
+
+fn primitive<'v, 'c>(cluster: &'v Cluster<'c>, id: &str) -> Option<&'v ResolvedPrimitive<'c>> {
+    cluster.resolved(cluster.resource(id)?)
+}
+
+fn is_unmanaged<'c>(cluster: &Cluster<'c>, primitive: &ResolvedPrimitive<'c>) -> bool {
+    let flag = |name| {
+        cluster
+            .meta(primitive, name)
+            .and_then(|it| Boolean::read(it.value.as_str()).ok())
+    };
+    flag("is-managed") == Some(false) || flag("maintenance") == Some(true)
+}

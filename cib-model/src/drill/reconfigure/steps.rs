@@ -1,0 +1,341 @@
+//! Records the operations that agents run over all transitions, and combines them into actions such as a restart or a move.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::drill::model::{Model, Unit};
+use crate::drill::outcome::InstanceRole;
+use crate::drill::state::ClusterState;
+use crate::drill::transition::RestartReason;
+
+/// An action of the cluster on one resource.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[non_exhaustive]
+pub enum ActionKind {
+    /// The resource stops, and starts nowhere else.
+    Stop,
+    /// The resource stops and starts on the same node.
+    Restart,
+    /// The resource stops on one node and starts on another.
+    Move,
+    /// The resource migrates live to another node.
+    Migrate,
+    /// The instance is demoted, on its own or as part of a stop, restart or move.
+    Demote,
+    /// The instance is promoted.
+    Promote,
+    /// The agent applies new parameters without a restart.
+    Reload,
+    /// The resource starts, and ran nowhere else.
+    Start,
+}
+
+impl ActionKind {
+    /// Returns the verb, such as `restart`.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Stop => "stop",
+            Self::Restart => "restart",
+            Self::Move => "move",
+            Self::Migrate => "migrate",
+            Self::Demote => "demote",
+            Self::Promote => "promote",
+            Self::Reload => "reload",
+            Self::Start => "start",
+        }
+    }
+
+    /// Returns whether the action stops, moves or demotes something that runs.
+    pub fn is_disruptive(self) -> bool {
+        !matches!(self, Self::Promote | Self::Reload | Self::Start)
+    }
+}
+
+/// The immediate reason for an action.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Trigger<'v> {
+    /// The scheduler chose another node or role.
+    Placement,
+    /// The agent or a parameter has changed.
+    Definition,
+    /// The new configuration has no such instance.
+    Removed,
+    /// The node is unfenced, because this device has changed.
+    Unfencing(&'v str),
+    /// An earlier member of the group starts or restarts.
+    Group { first: &'v str, group: &'v str },
+    /// The first resource of an order constraint starts or restarts.
+    Order { first: &'v str, order: &'v str },
+}
+
+#[derive(Debug, Clone)]
+pub(crate) struct PlannedAction<'v> {
+    pub(crate) resource: &'v str,
+    /// The instance number, for unique clones only.
+    pub(crate) instance: Option<u32>,
+    pub(crate) kind: ActionKind,
+    pub(crate) from: Option<&'v str>,
+    pub(crate) to: Option<&'v str>,
+    pub(crate) trigger: Trigger<'v>,
+}
+
+/// One operation of an agent. Its kind is never a restart or a move.
+#[derive(Debug, Clone, Copy)]
+struct Step<'v> {
+    kind: ActionKind,
+    node: &'v str,
+    /// The target node of a migration.
+    target: Option<&'v str>,
+    trigger: Trigger<'v>,
+}
+
+#[derive(Debug, Default)]
+pub(super) struct Steps<'v> {
+    /// The operations in their order, by primitive and unique instance.
+    by_resource: BTreeMap<(&'v str, Option<u32>), Vec<Step<'v>>>,
+    /// The units that restart in the first transition because their node is unfenced, with the device.
+    pub(super) unfenced_by: BTreeMap<usize, &'v str>,
+}
+
+impl<'v> Steps<'v> {
+    fn add(
+        &mut self,
+        unit: &Unit<'v>,
+        kind: ActionKind,
+        node: &'v str,
+        target: Option<&'v str>,
+        trigger: Trigger<'v>,
+    ) {
+        let steps = self
+            .by_resource
+            .entry((unit.id, unit.is_unique.then_some(unit.number)));
+        steps.or_default().push(Step {
+            kind,
+            node,
+            target,
+            trigger,
+        });
+    }
+
+    pub(super) fn add_stop(
+        &mut self,
+        unit: &Unit<'v>,
+        node: &'v str,
+        role: InstanceRole,
+        trigger: Trigger<'v>,
+    ) {
+        if role == InstanceRole::Promoted {
+            self.add(unit, ActionKind::Demote, node, None, trigger);
+        }
+        self.add(unit, ActionKind::Stop, node, None, trigger);
+    }
+
+    /// Records one transition. `reloads` are the units that reload unless they stop.
+    pub(super) fn add_transition(
+        &mut self,
+        model: &Model<'v>,
+        (from, to): (&ClusterState, &ClusterState),
+        restarts: &[Option<RestartReason>],
+        reloads: &[usize],
+    ) {
+        // All stops come first: one instance of an anonymous clone can start where another one stops.
+        let mut starts = Vec::new();
+        for (index, unit) in model
+            .units
+            .iter()
+            .enumerate()
+            .filter(|(_, unit)| unit.is_managed)
+        {
+            let (old, new, restart) = (from.running[index], to.running[index], restarts[index]);
+            let name = |node: usize| model.nodes[node].name;
+            let stays = old.map(|it| it.node) == new.map(|it| it.node);
+            let trigger = if stays {
+                self.trigger(model, index, restarts)
+            } else {
+                Trigger::Placement
+            };
+            let is_connection = model
+                .nodes
+                .iter()
+                .any(|node| node.connection == Some(index));
+            match (old, new) {
+                (Some(old), Some(new)) if restart.is_none() && old.node == new.node => {
+                    if reloads.contains(&index) {
+                        self.add(
+                            unit,
+                            ActionKind::Reload,
+                            name(new.node),
+                            None,
+                            Trigger::Definition,
+                        );
+                    }
+                    if old.role == InstanceRole::Promoted && new.role != old.role {
+                        self.add(unit, ActionKind::Demote, name(new.node), None, trigger);
+                    } else if new.role == InstanceRole::Promoted && new.role != old.role {
+                        self.add(unit, ActionKind::Promote, name(new.node), None, trigger);
+                    }
+                }
+                (Some(old), Some(new))
+                    if restart.is_none()
+                        && (unit.allow_migrate || is_connection)
+                        && old.role == InstanceRole::Started =>
+                {
+                    self.add(
+                        unit,
+                        ActionKind::Migrate,
+                        name(old.node),
+                        Some(name(new.node)),
+                        trigger,
+                    );
+                }
+                _ => {
+                    if let Some(old) = old {
+                        self.add_stop(unit, name(old.node), old.role, trigger);
+                    }
+                    starts.extend(new.map(|new| (unit, new, trigger)));
+                }
+            }
+        }
+        for (unit, running, trigger) in starts {
+            let node = model.nodes[running.node].name;
+            self.add(unit, ActionKind::Start, node, None, trigger);
+            if running.role == InstanceRole::Promoted {
+                self.add(unit, ActionKind::Promote, node, None, trigger);
+            }
+        }
+    }
+
+    fn trigger(
+        &self,
+        model: &Model<'v>,
+        unit: usize,
+        restarts: &[Option<RestartReason>],
+    ) -> Trigger<'v> {
+        match restarts[unit] {
+            None | Some(RestartReason::Failed) => Trigger::Placement,
+            Some(RestartReason::Redefined) => self
+                .unfenced_by
+                .get(&unit)
+                .copied()
+                .map_or(Trigger::Definition, Trigger::Unfencing),
+            Some(RestartReason::InGroup { first }) => Trigger::Group {
+                first: model.units[first].id,
+                group: model.units[unit]
+                    .parent
+                    .map_or("", |group| model.units[group].id),
+            },
+            Some(RestartReason::Ordered { order, first }) => Trigger::Order {
+                first: model.units[last_restarted(model, order, first, restarts)].id,
+                order: model.orderings[order]
+                    .order
+                    .id
+                    .as_ref()
+                    .map_or("", |id| id.as_str()),
+            },
+        }
+    }
+
+    pub(super) fn into_actions(self) -> Vec<PlannedAction<'v>> {
+        let mut actions = Vec::new();
+        for ((resource, instance), steps) in self.by_resource {
+            let combined = combine(&steps).into_iter();
+            actions.extend(combined.map(|(kind, from, to, trigger)| PlannedAction {
+                resource,
+                instance,
+                kind,
+                from,
+                to,
+                trigger,
+            }));
+        }
+        actions
+    }
+}
+
+/// Returns the last group member that an ordering waits for: its second resource follows the whole chain of restarts.
+fn last_restarted(
+    model: &Model<'_>,
+    order: usize,
+    first: usize,
+    restarts: &[Option<RestartReason>],
+) -> usize {
+    let leaves = model.orderings[order]
+        .first
+        .iter()
+        .flat_map(|(unit, _)| model.leaves(*unit));
+    leaves.fold(first, |last, leaf| {
+        if restarts[*leaf] == Some(RestartReason::InGroup { first: last }) {
+            *leaf
+        } else {
+            last
+        }
+    })
+}
+
+/// An action with its source node, target node and trigger.
+type Combined<'v> = (ActionKind, Option<&'v str>, Option<&'v str>, Trigger<'v>);
+
+/// Combines the steps of one resource: a stop and a start are a restart on one node, and a move on two.
+fn combine<'v>(steps: &[Step<'v>]) -> Vec<Combined<'v>> {
+    let mut actions = Vec::new();
+    let (mut stops, mut starts) = (Vec::new(), Vec::new());
+    let nodes: BTreeSet<_> = steps.iter().map(|it| it.node).collect();
+    for node in nodes {
+        let on_node = || steps.iter().filter(move |it| it.node == node);
+        let mut toggles =
+            on_node().filter(|it| matches!(it.kind, ActionKind::Start | ActionKind::Stop));
+        let first = toggles.next();
+        if let Some((first, last)) = first.zip(toggles.next_back().or(first)) {
+            match (first.kind, last.kind) {
+                (ActionKind::Stop, ActionKind::Start) => {
+                    actions.push((ActionKind::Restart, Some(node), Some(node), first.trigger))
+                }
+                (ActionKind::Start, ActionKind::Stop) => {
+                    actions.push((ActionKind::Start, None, Some(node), first.trigger));
+                    actions.push((ActionKind::Stop, Some(node), None, last.trigger));
+                }
+                (ActionKind::Start, _) => starts.push(first),
+                _ => stops.push(first),
+            }
+        }
+        for kind in [
+            ActionKind::Migrate,
+            ActionKind::Demote,
+            ActionKind::Promote,
+            ActionKind::Reload,
+        ] {
+            let Some(step) = on_node().find(|it| it.kind == kind) else {
+                continue;
+            };
+            // The promotion that follows a restart happens in a later transition, but has the same cause.
+            let demotion =
+                on_node().find(|it| kind == ActionKind::Promote && it.kind == ActionKind::Demote);
+            actions.push((
+                kind,
+                Some(node),
+                Some(step.target.unwrap_or(node)),
+                demotion.unwrap_or(step).trigger,
+            ));
+        }
+    }
+    let moves = stops.len().min(starts.len());
+    let pairs = stops.iter().zip(&starts);
+    actions.extend(pairs.map(|(stop, start)| {
+        (
+            ActionKind::Move,
+            Some(stop.node),
+            Some(start.node),
+            stop.trigger,
+        )
+    }));
+    actions.extend(
+        stops[moves..]
+            .iter()
+            .map(|it| (ActionKind::Stop, Some(it.node), None, it.trigger)),
+    );
+    actions.extend(
+        starts[moves..]
+            .iter()
+            .map(|it| (ActionKind::Start, None, Some(it.node), it.trigger)),
+    );
+    actions
+}

@@ -1,0 +1,158 @@
+//! Carries the state of a cluster over to a new configuration, as Pacemaker does by matching the ids in the resource history.
+
+use std::collections::BTreeMap;
+
+use super::steps::{Steps, Trigger};
+use crate::cluster::Cluster;
+use crate::drill::model::{Model, Unit, UnitKind};
+use crate::drill::outcome::InstanceRole;
+use crate::drill::state::{ClusterState, NodeState, Running, history};
+
+/// Returns the state for the new model. Records the stops of orphans, that is, of instances that the new configuration lacks.
+///
+/// Resources that run on a node in maintenance mode become unmanaged in `model`.
+pub(super) fn carry_over<'v>(
+    (old_model, old_state): (&Model<'v>, &ClusterState),
+    model: &mut Model<'v>,
+    cluster: &Cluster<'_>,
+    steps: &mut Steps<'v>,
+) -> ClusterState {
+    let mut state = ClusterState::cold_start(model);
+    let nodes: Vec<_> = old_model
+        .nodes
+        .iter()
+        .map(|it| history::node_index(model, it.name))
+        .collect();
+    for (old, new) in nodes.iter().enumerate() {
+        // A state that the old configuration does not explain comes from the status section, and lasts.
+        if let Some(new) =
+            new.filter(|_| old_state.nodes[old] != old_model.nodes[old].online_state())
+        {
+            state.nodes[new] = old_state.nodes[old];
+        }
+    }
+
+    for instances in old_model.primitives.values() {
+        let running = instances
+            .iter()
+            .filter_map(|it| Some((&old_model.units[*it], old_state.running[*it]?)));
+        let running: Vec<_> = running.collect();
+        let mut orphans = Vec::new();
+        for (unit, old) in &running {
+            let successor = nodes[old.node]
+                .and_then(|node| Some((successor(model, &state, unit, node)?, node)));
+            let node_name = old_model.nodes[old.node].name;
+            match successor {
+                // Pacemaker stops a resource that is active on several nodes on all of them, and then starts it once.
+                Some((new, _))
+                    if running.len() > 1
+                        && model.clone_of(new).is_none()
+                        && model.units[new].is_managed =>
+                {
+                    steps.add_stop(unit, node_name, old.role, Trigger::Removed);
+                }
+                Some((new, node)) => {
+                    let role = role_in(model, new, old.role);
+                    state.running[new] = Some(Running { node, role });
+                }
+                None => orphans.push((*unit, node_name, old.role)),
+            }
+        }
+        stop_orphans(model, cluster, &orphans, steps);
+    }
+
+    let key = |(unit, node): &(usize, usize)| {
+        let old = &old_model.units[*unit];
+        let mut instances = model.instances_of(old.id).iter().copied();
+        Some((
+            instances.find(|it| model.units[*it].number == old.number)?,
+            nodes[*node]?,
+        ))
+    };
+    let transient = old_state
+        .promotion
+        .iter()
+        .filter(|(key, score)| old_model.promotion.get(key) != Some(score));
+    state
+        .promotion
+        .extend(transient.filter_map(|(old, score)| Some((key(old)?, *score))));
+    let recorded = old_state.recorded_scores.iter();
+    state.recorded_scores = recorded
+        .filter_map(|(old, score)| Some((key(old)?, *score)))
+        .collect::<BTreeMap<_, _>>();
+    state.normalize_clones(model);
+
+    for (unit, running) in model.units.iter_mut().zip(&state.running) {
+        let node = running.map(|it| it.node);
+        if node.is_some_and(|node| {
+            model.nodes[node].in_maintenance && state.nodes[node] != NodeState::Down
+        }) {
+            unit.is_managed = false;
+        }
+    }
+    state
+}
+
+/// Stops the instances of one primitive that have no successor, each given with its node and role.
+fn stop_orphans<'v>(
+    model: &Model<'v>,
+    cluster: &Cluster<'_>,
+    orphans: &[(&Unit<'v>, &'v str, InstanceRole)],
+    steps: &mut Steps<'v>,
+) {
+    if cluster.switched_off("stop-orphan-resources").is_some()
+        || cluster.switched_on("maintenance-mode").is_some()
+    {
+        return;
+    }
+    let is_in_maintenance = |name: &str| {
+        history::node_index(model, name).is_some_and(|node| model.nodes[node].in_maintenance)
+    };
+    // To Pacemaker, all anonymous instances of a removed primitive are one resource, with one role.
+    let is_one = orphans
+        .first()
+        .is_some_and(|(unit, ..)| !unit.is_unique && model.instances_of(unit.id).is_empty());
+    for orphans in orphans.chunks(if is_one { orphans.len() } else { 1 }) {
+        let role = orphans
+            .iter()
+            .map(|(_, _, role)| *role)
+            .max()
+            .unwrap_or(InstanceRole::Stopped);
+        if !orphans.iter().any(|(_, node, _)| is_in_maintenance(node)) {
+            for (unit, node, _) in orphans {
+                steps.add_stop(unit, node, role, Trigger::Removed);
+            }
+        }
+    }
+}
+
+/// Returns the new instance that takes over the history of an old one. The history of a unique instance is named `id:0`, which
+/// matches no other kind of resource.
+fn successor(
+    model: &Model<'_>,
+    state: &ClusterState,
+    old: &Unit<'_>,
+    node: usize,
+) -> Option<usize> {
+    let unit = history::free_instance(
+        model,
+        state,
+        old.id,
+        old.is_unique.then_some(old.number),
+        node,
+    )?;
+    (model.units[unit].is_unique == old.is_unique).then_some(unit)
+}
+
+fn role_in(model: &Model<'_>, unit: usize, old_role: InstanceRole) -> InstanceRole {
+    let kind = model.clone_of(unit).map(|clone| &model.units[clone].kind);
+    match kind {
+        Some(UnitKind::Clone {
+            promoted: Some(_), ..
+        }) if old_role == InstanceRole::Promoted => InstanceRole::Promoted,
+        Some(UnitKind::Clone {
+            promoted: Some(_), ..
+        }) => InstanceRole::Unpromoted,
+        _ => InstanceRole::Started,
+    }
+}

@@ -1,0 +1,298 @@
+//! Compares the actions that `cib-lint diff` predicts with those of `crm_simulate`.
+//!
+//! `CIB_CHANGE_ORACLE` names a program that takes `OLD.xml NEW.xml`, runs `crm_simulate` until the cluster settles, and prints
+//! `known`, `actions` and `fencing` as `cib-lint diff --format json` does. `CIB_CHANGES` names a folder of recorded changes: each
+//! subfolder has `old.xml`, `new.xml` and the oracle's answer in `expect.json`.
+
+#![expect(
+    clippy::unwrap_used,
+    clippy::print_stdout,
+    reason = "test helpers, which print the agreement"
+)]
+
+mod mutations;
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use std::{env, fs};
+
+use cib_model::diff::{Diff, DiffOptions};
+use cib_model::{SourceFile, Version, parse};
+use cib_tests::run::Invocation;
+use cib_tests::sample_size::sample_or_full;
+use cib_tests::tools::Tool;
+use cib_tests::{corpus, skip};
+use serde_json::Value;
+
+use crate::drill::{clusters, prepared};
+use crate::random::Random;
+
+/// The release of the installed `crm_simulate`.
+const RELEASE: Version = Version::new(2, 1, 5);
+
+/// The actions as sorted lines, such as `move web n1 n2`, or the reason why they are not known.
+type Answer = Result<Vec<String>, String>;
+
+fn predict(old: &str, new: &str) -> Answer {
+    let (old, new) = (
+        SourceFile::new("old.xml", old),
+        SourceFile::new("new.xml", new),
+    );
+    let mut options = DiffOptions::default();
+    options.pacemaker = Some(RELEASE);
+    let diff = Diff::new(&parse(&old).unwrap(), &parse(&new).unwrap(), &options).unwrap();
+    let effects = diff.effects.map_err(|error| error.reason)?;
+    let mut lines = Vec::new();
+    for action in &effects.actions {
+        assert!(
+            !action.causes.is_empty() || diff.changes.is_empty() || !action.is_direct,
+            "{action:?}"
+        );
+        let nodes = [action.from.as_deref(), action.to.as_deref()];
+        lines.push(line(
+            action.kind.name(),
+            &action.resource,
+            action.instance.map(u64::from),
+            nodes,
+        ));
+    }
+    lines.extend(
+        effects
+            .unfenced
+            .iter()
+            .map(|it| format!("unfence {}", it.node)),
+    );
+    lines.sort();
+    Ok(lines)
+}
+
+fn line(
+    action: &str,
+    resource: &str,
+    instance: Option<u64>,
+    [from, to]: [Option<&str>; 2],
+) -> String {
+    let instance = instance.map(|it| format!(":{it}")).unwrap_or_default();
+    format!(
+        "{action} {resource}{instance} {} {}",
+        from.unwrap_or("-"),
+        to.unwrap_or("-")
+    )
+}
+
+/// Reads the oracle's JSON. Returns `None` if the oracle has no answer.
+fn expected(json: &str) -> Option<Vec<String>> {
+    let answer: Value = serde_json::from_str(json).ok()?;
+    answer["known"].as_bool()?.then_some(())?;
+    let mut lines = Vec::new();
+    for it in answer["actions"].as_array()? {
+        let nodes = [it["from"].as_str(), it["to"].as_str()];
+        lines.push(line(
+            it["action"].as_str()?,
+            it["resource"].as_str()?,
+            it["instance"].as_u64(),
+            nodes,
+        ));
+    }
+    for it in answer["fencing"].as_array()? {
+        lines.push(format!(
+            "{} {}",
+            it["action"].as_str()?,
+            it["node"].as_str()?
+        ));
+    }
+    lines.sort();
+    lines.dedup();
+    Some(lines)
+}
+
+#[derive(Default)]
+struct Tally {
+    agreed: usize,
+    /// The number of agreeing answers that have at least one action.
+    with_actions: usize,
+    differences: Vec<String>,
+    unknown: BTreeMap<String, usize>,
+}
+
+impl Tally {
+    fn add(&mut self, name: &str, predicted: Answer, expected: &[String]) {
+        match predicted {
+            Ok(predicted) if predicted == expected => {
+                self.agreed += 1;
+                self.with_actions += usize::from(!expected.is_empty());
+            }
+            Ok(predicted) => {
+                let only = |one: &[String], other: &[String]| {
+                    one.iter()
+                        .filter(|it| !other.contains(it))
+                        .take(6)
+                        .cloned()
+                        .collect::<Vec<_>>()
+                };
+                let (extra, missing) = (only(&predicted, expected), only(expected, &predicted));
+                self.differences.push(format!(
+                    "{name}: only predicted {extra:?}, only simulated {missing:?}"
+                ));
+            }
+            // Without the names, equal reasons are counted together.
+            Err(reason) => {
+                *self
+                    .unknown
+                    .entry(reason.split('`').step_by(2).collect::<Vec<_>>().join("X"))
+                    .or_default() += 1
+            }
+        }
+    }
+
+    fn known(&self) -> usize {
+        self.agreed + self.differences.len()
+    }
+
+    fn print(&self, title: &str) {
+        let all = self.known() + self.unknown.values().sum::<usize>();
+        println!(
+            "{title}: {} of {all} known, {} agree ({} with actions)",
+            self.known(),
+            self.agreed,
+            self.with_actions
+        );
+        for (reason, count) in &self.unknown {
+            println!("  {count} not known: {reason}");
+        }
+        for difference in &self.differences {
+            println!("  {difference}");
+        }
+    }
+}
+
+fn path_from(variable: &str, what: &str) -> Option<PathBuf> {
+    let path = env::var_os(variable).filter(|it| !it.is_empty());
+    if path.is_none() {
+        skip::announce(what, variable);
+    }
+    path.map(PathBuf::from)
+}
+
+#[test]
+fn agrees_with_recorded_changes() {
+    let Some(folder) = path_from("CIB_CHANGES", "the diff of recorded changes") else {
+        return;
+    };
+    let mut tally = Tally::default();
+    let mut folders: Vec<_> = fs::read_dir(folder)
+        .unwrap()
+        .map(|it| it.unwrap().path())
+        .collect();
+    folders.sort();
+    for folder in folders.iter().filter(|it| it.is_dir()) {
+        let [old, new, json] = ["old.xml", "new.xml", "expect.json"]
+            .map(|name| fs::read_to_string(folder.join(name)).unwrap());
+        tally.add(
+            &folder.file_name().unwrap().to_string_lossy(),
+            predict(&old, &new),
+            &expected(&json).unwrap(),
+        );
+    }
+    tally.print("recorded changes");
+    assert_eq!(tally.differences, [""; 0]);
+    assert!(
+        tally.agreed > 0
+            && tally
+                .unknown
+                .keys()
+                .all(|reason| reason.contains("bundles"))
+    );
+}
+
+/// Changes each cluster at random, until `wanted` changes have an answer from the oracle.
+fn compare_random_changes(
+    title: &str,
+    wanted: usize,
+    cluster: impl Fn(&mut Random) -> Option<(String, String)>,
+) -> Option<Tally> {
+    let oracle = path_from("CIB_CHANGE_ORACLE", title)?;
+    skip::require(title, &[Tool::CrmSimulate]).then_some(())?;
+    let folder = tempfile::tempdir().unwrap();
+    let files = ["old.xml", "new.xml"].map(|name| folder.path().join(name));
+    let mut tally = Tally::default();
+    let answers = (0..10 * wanted as u64).filter_map(|seed| {
+        let mut random = Random::new(seed);
+        let (name, old) = cluster(&mut random)?;
+        let (description, new) = mutations::mutate(&old, &mut random)?;
+        fs::write(&files[0], &old).unwrap();
+        fs::write(&files[1], &new).unwrap();
+        let expected = expected(&Invocation::new(&oracle).args(&files).run().ok()?.stdout)?;
+        Some((
+            format!("seed {seed}, {name}, {description}"),
+            predict(&old, &new),
+            expected,
+        ))
+    });
+    for (name, predicted, expected) in answers.take(wanted) {
+        tally.add(&name, predicted, &expected);
+    }
+    tally.print(title);
+    assert!(
+        tally.with_actions > wanted / 5,
+        "too few changes have an effect"
+    );
+    Some(tally)
+}
+
+#[test]
+fn agrees_on_random_changes_of_random_clusters() {
+    let tally = compare_random_changes(
+        "random changes of random clusters",
+        sample_or_full(30, 500),
+        |random| {
+            let seed = random.number() % 1_000_000;
+            Some((
+                format!("cluster {seed}"),
+                clusters::cluster(seed, &clusters::ALL),
+            ))
+        },
+    );
+    assert!(tally.is_none_or(|it| it.agreed * 100 >= it.known() * 90));
+}
+
+#[test]
+fn agrees_on_random_changes_of_real_clusters() {
+    const TITLE: &str = "random changes of real clusters";
+    let Some(files) = corpus::files(TITLE).unwrap() else {
+        return;
+    };
+    let tally = compare_random_changes(TITLE, sample_or_full(30, 500), |random| {
+        let file = random.pick(&files);
+        let cib = prepared::with_status(std::str::from_utf8(&file.bytes).ok()?)?;
+        // The oracle needs seconds for the largest ones.
+        (cib.len() < 200_000).then(|| {
+            (
+                file.path
+                    .file_name()
+                    .unwrap()
+                    .to_string_lossy()
+                    .into_owned(),
+                cib,
+            )
+        })
+    });
+    assert!(tally.is_none_or(|it| it.agreed * 100 >= it.known() * 90));
+}
+
+#[test]
+fn reformatted_corpus_has_no_changes() {
+    for file in corpus::files("the diff of reformatted CIBs")
+        .unwrap()
+        .unwrap_or_default()
+    {
+        let old = SourceFile::from_bytes("old.xml", file.bytes).unwrap();
+        let old = parse(&old).unwrap();
+        let mut cib = old.cib.clone();
+        cib.status = None;
+        let new = SourceFile::new("new.xml", mutations::renumber_sets(&cib.to_xml("cib")));
+        let diff = Diff::new(&old, &parse(&new).unwrap(), &DiffOptions::default()).unwrap();
+        assert_eq!(diff.changes, [], "{}", file.path.display());
+        assert_eq!(diff.effects.unwrap().actions, []);
+    }
+}
