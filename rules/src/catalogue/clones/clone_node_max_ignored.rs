@@ -64,16 +64,13 @@ fn check(cx: &mut Context<'_>) {
             _ => continue,
         };
         let message = format!(
-            "the clone {} is anonymous{whenever}: Pacemaker treats its `clone-node-max` as 1",
+            "`clone-node-max` of {} is ignored{whenever}: the clone is not `globally-unique`",
             quote_value(resource.id())
         );
         let mut finding = Finding::for_resource(resource, setting.value.span(), message)
             .help("set `globally-unique=true`, or remove `clone-node-max`");
         if let Some(unique) = unique {
-            finding = finding.related(
-                unique.value.span(),
-                "decides whether the clone is anonymous",
-            );
+            finding = finding.related(unique.value.span(), "allows only one instance per node");
         }
         cx.report(finding);
     }

@@ -92,10 +92,11 @@ fn check(cx: &mut Context<'_>) {
         let Some(setting) = setting.filter(|_| most >= timeout) else {
             continue;
         };
+        let up_to = if most > base { "up to " } else { "" };
+        let verb = if most > timeout { "exceeds" } else { "equals" };
         let message = format!(
-            "the fence device {} has no time left to fence: its delay is up to {most}, and Pacemaker {} allows {timeout} for both",
+            "the fence device {} has no time left to fence: its delay of {up_to}{most} {verb} the fencing timeout of {timeout}",
             quote_value(device.id()),
-            cluster.version
         );
         cx.report(
             Finding::for_device(device, setting.value.span(), message).help(

@@ -72,18 +72,19 @@ fn check(cx: &mut Context<'_>) {
         };
         let action = operation.action();
         let why = if value.is_refused_for(action) {
-            format!("is not allowed for {}", quote_value(action))
+            ""
         } else if value.name == "demote" && !allows_demote(operation) {
-            "is allowed only for `promote` and a recurring monitor of the role Promoted".to_owned()
+            ", which is only for `promote` and recurring monitors of the role Promoted"
         } else if value.name == "restart-container" && !is_in_bundle(primitive) {
-            "needs a container, and the resource is not in one".to_owned()
+            " outside a container"
         } else {
             continue;
         };
         let message = format!(
-            "`on-fail={}` of {} {why}: Pacemaker uses the default",
+            "the {} operation of {} cannot have `on-fail={}`{why}: Pacemaker uses the default",
+            quote_value(action),
+            quote_value(primitive.id()),
             on_fail.text.to_lowercase(),
-            quote_value(primitive.id())
         );
         cx.report(
             Finding::for_operation(operation, on_fail.span, message)

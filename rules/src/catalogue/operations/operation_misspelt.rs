@@ -82,11 +82,15 @@ fn finding<'c>(
     }
     let known = facts::actions().iter().map(|action| action.name);
     let meant = suggest(name.as_str(), known)?;
+    let consequence = if meant == "monitor" && cluster.recurring_monitor(primitive).is_none() {
+        "the resource is not monitored".to_owned()
+    } else {
+        format!("its settings do not apply to `{meant}`")
+    };
     let message = format!(
-        "{} of {} is not a known operation: it does not configure {}",
-        quote_value(name.as_str()),
+        "{} has an unknown operation {}: {consequence}",
         quote_value(primitive.id()),
-        quote_value(meant)
+        quote_value(name.as_str()),
     );
     let mut edits = cluster.edits();
     edits.set(name, meant);

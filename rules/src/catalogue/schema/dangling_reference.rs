@@ -1,7 +1,7 @@
 //! `dangling-reference`: a reference to an id that does not exist
 
 use cib_model::cib::{Attr, Resource};
-use cib_model::schema::Problem;
+use cib_model::schema::{Owner, Problem};
 use cib_model::text::{quote_value, suggest};
 
 use crate::context::Context;
@@ -71,9 +71,8 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let message = format!(
-            "{} of {} refers to {}, which does not exist in this configuration",
-            quote_value(name),
-            quote_value(violation.owner.name),
+            "{} {}, which does not exist",
+            describe_reference(&violation.owner, name),
             quote_value(id)
         );
         let ids = match (violation.owner.name, *name) {
@@ -88,5 +87,32 @@ fn check(cx: &mut Context<'_>) {
             None => "correct the id, or remove the reference".to_owned(),
         };
         cx.report(schema::finding(violation, message).help(help));
+    }
+}
+
+/// Describes the reference in an attribute up to its target, such as "the resource `db` uses the template".
+fn describe_reference(owner: &Owner<'_>, attribute: &str) -> String {
+    let noun = match owner.name {
+        // The id of these elements is the reference itself.
+        "role" | "role_ref" => return "an ACL user or group has the role".to_owned(),
+        "resource_ref" => return "a resource set contains the resource".to_owned(),
+        "obj_ref" => return "a tag contains".to_owned(),
+        "primitive" => "resource".to_owned(),
+        "rsc_location" => "location constraint".to_owned(),
+        "rsc_colocation" => "colocation".to_owned(),
+        "rsc_order" => "order constraint".to_owned(),
+        "rsc_ticket" => "ticket constraint".to_owned(),
+        "acl_permission" => "ACL permission".to_owned(),
+        tag => format!("{} element", quote_value(tag)),
+    };
+    let verb = match attribute {
+        "template" => "uses the template",
+        "rsc" | "with-rsc" | "first" | "then" => "refers to the resource",
+        _ => "refers to the id",
+    };
+    if owner.id.is_empty() {
+        format!("the {noun} {verb}")
+    } else {
+        format!("the {noun} {} {verb}", quote_value(&owner.id))
     }
 }
