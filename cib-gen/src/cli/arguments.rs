@@ -13,7 +13,7 @@ use super::output::OutputArguments;
 use super::source::SourceArguments;
 use crate::spec::Spec;
 
-/// Configure Pacemaker fencing for cluster nodes that are virtual machines or containers of libvirt
+/// Configure Pacemaker fencing for cluster nodes that are libvirt virtual machines or containers
 ///
 /// Prints a cluster configuration with fencing enabled and a fence device for each guest. A ban keeps each device off the
 /// node that it fences. In a cluster of two nodes, a delay decides which node survives a split. With --base or --live,
@@ -35,8 +35,8 @@ use crate::spec::Spec;
         cib-gen --live --diff cluster.toml\n  \
         cib-gen --live --format patch cluster.toml | cibadmin --patch --xml-pipe\n\
         The first command only shows the changes. Do not add --scope to cibadmin: it then ignores versions and can \
-        overwrite the changes of others.\n\n\
-        If the specification has the name of a command, add its directory: ./spec\n\n\
+        overwrite concurrent changes.\n\n\
+        If the specification file is named like a command, write its path: ./spec\n\n\
         Exit status: 0 success, 2 error (nothing is printed to stdout)"
 )]
 pub(super) struct Arguments {
@@ -54,7 +54,7 @@ pub(super) enum Command {
     Spec(SpecArguments),
     Checklist(ChecklistArguments),
     Probe(ProbeArguments),
-    /// Print the completions of a shell for cib-gen
+    /// Print a shell completion script
     Completions {
         /// The shell
         shell: Shell,
@@ -64,7 +64,7 @@ pub(super) enum Command {
     Man,
 }
 
-/// Print a checklist for hypervisors and nodes, and tests of the fencing
+/// Print a setup checklist for hypervisors and nodes, followed by fencing tests
 ///
 /// Fencing also depends on settings outside the cluster configuration. The checklist has the settings of each hypervisor
 /// and node, commands that check them, and files to copy. The tests follow, the harmless ones first. The output is Markdown.
@@ -83,17 +83,17 @@ pub(super) struct ChecklistArguments {
 /// takes at most 20 seconds. Run it on every node as root, because the cluster fences with root's keys.
 #[derive(Debug, Args)]
 #[command(
-    after_help = "Exit status: 0 this node can fence every guest, 1 a guest cannot be fenced or a second level fails, 2 error (nothing is printed to stdout)"
+    after_help = "Exit status: 0 this node can fence every guest, 1 a guest cannot be fenced or a second fencing level fails, 2 error (nothing is printed to stdout)"
 )]
 pub(super) struct ProbeArguments {
     #[command(flatten)]
     pub(super) source: SourceArguments,
 }
 
-/// Print a specification: of an existing configuration, or of the domains in libvirt
+/// Derive a specification from an existing configuration or from libvirt domains
 ///
 /// With --from, the specification describes the fencing that the configuration already has. With --discover or --domains,
-/// it lists the guests found, and you can add other settings, such as a second level.
+/// it lists the guests found, and you can add other settings, such as a second fencing level.
 #[derive(Debug, Args)]
 #[command(
     override_usage = "cib-gen spec --from <FILE>\n       cib-gen spec --discover <URI>... [NODE:DOMAIN]...\n       \
@@ -109,7 +109,7 @@ pub(super) struct SpecArguments {
         conflicts_with_all = ["GuestArguments", "words", "base", "live", "corosync"]
     )]
     pub(super) from: Option<OsString>,
-    /// With --uri, the guests. With --domains or --discover, only nodes whose domain has another name
+    /// With --uri, the guests. With --domains or --discover, only the nodes whose domain name differs
     #[arg(value_name = "NODE:DOMAIN")]
     pub(super) words: Vec<OsString>,
     #[command(flatten)]
@@ -127,7 +127,7 @@ pub(super) struct GenerateArguments {
     pub(super) source: SourceArguments,
     #[command(flatten)]
     pub(super) cluster: ClusterArguments,
-    /// The Pacemaker release of the cluster [default: the release that wrote the base]
+    /// The Pacemaker release of the cluster [default: the release that wrote the existing configuration]
     #[arg(long, value_name = "VERSION", value_parser = parse_release)]
     pub(super) pacemaker: Option<Version>,
     /// Show the changes as a diff, instead of the configuration
@@ -145,7 +145,7 @@ pub(super) struct GenerateArguments {
 /// What else a merge may change.
 #[derive(Debug, Args)]
 struct Reach {
-    /// Complete fence devices that cib-gen did not create
+    /// Add missing settings to fence devices that cib-gen did not create
     #[arg(long)]
     adopt: bool,
     /// Remove fence devices, bans and levels that cib-gen created and the specification no longer needs

@@ -19,13 +19,13 @@ pub(super) struct GuestArguments {
     /// The hypervisor of all guests. For several hypervisors, write a specification or use --discover
     #[arg(long)]
     uri: Option<String>,
-    /// Read the guests from these files, each with one domain from virsh dumpxml; requires --uri
+    /// Read the guests from these files, each the output of `virsh dumpxml`; requires --uri
     #[arg(long, value_name = "FILE", num_args = 1.., requires = "uri")]
     domains: Vec<OsString>,
-    /// Ask this hypervisor for its domains, with virsh. Repeat it for each hypervisor
+    /// Query this hypervisor for its domains with virsh; can be repeated
     #[arg(long, value_name = "URI", conflicts_with_all = ["uri", "domains"])]
     discover: Vec<String>,
-    /// With --discover, use only domains whose name matches: * ? [abc] [!abc]
+    /// With --discover, use only domains whose name matches this glob pattern, such as `web*`
     #[arg(long = "match", value_name = "PATTERN")]
     pattern: Option<String>,
     /// With --domains or --discover, identify the domains by UUID instead of name

@@ -6,7 +6,7 @@ use std::path::Path;
 use cib_lint::system::atomic_write;
 use cib_model::SourceFile;
 use clap::Args;
-use clap::builder::{PossibleValuesParser, TypedValueParser};
+use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 
 use super::message::{Failure, Messages};
 use crate::diagnostic::error::Error;
@@ -25,9 +25,22 @@ pub(super) struct OutputArguments {
 }
 
 fn format() -> impl TypedValueParser<Value = Format> {
-    PossibleValuesParser::new(Format::ALL.map(Format::name)).map(|name| {
+    let value = |format: Format| {
+        let value = PossibleValue::new(format.name());
+        match format {
+            Format::Xml => value.help("The whole CIB"),
+            Format::Configuration => value.help("Only the <configuration> element"),
+            Format::Patch => value.help("The changes, for `cibadmin --patch`"),
+            Format::Crmsh => value
+                .alias("crm")
+                .help("The changes, for `crm configure load update`; `crm` is also accepted"),
+            Format::Pcs => value.help("The changes as a script of pcs commands"),
+            Format::Json => value.help("The plan as JSON, without secrets"),
+        }
+    };
+    PossibleValuesParser::new(Format::ALL.map(value)).map(move |name| {
         let mut formats = Format::ALL.into_iter();
-        let named = formats.find(|format| format.name() == name);
+        let named = formats.find(|format| value(*format).matches(&name, false));
         named.unwrap_or(Format::Xml)
     })
 }

@@ -13,8 +13,8 @@ use crate::spec::Spec;
 
 #[derive(Debug, Args)]
 pub(super) struct SourceArguments {
-    /// The specification, a TOML file; - is stdin. With --uri, the guests instead. With --domains or --discover, only nodes
-    /// whose domain has another name, as NODE:DOMAIN. In a cluster of two nodes, the first guest survives a split
+    /// The specification, a TOML file; - is stdin. With --uri, the guests instead. With --domains or --discover, only the nodes
+    /// whose domain name differs, as NODE:DOMAIN. In a cluster of two nodes, the first guest survives a split
     #[arg(value_name = "SPEC", required_unless_present_any = ["domains", "discover"])]
     words: Vec<OsString>,
     #[command(flatten)]

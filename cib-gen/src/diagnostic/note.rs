@@ -407,7 +407,7 @@ impl Note {
             Self::FrozenForDlm { resource } => format!("`no-quorum-policy` is now `freeze`: DLM (`{resource}`) cannot stop without quorum"),
             Self::NoMajorityWithout { hosts, members } => format!("the cluster of {members} nodes loses quorum if {} fails: use a quorum device on another machine", quoted_alternatives(hosts)),
             Self::LeftToChance { device } => format!("either node can survive a split: this release of Pacemaker cannot delay `{device}` for one target only"),
-            Self::DelayNotRead { version } => format!("Pacemaker {version} ignores `pcmk_delay_base` (new in 1.1.18): in a split, both nodes fence each other"),
+            Self::DelayNotRead { version } => format!("no delay is set, because Pacemaker {version} ignores `pcmk_delay_base` (new in 1.1.18): in a split, both nodes can fence each other"),
             Self::RandomDelayLeftOut => "`delay-max` is ignored: it has an effect only in a cluster of two nodes".to_owned(),
             Self::NoPriorities => "`priority-fencing-delay` has no effect: no resource has a `priority`".to_owned(),
             Self::Secret { agent, host, parameter } => readable_secret_message(agent, host, parameter),

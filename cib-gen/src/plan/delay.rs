@@ -62,6 +62,9 @@ impl DelayPlanner<'_, '_> {
         }
         let mut delays = devices.iter().filter_map(|own| own.parameter(DELAY));
         if self.version < DELAY_BASE_SINCE && delays.next().is_some() {
+            for device in devices {
+                device.parameters.retain(|own| own.name != DELAY);
+            }
             let version = self.version.to_string();
             notes.push(Note::DelayNotRead { version });
         }

@@ -56,6 +56,25 @@ fn assert_merge_fails(args: &[&str], base: &str, reasons: &[&str]) {
 }
 
 #[test]
+fn format_crm_is_crmsh() {
+    let run = |format| {
+        cib_gen(
+            &[
+                "--format",
+                format,
+                "--uri",
+                "qemu+ssh://root@h/system",
+                "a",
+                "b",
+            ],
+            "",
+        )
+    };
+    assert!(run("crm").stdout.contains("\nprimitive "));
+    assert_eq!(run("crm").stdout, run("crmsh").stdout);
+}
+
+#[test]
 fn help_and_version_succeed() {
     for flag in ["--help", "--version"] {
         let ran = cib_gen(&[flag], "");

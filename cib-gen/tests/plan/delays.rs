@@ -326,4 +326,6 @@ fn notes_release_without_delay_support() {
     };
     assert!(has_note("1.1.17"));
     assert!(!has_note("1.1.18"));
+    let old = for_release(BOTH, "1.1.17").unwrap();
+    assert!(!old.document.contains("pcmk_delay_base"));
 }
