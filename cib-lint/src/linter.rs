@@ -1,5 +1,6 @@
 //! Runs the rules on source files and builds the report.
 
+mod continuation;
 pub(crate) mod fix;
 pub(crate) mod load;
 mod read_errors;
@@ -23,6 +24,7 @@ use cib_model::xml::{Root, XmlRecovery};
 use cib_model::{Cluster, Parsed, SourceFile, Span, Version, parse};
 use cib_rules::finding::Finding;
 use cib_rules::{Context, Rule, Severity, reading};
+use foldhash::HashSet;
 use read_errors::{foreign_document, malformed_companion, map_to_original, syntax_finding};
 use survey::CibInfo;
 
@@ -238,7 +240,7 @@ impl Linter {
         survey: &mut CibInfo,
     ) -> Vec<RuleFindings> {
         if let Some(translation) = Translation::of(source) {
-            return vec![self.lint_translated(&translation, companions, survey)];
+            return vec![self.lint_translated(source, &translation, companions, survey)];
         }
         // Nearly every configuration has findings, so compute the secrets and the line index in the background.
         let prepare_findings = || {
@@ -372,6 +374,7 @@ impl Linter {
     /// Reports the syntax errors of crm or pcs text, and lints its translation to XML.
     fn lint_translated(
         &self,
+        source: &SourceFile,
         translation: &Translation,
         companions: &Companions<'_>,
         survey: &mut CibInfo,
@@ -398,13 +401,24 @@ impl Linter {
             findings.extend(self.lint_companions(companions));
             return findings;
         };
-        findings.extend(self.lint_derived(
-            &parsed,
-            companions,
-            translation.language(),
-            survey,
-            |place| translation.original(place),
-        ));
+        let original = |place| translation.original(place);
+        let language = translation.language();
+        let mut found = self.lint_derived(&parsed, companions, language, survey, original);
+        if let Some((restored, translation)) =
+            continuation::restore_backslashes(source, translation)
+            && let Ok(parsed) = translation.parse()
+        {
+            // A missing backslash is one mistake: drop the findings that disappear when it is added.
+            let original = |place| translation.original(place);
+            let unused = &mut CibInfo::default();
+            let remaining = self.lint_derived(&parsed, companions, language, unused, original);
+            let remaining: HashSet<_> = remaining
+                .iter()
+                .map(|it| finding_key(it, &restored))
+                .collect();
+            found.retain(|it| remaining.contains(&finding_key(it, source)));
+        }
+        findings.extend(found);
         findings
     }
 
@@ -446,6 +460,21 @@ impl Linter {
         if self.is_enabled(rule.id) {
             findings.push((rule, finding));
         }
+    }
+}
+
+/// Identifies a finding by its rule and position, which stay the same if text is added to the ends of lines in `cib`.
+fn finding_key(
+    (rule, finding): &(&'static Rule, Finding),
+    cib: &SourceFile,
+) -> (&'static str, u32, u32) {
+    let start = finding.primary.span.start();
+    match finding.primary.file {
+        FileId::Cib => {
+            let position = cib.position(start);
+            (rule.id, position.line, position.column)
+        }
+        FileId::Companion(_) => (rule.id, 0, start),
     }
 }
 
