@@ -20,7 +20,7 @@ use cib_model::Cluster;
 use cib_model::cluster::{NeedOrder, NeedPlace};
 pub use json::{json, json_with_record};
 use serde::Serialize;
-pub use table::table;
+pub use table::{table, table_with_width};
 
 /// The dependencies between the resources of a cluster.
 ///

@@ -1,97 +1,98 @@
-//! The dependency report as a terminal table, with one line for each dependency.
+//! The dependency report for a terminal: one sentence for each dependency, and one for each gap in its constraints.
 
 use std::io::{self, Write};
 
 use super::{Need, NeedsReport, Order, Place};
 use crate::text::sanitize::plain;
-use crate::text::terminal::Style;
+use crate::text::terminal::{Style, wrap_unbroken};
 
-/// The captions of the columns, in their order.
-const CAPTIONS: [&str; 5] = ["RESOURCE", "NEEDS", "FROM", "SAME NODE", "STARTS AFTER IT"];
+/// The width of the first column, including the space after it.
+const STATUS_WIDTH: usize = 13;
 
-/// Writes the report as a table. Colours only repeat information that is in the text.
+/// Writes the report as a table for 80 columns. Colours only repeat information that is in the text.
 pub fn table(report: &NeedsReport, color: bool, out: &mut dyn Write) -> io::Result<()> {
-    let paint = |style: Style, text: &str| style.paint(text, color);
+    table_with_width(report, color, 80, out)
+}
+
+/// Writes the report as a table for `width` columns, the gaps first. A name that is longer than a line is not broken.
+pub fn table_with_width(
+    report: &NeedsReport,
+    color: bool,
+    width: usize,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     if report.needs.is_empty() {
-        return writeln!(
-            out,
-            "No resource is known to need another one of this configuration."
-        );
+        return writeln!(out, "No dependencies between resources are known.");
     }
-    let rows: Vec<_> = report
-        .needs
-        .iter()
-        .map(|it| (cells(it), it.is_met()))
-        .collect();
-    let mut widths = CAPTIONS.map(str::len);
-    for (cells, _) in &rows {
-        for (width, cell) in widths.iter_mut().zip(cells) {
-            *width = cell.chars().count().max(*width);
+    let header = format!("{:STATUS_WIDTH$}DEPENDENCY", "STATUS");
+    writeln!(out, "{}", Style::Strong.paint(&header, color))?;
+    let ensured = report.needs.iter().filter(|need| need.is_met());
+    for need in report.gaps().chain(ensured) {
+        let (style, mut status) = if need.is_met() {
+            (Style::Good, "ensured")
+        } else {
+            (Style::Bad, "NOT ENSURED")
+        };
+        for line in lines(need, width.saturating_sub(STATUS_WIDTH)) {
+            let padding = " ".repeat(STATUS_WIDTH - status.len());
+            let status = style.paint(std::mem::take(&mut status), color);
+            writeln!(out, "{status}{padding}{line}")?;
         }
     }
-    writeln!(out, "{}", paint(Style::Strong, &line(&CAPTIONS, &widths)))?;
-    for (cells, is_met) in &rows {
-        let line = line(cells, &widths);
-        let line = if *is_met {
-            line
-        } else {
-            paint(Style::Bad, &line)
-        };
-        writeln!(out, "{line}")?;
-    }
-    let gaps = report.gaps().count();
-    let all = match rows.len() {
-        1 => "1 need".to_owned(),
-        all => format!("{all} needs"),
-    };
-    let (style, summary) = match gaps {
-        0 => (
-            Style::Good,
-            format!("{all}, all ensured by constraints or groups"),
-        ),
-        _ => (
-            Style::Bad,
-            format!("{all}, {gaps} NOT ENSURED by constraints or groups"),
-        ),
-    };
-    writeln!(out, "\n{}", paint(style, &summary))
-}
-
-fn line(cells: &[impl AsRef<str>], widths: &[usize]) -> String {
-    let mut line = String::new();
-    for (cell, width) in cells.iter().zip(widths) {
-        let cell = cell.as_ref();
-        line.push_str(cell);
-        let missing = width + 2 - cell.chars().count();
-        line.extend(std::iter::repeat_n(' ', missing));
-    }
-    line.trim_end().to_owned()
-}
-
-fn cells(need: &Need) -> [String; 5] {
-    let text = |text: &str| plain(text).into_owned();
-    let from = if need.promoted {
-        format!("{}, promoted", text(&need.provider))
+    let (all, gaps) = (report.needs.len(), report.gaps().count());
+    let noun = if all == 1 {
+        "dependency"
     } else {
-        text(&need.provider)
+        "dependencies"
     };
+    let summary = format!(
+        "constraints or groups ensure {} of {all} {noun}",
+        all - gaps
+    );
+    let style = if gaps == 0 { Style::Good } else { Style::Bad };
+    writeln!(out)?;
+    for line in wrap_unbroken(summary.split(' '), width) {
+        writeln!(out, "{}", style.paint(&line, color))?;
+    }
+    Ok(())
+}
+
+/// Describes a dependency, and lists what can go wrong with it.
+fn lines(need: &Need, width: usize) -> Vec<String> {
+    let resource = format!("`{}`", plain(&need.resource));
+    let provider = format!("`{}`", plain(&need.provider));
+    let role = if need.promoted { "the promoted " } else { "" };
+    let sentence = format!(
+        "{resource} needs {} from {role}{provider}",
+        plain(&need.text)
+    );
     let place = match need.place {
-        Place::Ensured => "yes",
-        Place::AnyRole => "NOT PROMOTED THERE",
-        Place::Missing => "NO",
+        Place::Ensured => None,
+        Place::AnyRole => Some(format!(
+            "{resource} can run where {provider} is not promoted"
+        )),
+        Place::Missing => Some(format!("{resource} can run on a node without {provider}")),
     };
     let order = match need.order {
-        Order::Ensured => "yes",
-        Order::BeforePromotion => "NOT AFTER ITS PROMOTION",
-        Order::Reversed => "NO, BEFORE IT",
-        Order::NotInMigration => "NOT IN A MIGRATION",
-        Order::Missing => "NO",
+        Order::Ensured => None,
+        Order::BeforePromotion => Some(format!(
+            "{resource} can start before {provider} is promoted"
+        )),
+        Order::Reversed => Some(format!(
+            "{resource} starts before {provider}: the order is reversed"
+        )),
+        Order::NotInMigration => Some(format!("{provider} can stop while {resource} migrates")),
+        Order::Missing => Some(format!("{resource} can start before {provider}")),
     };
-    [
-        text(&need.resource),
-        text(&need.text),
-        from,
-        place.to_owned(),
-        order.to_owned(),
-    ]
+    let mut lines = wrap_unbroken(sentence.split(' '), width);
+    for gap in place.into_iter().chain(order) {
+        let wrapped = wrap_unbroken(gap.split(' '), width.saturating_sub(2));
+        let bullets = std::iter::once("- ").chain(std::iter::repeat("  "));
+        lines.extend(
+            bullets
+                .zip(wrapped)
+                .map(|(bullet, line)| format!("{bullet}{line}")),
+        );
+    }
+    lines
 }

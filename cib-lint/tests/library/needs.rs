@@ -65,6 +65,22 @@ fn json_matches_schema_and_reports_gap() {
 }
 
 #[test]
+fn table_fits_narrow_terminal_without_breaking_names() {
+    let text = fs::read_to_string(workspace().join(EXAMPLE)).unwrap();
+    let name = "files-of-the-orders-database";
+    let text = text.replace("\"files\"", &format!("\"{name}\""));
+    let source = cib_model::SourceFile::new("cib.xml", text);
+    let parsed = cib_model::parse(&source).unwrap();
+    let cluster = cib_model::Cluster::new(&parsed, None);
+    let report = cib_lint::needs::NeedsReport::new(&cluster).unwrap();
+    let mut table = Vec::new();
+    cib_lint::needs::table_with_width(&report, false, 46, &mut table).unwrap();
+    let table = String::from_utf8(table).unwrap();
+    assert!(table.lines().all(|line| line.len() <= 46), "{table}");
+    assert_eq!(table.matches(name).count(), 3, "{table}");
+}
+
+#[test]
 fn cluster_with_all_constraints_exits_0() {
     let printed = run(&["tests/fixtures/healthy/oracle.xml"]);
     assert_eq!(printed.status.code(), Some(0), "{}", stdout(&printed));

@@ -38,7 +38,7 @@ pub(in crate::cli) fn run(args: &NeedsArgs, color: Color) -> u8 {
     let report = &answer.report;
     let look = output::terminal_options(Stream::Stdout, color);
     let printed = output::print(Stream::Stdout, |out| match args.format {
-        NeedsFormat::Table => needs::table(report, look.color, out),
+        NeedsFormat::Table => needs::table_with_width(report, look.color, look.width, out),
         NeedsFormat::Json => needs::json_with_record(report, &answer.not_checked, out),
     });
     if let Err(error) = printed {
