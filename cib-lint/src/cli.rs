@@ -10,6 +10,7 @@ mod agents;
 mod args;
 mod baseline;
 mod commands;
+mod first_word;
 mod input;
 mod output;
 mod parallel;
@@ -38,6 +39,22 @@ const EXIT_ERROR: u8 = 2;
 ///
 /// The first argument is the name of the program.
 pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
+    let mut arguments: Vec<_> = arguments.into_iter().collect();
+    let unknown = first_word::unknown(&arguments);
+    if unknown.as_deref() == Some(first_word::CHECK) {
+        first_word::strip_check(&mut arguments);
+    } else if let Some(word) = unknown {
+        let advice = first_word::suggestion(&word);
+        let message = format!("`{word}` is not a command or a file");
+        if let Some(advice) = advice {
+            output::print_message(&format_args!("{message}; {advice}"));
+            return EXIT_ERROR.into();
+        }
+        // It can be a missing file, so the other files are still checked.
+        output::print_message(&format_args!(
+            "{message}; `cib-lint --help` lists the commands"
+        ));
+    }
     let code = match Args::try_parse_from(arguments) {
         Ok(args) => dispatch(args),
         Err(error) => print_usage_error(&error),
@@ -50,8 +67,8 @@ fn dispatch(args: Args) -> u8 {
         Some(Command::Fencing(options)) => commands::fencing::run(&options, args.color),
         Some(Command::Needs(options)) => commands::needs::run(&options, args.color),
         Some(Command::Drill(options)) => commands::drill::run(&options, args.color),
-        Some(Command::Explain { rule }) => commands::catalogue::explain(&rule, args.color),
-        Some(Command::Rules { format }) => commands::catalogue::rules(format, args.color),
+        Some(Command::Explain(options)) => commands::catalogue::explain(&options, args.color),
+        Some(Command::Rules(options)) => commands::catalogue::rules(&options, args.color),
         Some(Command::Init(init)) => commands::init::init(&init),
         Some(Command::Completions { shell }) => commands::packaged::completions(shell),
         Some(Command::Man) => commands::packaged::manual(),
@@ -99,7 +116,7 @@ fn missing_input_error() -> clap::Error {
 }
 
 fn validate_args(args: &LintArgs) -> Result<(), clap::Error> {
-    let (kind, message) = if args.fixes.fix && args.live {
+    let (kind, message) = if args.fixes.fix && !args.fixes.diff && args.live {
         let message = format!(
             "--{} cannot change a running cluster; --live --{} shows what it would fix",
             hints::FIX,

@@ -6,22 +6,31 @@
 //! ```
 
 mod example;
+#[cfg(feature = "cli")]
+mod fixable;
 #[cfg(feature = "html")]
 mod html;
+#[cfg(feature = "cli")]
+mod list;
 mod profiles;
+mod syntax;
 mod terminal;
 
 use std::fmt::Write as _;
 
 use cib_model::facts;
+use cib_model::text::Language;
 use cib_rules::{Category, Example, Rule};
 use example::ExampleFile;
+#[cfg(feature = "cli")]
+pub(crate) use fixable::has_fix;
 #[cfg(feature = "html")]
 pub(crate) use html::html;
-pub use profiles::profiles;
 #[cfg(feature = "cli")]
-pub(crate) use terminal::severity;
-pub use terminal::terminal;
+pub(crate) use list::list;
+pub use profiles::profiles;
+use syntax::Rewritten;
+pub use terminal::{terminal, terminal_in};
 
 /// Returns the page of a rule as Markdown.
 ///
@@ -153,18 +162,38 @@ enum Part {
 const COMMANDS: &str = "For the first configuration above, with the tool that you use";
 
 fn sections(rule: &'static Rule) -> impl Iterator<Item = Section> {
-    let bad = rule.bad.iter().map(|example| Part::Example {
-        title: title(example),
-        texts: example::with_findings(rule, example),
+    sections_in(rule, Language::Xml)
+}
+
+/// Returns the sections of a page, with the examples in the syntax of a tool where it can express them.
+fn sections_in(rule: &'static Rule, language: Language) -> impl Iterator<Item = Section> {
+    let rewrite = |example: &Example| example::rewritten(rule, example, language);
+    let bad_texts: Vec<_> = rule.bad.iter().map(rewrite).collect();
+    // If no bad example can be rewritten, the rule is about something that only the XML shows.
+    let is_expressible = bad_texts.iter().any(Option::is_some);
+    let caption = |example: &Example, text: Option<&Rewritten>| {
+        let is_fallback = text.is_none() && example.xml.starts_with('<');
+        match language {
+            Language::Crm if is_fallback => title(example) + " (in XML: no crm form is available)",
+            Language::Pcs if is_fallback => title(example) + " (in XML: no pcs form is available)",
+            _ => title(example),
+        }
+    };
+    let bad = rule.bad.iter().zip(&bad_texts);
+    let bad = bad.map(|(example, text)| Part::Example {
+        title: caption(example, text.as_ref()),
+        texts: example::with_findings(rule, example, text.as_ref()),
     });
-    let good = rule.good.iter().map(|example| Part::Example {
-        title: title(example),
-        texts: example::texts(example),
+    let good = rule.good.iter().map(|example| {
+        let text = is_expressible.then(|| rewrite(example)).flatten();
+        Part::Example {
+            title: caption(example, text.as_ref()),
+            texts: example::texts(example, text.as_ref()),
+        }
     });
-    let commands = rule
-        .bad
-        .first()
-        .map(|example| example::commands(rule, example));
+    let first = rule.bad.first().zip(bad_texts.first());
+    let commands =
+        first.map(|(example, text)| example::commands(rule, example, text.as_ref(), language));
     let commands = commands.filter(|commands| !commands.is_empty());
     let commands = commands.map(Part::Commands);
     let links = rule.references.iter().copied().map(Part::Link);

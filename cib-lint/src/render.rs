@@ -29,6 +29,8 @@ mod json;
 mod junit;
 mod markdown;
 mod sarif;
+#[cfg(feature = "cli")]
+mod statistics;
 
 #[cfg(feature = "cli")]
 pub use checkstyle::{checkstyle, checkstyle_review};
@@ -36,6 +38,8 @@ pub use concise::concise;
 #[cfg(feature = "cli")]
 #[doc(hidden)]
 pub use fancy::TerminalOptions as Look;
+#[cfg(feature = "cli")]
+pub(crate) use fancy::findings as fancy_findings;
 #[cfg(feature = "cli")]
 pub use fancy::{TerminalOptions, fancy, fancy_review};
 pub use github::{github, github_review};
@@ -47,6 +51,8 @@ pub use json::{json, json_review};
 pub use junit::{junit, junit_review};
 pub use markdown::{markdown, markdown_review};
 pub use sarif::{sarif, sarif_review, sarif_with_sources};
+#[cfg(feature = "cli")]
+pub(crate) use statistics::{statistics, statistics_review};
 
 /// The pseudo rule id of `not_checked` entries, for formats that need a rule for every item.
 const NOT_CHECKED: &str = "not-checked";

@@ -145,10 +145,10 @@ impl Example {
 }
 
 macro_rules! named_enum {
-    ($(#[$doc:meta])* $name:ident { $( $(#[$variant_doc:meta])* $variant:ident = $text:literal, )* }) => {
+    ($(#[$doc:meta])* $name:ident { $( #[doc = $variant_doc:literal] $variant:ident = $text:literal, )* }) => {
         $(#[$doc])*
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-        pub enum $name { $( $(#[$variant_doc])* $variant, )* }
+        pub enum $name { $( #[doc = $variant_doc] $variant, )* }
 
         impl $name {
             /// All variants, in declaration order.
@@ -157,6 +157,11 @@ macro_rules! named_enum {
             /// Returns the name in kebab case.
             pub const fn name(self) -> &'static str {
                 match self { $( Self::$variant => $text, )* }
+            }
+
+            /// Returns a description in one sentence.
+            pub const fn description(self) -> &'static str {
+                match self { $( Self::$variant => $variant_doc.trim_ascii_start(), )* }
             }
         }
 

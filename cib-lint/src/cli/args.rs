@@ -6,8 +6,10 @@ use cib_model::Version;
 use cib_model::facts::{Profile, Schema};
 use cib_model::value::DateTime;
 use cib_rules::{Category, Safety, Severity};
-use clap::{Parser, value_parser};
-pub(super) use commands::{ClusterArgs, Command, DrillArgs, FencingArgs, InitArgs, NeedsArgs};
+use clap::{ArgGroup, Parser, value_parser};
+pub(super) use commands::{
+    ClusterArgs, Command, DrillArgs, ExplainArgs, FencingArgs, InitArgs, NeedsArgs, RulesArgs,
+};
 pub(super) use values::{
     Color, DrillFormat, FailOn, FencingFormat, Format, ListFormat, NeedsFormat, Target, Tool,
     schema,
@@ -25,23 +27,24 @@ mod values;
 /// The headings of the help, in its order.
 const REPORT: &str = "Report";
 const RULES: &str = "Rules";
-const CLUSTER: &str = "What to check for";
+const CLUSTER: &str = "Cluster";
 const AGENTS: &str = "Agents";
 const FIXES: &str = "Fixes";
 const SETTINGS: &str = "Settings";
+const ARCHIVES: &str = "Archives";
 
 const AFTER_HELP: &str = "\
 Exit status:
-  0  no findings of the severity --fail-on or worse
+  0  no findings at or above the severity of --fail-on
   1  findings
-  2  wrong usage, or a file that cannot be read completely or written
+  2  usage error, or a file cannot be fully read or written
 
 Examples:
   cib-lint cib.xml corosync.conf    check the files of a cluster together
   cibadmin --query | cib-lint -     check standard input
   cib-lint --live                   check the running cluster
   cib-lint report.tar.bz2           check the cluster of a support archive
-  cib-lint ./rules                  check a file that has the name of a command";
+  cib-lint ./rules                  check a file named like a command";
 
 /// Find mistakes in the configuration of a Pacemaker cluster
 #[derive(Debug, Parser)]
@@ -49,7 +52,7 @@ Examples:
     name = "cib-lint",
     version,
     args_conflicts_with_subcommands = true,
-    override_usage = "cib-lint [OPTIONS] PATH...\n       cib-lint [OPTIONS] --live\n       cib-lint COMMAND",
+    override_usage = "cib-lint [check] [OPTIONS] PATH...\n       cib-lint [check] [OPTIONS] --live\n       cib-lint COMMAND",
     after_help = AFTER_HELP
 )]
 pub(super) struct Args {
@@ -72,35 +75,40 @@ pub(super) struct Args {
 #[derive(Debug, Clone, Default, clap::Args)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag")]
 pub(super) struct LintArgs {
-    /// Files of one cluster, or a folder with them; archives of support tools; `-` reads standard input
+    /// Files of one cluster, folders, or support archives; `-` reads standard input
     ///
-    /// cib-lint checks the files together: the CIB or one section of it, as `cibadmin --query` prints it, or the output of `crm
-    /// configure show` or `pcs config`; corosync.conf, libvirtd.conf, and domains, as `virsh dumpxml` prints them. Each archive is
-    /// a cluster of its own: of `crm_report`, `crm report`, `hb_report`, sosreport or supportconfig, also unpacked. A folder
-    /// without a CIB is searched downward, except for what `.gitignore` excludes.
+    /// The files are checked together. They can be a CIB or one of its sections (`cibadmin --query`), the output of `crm
+    /// configure show` or `pcs config`, corosync.conf, libvirtd.conf, and libvirt domains (`virsh dumpxml`).
+    ///
+    /// Each archive, packed or unpacked, is checked as a separate cluster: `crm_report`, `crm report`, `hb_report`,
+    /// sosreport or supportconfig. A folder without a CIB is searched recursively, respecting `.gitignore`.
     #[arg(value_name = "PATH")]
     pub(super) paths: Vec<PathBuf>,
     /// Check the running cluster
     #[arg(long)]
     pub(super) live: bool,
-    #[command(flatten)]
-    pub(super) archive: ArchiveArgs,
     /// Format of the report [default: fancy on a terminal, else concise]
     #[arg(long, help_heading = REPORT)]
     pub(super) format: Option<Format>,
     /// Also write the report to a file, such as `sarif:cib.sarif`; can be repeated
     #[arg(long, value_name = "FORMAT:FILE", value_parser = output, help_heading = REPORT)]
     pub(super) output: Vec<(Format, PathBuf)>,
-    /// Tool whose commands the help shows [default: the one that printed the configuration]
+    /// Print the number of findings of each rule instead of the findings
+    #[arg(long, conflicts_with_all = ["format", hints::DIFF], help_heading = REPORT)]
+    pub(super) statistics: bool,
+    /// Print only findings and errors, without the summary and notes
+    #[arg(long, short, help_heading = REPORT)]
+    pub(super) quiet: bool,
+    /// Suggest commands for this tool [default: the tool that printed the configuration]
     #[arg(long, value_name = "TOOL", help_heading = REPORT)]
     pub(super) commands: Option<Tool>,
-    /// Lowest severity that makes the exit status 1 [default: warning]
+    /// Exit with 1 for findings of this severity or higher [default: warning]
     #[arg(long, value_name = "SEVERITY", help_heading = REPORT)]
     pub(super) fail_on: Option<FailOn>,
     /// Exit with 0 even if there are findings, unless input cannot be read
     #[arg(long, help_heading = REPORT)]
     pub(super) exit_zero: bool,
-    /// Report only findings that an earlier JSON report or an earlier configuration does not have
+    /// Report only findings that are not in this earlier JSON report or configuration
     #[arg(long, value_name = "FILE", help_heading = REPORT)]
     pub(super) baseline: Option<PathBuf>,
     /// Run only these rules, categories or areas, such as `fence-race,safety,area:fencing`
@@ -108,7 +116,7 @@ pub(super) struct LintArgs {
     pub(super) select: Vec<RuleSelector>,
     /// Do not run these rules, categories or areas
     ///
-    /// A rule that --select names by its id runs anyway.
+    /// A rule still runs if --select names its id.
     #[arg(long, value_name = "RULES", value_delimiter = ',', help_heading = RULES)]
     pub(super) ignore: Vec<RuleSelector>,
     /// Rules from `--ignore` that stay off even if `select` names them, because `select` came from the settings file.
@@ -116,8 +124,8 @@ pub(super) struct LintArgs {
     pub(super) never: Vec<RuleSelector>,
     /// Run only the rules of these categories, such as `schema,safety`
     ///
-    /// Findings about the status section (failed resources, lost nodes) are reported for a running cluster, and for files
-    /// only with the category `state`.
+    /// Findings about the status section (failed resources, lost nodes) are reported only with --live or
+    /// `--category state`.
     #[arg(long, value_name = "CATEGORY", value_delimiter = ',', value_parser = category(), help_heading = RULES)]
     pub(super) category: Vec<Category>,
     /// Change the severity of rules, such as `fence-race=error,style=info`
@@ -126,15 +134,15 @@ pub(super) struct LintArgs {
     /// Also check vendor recommendations for this kind of cluster, such as `sap-hana,azure`
     #[arg(long, value_name = "PROFILE", value_delimiter = ',', value_parser = profile(), help_heading = RULES)]
     pub(super) profile: Vec<&'static Profile>,
-    /// Also try what happens in large clusters when something fails; this can take seconds
+    /// Simulate failures in large clusters too; this can take several seconds
     ///
-    /// Some rules find out which resources move when a node or a resource fails. In small clusters, they always do so.
+    /// Some rules simulate the failure of a node or resource. By default, they do so only in small clusters.
     #[arg(long, help_heading = RULES)]
     pub(super) drill: bool,
-    /// Check for this Pacemaker release [default: the one that wrote the configuration]
+    /// Check for this Pacemaker release [default: the release that wrote the configuration]
     #[arg(long, value_name = "VERSION", help_heading = CLUSTER)]
     pub(super) pacemaker: Option<Version>,
-    /// Check against this schema version, such as `3.9` [default: the one that `validate-with` names]
+    /// Validate against this schema version, such as `3.9` [default: `validate-with` of the CIB]
     #[arg(long, value_name = "VERSION", value_parser = schema, help_heading = CLUSTER)]
     pub(super) schema: Option<&'static Schema>,
     /// Report only what changes with an upgrade to this Pacemaker release or platform, such as `3.0` or `sles-16`
@@ -163,11 +171,17 @@ pub(super) struct LintArgs {
     /// Do not read a settings file
     #[arg(long, conflicts_with = "config", help_heading = SETTINGS)]
     pub(super) no_config: bool,
+    #[command(flatten)]
+    pub(super) archive: ArchiveArgs,
 }
 
 impl LintArgs {
     /// Returns the format of the report on this stream.
     pub(super) fn stream_format(&self, stream: Stream) -> Format {
+        if self.statistics {
+            // Like this format, the statistics leave it to stderr to say what was not checked.
+            return Format::Concise;
+        }
         self.format.unwrap_or_else(|| default_format(stream))
     }
 
@@ -181,12 +195,13 @@ impl LintArgs {
 /// How archives are read.
 #[derive(Debug, Clone, Default, clap::Args)]
 pub(super) struct ArchiveArgs {
-    /// Unpack at most so many GiB of an archive
+    /// Maximum unpacked size of an archive, in GiB
     #[arg(
         long = hints::UNPACK_LIMIT,
         value_name = "GIB",
         default_value_t = UNPACK_LIMIT,
-        value_parser = value_parser!(u64).range(1..)
+        value_parser = value_parser!(u64).range(1..),
+        help_heading = ARCHIVES
     )]
     pub(super) unpack_limit: u64,
 }
@@ -198,27 +213,27 @@ pub(super) struct AgentArgs {
     /// Read agent metadata from this folder; can be repeated
     ///
     /// The files are `ocf/PROVIDER/TYPE.xml`, `stonith/TYPE.xml` and `stonith/external/TYPE.xml`, each as `crm_resource
-    /// --show-metadata` prints it. They replace the metadata that cib-lint has for these agents. If several folders have an
-    /// agent, the last one counts. cib-lint runs nothing in them.
+    /// --show-metadata` prints it. They override the built-in metadata. If several folders describe the same agent, the last
+    /// one wins. Nothing in the folders is executed.
     #[arg(long = "agents", value_name = "DIR")]
     pub(super) folders: Vec<PathBuf>,
-    /// Ask the agents that are installed on this machine for their metadata
+    /// Query the agents installed on this machine for their metadata
     ///
-    /// This runs `crm_resource --show-metadata` for each agent that the configuration uses, except for those that --agents
-    /// has.
+    /// This runs `crm_resource --show-metadata` for each agent that the configuration uses, unless --agents provides
+    /// its metadata.
     #[arg(long = hints::INSTALLED_AGENTS)]
     pub(super) installed_agents: bool,
 }
 
 #[derive(Debug, Clone, Default, clap::Args)]
-#[command(next_help_heading = FIXES)]
+#[command(next_help_heading = FIXES, group = ArgGroup::new("fixing").multiple(true))]
 pub(super) struct FixArgs {
     /// Apply the safe fixes to the files, and report the remaining findings
     ///
-    /// Fixes of standard input (`-`) go to stdout, and the report goes to stderr.
+    /// With standard input (`-`), the fixed text goes to stdout and the report to stderr.
     #[arg(long = hints::FIX, group = "fixing")]
     pub(super) fix: bool,
-    /// Print what --fix would change, and write nothing; the exit status is 1 if there is something to fix
+    /// Print the fixes as a diff instead of applying them, even with --fix; exit with 1 if there are any
     #[arg(long = hints::DIFF, group = "fixing", conflicts_with_all = ["format", "output"])]
     pub(super) diff: bool,
     /// With --fix or --diff: also apply fixes that can change how the cluster behaves

@@ -9,7 +9,7 @@ use std::path::Path;
 
 use cib_model::SourceFile;
 
-use super::args::{Color, Format};
+use super::args::{Color, Format, LintArgs};
 use crate::fencing::FencingReport;
 use crate::linter::suppress::review::Review;
 use crate::render::{self, TerminalOptions};
@@ -66,11 +66,18 @@ pub(super) struct ReportData {
 pub(super) fn write_report(
     stream: Stream,
     reported: &ReportData,
-    format: Format,
+    args: &LintArgs,
     color: Color,
 ) -> Result<(), OutputError> {
-    print(stream, |out| {
-        write_as(format, reported, terminal_options(stream, color), out)
+    let ReportData {
+        review, sources, ..
+    } = reported;
+    let look = terminal_options(stream, color);
+    print(stream, |out| match args.stream_format(stream) {
+        _ if args.statistics && args.quiet => render::statistics(&review.report, out),
+        _ if args.statistics => render::statistics_review(review, out),
+        Format::Fancy if args.quiet => render::fancy_findings(&review.report, sources, look, out),
+        format => write_as(format, reported, look, out),
     })
 }
 
@@ -156,16 +163,18 @@ pub(super) fn default_format(stream: Stream) -> Format {
     }
 }
 
-/// Returns the colour and width settings for a stream.
+/// Returns the colour and width settings for a stream. `COLUMNS` overrides the width of the terminal.
 pub(super) fn terminal_options(stream: Stream, color: Color) -> TerminalOptions {
-    let size = terminal_size::terminal_size();
+    let columns = env::var("COLUMNS").ok().and_then(|it| it.parse().ok());
+    let measured = || terminal_size::terminal_size().map(|(width, _)| width.0);
+    let width = columns.filter(|it| *it > 0).or_else(measured);
     TerminalOptions {
         color: match color {
             Color::Always => true,
             Color::Never => false,
             Color::Auto => stream.is_terminal() && !wants_no_color(),
         },
-        width: size.map_or(DEFAULT_WIDTH, |(width, _)| width.0.into()),
+        width: width.map_or(DEFAULT_WIDTH, usize::from),
     }
 }
 

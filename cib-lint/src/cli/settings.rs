@@ -69,6 +69,9 @@ pub(super) enum SettingsError {
     /// An invalid setting, printed as `file:line:column: message`.
     #[error("{place}: {message}")]
     Invalid { place: String, message: String },
+    /// Several invalid `[[allow]]` entries, one on each line.
+    #[error("{} `[[allow]]` entries are invalid:\n  {}", .0.len(), .0.join("\n  "))]
+    Allows(Vec<String>),
 }
 
 /// Returns the settings file for an input: the one from `--config`, else the nearest one in or above `origin`.
@@ -107,9 +110,8 @@ impl Settings {
             let span = error.span().unwrap_or_default();
             invalid_setting(&source, &span, &use_toml_terms(error.message()))
         })?;
-        let allows = file.allow.iter().map(|allow| allow.read(&source));
         Ok(Self {
-            allows: allows.collect::<Result<_, _>>()?,
+            allows: read_allows(&file.allow, &source)?,
             folder: path.parent().unwrap_or(Path::new("")).to_owned(),
             file,
             source,
@@ -140,6 +142,22 @@ fn decode(name: &str, bytes: Vec<u8>) -> Result<SourceFile, SourceError> {
     }
 }
 
+/// Validates all `[[allow]]` entries, so that one run names every reason that is missing after `init`.
+fn read_allows(tables: &[AllowTable], source: &SourceFile) -> Result<Vec<Allow>, SettingsError> {
+    let (mut allows, mut errors) = (Vec::new(), Vec::new());
+    for table in tables {
+        match table.read(source) {
+            Ok(allow) => allows.push(allow),
+            Err(error) => errors.push(error),
+        }
+    }
+    if errors.len() > 1 {
+        let lines = errors.iter().map(ToString::to_string);
+        return Err(SettingsError::Allows(lines.collect()));
+    }
+    errors.pop().map_or(Ok(allows), Err)
+}
+
 impl AllowTable {
     fn read(&self, source: &SourceFile) -> Result<Allow, SettingsError> {
         let invalid_setting =
@@ -161,7 +179,8 @@ impl AllowTable {
         })?;
         let reason = self.reason.get_ref().trim();
         if reason.is_empty() {
-            return Err(invalid_setting(&self.reason, "write why this is accepted"));
+            let message = format!("add the reason for accepting `{}` for `{subject}`", rule.id);
+            return Err(invalid_setting(&self.reason, &message));
         }
         Ok(Allow {
             rule,

@@ -1,11 +1,15 @@
 //! Renders the examples of a rule, annotated with its findings.
 
-use cib_model::text::Language;
-use cib_model::{SourceFile, facts};
+use cib_model::text::{Language, Position};
+use cib_model::{SourceFile, Span, facts};
 use cib_rules::{Example, Rule};
 
+use super::syntax::Rewritten;
 use crate::linter::{Config, Linter};
-use crate::report::{FileReport, Location, help};
+use crate::report::{FileReport, Location, Report, help};
+
+/// The file name of a CIB in the syntax of crm or pcs.
+const REWRITTEN_NAME: &str = "cib.txt";
 
 /// One file of an example.
 pub(super) struct ExampleFile {
@@ -26,40 +30,70 @@ impl ExampleFile {
     }
 }
 
-/// Returns the files of a bad example, with each finding marked under its line.
-pub(super) fn with_findings(rule: &'static Rule, example: &Example) -> Vec<ExampleFile> {
-    let sources = sources(example);
-    let report = linter(rule, example, None).lint_cluster(&sources);
-    let marks: Vec<Annotation<'_>> = report.files.iter().flat_map(Annotation::all).collect();
-    let marked = |(source, name): (&SourceFile, _)| {
-        let mut marks: Vec<_> = marks
-            .iter()
-            .filter(|mark| mark.file == source.name())
-            .collect();
-        marks.sort_by_key(|mark| (mark.place.start, mark.sign));
+/// Returns the CIB of an example in the syntax of crm or pcs. `None` unless the rule has as many findings in the result
+/// as in the XML.
+pub(super) fn rewritten(
+    rule: &'static Rule,
+    example: &Example,
+    language: Language,
+) -> Option<Rewritten> {
+    let rewritten = Rewritten::new(&without_markers(example.xml), language)?;
+    let before = lint(rule, example, None, None);
+    let after = lint(rule, example, Some(&rewritten), None);
+    let is_shown = |mark: Annotation<'_>| mark.sign != '^' || mark.in_text(&rewritten).is_some();
+    let is_same = before.findings().count() == after.findings().count()
+        && after.files.iter().flat_map(Annotation::all).all(is_shown);
+    is_same.then_some(rewritten)
+}
+
+/// Returns the files of a bad example, with each finding marked under its line. `cib` replaces its XML.
+pub(super) fn with_findings(
+    rule: &'static Rule,
+    example: &Example,
+    cib: Option<&Rewritten>,
+) -> Vec<ExampleFile> {
+    let report = lint(rule, example, cib, None);
+    let marks = report.files.iter().flat_map(Annotation::all);
+    let mut marks: Vec<_> = marks
+        .filter_map(|mark| cib.map_or(Some(mark), |cib| mark.in_text(cib)))
+        .collect();
+    marks.sort_by_key(|mark| (mark.start, mark.sign));
+    let marked = |source: &SourceFile| {
         let mut text = String::new();
         for (line, number) in with_final_newline(source.text()).lines().zip(1..) {
             text.push_str(line);
             text.push('\n');
-            for mark in marks.iter().filter(|mark| mark.place.start.line == number) {
+            let is_here =
+                |mark: &&Annotation<'_>| mark.file == source.name() && mark.start.line == number;
+            for mark in marks.iter().filter(is_here) {
                 mark.draw(line, &mut text);
             }
         }
-        ExampleFile { name, text }
+        text
     };
-    sources.iter().zip(names(example)).map(marked).collect()
+    files(example, cib, marked)
 }
 
-/// Returns the commands that fix a bad example, one for each tool that has one.
-pub(super) fn commands(rule: &'static Rule, example: &Example) -> Vec<String> {
-    let sources = sources(example);
+/// Returns the files of a good example. `cib` replaces its XML.
+pub(super) fn texts(example: &Example, cib: Option<&Rewritten>) -> Vec<ExampleFile> {
+    files(example, cib, |source| with_final_newline(source.text()))
+}
+
+/// Returns the commands that fix a bad example, for the tool of `language`, or for both tools if that is XML.
+pub(super) fn commands(
+    rule: &'static Rule,
+    example: &Example,
+    cib: Option<&Rewritten>,
+    language: Language,
+) -> Vec<String> {
     let command = |tool| {
-        let report = linter(rule, example, Some(tool)).lint_cluster(&sources);
+        let report = lint(rule, example, cib, Some(tool));
         let help = report.findings().next()?.help.as_deref()?;
         help::split(help).1.map(str::to_owned)
     };
     let mut commands: Vec<_> = [Language::Crm, Language::Pcs]
         .into_iter()
+        .filter(|tool| language == Language::Xml || language == *tool)
         .filter_map(command)
         .collect();
     // Pacemaker's own commands are the same for crm and pcs.
@@ -67,14 +101,15 @@ pub(super) fn commands(rule: &'static Rule, example: &Example) -> Vec<String> {
     commands
 }
 
-fn sources(example: &Example) -> Vec<SourceFile> {
-    let source = |(name, text): (&str, &str)| SourceFile::new(name, text.replace(['«', '»'], ""));
-    example.texts().map(source).collect()
-}
-
-fn linter(rule: &'static Rule, example: &Example, commands: Option<Language>) -> Linter {
+/// Runs one rule on an example. `cib` replaces its XML.
+pub(super) fn lint(
+    rule: &'static Rule,
+    example: &Example,
+    cib: Option<&Rewritten>,
+    commands: Option<Language>,
+) -> Report {
     let profiles = example.profiles.iter();
-    Linter::new(Config {
+    let linter = Linter::new(Config {
         profiles: profiles.filter_map(|name| facts::profile(name)).collect(),
         pacemaker: example.pacemaker,
         target: example.target,
@@ -83,24 +118,37 @@ fn linter(rule: &'static Rule, example: &Example, commands: Option<Language>) ->
         commands,
         rules: vec![rule],
         ..Config::default()
-    })
+    });
+    linter.lint_cluster(&sources(example, cib.map(|it| it.xml.as_str())))
 }
 
-/// Returns the files of a good example.
-pub(super) fn texts(example: &Example) -> Vec<ExampleFile> {
-    let text = |((_, text), name): ((&str, &str), _)| ExampleFile {
-        name,
-        text: with_final_newline(text),
+/// Renders each file of an example. A lone configuration needs no name.
+fn files(
+    example: &Example,
+    cib: Option<&Rewritten>,
+    render: impl Fn(&SourceFile) -> String,
+) -> Vec<ExampleFile> {
+    let sources = sources(example, cib.map(|it| it.text.text()));
+    let mut renamed = cib.map(|_| REWRITTEN_NAME);
+    let file = |(source, (name, _))| ExampleFile {
+        name: (!example.files.is_empty()).then_some(renamed.take().unwrap_or(name)),
+        text: render(source),
     };
-    example.texts().zip(names(example)).map(text).collect()
+    sources.iter().zip(example.texts()).map(file).collect()
 }
 
-/// Returns the name to show for each file. A lone configuration needs none.
-fn names(example: &Example) -> impl Iterator<Item = Option<&'static str>> {
-    let has_files = !example.files.is_empty();
-    example
-        .texts()
-        .map(move |(name, _)| has_files.then_some(name))
+/// Returns the files of an example. `cib` replaces the text of the first one.
+fn sources(example: &Example, cib: Option<&str>) -> Vec<SourceFile> {
+    let source = |(name, text): (&str, &str)| SourceFile::new(name, without_markers(text));
+    let mut sources: Vec<_> = example.texts().map(source).collect();
+    if let Some((first, cib)) = sources.first_mut().zip(cib) {
+        *first = SourceFile::new(REWRITTEN_NAME, cib);
+    }
+    sources
+}
+
+fn without_markers(text: &str) -> String {
+    text.replace(['«', '»'], "")
 }
 
 /// Returns the text with exactly one trailing newline.
@@ -109,9 +157,12 @@ fn with_final_newline(text: &str) -> String {
 }
 
 /// An underlined location and its message.
+#[derive(Clone, Copy)]
 struct Annotation<'r> {
     file: &'r str,
-    place: &'r Location,
+    span: Span,
+    start: Position,
+    end: Position,
     sign: char,
     words: &'r str,
 }
@@ -121,7 +172,9 @@ impl<'r> Annotation<'r> {
     fn all(report: &'r FileReport) -> impl Iterator<Item = Self> {
         let mark = |place: &'r Location, sign, words| Self {
             file: place.elsewhere.as_ref().unwrap_or(&report.name),
-            place,
+            span: place.span,
+            start: place.start,
+            end: place.end,
             sign,
             words,
         };
@@ -133,16 +186,27 @@ impl<'r> Annotation<'r> {
         })
     }
 
+    /// Moves a mark from the XML of a rewritten CIB to its text. `None` if the text only implies what is marked.
+    fn in_text(self, cib: &Rewritten) -> Option<Self> {
+        if self.file != REWRITTEN_NAME {
+            return Some(self);
+        }
+        let span = cib.original(self.span)?;
+        Some(Self {
+            span,
+            start: cib.text.position(span.start()),
+            end: cib.text.position(span.end()),
+            ..self
+        })
+    }
+
     fn draw(&self, line: &str, text: &mut String) {
-        let before = self.place.start.column as usize - 1;
+        let before = self.start.column as usize - 1;
         let blank = |c: char| if c == '\t' { c } else { ' ' };
         text.extend(line.chars().take(before).map(blank));
         let rest = line.chars().count().saturating_sub(before);
-        let width = if self.place.end.line == self.place.start.line {
-            self.place
-                .end
-                .column
-                .saturating_sub(self.place.start.column) as usize
+        let width = if self.end.line == self.start.line {
+            self.end.column.saturating_sub(self.start.column) as usize
         } else {
             rest
         };

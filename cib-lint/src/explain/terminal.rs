@@ -1,23 +1,30 @@
 //! The page of a rule for a terminal.
 
 use anstyle::{AnsiColor, Style};
+use cib_model::text::Language;
 use cib_rules::{Rule, Severity};
 
-use super::{COMMANDS, Part, sections};
+use super::{COMMANDS, Part, sections_in};
 use crate::text::terminal::wrap_unbroken;
 
 const INDENT: &str = "  ";
 
-const BOLD: Style = Style::new().bold();
+pub(super) const BOLD: Style = Style::new().bold();
 
 /// Returns the page of a rule for a terminal with `width` columns. Blank lines only separate sections, so that most
 /// pages fit on one screen.
 pub fn terminal(rule: &'static Rule, color: bool, width: usize) -> String {
+    terminal_in(rule, Language::Xml, color, width)
+}
+
+/// Returns the page of [`terminal`] with the examples in the syntax of crm or pcs. An example that cannot be written in
+/// that syntax stays in XML, and its title says so.
+pub fn terminal_in(rule: &'static Rule, language: Language, color: bool, width: usize) -> String {
     let width = width.clamp(40, 100);
     let mut page = format!(
         "{}  {}\n{}.\ncategory {}, area {}, since {}{}\n",
         paint(BOLD, rule.id, color),
-        paint(style(rule.severity), rule.severity.name(), color),
+        paint(severity_style(rule.severity), rule.severity.name(), color),
         rule.summary,
         rule.category,
         rule.area,
@@ -28,7 +35,7 @@ pub fn terminal(rule: &'static Rule, color: bool, width: usize) -> String {
             ""
         },
     );
-    for section in sections(rule) {
+    for section in sections_in(rule, language) {
         page.push('\n');
         page.push_str(&paint(BOLD, section.title, color));
         page.push('\n');
@@ -53,13 +60,7 @@ pub fn terminal(rule: &'static Rule, color: bool, width: usize) -> String {
     page
 }
 
-/// Returns the coloured name of a severity, padded to the longest name.
-#[cfg(feature = "cli")]
-pub(crate) fn severity(severity: Severity, color: bool) -> String {
-    paint(style(severity), &format!("{:7}", severity.name()), color)
-}
-
-fn style(severity: Severity) -> Style {
+pub(super) fn severity_style(severity: Severity) -> Style {
     match severity {
         Severity::Error => AnsiColor::Red.on_default(),
         Severity::Warning => AnsiColor::Yellow.on_default(),
@@ -67,7 +68,7 @@ fn style(severity: Severity) -> Style {
     }
 }
 
-fn paint(style: Style, text: &str, color: bool) -> String {
+pub(super) fn paint(style: Style, text: &str, color: bool) -> String {
     if color {
         format!("{style}{text}{style:#}")
     } else {

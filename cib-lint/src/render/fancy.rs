@@ -65,7 +65,8 @@ pub fn fancy_review(
     )
 }
 
-fn findings(
+/// Writes each finding with its source lines, without a summary.
+pub(crate) fn findings(
     report: &Report,
     sources: &[SourceFile],
     look: TerminalOptions,

@@ -47,11 +47,9 @@ fn after_init_only_new_findings_are_reported() {
 
     let result = sandbox.run(&["cib.xml"]);
     assert_eq!(result.code, 2);
-    assert!(
-        result.stderr.ends_with("write why this is accepted\n"),
-        "{}",
-        result.stderr
-    );
+    let missing = result.stderr.matches("add the reason for accepting");
+    assert!(rules(&before).len() > 1);
+    assert_eq!(missing.count(), rules(&before).len(), "{}", result.stderr);
 
     let reasoned = settings.replace("reason = \"\"", "reason = \"as it was\"");
     std::fs::write(sandbox.path("cib-lint.toml"), reasoned).unwrap();

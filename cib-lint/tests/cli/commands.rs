@@ -29,12 +29,90 @@ fn explain_suggests_similar_rule() {
     assert_eq!((result.code, &*result.stdout), (2, ""));
     assert_eq!(
         result.stderr,
-        "cib-lint: there is no rule `xml-sintax`; did you mean `xml-syntax`?\n"
+        "cib-lint: there is no rule, category or area `xml-sintax`; did you mean `xml-syntax`?\n"
     );
     let result = sandbox.run(&["explain", "\u{1b}"]);
     assert_eq!(
         result.stderr,
-        "cib-lint: there is no rule `␛`; `cib-lint rules` lists all\n"
+        "cib-lint: there is no rule, category or area `␛`; `cib-lint rules` lists all\n"
+    );
+}
+
+/// Returns the ids in a table of rules.
+fn listed_ids(text: &str) -> Vec<&str> {
+    let rows = text.lines().skip_while(|it| !it.starts_with("RULE "));
+    let rows = rows.skip(1).take_while(|it| !it.is_empty());
+    let ids = rows.map(|row| row.split(' ').next().unwrap());
+    ids.filter(|id| !id.is_empty()).collect()
+}
+
+#[test]
+fn rules_applies_all_filters() {
+    let sandbox = Sandbox::new(&[]);
+    let list = |args: &str| sandbox.run(&args.split(' ').collect::<Vec<_>>()).stdout;
+    let text = list("rules MISSPELT --area operations --category availability --fixable");
+    assert_eq!(listed_ids(&text), ["operation-misspelt"]);
+    assert!(text.contains("operation-misspelt * "), "{text}");
+    assert!(list("rules fence-race --severity warning,error").contains("fence-race"));
+    for filter in [
+        "--fixable",
+        "--area acls",
+        "--category style",
+        "--severity info",
+    ] {
+        assert_eq!(list(&format!("rules xml-syntax {filter}")), "", "{filter}");
+    }
+}
+
+#[test]
+fn explain_lists_the_rules_of_a_category_or_area() {
+    let sandbox = Sandbox::new(&[]);
+    for (name, start, rule) in [
+        (
+            "security",
+            "category security\nUnauthorized",
+            "acls-not-enforced",
+        ),
+        ("tickets", "area tickets\nTickets of", "ticket-"),
+        ("area:schema", "area schema\n", "xml-syntax"),
+    ] {
+        let page = sandbox.run(&["explain", name]).stdout;
+        assert!(page.starts_with(start), "{page}");
+        let ids = listed_ids(&page);
+        assert!(ids.iter().any(|id| id.starts_with(rule)), "{page}");
+        assert!(!ids.contains(&"fence-race"), "{page}");
+    }
+}
+
+#[test]
+fn explain_shows_examples_in_the_requested_syntax() {
+    let sandbox = Sandbox::new(&[]);
+    for (tool, start) in [
+        ("crm", "primitive db "),
+        ("crmsh", "primitive db "),
+        ("pcs", "pcs resource create db "),
+    ] {
+        let page = sandbox.run(&["explain", "operation-misspelt", "--syntax", tool]);
+        let example = format!("{start}ocf:example:database op monitr interval=10s\n");
+        assert!(page.stdout.contains(&example), "{}", page.stdout);
+        assert!(page.stdout.contains(" ^^^^^^ `db` has an unknown"));
+        assert!(!page.stdout.contains("<primitive"));
+    }
+    // This rule needs a complete configuration, which a text of a few lines usually is not.
+    for tool in ["crm", "pcs"] {
+        let page = sandbox
+            .run(&["explain", "fence-race", "--syntax", tool])
+            .stdout;
+        assert!(
+            page.contains("^ the nodes") && !page.contains("in XML"),
+            "{page}"
+        );
+    }
+    let page = sandbox.run(&["explain", "duplicate-id", "--syntax", "pcs"]);
+    assert!(
+        page.stdout.contains("(in XML: no pcs form"),
+        "{}",
+        page.stdout
     );
 }
 
@@ -43,10 +121,9 @@ fn rules_lists_every_rule_once() {
     let sandbox = Sandbox::new(&[]);
     let result = sandbox.run(&["rules"]);
     assert_eq!(result.code, 0);
-    let ids = result
-        .stdout
-        .lines()
-        .map(|line| line.split(' ').next().unwrap());
+    assert!(result.stdout.starts_with("RULE "));
+    assert_eq!(result.stdout.lines().find(|it| it.len() > 80), None);
+    let ids = listed_ids(&result.stdout).into_iter();
     let known = cib_rules::ALL.iter().map(|rule| rule.id);
     assert!(ids.eq(known.clone()), "{}", result.stdout);
     let result = sandbox.run(&["rules", "--format", "json"]);

@@ -180,12 +180,21 @@ fn fixes_files_independently() {
 }
 
 #[test]
+fn fix_with_diff_only_prints_the_diff() {
+    let text = device("node1:vm1 node1:vm1");
+    let sandbox = sandbox_with_cib(&text);
+    let result = sandbox.run(&["--fix", "--diff", "cib.xml"]);
+    assert_eq!(result.code, 1, "{}", result.stderr);
+    assert_eq!(result.stdout, sandbox.run(&["--diff", "cib.xml"]).stdout);
+    assert_eq!(sandbox.read("cib.xml"), text);
+}
+
+#[test]
 fn usage_error_exits_2_and_changes_nothing() {
     let text = device("node1:vm1 node1:vm1");
     let sandbox = sandbox_with_cib(&text);
     for (args, words) in [
         (&["--unsafe-fixes", "cib.xml"][..], "<--fix|--diff>"),
-        (&["--fix", "--diff", "cib.xml"], "cannot be used with"),
         (
             &["--diff", "--format", "json", "cib.xml"],
             "cannot be used with",

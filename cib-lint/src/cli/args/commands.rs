@@ -3,34 +3,37 @@
 use std::path::PathBuf;
 
 use cib_model::Version;
+use cib_rules::{Area, Category};
 use clap::Subcommand;
 use clap_complete::Shell;
 
 use super::ArchiveArgs;
-use super::values::{DrillFormat, FencingFormat, ListFormat, NeedsFormat};
+use super::values::{
+    DrillFormat, FailOn, FencingFormat, ListFormat, NeedsFormat, Tool, area, category,
+};
 
 #[derive(Debug, Subcommand)]
 pub(in crate::cli) enum Command {
     /// Show how each node is fenced, and what can prevent it
     ///
-    /// If you also name the corosync.conf of the cluster, it tells which partition keeps quorum when the cluster splits.
+    /// With the corosync.conf of the cluster, it also shows which partition keeps quorum in a split.
     #[command(
         override_usage = "cib-lint fencing [OPTIONS] PATH...\n       cib-lint fencing [OPTIONS] --live",
         after_help = "\
 Exit status:
-  0  no node is known to be without fencing
+  0  every node can be fenced, as far as is known
   1  a node cannot be fenced
-  2  wrong usage, or a file that cannot be read"
+  2  usage error, or a file cannot be read"
     )]
     Fencing(FencingArgs),
-    /// Show what resources need of each other, and whether constraints ensure it
+    /// Show dependencies between resources, and whether constraints ensure them
     #[command(
         override_usage = "cib-lint needs [OPTIONS] PATH\n       cib-lint needs [OPTIONS] --live",
         after_help = "\
 Exit status:
-  0  constraints or groups ensure all known needs
-  1  a resource can run or start without what it needs
-  2  wrong usage, or a file that cannot be read"
+  0  constraints or groups ensure all known dependencies
+  1  a resource can run or start without a resource that it needs
+  2  usage error, or a file cannot be read"
     )]
     Needs(NeedsArgs),
     /// Show what the cluster does when a node or a service fails
@@ -38,31 +41,35 @@ Exit status:
         override_usage = "cib-lint drill [OPTIONS] PATH\n       cib-lint drill [OPTIONS] --live",
         after_help = "\
 Exit status:
-  0  no service is known to run nowhere
-  1  a service runs nowhere after a start of the cluster, or in the scenario of --event or --why
-  2  wrong usage, or a file that cannot be read
+  0  every service runs, as far as is known
+  1  a service cannot run after a cold start, or with --event or --why
+  2  usage error, or a file cannot be read
 
 Examples:
-  cib-lint drill cib.xml                              every event
-  cib-lint drill --event 'web1 fails' cib.xml         one event, with the scores that decide
+  cib-lint drill cib.xml                         every event
+  cib-lint drill --event 'web1 fails' cib.xml    one event, with its scores
   cib-lint drill --event 'shop fails on web1' cib.xml
-  cib-lint drill --why shop cib.xml                   why the resource runs there, and not elsewhere"
+  cib-lint drill --why shop cib.xml              why shop runs where it does"
     )]
     Drill(DrillArgs),
-    /// Explain a rule: what it finds, why that is a problem, and what to do
-    Explain {
-        /// Id of the rule, as in a report
-        rule: String,
-    },
-    /// Write a `cib-lint.toml` that accepts all current findings; then add the reasons
+    /// Explain a rule, category or area
+    #[command(after_help = "\
+Examples:
+  cib-lint explain fence-race                 the problem, its fix, and examples
+  cib-lint explain fence-race --syntax crm    with the examples in crm syntax
+  cib-lint explain safety                     a category and its rules
+  cib-lint explain area:fencing               an area and its rules")]
+    Explain(ExplainArgs),
+    /// Write a `cib-lint.toml` that accepts the current findings once you add the reasons
     Init(InitArgs),
-    /// List all rules
-    Rules {
-        /// Format of the list
-        #[arg(long, default_value = "text")]
-        format: ListFormat,
-    },
-    /// Print the completions of a shell for cib-lint
+    /// List or search the rules
+    #[command(after_help = "\
+Examples:
+  cib-lint rules sbd                                rules that mention SBD
+  cib-lint rules --area fencing --severity error    errors in fence devices
+  cib-lint rules --category upgrade --fixable       upgrade problems with a fix")]
+    Rules(RulesArgs),
+    /// Print a shell completion script
     Completions {
         /// The shell
         shell: Shell,
@@ -73,8 +80,40 @@ Examples:
 }
 
 #[derive(Debug, clap::Args)]
+pub(in crate::cli) struct ExplainArgs {
+    /// A rule id as shown in a report, a category, or an area
+    #[arg(value_name = "NAME")]
+    pub(in crate::cli) rule: String,
+    /// Show the examples in the syntax of this tool, where possible
+    #[arg(long, alias = "commands", value_name = "TOOL", default_value = "xml")]
+    pub(in crate::cli) syntax: Tool,
+}
+
+#[derive(Debug, clap::Args)]
+pub(in crate::cli) struct RulesArgs {
+    /// List only rules whose id or summary contains all of these words, ignoring case
+    #[arg(value_name = "WORD")]
+    pub(in crate::cli) words: Vec<String>,
+    /// List only rules of these categories
+    #[arg(long, value_delimiter = ',', value_parser = category())]
+    pub(in crate::cli) category: Vec<Category>,
+    /// List only rules of these areas
+    #[arg(long, value_delimiter = ',', value_parser = area())]
+    pub(in crate::cli) area: Vec<Area>,
+    /// List only rules with these default severities
+    #[arg(long, value_delimiter = ',')]
+    pub(in crate::cli) severity: Vec<FailOn>,
+    /// List only rules that have a fix for --fix, safe or unsafe
+    #[arg(long)]
+    pub(in crate::cli) fixable: bool,
+    /// Output format
+    #[arg(long, default_value = "text")]
+    pub(in crate::cli) format: ListFormat,
+}
+
+#[derive(Debug, clap::Args)]
 pub(in crate::cli) struct InitArgs {
-    /// Files of one cluster, a folder with them, or archives of support tools
+    /// Files of one cluster, folders, or support archives
     #[arg(value_name = "PATH", required = true)]
     pub(in crate::cli) paths: Vec<PathBuf>,
     #[command(flatten)]
@@ -84,15 +123,15 @@ pub(in crate::cli) struct InitArgs {
 /// Which cluster a command is about.
 #[derive(Debug, clap::Args)]
 pub(in crate::cli) struct ClusterArgs {
-    /// The CIB of the cluster, a folder with it, or an archive of a support tool; `-` reads standard input
+    /// The CIB, a folder that contains it, or a support archive; `-` reads standard input
     #[arg(value_name = "PATH", required_unless_present = "live")]
     pub(in crate::cli) paths: Vec<PathBuf>,
-    /// Show the running cluster
+    /// Query the running cluster
     #[arg(long)]
     pub(in crate::cli) live: bool,
     #[command(flatten)]
     pub(in crate::cli) archive: ArchiveArgs,
-    /// Show what this Pacemaker release does [default: the one that wrote the configuration]
+    /// Assume this Pacemaker release [default: the release that wrote the configuration]
     #[arg(long, value_name = "VERSION")]
     pub(in crate::cli) pacemaker: Option<Version>,
 }
@@ -101,7 +140,7 @@ pub(in crate::cli) struct ClusterArgs {
 pub(in crate::cli) struct FencingArgs {
     #[command(flatten)]
     pub(in crate::cli) cluster: ClusterArgs,
-    /// Format of the output
+    /// Output format
     #[arg(long, default_value = "table")]
     pub(in crate::cli) format: FencingFormat,
 }
@@ -110,7 +149,7 @@ pub(in crate::cli) struct FencingArgs {
 pub(in crate::cli) struct NeedsArgs {
     #[command(flatten)]
     pub(in crate::cli) cluster: ClusterArgs,
-    /// Format of the output
+    /// Output format
     #[arg(long, default_value = "table")]
     pub(in crate::cli) format: NeedsFormat,
 }
@@ -119,13 +158,13 @@ pub(in crate::cli) struct NeedsArgs {
 pub(in crate::cli) struct DrillArgs {
     #[command(flatten)]
     pub(in crate::cli) cluster: ClusterArgs,
-    /// Show only this event, such as `web1 fails` or `shop fails on web1`, and the scores that decide
+    /// Show only this event, such as `web1 fails` or `shop fails on web1`, with the placement scores
     #[arg(long)]
     pub(in crate::cli) event: Option<String>,
-    /// Show why a resource runs where it runs: after --event, else now, else after a cold start if the CIB has no status
+    /// Explain the placement of a resource: after --event if given, otherwise now, or after a cold start if the CIB has no status
     #[arg(long, value_name = "RESOURCE")]
     pub(in crate::cli) why: Option<String>,
-    /// Format of the output
+    /// Output format
     #[arg(long, default_value = "table")]
     pub(in crate::cli) format: DrillFormat,
 }

@@ -6,7 +6,7 @@ use cib_model::Version;
 use cib_model::facts::{self, Platform, Profile, Schema};
 use cib_model::text::Language;
 use cib_model::value::{Date, DateTime, Scalar as _};
-use cib_rules::{Category, Severity};
+use cib_rules::{Area, Category, Severity};
 use clap::ValueEnum;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 
@@ -93,6 +93,15 @@ pub(super) fn category() -> impl TypedValueParser<Value = Category> {
     })
 }
 
+/// Returns a parser for area names.
+pub(super) fn area() -> impl TypedValueParser<Value = Area> {
+    let names = Area::ALL.iter().map(|area| area.name());
+    PossibleValuesParser::new(names).try_map(|name| {
+        let mut all = Area::ALL.iter().copied();
+        all.find(|area| area.name() == name).ok_or("unknown area")
+    })
+}
+
 /// Returns a parser for profile names.
 pub(super) fn profile() -> impl TypedValueParser<Value = &'static Profile> {
     let names = facts::profiles().iter().map(|profile| profile.name);
@@ -101,65 +110,66 @@ pub(super) fn profile() -> impl TypedValueParser<Value = &'static Profile> {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum DrillFormat {
-    /// For people, in a terminal
+    /// A table for the terminal
     Table,
-    /// For programs
+    /// JSON, for scripts
     Json,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum NeedsFormat {
-    /// For people, in a terminal
+    /// A table for the terminal
     Table,
-    /// For programs
+    /// JSON, for scripts
     Json,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum FencingFormat {
-    /// For people, in a terminal
+    /// A table for the terminal
     Table,
-    /// For programs
+    /// JSON, for scripts
     Json,
-    /// Picture in one file, for light and dark screens
+    /// A standalone picture, for light and dark themes
     Svg,
-    /// For Graphviz
+    /// A Graphviz graph
     Dot,
-    /// For Markdown on code hosts
+    /// A Mermaid diagram, for Markdown on GitHub or GitLab
     Mermaid,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum Format {
-    /// For people, with the lines of the file
+    /// Each finding with its source lines
     Fancy,
     /// One line for each finding: path:line:column: severity[rule] message
     Concise,
-    /// For programs
+    /// JSON, for scripts
     Json,
-    /// SARIF 2.1.0, for code hosts and editors
+    /// SARIF 2.1.0, for code scanning and editors
     Sarif,
     /// Annotations for GitHub Actions
     Github,
     /// Code quality report for GitLab
     Gitlab,
-    /// JUnit XML, for build servers: one test for each rule
+    /// JUnit XML, for CI servers: one test for each rule
     Junit,
     /// Checkstyle XML
     Checkstyle,
     /// Table for a pull request or a ticket
     Markdown,
-    /// Page for a browser, in one file that needs no connection
+    /// A standalone web page that works offline
     Html,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum Tool {
-    /// The crm shell
+    /// The crm shell; `crmsh` is also accepted
+    #[value(alias = "crmsh")]
     Crm,
     /// pcs
     Pcs,
-    /// No commands: the help is for people who edit the XML
+    /// Plain XML, for those who edit the CIB directly
     Xml,
 }
 
@@ -175,9 +185,9 @@ impl From<Tool> for Language {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum ListFormat {
-    /// For people
+    /// A table for the terminal
     Text,
-    /// For programs
+    /// JSON, for scripts
     Json,
 }
 

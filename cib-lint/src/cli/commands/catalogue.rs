@@ -2,41 +2,94 @@
 
 use std::io::{self, Write};
 
-use cib_rules::Rule;
+use cib_model::text::Language;
+use cib_rules::{Area, Category, Rule};
 use serde::Serialize;
 
-use crate::cli::args::{Color, ListFormat};
+use crate::cli::args::{Color, ExplainArgs, ListFormat, RulesArgs};
 use crate::cli::output::{self, OutputError, Stream};
 use crate::cli::{EXIT_CLEAN, EXIT_ERROR};
 use crate::explain;
+use crate::linter::selector::RuleSelector;
+use crate::render::TerminalOptions;
 use crate::text::sanitize::plain;
+use crate::text::terminal::{Style, wrap_unbroken};
 
 /// The minimum Jaro-Winkler similarity for a "did you mean" suggestion.
 const MIN_SIMILARITY: f64 = 0.8;
 
-/// Prints the page of a rule.
-pub(in crate::cli) fn explain(id: &str, color: Color) -> u8 {
-    let Some(rule) = cib_rules::find(id) else {
-        output::print_message(&unknown_rule_message(id));
+/// Prints the page of a rule, category or area.
+pub(in crate::cli) fn explain(args: &ExplainArgs, color: Color) -> u8 {
+    // Unlike `--select`, this also accepts an area without its prefix.
+    let selector = args.rule.parse();
+    let Ok(selector) = selector.or_else(|_| format!("area:{}", args.rule).parse()) else {
+        output::print_message(&unknown_name_message(&args.rule));
         return EXIT_ERROR;
     };
     let look = output::terminal_options(Stream::Stdout, color);
-    let page = explain::terminal(rule, look.color, look.width);
+    let page = match selector {
+        RuleSelector::Rule(rule) => {
+            let language = Language::from(args.syntax);
+            explain::terminal_in(rule, language, look.color, look.width)
+        }
+        RuleSelector::Category(it) => {
+            group_page(selector, &format!("category {it}"), it.description(), look)
+        }
+        RuleSelector::Area(it) => {
+            group_page(selector, &format!("area {it}"), it.description(), look)
+        }
+    };
     exit_status(output::print(Stream::Stdout, |out| {
         out.write_all(page.as_bytes())
     }))
 }
 
-/// Prints the list of all rules.
-pub(in crate::cli) fn rules(format: ListFormat, color: Color) -> u8 {
-    exit_status(output::print(Stream::Stdout, |out| match format {
-        ListFormat::Text => table(
-            cib_rules::ALL,
-            output::terminal_options(Stream::Stdout, color).color,
-            out,
-        ),
-        ListFormat::Json => json(cib_rules::ALL, out),
+/// Returns the page of a category or area: its meaning, how to select it, and its rules.
+fn group_page(
+    selector: RuleSelector,
+    title: &str,
+    description: &str,
+    look: TerminalOptions,
+) -> String {
+    let text = format!("{description} To run only these rules, use `--select {selector}`.");
+    let text = wrap_unbroken(text.split(' '), look.width.min(80)).join("\n");
+    let mut rules = cib_rules::ALL.to_vec();
+    rules.retain(|rule| selector.covers(rule));
+    let list = explain::list(&rules, look.color, look.width);
+    format!(
+        "{}\n{text}\n\n{list}",
+        Style::Strong.paint(title, look.color)
+    )
+}
+
+/// Prints the list of the rules that match all filters.
+pub(in crate::cli) fn rules(args: &RulesArgs, color: Color) -> u8 {
+    let mut rules = cib_rules::ALL.to_vec();
+    rules.retain(|rule| matches_filters(rule, args));
+    if rules.is_empty() && args.format == ListFormat::Text {
+        output::print_message(&"no rule matches");
+        return EXIT_CLEAN;
+    }
+    let look = output::terminal_options(Stream::Stdout, color);
+    exit_status(output::print(Stream::Stdout, |out| match args.format {
+        ListFormat::Text => out.write_all(explain::list(&rules, look.color, look.width).as_bytes()),
+        ListFormat::Json => json(&rules, out),
     }))
+}
+
+fn matches_filters(rule: &'static Rule, args: &RulesArgs) -> bool {
+    fn allows<T: PartialEq>(filter: &[T], value: &T) -> bool {
+        filter.is_empty() || filter.contains(value)
+    }
+    let text = format!("{} {}", rule.id, rule.summary).to_lowercase();
+    allows(&args.category, &rule.category)
+        && allows(&args.area, &rule.area)
+        && allows(&args.severity, &rule.severity.into())
+        && args
+            .words
+            .iter()
+            .all(|word| text.contains(&word.to_lowercase()))
+        && (!args.fixable || explain::has_fix(rule))
 }
 
 fn exit_status(printed: Result<(), OutputError>) -> u8 {
@@ -49,44 +102,22 @@ fn exit_status(printed: Result<(), OutputError>) -> u8 {
     }
 }
 
-fn unknown_rule_message(id: &str) -> String {
+fn unknown_name_message(name: &str) -> String {
     let ids = cib_rules::ALL.iter().map(|rule| rule.id);
-    let closest = ids
-        .map(|known| (strsim::jaro_winkler(id, known), known))
+    let categories = Category::ALL.iter().map(|it| it.name());
+    let areas = Area::ALL.iter().map(|it| it.name());
+    let closest = (ids.chain(categories).chain(areas))
+        .map(|known| (strsim::jaro_winkler(name, known), known))
         .filter(|(similarity, _)| *similarity >= MIN_SIMILARITY)
         .max_by(|(a, _), (b, _)| a.total_cmp(b));
     let hint = match closest {
         Some((_, known)) => format!("did you mean `{known}`?"),
         None => "`cib-lint rules` lists all".to_owned(),
     };
-    format!("there is no rule `{}`; {hint}", plain(id))
-}
-
-fn table(rules: &[&Rule], color: bool, out: &mut dyn Write) -> io::Result<()> {
-    let width =
-        |name: fn(&Rule) -> &str| rules.iter().map(|rule| name(rule).len()).max().unwrap_or(0);
-    let ids = width(|rule| rule.id);
-    let categories = width(|rule| rule.category.name());
-    for rule in rules {
-        let severity = explain::severity(rule.severity, color);
-        let Rule {
-            id,
-            category,
-            summary,
-            ..
-        } = rule;
-        let category = category.name();
-        let when = if rule.requires_profile() {
-            " (--profile)"
-        } else {
-            ""
-        };
-        writeln!(
-            out,
-            "{id:ids$}  {severity}  {category:categories$}  {summary}{when}"
-        )?;
-    }
-    Ok(())
+    format!(
+        "there is no rule, category or area `{}`; {hint}",
+        plain(name)
+    )
 }
 
 fn json(rules: &[&'static Rule], out: &mut dyn Write) -> io::Result<()> {
@@ -97,6 +128,7 @@ fn json(rules: &[&'static Rule], out: &mut dyn Write) -> io::Result<()> {
         area: rule.area.name(),
         since: rule.since,
         of_profiles: rule.requires_profile(),
+        fixable: explain::has_fix(rule),
         summary: rule.summary,
         why: rule.why,
         remedy: rule.remedy,
@@ -125,6 +157,8 @@ struct JsonRule {
     since: &'static str,
     /// Whether the rule runs only with `--profile`.
     of_profiles: bool,
+    /// Whether `--fix` can correct some of its findings.
+    fixable: bool,
     summary: &'static str,
     why: &'static str,
     remedy: &'static str,

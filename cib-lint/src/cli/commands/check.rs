@@ -27,7 +27,9 @@ pub(in crate::cli) struct LintResults {
 
 pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> Result<u8, Box<dyn Error>> {
     let inputs = input::read(&args.paths, args.live, args.archive.unpack_limit);
-    inputs.print_notes();
+    if !(args.quiet && inputs.is_complete()) {
+        inputs.print_notes();
+    }
     if inputs.clusters.is_empty() && inputs.is_complete() {
         return Err(InputError::Nothing.into());
     }
@@ -35,7 +37,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> Result<u8, Box<dyn
     let (scopes, jobs) = scope::assign(args, inputs.clusters)?;
     if args.fixes.diff {
         let is_complete = !not_checked.iter().any(|it| it.cause.is_unread());
-        return Ok(fix::diff(&scopes, &jobs, is_complete, color)?);
+        return Ok(fix::diff(&scopes, &jobs, is_complete, args.quiet, color)?);
     }
     // If stdout carries the fixed text, the report goes to stderr.
     let mut files = jobs.iter().flat_map(|job| &job.files);
@@ -48,7 +50,8 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> Result<u8, Box<dyn
     let jobs: Vec<_> = jobs
         .map(|job| prepare_sources(job, &scopes, stream, &mut not_checked))
         .collect();
-    for note in jobs.iter().filter_map(|job| multiple_cibs_note(&job.files)) {
+    let notes = jobs.iter().filter_map(|job| multiple_cibs_note(&job.files));
+    for note in notes.filter(|_| !args.quiet) {
         output::print_message(&note);
     }
     let mut fencing = Vec::new();
@@ -70,7 +73,12 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> Result<u8, Box<dyn
         fencing,
     };
     let is_written = write_reports(&reported, args, stream, color);
-    print_not_checked(&reported.review, args.stream_format(stream), status);
+    print_not_checked(
+        &reported.review,
+        args.stream_format(stream),
+        args.quiet,
+        status,
+    );
     // Skip the destructors: the process is about to exit.
     std::mem::forget((reported, scopes));
     Ok(if is_written { status } else { EXIT_ERROR })
@@ -111,7 +119,7 @@ fn fix_file(
         .fix(&read.source, scope.args.fixes.min_safety());
     fix::write_back(read, &fixed)?;
     // Do not mix messages into a report on stderr, which a program may parse.
-    if stream == Stream::Stdout {
+    if stream == Stream::Stdout && !scope.args.quiet {
         fix::print_applied(&fixed);
     }
     fix::print_rejected(&fixed);
@@ -183,29 +191,25 @@ fn write_reports(reported: &ReportData, args: &LintArgs, stream: Stream, color: 
     let mut results: Vec<_> = files
         .map(|(format, path)| output::write_file(path, reported, *format))
         .collect();
-    results.push(output::write_report(
-        stream,
-        reported,
-        args.stream_format(stream),
-        color,
-    ));
+    results.push(output::write_report(stream, reported, args, color));
     let errors: Vec<_> = results.into_iter().filter_map(Result::err).collect();
     output::print_messages(&errors);
     errors.is_empty()
 }
 
-/// Prints on stderr what was not checked, unless the report already shows it.
-fn print_not_checked(review: &Review, format: Format, status: u8) {
+/// Prints on stderr what was not checked, unless the report already shows it. Unread input is an error, so
+/// `--quiet` does not hide it.
+fn print_not_checked(review: &Review, format: Format, is_quiet: bool, status: u8) {
     // With exit status 2, the log must show the reason even if a finding also reports it.
     let entries = match (status, format) {
-        (_, Format::Fancy) => Vec::new(),
+        (_, Format::Fancy) if !is_quiet => Vec::new(),
         (EXIT_ERROR, _) if review.not_checked.iter().all(|it| it.cause != Cause::Input) => {
             review.not_checked.iter().collect()
         }
         _ => review.unreported(),
     };
     let mut lines = lines::unread_lines(entries.into_iter().filter(|it| it.cause == Cause::Syntax));
-    if format == Format::Concise {
+    if format == Format::Concise && !is_quiet {
         lines.extend(lines::unchecked_lines(&review.not_checked));
     }
     output::print_messages(&lines);

@@ -144,6 +144,7 @@ pub(in crate::cli) fn diff(
     scopes: &[SettingsScope],
     jobs: &[ClusterJob<InputFile>],
     mut is_complete: bool,
+    is_quiet: bool,
     color: Color,
 ) -> Result<u8, OutputError> {
     let color = output::terminal_options(Stream::Stdout, color).color;
@@ -171,8 +172,12 @@ pub(in crate::cli) fn diff(
         }
     }
     output::print(Stream::Stdout, |out| out.write_all(differences.as_bytes()))?;
-    if is_complete && is_same {
-        print_nothing_to_fix(has_unsafe, cibs > 1);
+    if is_complete && !is_quiet {
+        if is_same {
+            print_nothing_to_fix(has_unsafe, cibs > 1);
+        } else if has_unsafe {
+            output::print_message(&format_args!("add --{UNSAFE_FIXES} to see more fixes"));
+        }
     }
     Ok(match (is_complete, is_same) {
         (false, _) => EXIT_ERROR,
@@ -194,7 +199,7 @@ fn print_nothing_to_fix(has_unsafe: bool, has_several: bool) {
     }
     if has_several {
         output::print_message(&format_args!(
-            "--{DIFF} does not compare files; `cib-lint --baseline OLD NEW` shows the findings that a change adds"
+            "--{DIFF} does not compare files; for that, run `cib-lint diff OLD NEW`"
         ));
     }
 }

@@ -26,13 +26,15 @@ pub(in crate::cli) fn manual() -> u8 {
     print(manual::page(&Args::command(), see_also))
 }
 
-/// Adds the rule ids as completions for `explain`. The real parser accepts any text, so that it can suggest a similar
+/// Adds the rule ids and categories as completions for `explain`. The real parser accepts any text, so that it can suggest a similar
 /// id.
 fn with_rule_completions(command: Command) -> Command {
     let ids = cib_rules::ALL
         .iter()
         .map(|rule| PossibleValue::new(rule.id).help(rule.summary));
-    let ids = PossibleValuesParser::new(ids);
+    let categories = cib_rules::Category::ALL.iter();
+    let categories = categories.map(|it| PossibleValue::new(it.name()).help(it.description()));
+    let ids = PossibleValuesParser::new(ids.chain(categories));
     command.mut_subcommand("explain", |explain| {
         explain.mut_arg("rule", |rule| rule.value_parser(ids))
     })

@@ -150,8 +150,8 @@ fn linter(config: Config, args: &LintArgs, is_alone: bool) -> Linter {
     if is_alone {
         linter = linter.with_all_processors();
     }
-    // Fixing lints the file repeatedly.
-    if args.fixes.fix || args.fixes.diff {
+    // Fixing lints the file repeatedly, and the statistics count the fixes.
+    if args.fixes.fix || args.fixes.diff || args.statistics {
         return linter;
     }
     // A linter without details computes no fingerprints.

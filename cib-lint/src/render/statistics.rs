@@ -1,0 +1,47 @@
+//! The number of findings of each rule.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use std::io::{self, Write};
+
+use super::common::summary::{suppressed_note, verdict};
+use crate::linter::suppress::review::Review;
+use crate::report::{Report, hints};
+
+/// Writes the table of [`statistics`], and the totals.
+pub(crate) fn statistics_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
+    let report = &review.report;
+    if report.files.is_empty() {
+        return Ok(());
+    }
+    statistics(report, out)?;
+    if report.worst().is_some() {
+        writeln!(out)?;
+    }
+    writeln!(out, "{}", verdict(review))?;
+    let mut notes = hints::fixable(report)
+        .into_iter()
+        .chain(suppressed_note(review));
+    notes.try_for_each(|note| writeln!(out, "{note}"))
+}
+
+/// Writes a row for each rule and severity, the most frequent first. Writes nothing if there are no findings.
+pub(crate) fn statistics(report: &Report, out: &mut dyn Write) -> io::Result<()> {
+    let mut counts: BTreeMap<_, (usize, usize)> = BTreeMap::new();
+    for finding in report.findings() {
+        let key = (Reverse(finding.severity), finding.rule.id);
+        let (all, fixable) = counts.entry(key).or_default();
+        *all += 1;
+        *fixable += usize::from(finding.fix.is_some());
+    }
+    if counts.is_empty() {
+        return Ok(());
+    }
+    let mut rows: Vec<_> = counts.into_iter().collect();
+    rows.sort_by_key(|(_, (all, _))| Reverse(*all));
+    writeln!(out, "COUNT  FIXABLE  SEVERITY  RULE")?;
+    for ((Reverse(severity), rule), (all, fixable)) in rows {
+        writeln!(out, "{all:5}  {fixable:7}  {:8}  {rule}", severity.name())?;
+    }
+    Ok(())
+}
