@@ -96,7 +96,7 @@ fn completions_and_the_manual_page_are_printed() {
     // The manual page describes shared flags only once.
     assert_eq!(
         page.stdout
-            .matches("Ask this hypervisor for its domains")
+            .matches("Query this hypervisor for its domains")
             .count(),
         1
     );
