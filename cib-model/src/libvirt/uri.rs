@@ -122,7 +122,7 @@ pub enum UriErrorKind {
     #[error("has a `[` or `]` that does not enclose an IPv6 address")]
     StrayBracket,
     /// The port is not a number from 0 to 65535. libvirt treats 0 as the default port.
-    #[error("has a port that is no number from 1 to 65535")]
+    #[error("has a port that is not a number from 1 to 65535")]
     Port,
     /// Quotation marks around the URI, which the agent passes on to libvirt.
     #[error("has quotation marks around it")]
