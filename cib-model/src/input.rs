@@ -30,6 +30,7 @@ pub(crate) mod detect;
 mod draft;
 mod paste;
 mod pcs;
+mod script;
 mod skipped;
 pub(crate) mod translation;
 

@@ -14,11 +14,13 @@ mod section;
 use builder::ConfigBuilder;
 pub(crate) use detect::{is_command, is_crm_text};
 pub(crate) use lex::comments::comments;
-use lex::cursor::Cursor;
+pub(super) use lex::cursor::Cursor;
 pub(crate) use lex::keywords::subcommand_effect;
-use parse::acls::AclSyntax;
-use parse::definitions::Context;
-use section::Section;
+pub(super) use lex::words::split as split_words;
+pub(super) use parse::acls::AclSyntax;
+pub(super) use parse::definitions::{Context, Definition, parse as parse_definition};
+pub(super) use parse::resources::operations::parse_monitor;
+pub(super) use section::Section;
 
 use crate::cib::gap::Gap;
 use crate::input::draft::{Draft, Repair, Repairs, SpannedText};
@@ -124,8 +126,7 @@ impl Reader {
         }
         match &*keyword {
             "monitor" => {
-                let (resource, operation) =
-                    parse::resources::operations::parse_monitor(&mut cursor, span)?;
+                let (resource, operation) = parse_monitor(&mut cursor, span)?;
                 self.builder.add_operation(&resource, operation);
             }
             "erase" => self.builder = ConfigBuilder::default(),

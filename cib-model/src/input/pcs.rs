@@ -15,12 +15,16 @@ mod pairs;
 mod state;
 
 use builder::DraftBuilder;
+pub(super) use commands::apply_to;
+pub(super) use commands::call::Arguments;
+pub(super) use config::operations::ATTRIBUTES as OPERATION_ATTRIBUTES;
 pub(crate) use detect::is_output_line;
 pub(crate) use json::is_json;
 use lex::headings::Section;
 use lex::lines::Line;
 use lex::outline::Entry;
 use state::State;
+pub(super) use state::{replace_pairs, update_nvset};
 
 use crate::cib::gap::Gap;
 use crate::input::detect::other_formats::OtherFormat;

@@ -27,7 +27,7 @@ use crate::cib::{Parsed, parse};
 use crate::input::detect::FileKind;
 use crate::input::detect::other_formats::OtherFormat;
 use crate::input::draft::values;
-use crate::input::{crmsh, pcs};
+use crate::input::{crmsh, pcs, script};
 use crate::text::{Language, SourceFile, Span, SyntaxError};
 use crate::xml::{XmlError, root};
 
@@ -147,6 +147,39 @@ impl Translation {
         Some(match dialect {
             Dialect::Crm => crmsh::translate(source),
             Dialect::Pcs => pcs::translate(source),
+        })
+    }
+
+    /// Applies a script of crm or pcs commands to an existing configuration. Returns `None` if `script` is not a script
+    /// of commands (XML, `crm configure show` output, `pcs config` output).
+    ///
+    /// The result is the whole new configuration, without the status. A command that cannot be applied exactly changes
+    /// nothing, and is listed in [`unread`](Self::unread). Content from `base` has no [`original`](Self::original) span.
+    ///
+    /// ```
+    /// use cib_model::input::Translation;
+    /// use cib_model::{SourceFile, parse};
+    ///
+    /// let xml = r#"<configuration><resources><primitive id="vip"/></resources></configuration>"#;
+    /// let base = SourceFile::new("cib.xml", xml);
+    /// let script = SourceFile::new("change.sh", "pcs resource disable vip\n");
+    /// let new = Translation::applied(&script, &parse(&base)?).unwrap();
+    /// assert!(new.unread().is_empty());
+    /// assert!(new.source().text().contains(r#"name="target-role" value="Stopped""#));
+    /// # Ok::<(), cib_model::XmlError>(())
+    /// ```
+    pub fn applied(script: &SourceFile, base: &Parsed<'_>) -> Option<Self> {
+        let applied = script::apply(script, base)?;
+        let written = super::draft::writer::write(&applied.root);
+        Some(Self {
+            source: SourceFile::new(script.name(), written.text),
+            source_map: written.source_map,
+            gaps: base.gaps.clone(),
+            unread: applied.unread,
+            ignored: Vec::new(),
+            damage: None,
+            language: applied.language,
+            statements: applied.statements,
         })
     }
 

@@ -7,4 +7,5 @@ mod crmsh;
 mod mistakes;
 mod pasted;
 mod pcs_text;
+mod scripts;
 mod shown;

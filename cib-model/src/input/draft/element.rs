@@ -6,7 +6,7 @@ use super::spanned_text::SpannedText;
 use crate::text::Span;
 
 /// An XML element that a crm or pcs reader builds.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Element {
     pub(crate) tag: &'static str,
     /// The source span for findings about the element as a whole, usually its keyword.
@@ -17,7 +17,7 @@ pub(crate) struct Element {
     pub(crate) children: Vec<Child>,
 }
 
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Attribute {
     pub(crate) name: String,
     pub(crate) name_span: Span,
@@ -25,7 +25,7 @@ pub(crate) struct Attribute {
 }
 
 /// A child of an [`Element`].
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Child {
     Element(Element),
     /// Well-formed XML, copied from the source.
@@ -128,6 +128,14 @@ impl Element {
         self.push(child);
     }
 
+    /// Returns the first child with this tag, and creates it at `span` if needed.
+    pub(crate) fn child_or_new(&mut self, tag: &'static str, span: Span) -> Option<&mut Self> {
+        if !self.elements().any(|child| child.tag == tag) {
+            self.push(Self::new(tag, span));
+        }
+        self.elements_mut().find(|child| child.tag == tag)
+    }
+
     /// Appends all children of `other`.
     pub(crate) fn merge(&mut self, other: Self) {
         self.children.extend(other.children);
@@ -163,6 +171,11 @@ impl Element {
     pub(crate) fn value(&self, name: &str) -> Option<&SpannedText> {
         let attribute = self.attributes.iter().find(|known| known.name == name);
         attribute.map(|attribute| &attribute.value)
+    }
+
+    /// Returns the text of an attribute.
+    pub(crate) fn text(&self, name: &str) -> Option<&str> {
+        self.value(name).map(SpannedText::text)
     }
 
     pub(crate) fn is_empty(&self) -> bool {

@@ -45,6 +45,13 @@ pub(crate) fn write(root: &Element) -> GeneratedXml {
     writer.out
 }
 
+/// Turns the default ids of an element and its descendants into the unique ids that [`write`] would generate.
+pub(crate) fn assign_ids(root: &mut Element) {
+    let mut writer = Writer::default();
+    writer.reserve_ids(root);
+    writer.assign_ids(root);
+}
+
 #[derive(Default)]
 struct Writer {
     out: GeneratedXml,
@@ -64,6 +71,17 @@ impl Writer {
                 Child::Xml(xml) => self.ids.extend(ids_in(xml.text())),
             }
         }
+    }
+
+    fn assign_ids(&mut self, element: &mut Element) {
+        if let Some(wanted) = element.default_id.take()
+            && element.value("id").is_none()
+        {
+            let id = SpannedText::replaced(self.unique_id(&wanted), element.span);
+            element.set("id", element.span, id);
+            element.attributes.rotate_right(1);
+        }
+        element.elements_mut().for_each(|it| self.assign_ids(it));
     }
 
     fn write_element(&mut self, element: &Element, depth: usize) {
@@ -179,7 +197,7 @@ impl Writer {
 }
 
 /// Returns the ids in raw XML without parsing it. A false match is harmless, because it only reserves an id.
-fn ids_in(xml: &str) -> impl Iterator<Item = String> {
+pub(crate) fn ids_in(xml: &str) -> impl Iterator<Item = String> {
     let pieces = xml.split(" id=").skip(1);
     pieces.filter_map(|piece| {
         let quote = piece.chars().next()?;

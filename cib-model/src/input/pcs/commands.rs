@@ -3,7 +3,7 @@
 //! The commands are replayed in order on a [`State`], so a later command can change what an earlier one created. The
 //! rest of the cluster's configuration is unknown.
 
-mod call;
+pub(super) mod call;
 mod constraints;
 mod containers;
 mod defaults;
@@ -17,7 +17,7 @@ use call::Arguments;
 
 use super::detect::is_prompt;
 use super::state::State;
-use crate::input::draft::{Repairs, SpannedText};
+use crate::input::draft::{Element, Repairs, SpannedText};
 use crate::input::paste;
 use crate::text::hash::HashSet;
 use crate::text::{SourceFile, SyntaxError, quote_value};
@@ -66,6 +66,19 @@ pub(super) fn replay(source: &SourceFile, repairs: &mut Repairs) -> State {
         }
     }
     state
+}
+
+/// Applies one command to an existing `<configuration>`. Returns false if the command has an unknown form.
+pub(in crate::input) fn apply_to(
+    configuration: &mut Element,
+    call: &Arguments,
+) -> Result<bool, SyntaxError> {
+    let mut state = State::take_from(configuration);
+    let is_known = apply_command(call, &mut state);
+    let builder = &mut state.builder;
+    let error = builder.unread.drain(..).chain(builder.ignored.pop()).next();
+    state.put_into(configuration);
+    error.map_or(Ok(is_known), Err)
 }
 
 fn duplicate_create_error(id: &SpannedText) -> SyntaxError {

@@ -1,6 +1,7 @@
 //! The resources and constraints that pcs commands have created so far, which later commands can change.
 
 mod constraints;
+mod existing;
 mod merged;
 mod regroup;
 mod removed;
@@ -157,7 +158,12 @@ fn has_id(element: &Element, id: &str) -> bool {
 }
 
 /// Applies pairs to the element's first nvset with this tag, and creates the nvset if needed.
-pub(super) fn update_nvset(element: &mut Element, tag: &'static str, span: Span, pairs: &[Pair]) {
+pub(in crate::input) fn update_nvset(
+    element: &mut Element,
+    tag: &'static str,
+    span: Span,
+    pairs: &[Pair],
+) {
     let has_set = element.elements().any(|known| known.tag() == tag);
     if !has_set && pairs.iter().all(|(_, value)| value.is_empty()) {
         return;
@@ -172,10 +178,19 @@ pub(super) fn update_nvset(element: &mut Element, tag: &'static str, span: Span,
 }
 
 /// Applies pairs to an nvset, replacing those with the same names. An empty value removes the pair.
-pub(super) fn replace_pairs(set: &mut Element, pairs: &[Pair]) {
+pub(in crate::input) fn replace_pairs(set: &mut Element, pairs: &[Pair]) {
     let id = set.effective_id().to_owned();
     for pair in pairs {
         let (name, value) = pair;
+        // A pair of an existing configuration keeps its id and position.
+        let is_existing =
+            |it: &&mut Element| it.value("id").is_some() && it.text("name") == Some(name.text());
+        if !value.is_empty()
+            && let Some(known) = set.elements_mut().find(is_existing)
+        {
+            known.set("value", name.span(), value.clone());
+            continue;
+        }
         set.extract_if(|known| {
             let known = known.value("name").map(SpannedText::text);
             known == Some(name.text())

@@ -3,14 +3,14 @@
 use crate::input::draft::SpannedText;
 
 #[derive(Debug, Default)]
-pub(super) struct Arguments {
+pub(in crate::input) struct Arguments {
     /// The positional arguments.
-    pub(super) words: Vec<SpannedText>,
+    pub(in crate::input) words: Vec<SpannedText>,
     options: Vec<(String, Option<SpannedText>)>,
 }
 
 impl Arguments {
-    pub(super) fn new(words: &[SpannedText]) -> Self {
+    pub(in crate::input) fn new(words: &[SpannedText]) -> Self {
         const WITH_VALUE: [&str; 6] = [
             "-f",
             "--after",
@@ -40,11 +40,16 @@ impl Arguments {
         call
     }
 
-    pub(super) fn has(&self, option: &str) -> bool {
+    /// Returns the names of the options.
+    pub(in crate::input) fn options(&self) -> impl Iterator<Item = &str> {
+        self.options.iter().map(|(name, _)| name.as_str())
+    }
+
+    pub(in crate::input) fn has(&self, option: &str) -> bool {
         self.options.iter().any(|(known, _)| known == option)
     }
 
-    pub(super) fn value(&self, option: &str) -> Option<&SpannedText> {
+    pub(in crate::input) fn value(&self, option: &str) -> Option<&SpannedText> {
         let known = self.options.iter().find(|(known, _)| known == option);
         known.and_then(|(_, value)| value.as_ref())
     }

@@ -27,7 +27,8 @@ fn apply_options(verb: &SpannedText, pairs: &[Pair], state: &mut State) {
         let set = Element::new("cluster_property_set", verb.span());
         section.push(set.with_default_id("cib-bootstrap-options"));
     }
-    for set in section.elements_mut() {
+    let mut sets = section.elements_mut();
+    if let Some(set) = sets.find(|it| it.tag() == "cluster_property_set") {
         state::replace_pairs(set, pairs);
     }
 }

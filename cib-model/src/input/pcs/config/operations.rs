@@ -10,7 +10,7 @@ use crate::input::pcs::pairs::{self, Pair};
 use crate::text::Span;
 
 /// The attributes of `<op>`. Other names are parameters or meta-attributes, and pcs does not show which.
-const ATTRIBUTES: [&str; 9] = [
+pub(in crate::input) const ATTRIBUTES: [&str; 9] = [
     "description",
     "enabled",
     "interval",

@@ -1,0 +1,158 @@
+//! Applies a script of crm and pcs commands to an existing configuration.
+//!
+//! The readers for the lint are tolerant, because they do not know the rest of the cluster. Here the configuration is
+//! known, and a missed change would give a wrong result. So each command is applied to a copy, which is kept only if
+//! the command is understood completely and passes the [`integrity`] check. All other commands are reported.
+
+mod base;
+mod crm;
+mod edits;
+mod files;
+mod integrity;
+mod pcs;
+mod refusal;
+mod shell;
+#[cfg(test)]
+mod tests;
+mod tree;
+
+use files::Files;
+use refusal::{Outcome, refuse};
+use shell::{Kind, Statement};
+
+use super::calls::{self, Program};
+use super::detect::FileKind;
+use super::draft::{Element, SpannedText, values, writer};
+use crate::cib::Parsed;
+use crate::text::{Language, SourceFile, Span, SyntaxError};
+
+/// The result of a script.
+pub(super) struct Applied {
+    /// The `<cib>` or `<configuration>` element.
+    pub(super) root: Element,
+    pub(super) unread: Vec<SyntaxError>,
+    pub(super) statements: Vec<Span>,
+    pub(super) language: Language,
+}
+
+/// Applies a script. Returns `None` if the text is not a script.
+pub(super) fn apply(script: &SourceFile, base: &Parsed<'_>) -> Option<Applied> {
+    if script.content().starts_with('<') || FileKind::of(script).is_some() {
+        return None;
+    }
+    let text = script.text();
+    let start = text.len() - text.trim_start_matches('\u{feff}').len();
+    let all = SpannedText::verbatim(&text[start..], start);
+    let statements = shell::statements(&all);
+    let first = statements.iter().find_map(|it| match it.kind {
+        Kind::Call(program) => Some(program),
+        _ => None,
+    });
+    let is_shell = calls::is_script(all.text())
+        || statements.iter().any(Statement::names_a_tool)
+            && !statements.iter().any(Statement::is_output);
+    let crm_level = if is_shell {
+        None
+    } else {
+        Some(crm::level_of_file(&all)?)
+    };
+    let (root, configuration) = base::read(base);
+    let mut run = Run {
+        configuration: configuration
+            .clone()
+            .unwrap_or_else(|| Element::new("configuration", Span::NONE)),
+        files: Files::default(),
+        unread: Vec::new(),
+    };
+    if configuration.is_none() {
+        let span = statements.first().map_or(Span::new(0, 0), |it| it.span);
+        let problem = "the old configuration is only a fragment";
+        run.report(refuse(
+            span,
+            problem,
+            "use the whole output of `cibadmin --query`",
+        ));
+    } else if let Some(level) = crm_level {
+        crm::run_input(&all, level, &mut run);
+    } else {
+        statements.iter().for_each(|it| run.statement(it));
+    }
+    let outcome = run.files.finish();
+    run.report(outcome);
+    run.unread.sort_by_key(|error| error.span);
+    Some(Applied {
+        root: base::assemble(root, run.configuration),
+        unread: run.unread,
+        statements: statements.iter().map(|it| it.span).collect(),
+        language: match first {
+            Some(Program::Pcs) => Language::Pcs,
+            _ => Language::Crm,
+        },
+    })
+}
+
+/// The state of a script between two commands.
+struct Run {
+    configuration: Element,
+    files: Files,
+    unread: Vec<SyntaxError>,
+}
+
+impl Run {
+    fn statement(&mut self, statement: &Statement) {
+        let outcome = match &statement.kind {
+            Kind::Harmless => Ok(()),
+            Kind::Invalid(error) => Err(error.clone()),
+            Kind::Unknown => refuse(
+                statement.name_span(),
+                "it may change the configuration, and is not a plain call of `pcs` or `crm`",
+                "write the change as a `pcs` or `crm` command on its own line, or remove the line",
+            ),
+            Kind::Call(Program::Pcs) => pcs::run(statement, self),
+            Kind::Call(Program::Crm) => crm::run(statement, self),
+        };
+        self.report(outcome);
+    }
+
+    fn report(&mut self, outcome: Outcome) {
+        self.unread.extend(outcome.err());
+    }
+
+    /// Applies the edit of the command that has these words, or leaves the configuration unchanged.
+    fn change(
+        &mut self,
+        words: &[SpannedText],
+        is_conditional: bool,
+        edit: impl FnOnce(&mut Element) -> Outcome,
+    ) -> Outcome {
+        let span = refusal::command_span(words);
+        if is_conditional {
+            return refusal::conditional(span);
+        }
+        if let Some(word) = words.iter().find(|word| is_placeholder(word)) {
+            let problem = "it contains a variable or placeholder";
+            return refuse(word.span(), problem, "write the value itself");
+        }
+        let mut new = self.configuration.clone();
+        edit(&mut new)?;
+        writer::assign_ids(&mut new);
+        integrity::check(&self.configuration, &new, span)?;
+        self.configuration = new;
+        Ok(())
+    }
+}
+
+fn is_placeholder(word: &SpannedText) -> bool {
+    const CRM_KEYWORDS: [&str; 3] = ["$id", "$id-ref", "$role"];
+    let is_unknown =
+        |text: &str| values::is_unknown(text) || text.contains("$@") || text.contains("$*");
+    match word.split_once('=') {
+        Some((name, value)) => {
+            is_unknown(name.text()) && !CRM_KEYWORDS.contains(&name.text())
+                || is_unknown(value.text())
+                || value.text().starts_with("****")
+                || values::nvpair_value(&value).text() != value.text()
+        }
+        None => is_unknown(word.text()),
+    }
+}

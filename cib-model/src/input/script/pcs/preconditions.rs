@@ -1,0 +1,261 @@
+//! Checks what the pcs reader takes for granted: that the objects exist, and that it understands every argument.
+
+use crate::input::draft::{Element, SpannedText};
+use crate::input::pcs::{Arguments, OPERATION_ATTRIBUTES};
+use crate::input::script::refusal::{Outcome, USE_A_COPY, missing, refuse, unsupported};
+use crate::input::script::tree;
+use crate::text::{Span, quote_value};
+
+/// Checks a command. Returns whether pcs fails if the command changes nothing.
+pub(super) fn check(root: &Element, call: &Arguments, words: &[&str], span: Span) -> Outcome<bool> {
+    let all = &call.words;
+    match *words {
+        ["resource" | "stonith", ..] => return check_resource(root, call, &words[1..], span),
+        ["constraint", "delete" | "remove", ..] => {
+            exist(root, "constraints", "constraint", &all[2..])?
+        }
+        ["constraint", "location" | "rule", "delete" | "remove", ..] => {
+            exist(root, "constraints", "constraint", &all[3..])?;
+        }
+        ["constraint", _, "delete" | "remove", ..] => {}
+        ["constraint", ..] if !call.has("--force") => {
+            let is_cloned = |it: &&SpannedText| {
+                let parent = tree::parent(root, it.text());
+                let outer = parent.and_then(|it| tree::parent(root, it.effective_id()));
+                outer.or(parent).is_some_and(|it| it.tag() != "group")
+            };
+            if let Some(id) = all[2.min(all.len())..].iter().find(is_cloned) {
+                let problem = format!("{} is inside a clone or bundle", quote_value(id.text()));
+                return refuse(id.span(), &problem, "use the id of the clone or bundle");
+            }
+        }
+        ["tag", "delete" | "remove", ..] => exist(root, "tags", "tag", &all[2..])?,
+        ["tag", "update", _, ..] => exist(root, "tags", "tag", &all[2..3])?,
+        ["alert", "delete" | "remove", ..] => exist(root, "alerts", "alert", &all[2..])?,
+        ["alert", "update", _, ..] => exist(root, "alerts", "alert", &all[2..3])?,
+        ["alert", "recipient", verb, ..] if verb != "add" => return unsupported(span),
+        ["property", ..] => return Ok(false),
+        _ => {}
+    }
+    Ok(true)
+}
+
+/// Checks the words after `resource` or `stonith`.
+fn check_resource(root: &Element, call: &Arguments, words: &[&str], span: Span) -> Outcome<bool> {
+    let all = &call.words[1..];
+    let resources = |ids: &[SpannedText]| {
+        ids.iter()
+            .try_for_each(|id| tree::resource(root, id).map(drop))
+    };
+    match *words {
+        ["create", _, _, ..] => {
+            check_operations(&all[3..], false)?;
+            let after = |keyword: &str| {
+                let at = words[3..].iter().position(|it| *it == keyword);
+                call.value(&format!("--{keyword}"))
+                    .or_else(|| all.get(at? + 4))
+            };
+            check_group(
+                root,
+                after("group"),
+                after("before").or(after("after")),
+                &[],
+            )?;
+            if let Some(id) = after("bundle")
+                && tree::members(of_kind(root, id, "bundle")?).next().is_some()
+            {
+                return refuse(
+                    id.span(),
+                    "the bundle already has a resource",
+                    "delete that resource first",
+                );
+            }
+        }
+        ["update", _, ..] => {
+            let resource = tree::resource(root, &all[1])?;
+            if resource.tag() != "primitive" && (!tree::is_clone(resource) || words.contains(&"op"))
+            {
+                return missing("primitive", &all[1]);
+            }
+            return check_operations(&all[2..], false).map(|()| false);
+        }
+        ["meta" | "utilization", _, ..] => return resources(&all[1..2]).map(|()| false),
+        ["enable" | "disable" | "manage" | "unmanage", ..] => {
+            return resources(&all[1..]).map(|()| false);
+        }
+        ["delete" | "remove", ..] => {
+            for id in &all[1..] {
+                let resource = tree::resource(root, id)?;
+                if resource.text("type") == Some("remote")
+                    || tree::has_pair(resource, "meta_attributes", "remote-node")
+                {
+                    return refuse(
+                        id.span(),
+                        "it also removes a remote or guest node",
+                        USE_A_COPY,
+                    );
+                }
+            }
+        }
+        ["op", "add", _, name, ref options @ ..] => {
+            check_operations(&all[3..], true)?;
+            let role = options.iter().find_map(|it| it.strip_prefix("role="));
+            let has_level = options.iter().any(|it| it.starts_with("OCF_CHECK_LEVEL="));
+            let mut known = tree::section(of_kind(root, &all[2], "primitive")?, "operations");
+            if !call.has("--force")
+                && !has_level
+                && known.any(|it| it.text("name") == Some(name) && it.text("role") == role)
+            {
+                return refuse(
+                    all[3].span(),
+                    "the resource already has this operation",
+                    "use `pcs resource update`, or add `--force`",
+                );
+            }
+        }
+        ["op", "delete" | "remove", _, name, ref options @ ..] => {
+            // pcs requires all attributes of the operation, or none.
+            let is_match = |it: &Element| {
+                let own = it
+                    .attributes
+                    .iter()
+                    .filter(|it| !matches!(&*it.name, "id" | "name"));
+                let mut own = own.map(|it| format!("{}={}", it.name, it.value.text()));
+                it.text("name") == Some(name)
+                    && (options.is_empty() || own.all(|it| options.contains(&&*it)))
+            };
+            if !tree::section(of_kind(root, &all[2], "primitive")?, "operations").any(is_match) {
+                return missing("operation with exactly these attributes named", &all[3]);
+            }
+        }
+        ["defaults", ..] => return check_defaults(root, "rsc_defaults", &all[1..], span),
+        ["op", "defaults", ..] => return check_defaults(root, "op_defaults", &all[2..], span),
+        ["clone" | "promotable" | "unclone", _, ..] => resources(&all[1..2])?,
+        ["group", "add", _, ..] => {
+            all[3..]
+                .iter()
+                .try_for_each(|id| of_kind(root, id, "primitive").map(drop))?;
+            check_group(
+                root,
+                all.get(2),
+                call.value("--before").or(call.value("--after")),
+                &all[3..],
+            )?;
+        }
+        ["group", "delete" | "remove", _, ..] => check_members(root, &all[2], &all[3..])?,
+        ["ungroup", _, ..] => check_members(root, &all[1], &all[2..])?,
+        ["bundle", "update", _, ..] => {
+            of_kind(root, &all[2], "bundle")?;
+            if words.iter().any(|it| it.ends_with('=')) {
+                return unsupported(span);
+            }
+        }
+        ["level", "add", _, target, ..] if target.starts_with("node%") => return unsupported(span),
+        ["level", "delete" | "remove", _, _, ..] | ["level", "clear", _, ..]
+            if tree::section(root, "fencing-topology").any(|it| it.text("target").is_none()) =>
+        {
+            return refuse(
+                span,
+                "some levels have a pattern or attribute as their target",
+                USE_A_COPY,
+            );
+        }
+        ["level", "clear", ..] => return Ok(false),
+        _ => {}
+    }
+    Ok(true)
+}
+
+fn of_kind<'e>(root: &'e Element, id: &SpannedText, tag: &str) -> Outcome<&'e Element> {
+    match tree::resource(root, id) {
+        Ok(resource) if resource.tag() == tag => Ok(resource),
+        _ => missing(tag, id),
+    }
+}
+
+/// Checks that a section has elements with these ids. The id of a rule counts if its constraint has no other rule.
+fn exist(root: &Element, section: &'static str, kind: &str, ids: &[SpannedText]) -> Outcome {
+    for id in ids {
+        let has_id = |it: &Element| it.effective_id() == id.text();
+        let has_rule = |it: &Element| {
+            it.children.len() == 1 && it.elements().any(|it| it.tag() == "rule" && has_id(it))
+        };
+        if !tree::section(root, section).any(|it| has_id(it) || has_rule(it)) {
+            return missing(kind, id);
+        }
+    }
+    Ok(())
+}
+
+/// Checks the group that resources join, and the member next to which they go.
+fn check_group(
+    root: &Element,
+    group: Option<&SpannedText>,
+    neighbor: Option<&SpannedText>,
+    new: &[SpannedText],
+) -> Outcome {
+    match (group, neighbor) {
+        (Some(group), Some(neighbor)) if new.iter().all(|it| it.text() != neighbor.text()) => {
+            check_members(root, group, std::slice::from_ref(neighbor))
+        }
+        (_, Some(neighbor)) => unsupported(neighbor.span()),
+        (Some(group), None) if tree::resource(root, group).is_ok() => {
+            check_members(root, group, &[])
+        }
+        _ => Ok(()),
+    }
+}
+
+fn check_members(root: &Element, group: &SpannedText, ids: &[SpannedText]) -> Outcome {
+    let group = of_kind(root, group, "group")?;
+    let stranger = ids
+        .iter()
+        .find(|id| tree::members(group).all(|it| it.effective_id() != id.text()));
+    stranger.map_or(Ok(()), |id| missing("group member", id))
+}
+
+/// Refuses the operation options that the reader would drop.
+fn check_operations(words: &[SpannedText], mut is_operation: bool) -> Outcome {
+    for word in words {
+        match word.text().split_once('=') {
+            Some(("id" | "OCF_CHECK_LEVEL", _)) => {}
+            Some((name, _)) if is_operation && !OPERATION_ATTRIBUTES.contains(&name) => {
+                let problem = format!("operations have no option {}", quote_value(name));
+                return refuse(
+                    word.span(),
+                    &problem,
+                    "write parameters before `op`, and meta-attributes after `meta`",
+                );
+            }
+            None if word.text() == "op" => is_operation = true,
+            None if matches!(word.text(), "meta" | "clone" | "promotable" | "master") => {
+                is_operation = false
+            }
+            _ => {}
+        }
+    }
+    Ok(())
+}
+
+fn check_defaults(
+    root: &Element,
+    section: &'static str,
+    all: &[SpannedText],
+    span: Span,
+) -> Outcome<bool> {
+    let words: Vec<_> = all.iter().map(SpannedText::text).collect();
+    match words[..] {
+        ["set", "update", _, ..] => exist(root, section, "set of defaults", &all[2..3])?,
+        ["set", "delete" | "remove", ..] => exist(root, section, "set of defaults", &all[2..])?,
+        ["set", ..] => {}
+        _ if tree::section(root, section).count() > 1 => {
+            return refuse(
+                span,
+                "there are several sets of defaults",
+                "name the set: `defaults set update ID meta ...`",
+            );
+        }
+        _ => {}
+    }
+    Ok(false)
+}

@@ -1,0 +1,60 @@
+//! The errors for commands that cannot be applied. They quote ids, but never values, which may be secret.
+
+use crate::input::draft::SpannedText;
+use crate::text::{Span, SyntaxError, quote_value};
+
+pub(super) type Outcome<T = ()> = Result<T, SyntaxError>;
+
+/// The help for a command whose result only the real tool can compute.
+pub(super) const USE_A_COPY: &str = "run the commands on a copy of the CIB (`pcs -f FILE`, `CIB_file=FILE crm`), and compare that file";
+
+pub(super) fn refuse<T>(span: Span, problem: &str, help: &str) -> Outcome<T> {
+    Err(SyntaxError {
+        message: format!("cannot apply this command: {problem}"),
+        help: help.to_owned(),
+        span,
+    })
+}
+
+/// Returns the span of the first two words of a command.
+pub(super) fn command_span(words: &[SpannedText]) -> Span {
+    let mut start = SpannedText::default();
+    words.iter().take(2).for_each(|word| start.push(word));
+    start.span()
+}
+
+pub(super) fn unsupported<T>(span: Span) -> Outcome<T> {
+    refuse(
+        span,
+        "it is unknown or not supported in this form",
+        USE_A_COPY,
+    )
+}
+
+pub(super) fn conditional<T>(span: Span) -> Outcome<T> {
+    let problem = "it runs in a condition, loop or function";
+    refuse(
+        span,
+        problem,
+        "list the commands that will run, one on each line",
+    )
+}
+
+pub(super) fn acts_on_cluster<T>(span: Span) -> Outcome<T> {
+    let problem = "it acts on the running cluster, not on the configuration";
+    refuse(
+        span,
+        problem,
+        "remove the command from the script, and review it separately",
+    )
+}
+
+/// Reports an id that names no object of this kind: "resource", "member of the group".
+pub(super) fn missing<T>(kind: &str, id: &SpannedText) -> Outcome<T> {
+    let name = id.text().split('=').next().unwrap_or_default();
+    refuse(
+        id.span(),
+        &format!("there is no {kind} {}", quote_value(name)),
+        "correct the name, or check that the script is meant for this configuration",
+    )
+}
