@@ -101,7 +101,12 @@ struct Run {
 impl Run {
     fn statement(&mut self, statement: &Statement) {
         let outcome = match &statement.kind {
-            Kind::Harmless => Ok(()),
+            Kind::Harmless => match &statement.words[..] {
+                [name, .., from, to] if matches!(name.text(), "cp" | "mv") => {
+                    self.files.copy(from, to)
+                }
+                _ => Ok(()),
+            },
             Kind::Invalid(error) => Err(error.clone()),
             Kind::Unknown => refuse(
                 statement.name_span(),

@@ -67,6 +67,7 @@ pcs node attribute n1 rack=1
 pcs stonith level add 1 n1 fence
 ";
 
+/// `crm node standby` is left out, because it pings the node.
 const CRM: &str = "
 crm -F configure <<EOF
 primitive e ocf:pacemaker:Dummy params fake=5 \\
@@ -95,7 +96,6 @@ crm resource ban z n2
 crm resource ban z n1
 crm resource move z n2
 crm node attribute n1 set rack 1
-crm node standby n2
 ";
 
 /// Describes an element and its descendants without generated ids, empty sets, and the order of pairs and operations.

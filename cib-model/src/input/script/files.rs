@@ -37,6 +37,20 @@ impl Files {
         Ok(())
     }
 
+    /// Records `cp FROM TO`.
+    pub(super) fn copy(&mut self, from: &SpannedText, to: &SpannedText) -> Outcome {
+        let is_edited = |file: &SpannedText| {
+            self.edited
+                .as_ref()
+                .is_some_and(|it| it.text() == file.text())
+        };
+        if is_edited(to) || self.is_current(from) && !is_edited(from) {
+            return self.save(to);
+        }
+        self.current.retain(|it| it != to.text());
+        Ok(())
+    }
+
     /// Records a change to a file, or to the cluster if there is no file.
     pub(super) fn change(&mut self, file: Option<&SpannedText>, span: Span) -> Outcome {
         let edited = self.edited.as_ref().map(SpannedText::text);

@@ -166,10 +166,15 @@ fn classify(words: &[SpannedText], text: &str) -> Kind {
         .skip(1)
         .chain(text.split('`').skip(1).step_by(2));
     let has_change = substitutions.any(|inner| {
+        let inner = inner.split([')', '|']).next().unwrap_or_default();
+        let inner = inner.trim_start().trim_start_matches("sudo ");
         let (name, arguments) = inner.split_once(' ').unwrap_or((inner, ""));
-        let arguments = arguments.split([')', '|']).next().unwrap_or_default();
-        Program::from_name(name)
-            .is_some_and(|it| Effect::classify(it, arguments) != Effect::Nothing)
+        let writes = |(tool, options): &(&str, &str)| {
+            name == *tool && !arguments.split(' ').any(|it| contains(options, it))
+        };
+        QUERIES.iter().any(writes)
+            || Program::from_name(name)
+                .is_some_and(|it| Effect::classify(it, arguments) != Effect::Nothing)
     });
     if is_harmless && !has_change && !text.contains("CIB_shadow=") && !text.contains("CIB_file=") {
         Kind::Harmless

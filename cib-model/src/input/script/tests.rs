@@ -74,6 +74,7 @@ fn updated_pair_keeps_its_id_and_position() {
     for script in [
         "sudo pcs resource update a \\\n  fake='x y' >/dev/null 2>&1\n",
         "pcs cluster cib > \"$F\"\npcs -f \"$F\" resource update a fake=\"x y\"\npcs cluster cib-push \"$F\" --config\n",
+        "pcs cluster cib o\ncp o n\npcs -f n resource update a 'fake=x y'\npcs cluster cib-push n diff-against=o",
         "pcs -f cib.xml resource update a 'fake=x y'",
         "for i in 1; do echo $i; done\ncrm resource param a set fake 'x y'",
         "crm <<-'EOF'\nconfigure\nset a.fake \"x y\"\ncommit\nEOF\necho done",
@@ -162,6 +163,11 @@ fn reports_commands_that_cannot_be_applied() {
         ("#!/bin/sh\n$PCS node unstandby n1", "plain call"),
         ("#!/bin/sh\nx=$(pcs resource delete b)", "plain call"),
         ("cibadmin --delete --xml-text '<a/>'", "plain call"),
+        ("#!/bin/sh\nx=$(sudo cibadmin --erase)", "plain call"),
+        (
+            "pcs cluster cib f\ncp x f\npcs cluster cib-push f",
+            "unknown or outdated",
+        ),
         ("echo delete b | crm configure", "input of crm"),
         ("crm configure load update f", "not supported"),
         ("crm configure modgroup g remove g1", "empty"),

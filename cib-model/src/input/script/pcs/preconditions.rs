@@ -77,6 +77,7 @@ fn check_resource(root: &Element, call: &Arguments, words: &[&str], span: Span) 
             {
                 return missing("primitive", &all[1]);
             }
+            check_role_names(resource, &all[2..])?;
             return check_operations(&all[2..], false).map(|()| false);
         }
         ["meta" | "utilization", _, ..] => return resources(&all[1..2]).map(|()| false),
@@ -232,6 +233,24 @@ fn check_operations(words: &[SpannedText], mut is_operation: bool) -> Outcome {
                 is_operation = false
             }
             _ => {}
+        }
+    }
+    Ok(())
+}
+
+/// Refuses a role that the resource spells differently: pcs treats both names as equal, and the reader does not.
+fn check_role_names(resource: &Element, words: &[SpannedText]) -> Outcome {
+    for word in words {
+        let other = match word.text() {
+            "role=Promoted" => "Master",
+            "role=Master" => "Promoted",
+            "role=Unpromoted" => "Slave",
+            "role=Slave" => "Unpromoted",
+            _ => continue,
+        };
+        if tree::section(resource, "operations").any(|it| it.text("role") == Some(other)) {
+            let problem = "the resource uses another name for this role";
+            return refuse(word.span(), problem, &format!("write `role={other}`"));
         }
     }
     Ok(())
