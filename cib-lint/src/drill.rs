@@ -19,24 +19,32 @@
 //! ```
 
 mod build;
-mod describe;
+mod effect;
 mod files;
 #[cfg(feature = "html")]
 mod html;
 mod json;
+mod locations;
+mod outcome;
 mod query;
+mod sections;
 mod table;
 #[cfg(test)]
 mod tests;
 
 pub use build::scores::{NodeScores, Scores};
 pub use files::of_files;
+#[cfg(feature = "cli")]
+pub(crate) use files::quick_reports;
 #[cfg(feature = "html")]
 pub use html::html;
+#[cfg(feature = "html")]
+pub(crate) use html::verdict_and_table;
 pub use json::{json, json_with_record};
 pub use query::unknown::UnknownEvent;
 use serde::Serialize;
-pub use table::{event_table, scores_table, table};
+pub use table::scores::scores_table;
+pub use table::{event_table, table};
 
 /// The simulated reaction of a cluster to each failure.
 ///
@@ -280,18 +288,21 @@ impl DrillReport {
     pub fn gaps(&self) -> impl Iterator<Item = &str> {
         let start = self.start().map(std::slice::from_ref);
         let events = start.unwrap_or(&self.events).iter();
-        let stopped = events.flat_map(|event| {
+        let stopped = events.flat_map(move |event| {
             let stopped = event.assumed_outcome().placement.iter();
             let is_sure = |it| event.possible.iter().all(|end| end.placement.contains(it));
-            stopped.filter(move |it| it.node.is_none() && is_sure(*it))
+            stopped.filter(move |it| self.is_gap(it) && is_sure(*it))
         });
-        let names = stopped.map(|it| &*it.resource);
-        names.filter(|name| {
-            let mut services = self.services.iter();
-            let service = services.find(|it| it.resources.iter().any(|it| it == name));
-            let is_device = service.is_some_and(|it| it.is_fence_device);
-            !is_device && !self.disabled.iter().any(|it| it == name)
-        })
+        stopped.map(|it| &*it.resource)
+    }
+
+    /// Returns whether an instance is stopped, and neither disabled nor a fence device.
+    fn is_gap(&self, instance: &PlacedInstance) -> bool {
+        let name = &instance.resource;
+        let mut devices = self.services.iter().filter(|it| it.is_fence_device);
+        instance.node.is_none()
+            && !self.disabled.contains(name)
+            && !devices.any(|it| it.resources.contains(name))
     }
 }
 

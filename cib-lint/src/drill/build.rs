@@ -11,7 +11,6 @@ use cib_model::value::{Boolean, Scalar as _};
 use foldhash::HashMap;
 use stage::{EventSimulator, new_event, placement};
 
-use super::table::rows;
 use super::{DrillReport, EventKind, PlacedInstance, PlayedEvent, Service, UnknownEvent, query};
 use crate::linter::threads;
 
@@ -30,6 +29,20 @@ impl DrillReport {
         let mut report = report.play(cluster, &drill, &events);
         report.unstarted = report.explain_unstarted(cluster, &drill);
         Some(report)
+    }
+
+    /// Like [`new`](Self::new), but also returns `None` if the simulation would be slow. `clusters` reports share a
+    /// small fraction of the usual budget.
+    #[cfg(feature = "cli")]
+    pub(super) fn quick(cluster: &Cluster<'_>, clusters: usize) -> Option<Self> {
+        let report = Self::empty(cluster)?;
+        let nodes = report.nodes.len();
+        let instances = report.services.iter();
+        let instances =
+            instances.map(|it| it.resources.len() * if it.is_clone { nodes } else { 1 });
+        let events = 3 * nodes + instances.sum::<usize>();
+        let work = events.saturating_mul(event_cost(cluster, nodes));
+        (work <= MAX_WORK / 100 / clusters.max(1)).then(|| Self::new(cluster))?
     }
 
     /// Simulates the events that match a query such as `node web1 fails`.
@@ -145,7 +158,7 @@ impl DrillReport {
         let found = drill.found().unwrap_or_default();
         self.found = placement(&found, &redactor, &mut HashMap::default());
         let is_idle = self.found.iter().all(|it| it.node.is_none());
-        if is_idle || rows::is_same_placement(&self, &self.found, &self.running) {
+        if is_idle || self.is_same_placement(&self.found, &self.running) {
             self.found.clear();
         } else if self.running.is_empty() {
             let why = drill.placement_after(&Event::Now).err();

@@ -1,44 +1,59 @@
-//! The drill report as an HTML table.
+//! The drill report as HTML tables.
 
 use std::io::{self, Write};
 
 use maud::{Markup, html as markup};
 
 use super::DrillReport;
-use super::describe::members::legend;
-use super::table::rows::{self, Row};
-use super::table::{FAILURES_HEADING, assumptions_note, title};
+use super::sections::{Line, Overview, Section};
+use crate::text::html::inline_markup;
 use crate::text::terminal::Style;
 
 /// Writes the table and its heading as an HTML fragment. Colours only repeat information that is in the text.
 pub fn html(report: &DrillReport, out: &mut dyn Write) -> io::Result<()> {
-    let rows = rows::all(report);
+    let overview = Overview::new(report);
     let part = markup! {
-        h3 { (title(report)) }
-        (table(&rows.cluster_rows))
-        @if !rows.service_rows.is_empty() {
-            p { (FAILURES_HEADING) }
-            (table(&rows.service_rows))
-        }
-        @for sentence in legend(report, &rows) { p { (sentence) } }
-        p.place { (assumptions_note(report)) }
+        h3 { (overview.title) }
+        p { "Result: " (line(&overview.verdict)) }
+        (tables(&overview))
     };
     out.write_all(part.into_string().as_bytes())
 }
 
-fn table(rows: &[Row]) -> Markup {
+/// Returns the worst result as a phrase, and the tables without a heading.
+pub(crate) fn verdict_and_table(report: &DrillReport) -> (Markup, Markup) {
+    let overview = Overview::new(report);
+    (line(&overview.verdict), tables(&overview))
+}
+
+fn tables(overview: &Overview) -> Markup {
+    markup! {
+        @for section in &overview.sections { (table(section)) }
+        @for note in &overview.notes { p.place { (inline_markup(note)) } }
+    }
+}
+
+fn table(section: &Section) -> Markup {
     markup! {
         table {
-            @for row in rows {
+            @if let Some(heading) = &section.heading {
+                caption { span class=[section.severity.and_then(|it| css_class(it.style()))] { (heading) } }
+            }
+            @for row in &section.rows {
+                @let is_remark = row.label.is_empty();
                 tr {
-                    th scope="row" { (row.label) }
-                    td {
-                        @for (words, style) in &row.outcome { p class=[css_class(*style)] { (words) } }
+                    @if !is_remark { th scope="row" { (row.label) } }
+                    td colspan=[is_remark.then_some(2)] {
+                        @for it in &row.lines { p class=[it.is_nested.then_some("nested")] { (line(it)) } }
                     }
                 }
             }
         }
     }
+}
+
+fn line(line: &Line) -> Markup {
+    markup! { span class=[css_class(line.style)] { (inline_markup(&line.text)) } }
 }
 
 /// Returns the CSS class for a style: bad outcomes look like errors, and unknown ones like warnings.

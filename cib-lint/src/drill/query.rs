@@ -5,7 +5,6 @@ pub(super) mod unknown;
 
 use cib_model::drill::Event;
 
-use super::table::rows;
 use super::{DrillReport, EventKind, Service, UnknownEvent};
 use crate::text::phrases::short_list;
 
@@ -48,9 +47,9 @@ pub(super) fn matching_events<'v>(
     text: &str,
 ) -> Result<Vec<Event<'v>>, UnknownEvent> {
     let words: Vec<_> = text.split_whitespace().collect();
-    // These are row labels of the table.
+    // Both words mean the placement after the pending actions.
     if let [word] = words[..]
-        && ["now", rows::SOON].contains(&word)
+        && ["now", "soon"].contains(&word)
         && report.service(word).is_none()
     {
         return Ok(vec![Event::Now]);

@@ -1,9 +1,11 @@
 //! Tests the wording of the table, using handwritten placements.
 
-use super::table::rows;
+use super::sections::{Overview, Row};
 use super::{
-    DrillReport, EventKind, PlacedInstance, PlayedEvent, Reaction, RestartedInstance, Role, Service,
+    DrillReport, EventKind, NotFenced, PlacedInstance, PlayedEvent, Reaction, RestartedInstance,
+    Role, Service,
 };
+use crate::text::terminal::Style;
 
 /// Parses shorthand for a service: `db*` is a promotable clone, `dlm+` a clone, `!fence` a fence device, and
 /// `web=ip,site` a group.
@@ -117,16 +119,36 @@ fn report(nodes: &str, services: &str, running: &str, events: &[(&str, &str)]) -
     }
 }
 
-/// Returns all rows except the start, as `label: outcome`.
+fn row_text(row: &Row) -> String {
+    let lines: Vec<_> = row.lines.iter().map(|it| &*it.text).collect();
+    format!("{}: {}", row.label, lines.join(" / "))
+}
+
+/// Returns the rows of the events, as `label: effect / effect`.
 fn row_texts(report: &DrillReport) -> Vec<String> {
-    let rows = rows::all(report);
-    let rows = rows.cluster_rows.into_iter().chain(rows.service_rows);
-    let rows = rows.filter(|row| row.label != "start");
-    let line = |row: rows::Row| {
-        let outcome: Vec<_> = row.outcome.into_iter().map(|(text, _)| text).collect();
-        format!("{}: {}", row.label, outcome.join(" / "))
-    };
-    rows.map(line).collect()
+    let sections = Overview::new(report).sections;
+    let events = sections.iter().filter(|it| it.severity.is_some());
+    events.flat_map(|it| &it.rows).map(row_text).collect()
+}
+
+/// Returns the rows of the first placement.
+fn placement_texts(report: &DrillReport) -> Vec<String> {
+    Overview::new(report).sections[0]
+        .rows
+        .iter()
+        .map(row_text)
+        .collect()
+}
+
+fn headings(report: &DrillReport) -> Vec<String> {
+    let sections = Overview::new(report).sections.into_iter();
+    sections.filter_map(|it| it.heading).collect()
+}
+
+fn table_text(report: &DrillReport) -> String {
+    let mut out = Vec::new();
+    assert!(super::table(report, false, 200, &mut out).is_ok());
+    String::from_utf8_lossy(&out).into_owned()
 }
 
 /// Parses restarted instances from the shorthand for a placement.
@@ -160,10 +182,10 @@ fn describes_moves_and_promotions() {
     assert_eq!(
         row_texts(&report),
         [
-            "web1 fails: f1 fences it; db is promoted on web2; vip and shop move to web2",
+            "web1 fails: f1 fences web1 / db is promoted on web2 / vip and shop move to web2",
             "web2 fails: nothing moves",
             "any node returns: nothing moves",
-            "shop fails: it moves to web2 and takes db (promoted) and vip along: a takeover",
+            "shop fails: db is promoted on web2 / vip and shop move to web2",
         ]
     );
 }
@@ -178,17 +200,15 @@ fn describes_restarts_and_alternative_promotions() {
     let mut report = report("n1 n2 n3", "db* web=site mail", before, &events);
     report.events[0].alternatives = vec![("db".to_owned(), vec!["n2".to_owned(), "n3".to_owned()])];
     report.events[1].restarts = restarts("n1: mail site");
-    let rows = rows::all(&report).cluster_rows;
-    let start = rows[0].outcome.last().map(|(words, _)| &**words);
     assert_eq!(
-        start,
-        Some("db may be promoted on n2 or n3 instead (its agent chooses)")
+        placement_texts(&report)[2],
+        ": the agent may promote db on n2 or n3 instead"
     );
     assert_eq!(
         row_texts(&report),
         [
-            "n1 fails: db is promoted on n2; web and mail move to n2",
-            "mail fails: it STAYS DOWN: Pacemaker tries again and again, only there; web waits for it",
+            "mail fails: mail STAYS DOWN, retried only on its node / web waits for the failed resource",
+            "n1 fails: db is promoted on n2 / web and mail move to n2",
         ]
     );
 }
@@ -219,30 +239,27 @@ fn names_nodes_where_clone_restarts() {
     );
     assert_eq!(
         outcome(three, ("failure web n1", running), "n1: lock; n3: lock"),
-        "lock restarts on 2 nodes"
+        "lock restarts on n1 / lock restarts on n3"
     );
     let lost = ("fails n1", "n2: lock web db*; n3: lock db-");
     assert_eq!(
         outcome(three, lost, "n2: db"),
-        "db restarts on n2 and is promoted there; web moves to n2"
+        "db restarts and is promoted on n2 / web moves to n2"
     );
     let failure = ("failure db n1", "n1: lock web; n2: lock db*; n3: lock db-");
     assert_eq!(
         outcome(three, failure, "n2: db"),
-        "it stops there; it restarts on n2 and is promoted there"
+        "db stops on n1 / db restarts and is promoted on n2"
     );
     let along = ("failure db n1", "n1: lock; n2: lock web db*; n3: lock db-");
     assert_eq!(
         outcome(three, along, "n2: db"),
-        "it stops there; it restarts on n2 and is promoted there, and takes web along"
+        "db stops on n1 / db restarts and is promoted on n2 / web moves to n2"
     );
     let two = "n1: lock web; n2: lock";
     let mut report = report("n1 n2", "lock+ web", two, &[("returns n2", two)]);
     report.events[1].restarts = restarts("n1: lock");
-    assert_eq!(
-        row_texts(&report),
-        ["n2 returns: lock restarts on the other node"]
-    );
+    assert_eq!(row_texts(&report), ["n2 returns: lock restarts on n1"]);
 }
 
 #[test]
@@ -264,10 +281,9 @@ fn names_services_that_follow_a_failure() {
     assert_eq!(
         row_texts(&report),
         [
-            "vip fails: it moves to web2 and takes db (promoted) and shop along: a takeover",
-            "shop fails: it moves to web2 and takes db (promoted) and vip along: a takeover",
-            "db fails on web1: it stops there; its instance on web2 is promoted and takes vip and shop along",
-            "db fails on web2: it stops there; nothing moves",
+            "vip or shop fails: db is promoted on web2 / vip and shop move to web2",
+            "db fails on web1: db stops on web1 / db is promoted on web2 / vip and shop move to web2",
+            "db fails on web2: db stops on web2",
         ]
     );
 }
@@ -295,10 +311,10 @@ fn merges_failures_of_group_members() {
     assert_eq!(
         row_texts(&report),
         [
+            "log fails: log RUNS NOWHERE / the rest of web keeps running on n1",
+            "mail fails: mail RUNS NOWHERE",
             "ip or site fails: web moves to n2",
-            "log fails: it RUNS NOWHERE; the rest of the group stays on n1 (`--event` shows why)",
-            "mail fails: it RUNS NOWHERE",
-            "dlm fails on any node: it stops there; nothing moves",
+            "dlm fails on any node: dlm stops on that node",
         ]
     );
 }
@@ -314,9 +330,9 @@ fn reports_services_that_do_not_recover() {
     assert_eq!(
         row_texts(&report),
         [
-            "n1 fails: app RUNS NOWHERE; db is promoted NOWHERE",
+            "n1 fails: app RUNS NOWHERE / db IS PROMOTED NOWHERE",
+            "n1 returns: app STILL RUNS NOWHERE / db does not start on n1 again",
             "n2 fails: not known, because the scores of `db` are set by its agent",
-            "n1 returns: app still RUNS NOWHERE; db does not start there again",
         ]
     );
 }
@@ -333,8 +349,8 @@ fn explains_failure_that_moves_nothing() {
     assert_eq!(
         row_texts(&report),
         [
-            "a or c fails: NOT NOTICED: it has no monitor",
-            "b fails: Pacemaker leaves it as it is (`on-fail`)",
+            "a or c fails: NOT NOTICED: no monitor",
+            "b fails: NOT RESTARTED: `on-fail` prevents it",
             "d fails: nothing moves",
         ]
     );
@@ -349,24 +365,11 @@ fn lists_services_affected_by_alternative_promotion() {
         &[],
     );
     report.events[0].alternatives = vec![("db".to_owned(), vec!["n2".to_owned()])];
-    let last = |report: &DrillReport| {
-        let start = rows::all(report).cluster_rows.remove(0);
-        start
-            .outcome
-            .last()
-            .map(|(words, _)| words.clone())
-            .unwrap()
-    };
-    assert_eq!(
-        last(&report),
-        "db may be promoted on n2 instead (its agent chooses)"
-    );
+    let last = |report: &DrillReport| placement_texts(report).pop().unwrap();
+    assert_eq!(last(&report), ": the agent may promote db on n2 instead");
     let stranded = ["ip", "site", "app"].map(str::to_owned).to_vec();
     report.events[0].stranded = vec![("db".to_owned(), stranded)];
-    assert_eq!(
-        last(&report),
-        "db may be promoted on n2 instead (its agent chooses); then web and app RUN NOWHERE"
-    );
+    assert_eq!(last(&report), ": then web and app would run nowhere");
     report.events[0].rescued = vec![("db".to_owned(), vec!["files".to_owned()])];
     report.events[0].stranded.clear();
     report.services.push(Service {
@@ -374,10 +377,7 @@ fn lists_services_affected_by_alternative_promotion() {
         resources: vec!["files".to_owned()],
         ..report.services[0].clone()
     });
-    assert_eq!(
-        last(&report),
-        "db may be promoted on n2 instead (its agent chooses); then files runs"
-    );
+    assert_eq!(last(&report), ": then files would run");
 }
 
 #[test]
@@ -387,7 +387,7 @@ fn mentions_forced_standby_first() {
     report.events[1].reaction = Reaction::Standby;
     assert_eq!(
         row_texts(&report),
-        ["a fails: its node GOES INTO STANDBY; a moves to n2 and takes b along"]
+        ["a fails: n1 goes into standby (`on-fail`) / a and b move to n2"]
     );
 }
 
@@ -404,8 +404,8 @@ fn mentions_skipped_restart_first() {
     assert_eq!(
         row_texts(&report),
         [
-            "lock fails on n1: one failure is enough, no restart is tried: it STOPS ON BOTH NODES and does not start again",
-            "f fails: it moves to n2; a moves to n2 although it could stay (no stickiness)",
+            "lock fails on n1: Pacemaker does not try a restart first / lock STOPS ON ALL NODES",
+            "f fails: f moves to n2 / a moves to n2 (no stickiness)",
         ]
     );
     // A fence device that moves alone gets no row.
@@ -418,12 +418,16 @@ fn shows_current_and_pending_placement() {
     let mut report = report("n1 n2", "a", "n1: a", &[("fails n1", "n2: a")]);
     assert_eq!(row_texts(&report), ["n1 fails: a moves to n2"]);
     report.found = placement("n2: a");
-    let rows = row_texts(&report);
+    assert_eq!(placement_texts(&report), ["n1: nothing", "n2: a"]);
     assert_eq!(
-        rows[..2],
-        ["now: n1: nothing / n2: a", "soon: n1: a / n2: nothing"]
+        headings(&report),
+        [
+            "Placement now",
+            "Placement after the pending actions",
+            "Handled by the cluster",
+            "Placement after a cold start"
+        ]
     );
-    assert!(super::table::assumptions_note(&report).contains("from the row `soon`"));
 }
 
 #[test]
@@ -434,8 +438,7 @@ fn start_row_lists_services_by_node() {
         "n1: db* dlm ip site f; n2: db- dlm; n3: db- dlm app; -: mail",
         &[],
     );
-    let rows = rows::all(&report).cluster_rows;
-    let lines: Vec<_> = rows[0].outcome.iter().map(|(text, _)| &**text).collect();
+    let lines = placement_texts(&report);
     assert_eq!(
         lines,
         [
@@ -449,53 +452,123 @@ fn start_row_lists_services_by_node() {
 }
 
 #[test]
-fn counts_many_moves_from_unaffected_nodes() {
-    let many = "a1 a2 a3 a4 a5 a6 a7";
-    let events = [
-        ("fails n1", format!("n2: {many} b1 b2 b3 b4 b5 b6")),
-        ("fails n3", format!("n1: {many}; n2: b1 b2 b3 b4 b5 b6")),
-        (
-            "failure a1 n1",
-            "n2: a1 b1; n1: a2 a3 a4 a5 a6 a7; n3: b2 b3 b4 b5 b6".to_owned(),
-        ),
-    ];
-    let events = events.each_ref().map(|(event, after)| (*event, &**after));
-    let services = format!("{many} b1 b2 b3 b4 b5 b6");
-    let running = format!("n1: {many}; n3: b1 b2 b3 b4 b5 b6");
-    let report = report("n1 n2 n3", &services, &running, &events);
+fn merges_many_colocated_services_into_one_row() {
+    let events = ["a", "b", "c", "d", "e", "f", "g"].map(|it| format!("failure {it} n1"));
+    let events: Vec<_> = events
+        .iter()
+        .map(|it| (&**it, "n2: a b c d e f g"))
+        .collect();
     assert_eq!(
-        row_texts(&report),
-        [
-            "n1 fails: all 7 services move to n2; 6 services on other nodes move too",
-            "n3 fails: b1, b2, b3, b4, b5 and b6 move to n2",
-            "a1 fails: it moves to n2; b1 moves to n2",
-        ]
-    );
-    let mut report = report;
-    for event in &mut report.events[1..] {
-        event.unforced = ["b1", "b2", "b3", "b4", "b5", "b6"]
-            .map(str::to_owned)
-            .into();
-    }
-    assert_eq!(
-        row_texts(&report)[..1],
-        [
-            "n1 fails: all 7 services move to n2; 6 services on other nodes move too although they could stay (no stickiness)"
-        ]
-    );
-    assert_eq!(
-        row_texts(&report)[2..],
-        ["a1 fails: it moves to n2; b1 moves to n2 although it could stay (no stickiness)"]
+        row_texts(&report(
+            "n1 n2",
+            "a b c d e f g",
+            "n1: a b c d e f g",
+            &events
+        )),
+        ["a, b, c, d, e, f or g fails: a, b, c, d, e and 2 more move to n2"]
     );
 }
 
 #[test]
-fn merges_many_colocated_services_into_one_row() {
-    let events = ["a", "b", "c", "d", "e", "f"].map(|it| format!("failure {it} n1"));
-    let events: Vec<_> = events.iter().map(|it| (&**it, "n2: a b c d e f")).collect();
-    let rows = row_texts(&report("n1 n2", "a b c d e f", "n1: a b c d e f", &events));
-    assert!(
-        matches!(&rows[..], [row] if row.ends_with("all 6 move to n2")),
-        "{rows:?}"
+fn sorts_events_by_severity() {
+    let events = [
+        ("fails n1", "n2: a b c"),
+        ("failure a n1", "?it depends"),
+        ("failure b n1", "n1: a b c"),
+        ("failure c n1", "n1: a b; -: c"),
+    ];
+    let mut report = report("n1 n2", "a b c", "n1: a b c", &events);
+    report.events[3].reaction = Reaction::LeftAlone;
+    assert_eq!(
+        headings(&report)[1..],
+        ["Outages", "Risks", "Not known", "Handled by the cluster"]
     );
+    assert!(table_text(&report).contains("Result: an outage in 1 of 4 events\n"));
+}
+
+#[test]
+fn possible_outage_is_only_unknown() {
+    let running = "n1: db* a; n2: db-";
+    let results = [("fails n1", "n2: db* a"), ("fails n1", "n2: db*; -: a")];
+    let mut possible = report("n1 n2", "db* a", running, &results)
+        .events
+        .split_off(1);
+    possible[1].condition = Some("high scores".to_owned());
+    let mut report = report("n1 n2", "db* a", running, &[("fails n1", "?scores decide")]);
+    report.events[1].possible = possible;
+    assert_eq!(headings(&report)[1..], ["Not known"]);
+    assert_eq!(
+        row_texts(&report),
+        [
+            "n1 fails: db is promoted on n2 / not known, because scores decide / with low scores: / a moves to n2 / with high scores: / a runs nowhere"
+        ]
+    );
+    let mut lines = Overview::new(&report)
+        .sections
+        .remove(1)
+        .rows
+        .remove(0)
+        .lines
+        .into_iter();
+    assert!(lines.all(|it| it.style != Style::Bad));
+}
+
+#[test]
+fn unfenceable_node_blocks_the_failover() {
+    let events = [("fails n1", "n2: a"), ("fails n2", "n1: a")];
+    let mut report = report("n1 n2", "a", "n1: a", &events);
+    for event in &mut report.events[1..] {
+        event.not_fenced = Some(NotFenced::Impossible);
+    }
+    assert_eq!(headings(&report)[1..], ["Outages", "Risks"]);
+    assert_eq!(
+        row_texts(&report)[0],
+        "n1 fails: n1 CANNOT BE FENCED / Pacemaker waits until you confirm it is off / then a moves to n2"
+    );
+}
+
+#[test]
+fn notes_mention_only_what_occurs() {
+    let mut report = report("n1 n2", "a", "n1: a", &[("fails n1", "n2: a")]);
+    let notes = Overview::new(&report).notes;
+    assert_eq!(notes[0], "Assumed: the cluster keeps quorum.");
+    assert_eq!(notes.len(), 2);
+    report.events[1].unforced = vec!["a".to_owned()];
+    assert!(Overview::new(&report).notes[1].contains("resource-stickiness"));
+}
+
+#[test]
+fn long_names_fit_and_stay_whole() {
+    let long = "a-long-resource-name.".repeat(3)[..57].to_owned();
+    let (failure, after) = (format!("failure {long} n1"), format!("n2: {long}"));
+    let events = [("fails a-node-with-a-name", &*after), (&*failure, &*after)];
+    let table = table_text(&report("n1 n2", &long, &format!("n1: {long}"), &events));
+    assert_eq!(table.matches(&long).count(), 4, "{table}");
+    assert!(table.lines().all(|it| it.len() <= 80), "{table}");
+}
+
+#[test]
+fn summarizes_large_cluster_but_names_its_outage() {
+    let names: Vec<_> = (0..100).map(|at| format!("r{at}")).collect();
+    let all = names.join(" ");
+    let events = names.iter().map(|name| {
+        let others = names.iter().filter(|it| *it != name).map(String::as_str);
+        let node = if name == "r70" { "-" } else { "n2" };
+        let after = format!(
+            "n1: {}; {node}: {name}",
+            others.collect::<Vec<_>>().join(" ")
+        );
+        (format!("failure {name} n1"), after)
+    });
+    let events: Vec<_> = events.collect();
+    let events: Vec<_> = events.iter().map(|it| (&*it.0, &*it.1)).collect();
+    let report = report("n1 n2", &all, &format!("n1: {all}"), &events);
+    assert_eq!(
+        row_texts(&report),
+        [
+            "r70 fails: r70 RUNS NOWHERE",
+            "99 resource failures: 1 resource moves to n2"
+        ]
+    );
+    assert!(table_text(&report).contains("--event 'r70 fails'"));
 }

@@ -85,52 +85,15 @@ pub(crate) fn wrap_unbroken<'t>(words: impl Iterator<Item = &'t str>, width: usi
     fill(&words.map(Word::new).collect::<Vec<_>>(), width)
 }
 
-/// Wraps a text to `width` characters, breaking words only if they are longer than a line.
-pub(crate) fn wrap(text: &str, width: usize) -> Vec<String> {
-    let mut words = Vec::new();
-    for mut word in text.trim_start_matches(' ').split(' ') {
-        while let (text, rest) = word.split_at(breaking_point(word, width))
-            && !rest.is_empty()
-        {
-            // Giving the fragment the full width puts it on its own line.
-            words.push(Word { text, width });
-            word = rest;
-        }
-        words.push(Word::new(word));
-    }
-    let mut lines = fill(&words, width);
-    // A line break replaces a whole run of spaces.
-    for line in &mut lines {
-        *line = line.trim_start_matches(' ').to_owned();
-    }
-    if lines.len() > 1 {
-        lines.retain(|line| !line.is_empty());
-    }
-    lines
-}
-
-/// Returns where to break a word that is longer than a line: after punctuation, if there is any in the second half of
-/// the line.
-fn breaking_point(word: &str, width: usize) -> usize {
-    let Some((end, _)) = word.char_indices().nth(width) else {
-        return word.len();
-    };
-    let part = &word[..end];
-    let behind_sign = part.rfind(['.', '-', '/', '_', ':']).map(|at| at + 1);
-    behind_sign.filter(|at| *at > end / 2).unwrap_or(end)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn wraps_between_words_and_breaks_long_words() {
-        assert_eq!(wrap("", 5), [""]);
+    fn wraps_only_between_words() {
+        let wrap = |text: &str, width| wrap_unbroken(text.split(' '), width);
         assert_eq!(wrap("one two three", 7), ["one two", "three"]);
-        assert_eq!(wrap("one abcdefghij k", 5), ["one", "abcde", "fghij", "k"]);
-        assert_eq!(wrap("one  two", 3), ["one", "two"]);
         assert_eq!(wrap("äöüß é", 4), ["äöüß", "é"]);
-        assert_eq!(wrap("node1.example.com", 10), ["node1.", "example.", "com"]);
+        assert_eq!(wrap("a node1.example.com", 10), ["a", "node1.example.com"]);
     }
 }

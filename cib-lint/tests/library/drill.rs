@@ -53,6 +53,11 @@ fn stderr(output: &Output) -> String {
     String::from_utf8(output.stderr.clone()).unwrap()
 }
 
+/// Joins the lines of a table, with single spaces between the words.
+fn one_line(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
 fn is_updating() -> bool {
     std::env::var_os("UPDATE").is_some_and(|value| value == "1")
 }
@@ -135,11 +140,10 @@ fn html_table_matches_text_output() {
     let mut html = Vec::new();
     drill::html(reports[0].as_ref().unwrap(), &mut html).unwrap();
     let html = String::from_utf8(html).unwrap();
-    let words = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
-    let output = words(&stdout(&run(&[EXAMPLE])));
+    let output = one_line(&stdout(&run(&[EXAMPLE])));
     let mut texts = html.split('<').filter_map(|tag| tag.split_once('>'));
     assert!(texts.clone().count() > 30, "{html}");
-    let missing = texts.find(|(_, text)| !output.contains(&words(text)));
+    let missing = texts.find(|(_, text)| !output.contains(&one_line(text)));
     assert_eq!(missing, None, "{output}");
 }
 
@@ -196,23 +200,23 @@ fn failure_is_detected_only_by_matching_role_monitor() {
         );
         let table = stdout(&run_drill_on(&cluster(&resources, ""), &[]));
         let row = format!("db fails on {node}");
-        let row = table.lines().find_map(|it| it.strip_prefix(&row));
+        let row = table.lines().find_map(|it| it.trim().strip_prefix(&row));
         row.unwrap_or_default().trim().to_owned()
     };
     let ordinary = r#"<op id="o1" name="monitor" interval="10s"/>"#;
     let promoted = r#"<op id="o2" name="monitor" interval="11s" role="Promoted"/>"#;
     assert_eq!(
         follows(ordinary, "n1"),
-        "NOT NOTICED: its promoted instance has no monitor"
+        "NOT NOTICED: no monitor for the promoted role"
     );
-    assert_eq!(follows(ordinary, "n2"), "it stops there; nothing moves");
+    assert_eq!(follows(ordinary, "n2"), "db stops on n2");
     assert_eq!(
         follows(promoted, "n2"),
-        "NOT NOTICED: only its promoted instance has a monitor"
+        "NOT NOTICED: no monitor for the unpromoted role"
     );
     assert_eq!(
         follows(&[ordinary, promoted].concat(), "n1"),
-        "it stops there; its instance on n2 is promoted"
+        "db stops on n1"
     );
 }
 
@@ -247,7 +251,7 @@ fn service_running_nowhere_exits_1() {
     let output = run_drill_on(&cluster(service, &(ban("n1") + &ban("n2"))), &[]);
     assert_eq!(output.status.code(), Some(1));
     assert!(
-        stdout(&output).contains("RUNS NOWHERE: a\n"),
+        stdout(&output).contains("RUNS NOWHERE  a\n"),
         "{}",
         stdout(&output)
     );
@@ -350,21 +354,30 @@ fn status_section_gives_current_placement() {
     let text = text.replace("</cib>", &status);
     let output = stdout(&run_drill_on(&text, &[]));
     let rows = "
-now               n1: nothing
-                  n2: a
-start             n1: a
-                  n2: nothing
-n1 fails          it is NOT FENCED; nothing moves
-n2 fails          it is NOT FENCED; a moves to n1
-any node returns  nothing moves
+Placement now
+  n1  nothing
+  n2  a
 
-If a service fails and cannot start again on the same node:
+Risks
+  n1 fails          n1 is NOT FENCED: fencing is disabled
+                    nothing moves
+  n2 fails          n2 is NOT FENCED: fencing is disabled
+                    a moves to n1
 
-a fails           it moves to n1
+Handled by the cluster
+  any node returns  nothing moves
+  a fails           a moves to n1
+
+Placement after a cold start
+  n1  a
+  n2  nothing
 ";
     assert!(output.contains(rows), "{output}");
     let now = stdout(&run_drill_on(&text, &["--event", "now", "--why", "a"]));
-    assert!(now.starts_with("now  n1: nothing\n     n2: a\n"), "{now}");
+    assert!(
+        now.starts_with("Placement now\n  n1  nothing\n  n2  a\n"),
+        "{now}"
+    );
 
     // The stop failed, and the cluster has not reacted yet.
     let failed = r#"<lrm_rsc_op id="a_last_failure_0" operation_key="a_stop_0" operation="stop" call-id="10" rc-code="1"
@@ -374,7 +387,7 @@ a fails           it moves to n1
         "not known, because `a` has failed on `n2`, and the cluster is not done with that";
     let output = stdout(&run_drill_on(&text, &[]));
     assert!(
-        output.contains(&format!("\nnow    {because}\n")),
+        one_line(&output).contains(&format!("Placement now {because}")),
         "{output}"
     );
     assert!(!output.contains("n1 fails"), "{output}");
@@ -417,18 +430,43 @@ fn every_table_label_is_a_valid_event() {
     }
 }
 
-/// Returns the event labels in the first column of both tables.
+/// Returns the labels in the first column of the event sections.
 fn labels(table: &str) -> Vec<String> {
-    let part = |at| row_labels(table.split("\n\n").nth(at).unwrap());
-    [part(1), part(3)].concat()
-}
-
-fn row_labels(rows: &str) -> Vec<String> {
-    let labels = rows.lines().filter_map(|row| row.split("  ").next());
+    let headings = ["Outages", "Risks", "Not known", "Handled"];
+    let sections = table.split("\n\n");
+    let sections = sections.filter(|it| headings.iter().any(|heading| it.starts_with(heading)));
+    let labels = sections
+        .flat_map(str::lines)
+        .filter_map(|row| row.strip_prefix("  ")?.split("  ").next());
     labels
         .filter(|it| !it.is_empty())
         .map(str::to_owned)
         .collect()
+}
+
+#[test]
+fn accepts_the_labels_of_earlier_versions() {
+    for word in ["start", "now", "soon"] {
+        let output = run(&["--event", word, EXAMPLE]);
+        assert!(
+            stdout(&output).starts_with("Placement "),
+            "{}",
+            stderr(&output)
+        );
+    }
+}
+
+#[test]
+fn limits_the_scores_of_one_event() {
+    let resources =
+        (0..30).map(|at| format!(r#"<primitive id="r{at}" class="systemd" type="a"/>"#));
+    let text = cluster(&resources.collect::<Vec<_>>().concat(), "");
+    let output = stdout(&run_drill_on(&text, &["--event", "n1 fails"]));
+    assert_eq!(output.matches(" runs on n2\n").count(), 10, "{output}");
+    assert!(
+        output.contains("the scores of 5 more resources"),
+        "{output}"
+    );
 }
 
 /// As in `crm_simulate`, a new instance of `lock` does not affect `a`, but restarts all instances of `b` unless they
@@ -446,10 +484,7 @@ fn non_interleaved_clone_restarts_for_new_instance() {
         )
     };
     let orders = r#"<rsc_order id="x" first="lock-clone" then="a"/><rsc_order id="y" first="lock-clone" then="b-clone"/>"#;
-    for (interleave, follows) in [
-        (false, "b restarts on the other node"),
-        (true, "nothing moves"),
-    ] {
+    for (interleave, follows) in [(false, "b restarts on n1"), (true, "nothing moves")] {
         let resources = clone("lock", interleave) + &dummy("a") + &clone("b", interleave);
         let text = cluster(&resources, orders).replace(
             "</configuration>",
@@ -470,14 +505,16 @@ fn reports_node_that_is_not_fenced() {
     );
     let disabled = stdout(&run_drill_on(&text, &["--event", "n1 fails"]));
     assert!(
-        disabled.starts_with("n1 fails  it is NOT FENCED; a moves to n2\n"),
+        disabled.starts_with(
+            "n1 fails  n1 is NOT FENCED: fencing is disabled\n          a moves to n2\n"
+        ),
         "{disabled}"
     );
     let enabled = run_drill_on(&text.replace("\"false\"", "\"true\""), &[]);
     assert_eq!(enabled.status.code(), Some(1));
     let enabled = stdout(&enabled);
     assert!(
-        enabled.contains("the reason: fencing is enabled, but there is no fence device\n"),
+        enabled.contains("  fencing is enabled, but there is no fence device\n"),
         "{enabled}"
     );
     assert!(!enabled.contains("n1 fails"), "{enabled}");
@@ -519,7 +556,11 @@ fn handles_constraint_loops_and_schema_errors() {
             "{}",
             stderr(&output)
         );
-        assert!(stdout(&output).contains("\nstart "), "{}", stdout(&output));
+        assert!(
+            stdout(&output).contains("\nPlacement after a cold start\n"),
+            "{}",
+            stdout(&output)
+        );
     }
 }
 
@@ -559,7 +600,7 @@ Cluster Properties:
 <rsc_location id="db-n1" rsc="db" node="n1" score="100"/>"#,
     );
     let wanted = stdout(&run_drill_on(&xml, &[]));
-    assert!(wanted.contains("; db and vip move to n2\n"), "{wanted}");
+    assert!(wanted.contains("  db and vip move to n2\n"), "{wanted}");
     for text in [crm, pcs] {
         let output = run_drill_on(text, &[]);
         assert_eq!(stdout(&output), wanted, "{}", stderr(&output));

@@ -44,16 +44,15 @@ fn successor_of_promoted_instance_is_unknown() {
 fn table_lists_each_possible_result() {
     let table = stdout(&run_drill_on(&three_nodes(), &[]));
     let words = table.split_whitespace().collect::<Vec<_>>().join(" ");
-    let result =
-        |node| format!("- report RUNS NOWHERE; db is promoted on {node}; ip moves to {node}");
+    let result = |node| format!("db is promoted on {node} and ip moves to {node}");
     let row = format!(
-        "possible results ({REASON}): {} {}",
+        "report RUNS NOWHERE {REASON} either {} or {}",
         result("n2"),
         result("n3")
     );
     assert!(words.contains(&row), "{table}");
     // This is true wherever `db` was promoted in the meantime.
-    assert!(words.contains("n1 returns report starts there"), "{table}");
+    assert!(words.contains("n1 returns report starts on n1"), "{table}");
 }
 
 #[test]
@@ -67,7 +66,7 @@ fn table_and_why_use_default_drbd_scores() {
     let file = "tests/fixtures/healthy/postgresql-drbd.xml";
     let explanation = stdout(&run(&["--event", "fs_pg fails", file]));
     assert!(
-        explanation.contains("fs_pg fails  it moves to birch"),
+        explanation.contains("fs_pg, ip_pg and pg move to birch"),
         "{explanation}"
     );
     assert!(explanation.contains("fs_pg runs on birch"), "{explanation}");

@@ -57,7 +57,7 @@ fn unmanaged_resource_is_not_restarted() {
         let cib = with_running_status(&cluster(&service(meta), ""));
         let table = stdout(&run_drill_on(&cib, &[]));
         assert!(
-            table.contains(words) && !table.contains("again and again"),
+            table.contains(words) && !table.contains("STAYS DOWN"),
             "{table}"
         );
         assert!(!stdout(&run_drill_on(&cib, &["--format", "json"])).contains("restarts"));
@@ -76,11 +76,11 @@ fn cluster_that_never_settles_is_not_an_outage() {
     let output = run_drill_on(&cib, &[]);
     let table = stdout(&output);
     assert!(
-        table.contains("soon   not known, because the cluster never settles"),
+        table.contains("pending actions\n  not known, because the cluster never settles"),
         "{table}"
     );
     assert!(
-        table.contains("`db`") && !table.contains("RUNS NOWHERE: g"),
+        table.contains("`db`") && !table.contains("RUNS NOWHERE  g"),
         "{table}"
     );
     assert_eq!(output.status.code(), Some(0));

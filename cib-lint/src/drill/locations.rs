@@ -1,31 +1,31 @@
 //! Indexes a placement by primitive.
 
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 
-use crate::drill::{PlacedInstance, PlayedEvent, Role, Service};
+use super::{DrillReport, EventKind, PlacedInstance, PlayedEvent, Role, Service};
 
 /// A node, and the role of the instance on it.
-pub(in crate::drill) type Location<'r> = (&'r str, Role);
+pub(super) type Location<'r> = (&'r str, Role);
 
 /// The nodes and roles of each running primitive.
 #[derive(Debug, Default)]
-pub(in crate::drill) struct Locations<'r> {
+pub(super) struct Locations<'r> {
     by_resource: HashMap<&'r str, Vec<Location<'r>>>,
 }
 
 /// The primitives of one service that have the same locations both before and after an event.
 #[derive(Debug)]
-pub(in crate::drill) struct ServicePart<'r> {
-    pub(in crate::drill) service: &'r Service,
+pub(super) struct ServicePart<'l, 'r> {
+    pub(super) service: &'r Service,
     /// The name of the service, or the names of these primitives if the service is split.
-    pub(in crate::drill) names: Vec<&'r str>,
-    pub(in crate::drill) resources: Vec<&'r str>,
-    pub(in crate::drill) before: &'r [Location<'r>],
-    pub(in crate::drill) after: &'r [Location<'r>],
+    pub(super) names: Vec<&'r str>,
+    pub(super) resources: Vec<&'r str>,
+    pub(super) before: &'l [Location<'r>],
+    pub(super) after: &'l [Location<'r>],
 }
 
 impl<'r> Locations<'r> {
-    pub(in crate::drill) fn new(placement: &'r [PlacedInstance]) -> Self {
+    pub(super) fn new(placement: &'r [PlacedInstance]) -> Self {
         let mut by_resource: HashMap<&str, Vec<Location<'_>>> = HashMap::default();
         for instance in placement {
             if let Some(node) = &instance.node {
@@ -41,23 +41,31 @@ impl<'r> Locations<'r> {
     }
 
     /// Returns the locations of a primitive, sorted by node name.
-    pub(in crate::drill) fn get(&self, resource: &str) -> &[Location<'r>] {
+    pub(super) fn get(&self, resource: &str) -> &[Location<'r>] {
         self.by_resource.get(resource).map_or(&[], Vec::as_slice)
     }
 
     /// Returns whether a primitive runs on a node.
-    pub(in crate::drill) fn runs_on(&self, resource: &str, node: &str) -> bool {
+    pub(super) fn runs_on(&self, resource: &str, node: &str) -> bool {
         self.get(resource).iter().any(|(at, _)| *at == node)
     }
 }
 
+impl ServicePart<'_, '_> {
+    /// Returns whether the event promotes the instance on a node.
+    pub(super) fn is_newly_promoted(&self, node: &str) -> bool {
+        let is_promoted = |it: &Location<'_>| it.0 == node && it.1 == Role::Promoted;
+        self.after.iter().any(is_promoted) && !self.before.iter().any(is_promoted)
+    }
+}
+
 /// Splits a service into parts that an event affects in the same way. Usually there is only one.
-pub(in crate::drill) fn split_service<'r>(
+pub(super) fn split_service<'l, 'r>(
     service: &'r Service,
-    before: &'r Locations<'r>,
-    after: &'r Locations<'r>,
-) -> Vec<ServicePart<'r>> {
-    let mut parts: Vec<ServicePart<'r>> = Vec::new();
+    before: &'l Locations<'r>,
+    after: &'l Locations<'r>,
+) -> Vec<ServicePart<'l, 'r>> {
+    let mut parts: Vec<ServicePart<'l, 'r>> = Vec::new();
     for resource in &service.resources {
         let (before, after) = (before.get(resource), after.get(resource));
         let same = parts.iter_mut();
@@ -89,9 +97,29 @@ fn lookup_names<'r>(all: &'r [(String, Vec<String>)], promoted: &str) -> &'r [St
     found.map_or(&[], |(_, names)| names)
 }
 
+impl DrillReport {
+    /// Returns whether two placements are equal, ignoring fence devices.
+    pub(super) fn is_same_placement(
+        &self,
+        one: &[PlacedInstance],
+        other: &[PlacedInstance],
+    ) -> bool {
+        let devices = self.services.iter().filter(|it| it.is_fence_device);
+        let devices: HashSet<_> = devices.flat_map(|it| &it.resources).collect();
+        let counts = |it: &&PlacedInstance| !devices.contains(&it.resource);
+        one.iter().filter(counts).eq(other.iter().filter(counts))
+    }
+
+    /// Returns the service of the failing primitive. `None` for other events.
+    pub(super) fn failing_service(&self, event: &PlayedEvent) -> Option<&Service> {
+        let subject = event.subject.as_deref();
+        self.service(subject.filter(|_| event.event == EventKind::ResourceFails)?)
+    }
+}
+
 impl PlayedEvent {
     /// Returns whether a primitive was promoted on a node before the event.
-    pub(in crate::drill) fn was_promoted(&self, resource: &str, node: &str) -> bool {
+    pub(super) fn was_promoted(&self, resource: &str, node: &str) -> bool {
         let mut before = self.before.iter();
         before.any(|it| {
             it.resource == resource && it.node.as_deref() == Some(node) && it.role == Role::Promoted
@@ -99,24 +127,24 @@ impl PlayedEvent {
     }
 
     /// Returns the primitives that could not run if `promoted` were promoted elsewhere.
-    pub(in crate::drill) fn stranded_by(&self, promoted: &str) -> &[String] {
+    pub(super) fn stranded_by(&self, promoted: &str) -> &[String] {
         lookup_names(&self.stranded, promoted)
     }
 
     /// Returns the stopped primitives that could run if `promoted` were promoted elsewhere.
-    pub(in crate::drill) fn rescued_by(&self, promoted: &str) -> &[String] {
+    pub(super) fn rescued_by(&self, promoted: &str) -> &[String] {
         lookup_names(&self.rescued, promoted)
     }
 
     /// Returns the nodes on which a primitive restarts in place.
-    pub(in crate::drill) fn restarted_nodes(&self, resource: &str) -> Vec<&str> {
+    pub(super) fn restarted_nodes(&self, resource: &str) -> Vec<&str> {
         let restarts = self.restarts.iter();
         let restarts = restarts.filter(|it| it.resource == resource);
         restarts.map(|it| &*it.node).collect()
     }
 
     /// Returns the node where the event happens.
-    pub(in crate::drill) fn affected_node(&self) -> &str {
+    pub(super) fn affected_node(&self) -> &str {
         self.node
             .as_deref()
             .or(self.subject.as_deref())

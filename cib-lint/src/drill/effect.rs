@@ -1,0 +1,189 @@
+//! The effects that an event can have, with their severity and wording.
+
+use crate::text::phrases::name;
+use crate::text::terminal::Style;
+
+/// The severity of an outcome, worst first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) enum Severity {
+    /// A resource is certain to stay down.
+    Outage,
+    /// The cluster does not notice the failure, does not react to it, or recovers without fencing.
+    Risk,
+    Unknown,
+    Handled,
+}
+
+impl Severity {
+    pub(super) fn style(self) -> Style {
+        match self {
+            Self::Outage | Self::Risk => Style::Bad,
+            Self::Unknown => Style::Doubtful,
+            Self::Handled => Style::Normal,
+        }
+    }
+}
+
+/// One effect of an event.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub(super) struct Effect<'r> {
+    pub(super) kind: Kind,
+    pub(super) place: Place<'r>,
+    /// The affected resource, or the device that fences. Empty for the other reactions of the cluster.
+    pub(super) resource: &'r str,
+}
+
+/// The nodes on which an effect happens.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) enum Place<'r> {
+    /// The node of the event. Without its name, events on different nodes can have equal effects and share a row.
+    Affected,
+    Node(&'r str),
+    /// All nodes except the node of the event.
+    Others,
+    All,
+    /// The node does not matter, or a summary covers several.
+    Unnamed,
+}
+
+/// The kinds of effects, in display order: the reaction of the cluster, then the changes to resources, worst first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) enum Kind {
+    InMaintenance,
+    NoMonitor,
+    NoPromotedMonitor,
+    NoUnpromotedMonitor,
+    LeftAlone,
+    Unmanaged,
+    NoRetry,
+    Unfenceable,
+    AwaitsConfirmation,
+    FencingDisabled,
+    Fences,
+    Standby,
+
+    Nowhere,
+    StillNowhere,
+    StopsEverywhere,
+    StaysDown,
+    NonePromoted,
+    Waits,
+    GroupStays,
+    Stops,
+    Promoted,
+    RestartsPromoted,
+    Moves,
+    MovesBack,
+    /// A move that any positive `resource-stickiness` would prevent.
+    Rebalances,
+    Starts,
+    Detours,
+    Restarts,
+    DoesNotReturn,
+    DeviceStops,
+}
+
+impl Kind {
+    /// Returns whether this is a change to a resource, rather than a reaction of the cluster.
+    pub(super) fn is_change(self) -> bool {
+        self >= Self::Nowhere
+    }
+
+    pub(super) fn is_unnoticed(self) -> bool {
+        self <= Self::NoUnpromotedMonitor
+    }
+
+    pub(super) fn severity(self) -> Severity {
+        match self {
+            Self::Nowhere
+            | Self::StillNowhere
+            | Self::StopsEverywhere
+            | Self::StaysDown
+            | Self::NonePromoted => Severity::Outage,
+            Self::LeftAlone | Self::Unmanaged | Self::Unfenceable | Self::FencingDisabled => {
+                Severity::Risk
+            }
+            _ if self.is_unnoticed() => Severity::Risk,
+            _ => Severity::Handled,
+        }
+    }
+
+    /// Describes this effect on `subject`. `affected` is the name of the node of the event, if there is only one.
+    ///
+    /// An outage is in capitals only if it is certain.
+    pub(super) fn describe(
+        self,
+        subject: &Subject,
+        place: Place<'_>,
+        affected: Option<&str>,
+        is_certain: bool,
+    ) -> String {
+        let who = &subject.text;
+        let (s, is, does) = if subject.is_plural {
+            ("", "are", "do")
+        } else {
+            ("s", "is", "does")
+        };
+        let node = match place {
+            Place::Affected => affected.map_or("that node".to_owned(), name),
+            Place::Node(node) => name(node),
+            Place::Others => "the other nodes".to_owned(),
+            Place::All => "all nodes".to_owned(),
+            Place::Unnamed if !self.is_change() => "the node".to_owned(),
+            Place::Unnamed if subject.is_plural => "other nodes".to_owned(),
+            Place::Unnamed => "another node".to_owned(),
+        };
+        let on = match place {
+            Place::Unnamed if self == Self::Stops => " on some nodes".to_owned(),
+            Place::Unnamed => String::new(),
+            _ => format!(" on {node}"),
+        };
+        let outage = |verb: &str| {
+            if is_certain {
+                format!("{who} {}", verb.to_uppercase())
+            } else {
+                format!("{who} {verb}")
+            }
+        };
+        match self {
+            Self::InMaintenance => "NOT NOTICED: in maintenance".to_owned(),
+            Self::NoMonitor => "NOT NOTICED: no monitor".to_owned(),
+            Self::NoPromotedMonitor => "NOT NOTICED: no monitor for the promoted role".to_owned(),
+            Self::NoUnpromotedMonitor => {
+                "NOT NOTICED: no monitor for the unpromoted role".to_owned()
+            }
+            Self::LeftAlone => "NOT RESTARTED: `on-fail` prevents it".to_owned(),
+            Self::Unmanaged => "NOT RESTARTED: `is-managed` is `false`".to_owned(),
+            Self::NoRetry => "Pacemaker does not try a restart first".to_owned(),
+            Self::Unfenceable => format!("{node} CANNOT BE FENCED"),
+            Self::AwaitsConfirmation => "Pacemaker waits until you confirm it is off".to_owned(),
+            Self::FencingDisabled => format!("{node} is NOT FENCED: fencing is disabled"),
+            Self::Fences => format!("{who} fence{s} {node}"),
+            Self::Standby => format!("{node} goes into standby (`on-fail`)"),
+            Self::Nowhere => outage(&format!("run{s} nowhere")),
+            Self::StillNowhere => outage(&format!("still run{s} nowhere")),
+            Self::StopsEverywhere => outage(&format!("stop{s} on all nodes")),
+            Self::StaysDown => outage(&format!("stay{s} down")) + ", retried only on its node",
+            Self::NonePromoted => outage(&format!("{is} promoted nowhere")),
+            Self::Waits => format!("{who} wait{s} for the failed resource"),
+            Self::GroupStays => format!("the rest of {who} keeps running{on}"),
+            Self::Stops => format!("{who} stop{s}{on}"),
+            Self::Promoted => format!("{who} {is} promoted{on}"),
+            Self::RestartsPromoted => format!("{who} restart{s} and {is} promoted{on}"),
+            Self::Moves => format!("{who} move{s} to {node}"),
+            Self::MovesBack => format!("{who} move{s} back to {node}"),
+            Self::Rebalances => format!("{who} move{s} to {node} (no stickiness)"),
+            Self::Starts => format!("{who} start{s}{on}"),
+            Self::Detours => format!("{who} move{s} to {node} and back"),
+            Self::Restarts => format!("{who} restart{s}{on}"),
+            Self::DoesNotReturn => format!("{who} {does} not start{on} again"),
+            Self::DeviceStops => format!("{who} stop{s}, but {is} still used for fencing"),
+        }
+    }
+}
+
+/// The subject of a sentence: a list of names, or a count.
+pub(super) struct Subject {
+    pub(super) text: String,
+    pub(super) is_plural: bool,
+}

@@ -1,0 +1,157 @@
+//! The outcome of an event: its certain effects, and those that depend on promotion scores.
+
+mod changes;
+
+use super::effect::{Effect, Kind, Place, Severity};
+use super::{DrillReport, NotFenced, PlayedEvent, Reaction};
+
+/// The effects of an event. Events with equal outcomes share a row.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
+pub(super) struct Outcome<'r> {
+    pub(super) certain: Vec<Effect<'r>>,
+    /// The reason why the other effects are unknown: a clause to follow "because".
+    pub(super) doubt: Option<&'r str>,
+    pub(super) possible: Vec<Possibility<'r>>,
+}
+
+/// The effects that only one of several possible results has.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub(super) struct Possibility<'r> {
+    /// The promotion scores that lead to this result: a phrase to follow "with".
+    pub(super) condition: Option<&'r str>,
+    pub(super) effects: Vec<Effect<'r>>,
+}
+
+impl<'r> Outcome<'r> {
+    pub(super) fn new(report: &'r DrillReport, event: &'r PlayedEvent) -> Self {
+        let context = changes::Context::new(report, event);
+        let mut outcome = Self {
+            certain: reactions(event, context.place(event.affected_node())),
+            ..Self::default()
+        };
+        // Requested scores assume that the failure is noticed, so the recovery is shown with them.
+        let is_ignored = event.is_unnoticed && report.scores.is_empty();
+        if is_ignored || outcome.has(Kind::InMaintenance) || outcome.has(Kind::LeftAlone) {
+            outcome.certain.truncate(1);
+            return outcome;
+        }
+        let mut results: Vec<(Vec<Effect<'r>>, &PlayedEvent)> = Vec::new();
+        for result in event.outcomes().iter().filter(|it| it.known) {
+            let effects = context.changes(result);
+            if results.iter().all(|(known, _)| *known != effects) {
+                results.push((effects, result));
+            }
+        }
+        // The default scores of this agent are known, and take precedence over the assumed ones.
+        if matches!(&results[..], [_, (_, result)] if result.is_default) {
+            results.remove(0);
+        }
+        let mut common = results.first().map_or(Vec::new(), |(it, _)| it.clone());
+        if results.len() != 1 {
+            outcome.doubt = Some(event.reason.as_deref().unwrap_or_default());
+            common.retain(|it| results.iter().all(|(effects, _)| effects.contains(it)));
+            for (mut effects, result) in results {
+                effects.retain(|it| !common.contains(it));
+                let condition = result.condition.as_deref();
+                outcome.possible.push(Possibility { condition, effects });
+            }
+        }
+        outcome.certain.extend(common);
+        outcome
+    }
+
+    pub(super) fn has(&self, kind: Kind) -> bool {
+        self.certain.iter().any(|it| it.kind == kind)
+    }
+
+    /// Returns whether every result is a recovery, and only the choice of the promoted instance is open.
+    pub(super) fn is_routine_choice(&self) -> bool {
+        let is_routine =
+            |it: &Possibility<'_>| it.condition.is_none() && it.severity() == Severity::Handled;
+        !self.possible.is_empty() && self.possible.iter().all(is_routine)
+    }
+
+    /// Returns the worst severity that is certain. A possible outage is only [`Severity::Unknown`].
+    pub(super) fn severity(&self) -> Severity {
+        let failover = [Kind::Moves, Kind::Promoted, Kind::RestartsPromoted];
+        let needs_failover = self.is_routine_choice() || failover.iter().any(|it| self.has(*it));
+        if self.has(Kind::Unfenceable) && needs_failover {
+            Severity::Outage
+        } else if self.doubt.is_some() && !self.is_routine_choice() {
+            worst(&self.certain).min(Severity::Unknown)
+        } else {
+            worst(&self.certain)
+        }
+    }
+}
+
+impl Possibility<'_> {
+    pub(super) fn severity(&self) -> Severity {
+        worst(&self.effects)
+    }
+}
+
+fn worst(effects: &[Effect<'_>]) -> Severity {
+    let severities = effects.iter().map(|it| it.kind.severity());
+    severities.min().unwrap_or(Severity::Handled)
+}
+
+/// Returns the reactions of the cluster before it places any resource. `node` is the node of the event.
+fn reactions<'r>(event: &'r PlayedEvent, node: Place<'r>) -> Vec<Effect<'r>> {
+    let subject = event.subject.as_deref().unwrap_or_default();
+    let mut kinds = match event.reaction {
+        Reaction::Recovery => Vec::new(),
+        Reaction::Nothing => vec![Kind::NoMonitor],
+        Reaction::NothingInRole if event.was_promoted(subject, event.affected_node()) => {
+            vec![Kind::NoPromotedMonitor]
+        }
+        Reaction::NothingInRole => vec![Kind::NoUnpromotedMonitor],
+        Reaction::NothingInMaintenance => vec![Kind::InMaintenance],
+        Reaction::LeftAlone => vec![Kind::LeftAlone],
+        Reaction::Unmanaged => vec![Kind::Unmanaged],
+        Reaction::Standby => vec![Kind::Standby],
+    };
+    if event.is_at_once && event.reaction != Reaction::Unmanaged {
+        kinds.push(Kind::NoRetry);
+    }
+    let mut devices = &[][..];
+    match event.not_fenced {
+        Some(NotFenced::Disabled) => kinds.push(Kind::FencingDisabled),
+        Some(NotFenced::Impossible) => kinds.extend([Kind::Unfenceable, Kind::AwaitsConfirmation]),
+        None => devices = &event.fenced_by,
+    }
+    let kinds = kinds.into_iter().map(|kind| (kind, ""));
+    let fencing = devices.iter().map(|device| (Kind::Fences, &**device));
+    let effects = kinds.chain(fencing).map(|(kind, resource)| Effect {
+        kind,
+        // The reactions before this one concern the resource, whichever node runs it.
+        place: if kind < Kind::Unfenceable {
+            Place::Unnamed
+        } else {
+            node
+        },
+        resource,
+    });
+    effects.collect()
+}
+
+impl PlayedEvent {
+    /// Returns the outcome for the assumed promotion scores.
+    pub(super) fn assumed_outcome(&self) -> &Self {
+        &self.outcomes()[0]
+    }
+
+    /// Returns the outcome for the agent's default promotion scores if they are known, else for the assumed ones.
+    pub(super) fn likely_outcome(&self) -> &Self {
+        let default = self.possible.iter().find(|it| it.is_default);
+        default.unwrap_or(self.assumed_outcome())
+    }
+
+    /// Returns the possible outcomes, or the event itself if it has only one.
+    pub(super) fn outcomes(&self) -> &[Self] {
+        match &self.possible[..] {
+            [] => std::slice::from_ref(self),
+            possible => possible,
+        }
+    }
+}

@@ -1,0 +1,263 @@
+//! The contents of the drill's table, which the terminal and HTML formats share.
+
+mod events;
+mod groups;
+mod lines;
+mod placement;
+mod summary;
+
+use cib_model::text::prose_list;
+use events::EventRow;
+
+use super::effect::{Kind, Severity};
+use super::{DrillReport, EventKind, PlayedEvent, Role};
+use crate::text::phrases::{count, line, name};
+use crate::text::terminal::Style;
+
+/// The maximum number of event lines in an overview. Beyond it, similar events are summarized.
+const MAX_LINES: usize = 60;
+
+const NOW: &str = "Placement now";
+const PENDING: &str = "Placement after the pending actions";
+const COLD_START: &str = "Placement after a cold start";
+const FAILED_FOR_GOOD: &str = "a failed resource cannot start again on its node";
+
+/// The overview of all events.
+pub(super) struct Overview {
+    pub(super) title: String,
+    /// The worst result, such as "an outage in 3 of 9 events".
+    pub(super) verdict: Line,
+    pub(super) sections: Vec<Section>,
+    pub(super) notes: Vec<String>,
+}
+
+/// A placement, or the events of one severity.
+pub(super) struct Section {
+    pub(super) heading: Option<String>,
+    /// The severity of the events. `None` for a placement.
+    pub(super) severity: Option<Severity>,
+    pub(super) rows: Vec<Row>,
+}
+
+/// An event and its effects, or a node and its resources. A row without a label is a remark.
+pub(super) struct Row {
+    pub(super) label: String,
+    pub(super) lines: Vec<Line>,
+}
+
+/// One effect, list or remark.
+pub(super) struct Line {
+    pub(super) text: String,
+    pub(super) style: Style,
+    /// Whether the line continues a list item.
+    pub(super) is_nested: bool,
+}
+
+/// The amount of detail in lists of names.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Detail {
+    Short,
+    Full,
+}
+
+impl Line {
+    pub(super) fn new(text: impl Into<String>, style: Style) -> Self {
+        Self {
+            text: text.into(),
+            style,
+            is_nested: false,
+        }
+    }
+
+    fn unknown(reason: &str) -> Self {
+        let text = format!("not known, because {}", line(reason));
+        Self::new(text, Severity::Unknown.style())
+    }
+}
+
+impl Row {
+    fn remark(line: Line) -> Self {
+        Self {
+            label: String::new(),
+            lines: vec![line],
+        }
+    }
+}
+
+impl Section {
+    fn placement(heading: &str, rows: Vec<Row>) -> Self {
+        Self {
+            heading: Some(heading.to_owned()),
+            severity: None,
+            rows,
+        }
+    }
+}
+
+impl Overview {
+    /// Lists the placement that the events start from, then the events, worst first.
+    pub(super) fn new(report: &DrillReport) -> Self {
+        let rows = events::rows(report, events::informative(report));
+        let is_long = rows.iter().map(|it| it.row(Detail::Short).lines.len());
+        let is_long = is_long.sum::<usize>() > MAX_LINES;
+        let mut sections = current_placements(report);
+        let has_status = !sections.is_empty();
+        for alike in rows.chunk_by(|one, other| one.severity == other.severity) {
+            let severity = alike[0].severity;
+            let heading = match severity {
+                Severity::Outage => "Outages",
+                Severity::Risk => "Risks",
+                Severity::Unknown => "Not known",
+                Severity::Handled => "Handled by the cluster",
+            };
+            sections.push(Section {
+                heading: Some(heading.to_owned()),
+                severity: Some(severity),
+                rows: if is_long {
+                    summary::rows(alike)
+                } else {
+                    alike.iter().map(|it| it.row(Detail::Short)).collect()
+                },
+            });
+        }
+        if let Some(start) = report.start() {
+            let rows = placement::after(report, start, Detail::Short);
+            let at = if has_status { sections.len() } else { 0 };
+            sections.insert(at, Section::placement(COLD_START, rows));
+        }
+        Self {
+            title: match &report.cluster {
+                Some(cluster) => format!("Fire drill of the cluster {}", name(cluster)),
+                None => "Fire drill of the cluster".to_owned(),
+            },
+            verdict: verdict(report, &rows),
+            sections,
+            notes: notes(report, &rows),
+        }
+    }
+}
+
+/// Returns the sections for the events that the user requested, in full detail.
+pub(super) fn requested(report: &DrillReport) -> Vec<Section> {
+    let mut sections = Vec::new();
+    let mut others = Vec::new();
+    for event in &report.events {
+        let heading = match event.event {
+            EventKind::Start => COLD_START,
+            EventKind::Now if report.found.is_empty() => NOW,
+            EventKind::Now => {
+                let rows = placement::rows(report, &report.found, Detail::Full);
+                sections.push(Section::placement(NOW, rows));
+                PENDING
+            }
+            _ => {
+                others.push(event);
+                continue;
+            }
+        };
+        let rows = placement::after(report, event, Detail::Full);
+        sections.push(Section::placement(heading, rows));
+    }
+    let rows = events::rows(report, others);
+    if let Some(worst) = rows.first() {
+        let is_failure = worst.kind == EventKind::ResourceFails;
+        sections.push(Section {
+            heading: is_failure.then(|| format!("If {FAILED_FOR_GOOD}")),
+            severity: Some(worst.severity),
+            rows: rows.iter().map(|it| it.row(Detail::Full)).collect(),
+        });
+    }
+    sections
+}
+
+/// Returns the placements from the status section, unless they equal that of a cold start.
+fn current_placements(report: &DrillReport) -> Vec<Section> {
+    let rows = |instances| placement::rows(report, instances, Detail::Short);
+    let unknown = |reason| vec![Row::remark(Line::unknown(reason))];
+    let differs = |start: &PlayedEvent| {
+        let has_events = start.known && report.events.len() > 1;
+        has_events && !report.is_same_placement(&report.running, &start.placement)
+    };
+    if let Some(doubt) = &report.doubt {
+        vec![Section::placement(NOW, unknown(doubt))]
+    } else if !report.found.is_empty() {
+        let pending = report.unsettled.as_deref();
+        vec![
+            Section::placement(NOW, rows(&report.found)),
+            Section::placement(
+                PENDING,
+                pending.map_or_else(|| rows(&report.running), unknown),
+            ),
+        ]
+    } else if report.start().is_some_and(differs) {
+        vec![Section::placement(NOW, rows(&report.running))]
+    } else {
+        Vec::new()
+    }
+}
+
+fn verdict(report: &DrillReport, rows: &[EventRow<'_>]) -> Line {
+    let outage = Severity::Outage.style();
+    if report.running.iter().any(|it| report.is_gap(it)) && !rows.is_empty() {
+        return Line::new("some resources do not run, even without a failure", outage);
+    }
+    if report.gaps().next().is_some() {
+        return Line::new("some resources do not run after a cold start", outage);
+    }
+    let Some(worst) = rows.first().map(|it| it.severity) else {
+        return Line::new("not known, no failure was simulated", Style::Doubtful);
+    };
+    let all = count(rows.iter().map(|it| it.events).sum(), "event");
+    let alike = rows.iter().filter(|it| it.severity == worst);
+    let alike: usize = alike.map(|it| it.events).sum();
+    let text = match worst {
+        Severity::Outage => format!("an outage in {alike} of {all}"),
+        Severity::Risk => format!("a risk in {alike} of {all}"),
+        Severity::Unknown => format!("not known for {alike} of {all}"),
+        Severity::Handled => format!("no outage in {all}"),
+    };
+    Line::new(text, worst.style())
+}
+
+/// Returns the assumptions and next steps that apply to these rows.
+fn notes(report: &DrillReport, rows: &[EventRow<'_>]) -> Vec<String> {
+    let mut notes = Vec::new();
+    let has = |kind| rows.iter().any(|it| it.outcome.has(kind));
+    let has_event = |kind| rows.iter().any(|it| it.kind == kind);
+    let has_replicas = report.running.iter().any(|it| it.role == Role::Promoted);
+    let assumptions = [
+        (has_event(EventKind::NodeFails), "the cluster keeps quorum"),
+        (has(Kind::Fences), "fencing succeeds"),
+        (has_replicas && !rows.is_empty(), "replicas are in sync"),
+        (has_event(EventKind::ResourceFails), FAILED_FOR_GOOD),
+    ];
+    let assumptions = assumptions.iter().filter(|it| it.0);
+    let assumptions: Vec<_> = assumptions.map(|it| it.1).collect();
+    if !assumptions.is_empty() {
+        notes.push(format!("Assumed: {}.", prose_list(assumptions, "and")));
+    }
+    let hints = [
+        (
+            has(Kind::Rebalances),
+            "Set `resource-stickiness` to prevent the moves marked \"no stickiness\".",
+        ),
+        (
+            has(Kind::Unfenceable),
+            "`cib-lint fencing` shows why a node cannot be fenced.",
+        ),
+        (
+            report.runs_nothing(),
+            "To simulate failures, set `stonith-enabled=false` in a copy of the file.",
+        ),
+        (
+            report.doubt.is_some(),
+            "To simulate failures, use `cibadmin --query --scope configuration`.",
+        ),
+    ];
+    notes.extend(hints.iter().filter(|it| it.0).map(|it| it.1.to_owned()));
+    notes.extend(rows.first().map(|worst| {
+        let event = &worst.example;
+        format!("To see one event in detail: `cib-lint drill --event '{event}' FILE`")
+    }));
+    notes
+}

@@ -1,0 +1,228 @@
+//! Formats a placement with one row for each node.
+
+use super::events::join_with_or;
+use super::groups::group_by;
+use super::{Detail, Line, Row};
+use crate::drill::locations::{Locations, ServicePart, split_service};
+use crate::drill::{DrillReport, PlacedInstance, PlayedEvent, Role, Scores};
+use crate::text::phrases::{count, line, name, short_comma_list, short_list};
+use crate::text::terminal::Style;
+
+/// The maximum number of nodes in a short placement. With more, it only counts the resources.
+const MAX_NODES: usize = 8;
+/// The maximum number of names in a short row.
+const MAX_NAMES: usize = 20;
+/// The maximum number of alternative promotions in a short placement.
+const MAX_CHOICES: usize = 3;
+
+/// Returns the rows for the placement after a cold start or the pending actions, with remarks on it.
+pub(super) fn after(report: &DrillReport, event: &PlayedEvent, detail: Detail) -> Vec<Row> {
+    if let Some(reason) = &event.reason {
+        return vec![Row::remark(Line::unknown(reason))];
+    }
+    let mut rows = rows(report, &event.placement, detail);
+    let mut remarks: Vec<_> = report.unstarted.iter().map(why_not_started).collect();
+    let choices = group_by(&event.alternatives, |(resource, _)| {
+        report.service(resource).map_or(resource, |it| &it.name)
+    });
+    for (at, (service, members)) in choices.iter().enumerate() {
+        if detail == Detail::Short && at == MAX_CHOICES {
+            let more = count(choices.len() - at, "more clone");
+            remarks.push(Line::new(
+                format!("the agents also choose for {more}"),
+                Style::Normal,
+            ));
+            break;
+        }
+        remarks.extend(alternative_promotion(report, event, service, members[0]));
+    }
+    rows.extend(remarks.into_iter().map(Row::remark));
+    rows
+}
+
+/// Returns the rows for a placement: the resources that do not run, and then those of each node.
+pub(super) fn rows(report: &DrillReport, placement: &[PlacedInstance], detail: Detail) -> Vec<Row> {
+    let places = Locations::new(placement);
+    let mut found = ServicesByNode {
+        on_nodes: vec![(Vec::new(), Vec::new()); report.nodes.len()],
+        ..ServicesByNode::default()
+    };
+    for service in &report.services {
+        for part in split_service(service, &places, &places) {
+            if part.after.is_empty() {
+                found.add_stopped(report, &part);
+            } else if service.is_fence_device {
+                found.with_devices.extend(part.after.iter().map(|it| it.0));
+            } else {
+                found.add_running(report, &part);
+            }
+        }
+    }
+    found.rows(report, detail)
+}
+
+/// Explains why a service does not start, if the reason is the same on all nodes. Otherwise refers to `--why`.
+fn why_not_started(scores: &Scores) -> Line {
+    let service = name(&scores.resource);
+    let mut reasons = scores.nodes.iter().map(|node| {
+        let decisive = node.parts.first().filter(|(_, score)| *score <= 0);
+        decisive.map(|(words, _)| words)
+    });
+    let first = reasons.next().flatten();
+    let text = match first.filter(|_| reasons.all(|it| it == first)) {
+        Some(reason) => format!("{service} does not start: {}", line(reason)),
+        None => format!("`--why {service}` shows why it does not start"),
+    };
+    Line::new(text, Style::Normal)
+}
+
+/// Describes where the agent may promote a service instead, and the consequences for other services.
+fn alternative_promotion(
+    report: &DrillReport,
+    event: &PlayedEvent,
+    service: &str,
+    (resource, nodes): &(String, Vec<String>),
+) -> Vec<Line> {
+    let nodes = join_with_or(&nodes.iter().map(String::as_str).collect::<Vec<_>>());
+    let text = format!("the agent may promote {} on {nodes} instead", name(service));
+    let mut lines = vec![Line::new(text, Style::Normal)];
+    for (resources, result, style) in [
+        (event.rescued_by(resource), "would run", Style::Normal),
+        (
+            event.stranded_by(resource),
+            "would run nowhere",
+            Style::Doubtful,
+        ),
+    ] {
+        if !resources.is_empty() {
+            let names = short_list(&collapse_to_services(report, resources), MAX_NAMES);
+            lines.push(Line {
+                is_nested: true,
+                ..Line::new(format!("then {names} {result}"), style)
+            });
+        }
+    }
+    lines
+}
+
+/// Replaces these resources by the name of their service wherever the list has all its members.
+fn collapse_to_services(report: &DrillReport, resources: &[String]) -> Vec<String> {
+    let named = report.services.iter().flat_map(|service| {
+        let own = service.resources.iter();
+        let own: Vec<_> = own.filter(|it| resources.contains(it)).cloned().collect();
+        if own.len() == service.resources.len() && !own.is_empty() {
+            vec![service.name.clone()]
+        } else {
+            own
+        }
+    });
+    named.collect()
+}
+
+/// Service names, grouped by where they run.
+#[derive(Default)]
+struct ServicesByNode<'r> {
+    nowhere: Vec<String>,
+    stopped_devices: Vec<String>,
+    disabled: Vec<String>,
+    everywhere: Vec<String>,
+    /// The nodes on which fence devices run.
+    with_devices: Vec<&'r str>,
+    /// For each node: the services promoted there, and the other services.
+    on_nodes: Vec<(Vec<String>, Vec<String>)>,
+}
+
+impl ServicesByNode<'_> {
+    fn add_stopped(&mut self, report: &DrillReport, part: &ServicePart<'_, '_>) {
+        let is_disabled = |it: &&str| report.disabled.iter().any(|known| known == it);
+        let list = if part.resources.iter().all(is_disabled) {
+            &mut self.disabled
+        } else if part.service.is_fence_device {
+            &mut self.stopped_devices
+        } else {
+            &mut self.nowhere
+        };
+        list.extend(part.names.iter().map(|&it| it.to_owned()));
+    }
+
+    /// Adds a running service. A clone on all of three or more nodes is listed once, and again on each node where it is
+    /// promoted, unless it is promoted everywhere.
+    fn add_running(&mut self, report: &DrillReport, part: &ServicePart<'_, '_>) {
+        let promoted = |it: &str| format!("{it} (promoted)");
+        let roles = report.nodes.iter().map(|node| {
+            let there = part.after.iter().filter(|(at, _)| at == node);
+            there.map(|(_, role)| *role).max()
+        });
+        let roles: Vec<_> = roles.collect();
+        let names = || part.names.iter().copied();
+        let is_everywhere = part.service.is_clone && roles.len() > 2 && !roles.contains(&None);
+        if is_everywhere && roles.iter().all(|it| *it == Some(Role::Promoted)) {
+            self.everywhere.extend(names().map(promoted));
+            return;
+        }
+        if is_everywhere {
+            self.everywhere.extend(names().map(str::to_owned));
+        }
+        for (role, (first, others)) in roles.iter().zip(&mut self.on_nodes) {
+            match role {
+                Some(Role::Promoted) => first.extend(names().map(promoted)),
+                Some(_) if !is_everywhere => others.extend(names().map(str::to_owned)),
+                _ => {}
+            }
+        }
+    }
+
+    fn rows(self, report: &DrillReport, detail: Detail) -> Vec<Row> {
+        let mut rows = Vec::new();
+        let mut add = |label: &str, names: &[String], style| {
+            let max = if detail == Detail::Full {
+                names.len()
+            } else {
+                MAX_NAMES
+            };
+            if !names.is_empty() {
+                rows.push(Row {
+                    label: name(label),
+                    lines: vec![Line::new(short_comma_list(names, max), style)],
+                });
+            }
+        };
+        add("RUNS NOWHERE", &self.nowhere, Style::Bad);
+        if report.lacks_fencing && !self.nowhere.is_empty() {
+            let why = "fencing is enabled, but there is no fence device";
+            add("reason", &[why.to_owned()], Style::Bad);
+        }
+        if let Some(option) = report.idle_by.as_ref().filter(|_| !self.nowhere.is_empty()) {
+            add("reason", &[format!("`{option}` is `true`")], Style::Bad);
+        }
+        add("stopped devices", &self.stopped_devices, Style::Doubtful);
+        add("disabled", &self.disabled, Style::Normal);
+        add("every node", &self.everywhere, Style::Normal);
+        if detail == Detail::Short && report.nodes.len() > MAX_NODES {
+            let counts = self.on_nodes.iter().map(|it| it.0.len() + it.1.len());
+            let most = counts.clone().max().unwrap_or(0);
+            let text = format!(
+                "{}, at most {most} per node",
+                count(counts.sum(), "resource")
+            );
+            add(&count(report.nodes.len(), "node"), &[text], Style::Normal);
+            let hint = "`--event start` or `--event now` lists the resources of each node";
+            rows.push(Row::remark(Line::new(hint, Style::Faint)));
+            return rows;
+        }
+        for (node, (mut services, others)) in report.nodes.iter().zip(self.on_nodes) {
+            services.extend(others);
+            if services.is_empty() && self.everywhere.is_empty() {
+                let has_devices = self.with_devices.contains(&&**node);
+                let idle = if has_devices {
+                    "only fence devices"
+                } else {
+                    "nothing"
+                };
+                services.push(idle.to_owned());
+            }
+            add(node, &services, Style::Normal);
+        }
+        rows
+    }
+}
