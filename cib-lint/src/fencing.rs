@@ -19,6 +19,8 @@ mod build;
 mod dot;
 mod files;
 mod graph;
+#[cfg(feature = "html")]
+mod html;
 mod json;
 mod labels;
 mod mermaid;
@@ -29,6 +31,8 @@ pub use dot::dot;
 #[cfg(feature = "cli")]
 pub(crate) use files::display_reports;
 pub use files::of_files;
+#[cfg(feature = "html")]
+pub(crate) use html::verdict_and_picture;
 pub use json::{json, json_with_record};
 pub(crate) use labels::summary;
 pub use mermaid::mermaid;

@@ -41,7 +41,7 @@ pub use fancy::{TerminalOptions, fancy, fancy_review};
 pub use github::{github, github_review};
 pub use gitlab::{gitlab, gitlab_review};
 #[cfg(feature = "html")]
-pub use html::{html, html_body};
+pub use html::{html, html_body, html_with_drills};
 pub use json::{json, json_review};
 #[cfg(feature = "cli")]
 pub use junit::{junit, junit_review};

@@ -10,6 +10,7 @@ use std::path::Path;
 use cib_model::SourceFile;
 
 use super::args::{Color, Format};
+use crate::drill::DrillReport;
 use crate::fencing::FencingReport;
 use crate::linter::suppress::review::Review;
 use crate::render::{self, TerminalOptions};
@@ -60,6 +61,8 @@ pub(super) struct ReportData {
     pub(super) sources: Vec<SourceFile>,
     /// The fencing report for each source. Empty unless a format shows it.
     pub(super) fencing: Vec<Option<FencingReport>>,
+    /// The drill for each source, if it is quick. Empty unless a format shows it.
+    pub(super) drills: Vec<Option<DrillReport>>,
 }
 
 /// Writes the report to a stream.
@@ -102,6 +105,7 @@ fn write_as(
         review,
         sources,
         fencing,
+        drills,
     } = reported;
     match format {
         Format::Fancy => render::fancy_review(review, sources, look, out),
@@ -113,7 +117,7 @@ fn write_as(
         Format::Junit => render::junit_review(review, out),
         Format::Checkstyle => render::checkstyle_review(review, out),
         Format::Markdown => render::markdown_review(review, out),
-        Format::Html => render::html(review, sources, fencing, out),
+        Format::Html => render::html_with_drills(review, sources, fencing, drills, out),
     }
 }
 

@@ -4,6 +4,7 @@
 
 mod card;
 mod file;
+mod overview;
 mod policy;
 mod side;
 
@@ -13,19 +14,21 @@ use cib_model::SourceFile;
 use cib_rules::Severity;
 use file::Files;
 use maud::{DOCTYPE, Markup, PreEscaped, html as markup};
+use overview::ClusterView;
 
-use super::common::summary::{suppressed_note, verdict};
+use super::common::summary::verdict;
+use crate::drill::DrillReport;
 use crate::explain;
 use crate::fencing::FencingReport;
 use crate::linter::suppress::review::Review;
-use crate::report::{Report, ReportedFinding, hints};
-pub(crate) use crate::text::html::inline_markup;
-use crate::text::sanitize::{TOOL, plain};
+use crate::report::{Report, ReportedFinding};
+use crate::text::phrases::name;
+use crate::text::sanitize::TOOL;
 
 const STYLE: &str = include_str!("html/report.css");
 const SCRIPT: &str = include_str!("html/report.js");
 
-/// Writes a page with the sources and the findings at their lines, filters, and the pages of the rules.
+/// Writes a page with a verdict, what to fix first, the fencing picture, and the findings, most urgent first.
 ///
 /// `sources` and `fencing` must be in the order of the report's files. Use [`of_files`](crate::fencing::of_files) to
 /// compute `fencing`; a file without a fencing report gets no picture.
@@ -35,6 +38,23 @@ pub fn html(
     fencing: &[Option<FencingReport>],
     out: &mut dyn Write,
 ) -> io::Result<()> {
+    html_with_drills(review, sources, fencing, &[], out)
+}
+
+/// Like [`html`], with the fire drill of each cluster after its fencing picture.
+///
+/// `drills` must be in the order of the report's files, as from [`of_files`](crate::drill::of_files). For a cluster
+/// whose entry is `None`, the page refers to `cib-lint drill`.
+pub fn html_with_drills(
+    review: &Review,
+    sources: &[SourceFile],
+    fencing: &[Option<FencingReport>],
+    drills: &[Option<DrillReport>],
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let clusters = overview::clusters(fencing, drills);
+    let cluster = clusters.first().filter(|_| clusters.len() == 1);
+    let cluster = cluster.and_then(|it| it.name);
     let document = markup! {
         (DOCTYPE)
         html lang="en" {
@@ -44,12 +64,12 @@ pub fn html(
                 meta name="viewport" content="width=device-width, initial-scale=1";
                 meta name="referrer" content="no-referrer";
                 meta name="generator" content={ (TOOL.0) " " (TOOL.1) };
-                title { "cib-lint: " (verdict(review)) }
+                title { "cib-lint: " @if let Some(cluster) = cluster { (name(cluster)) ": " } (verdict(review)) }
                 style { (PreEscaped(STYLE)) }
             }
             body {
-                a.skip href="#files" { "Skip to the findings" }
-                (body(review, sources, fencing))
+                a.skip href="#findings" { "Skip to the findings" }
+                (body(review, sources, fencing, &clusters))
                 script type="module" { (PreEscaped(SCRIPT)) }
             }
         }
@@ -65,46 +85,33 @@ pub fn html_body(
     fencing: &[Option<FencingReport>],
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let body = body(review, sources, fencing);
+    let body = body(review, sources, fencing, &overview::clusters(fencing, &[]));
     out.write_all(body.into_string().as_bytes())
 }
 
-fn body(review: &Review, sources: &[SourceFile], fencing: &[Option<FencingReport>]) -> Markup {
+fn body(
+    review: &Review,
+    sources: &[SourceFile],
+    fencing: &[Option<FencingReport>],
+    clusters: &[ClusterView<'_>],
+) -> Markup {
     let report = &review.report;
-    let files = Files::new(report, sources, fencing);
+    let files = Files::new(report, sources);
+    let findings = card::by_urgency(report);
     markup! {
-        (head(review))
-        div.columns {
-            (side::sidebar(report, fencing))
-            main #files {
-                @for file in files.all() { (file) }
-                (rules(report))
-            }
-        }
-    }
-}
-
-fn head(review: &Review) -> Markup {
-    let report = &review.report;
-    let notes = hints::fixable(report)
-        .into_iter()
-        .chain(suppressed_note(review));
-    markup! {
-        header.head {
-            h1 {
-                @if report.worst().is_none() {
-                    (verdict(review))
-                } @else {
-                    (counts(report.findings())) " in "
-                    @match &report.files[..] {
-                        [file] => (plain(&file.name)),
-                        files => { (files.len()) " files" }
-                    }
+        (overview::head(review, clusters))
+        main {
+            (overview::priorities(&findings))
+            (overview::sections(report, clusters))
+            h2 #findings { "Findings" }
+            div.columns {
+                (side::sidebar(report, fencing))
+                div {
+                    @for finding in &findings { (card::card(finding, &files)) }
+                    (files.sections())
+                    (rules(report))
                 }
             }
-            @for note in notes { p { (note) } }
-            @for entry in review.unreported() { p { (inline_markup(&entry.to_string())) } }
-            p { (TOOL.0) " " (TOOL.1) }
         }
     }
 }
@@ -137,15 +144,15 @@ fn by_severity(findings: &[&ReportedFinding]) -> Vec<(Severity, usize)> {
         .collect()
 }
 
-/// Renders the pages of the rules that have findings.
+/// Renders the pages of the rules that have findings, folded.
 fn rules(report: &Report) -> Markup {
     let mut rules: Vec<_> = report.findings().map(|finding| finding.rule).collect();
     rules.sort_by_key(|rule| rule.id);
     rules.dedup_by_key(|rule| rule.id);
     markup! {
         @if !rules.is_empty() {
-            section.rules #rules {
-                h2 { "Rules" }
+            details.rules #rules {
+                summary { b { "Rule reference" } " the rules of these findings, with examples" }
                 @for rule in rules { (explain::html(rule)) }
             }
         }

@@ -48,21 +48,62 @@ fn body(report: &str) -> &str {
 }
 
 #[test]
-fn finding_appears_below_its_line() {
+fn finding_shows_its_line() {
     let report = report(&[("cib.xml", &cluster(1, "\n"))]);
-    let (before, _) = report
+    let (_, card) = report
         .split_once("data-rule=\"resource-without-monitor\"><h3>")
         .unwrap();
-    let line = before.rsplit("data-line=").next().unwrap();
-    assert!(
-        line.starts_with("\"9\">&lt;primitive id=\"")
-            || line.starts_with("\"9\">&lt;primitive id=&quot;"),
-        "{line}"
-    );
-    assert!(
-        line.contains("<mark class=\"warning\">web0</mark>"),
-        "{line}"
-    );
+    let (card, _) = card.split_once("</article>").unwrap();
+    let line = "data-line=\"9\">&lt;primitive id=&quot;<mark class=\"warning\">web0</mark>";
+    assert!(card.contains(line), "{card}");
+}
+
+/// Runs the command, which adds the drill.
+fn command_report(cib: &str) -> String {
+    let folder = tempfile::tempdir().unwrap();
+    std::fs::write(folder.path().join("cib.xml"), cib).unwrap();
+    let output = std::process::Command::new(env!("CARGO_BIN_EXE_cib-lint"))
+        .args(["--no-config", "--format", "html", "cib.xml"])
+        .current_dir(folder.path())
+        .output();
+    String::from_utf8(output.unwrap().stdout).unwrap()
+}
+
+#[test]
+fn opens_with_the_verdict_and_ends_with_the_rules() {
+    let name = r#"<crm_config><cluster_property_set id="o"><nvpair id="c" name="cluster-name" value="shop"/></cluster_property_set></crm_config>"#;
+    let report = command_report(&cluster(1, "\n").replace("<crm_config/>", name));
+    let mut rest = body(&report);
+    for part in [
+        "Cluster shop",
+        "Fix the errors",
+        "Fix first",
+        "<svg",
+        "Placement after a cold start",
+        "class=\"finding error\"",
+        "class=\"finding warning\"",
+        "<details class=\"rules\" id=\"rules\">",
+    ] {
+        let at = rest.find(part);
+        assert!(at.is_some(), "{part} is missing or too early");
+        rest = &rest[at.unwrap()..];
+    }
+}
+
+#[test]
+fn sorts_findings_by_severity_across_files() {
+    let cib = include_str!("../../../tests/fixtures/shown/cib.xml");
+    let report = report(&[("a.xml", cib), ("b.xml", &cluster(1, "\n"))]);
+    let cards = report.split("data-severity=\"").skip(1);
+    let mut severities: Vec<_> = cards.map(|it| it.split('"').next().unwrap()).collect();
+    severities.dedup();
+    assert_eq!(severities, ["error", "warning", "info"]);
+}
+
+#[test]
+fn skips_the_drill_of_a_large_cluster() {
+    let report = command_report(&cluster(600, "\n"));
+    assert!(report.contains("not simulated") && !report.contains("Placement after"));
 }
 
 #[test]
@@ -118,13 +159,12 @@ fn single_line_document_gets_excerpt_per_finding() {
 }
 
 #[test]
-fn folds_or_omits_lines_between_findings() {
+fn includes_the_whole_source_only_if_small() {
     let mut cib = cluster(1, "\n");
-    let small = report(&[("cib.xml", &cib)]);
-    assert!(small.contains("<summary>lines "));
+    assert!(report(&[("cib.xml", &cib)]).contains("id=\"line-0-18\""));
     cib.push_str(&"<!-- a comment -->\n".repeat(150_000));
     let large = report(&[("cib.xml", &cib)]);
-    assert!(large.contains("<p class=\"folded\">lines "));
+    assert!(!large.contains("id=\"line-0-18\""));
     assert!(large.len() < 200_000, "{}", large.len());
 }
 

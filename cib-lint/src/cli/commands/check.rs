@@ -10,6 +10,7 @@ use crate::cli::input::{self, Input, InputError, InputFile};
 use crate::cli::output::{self, ReportData, Stream};
 use crate::cli::settings::scope::{self, ClusterJob, SettingsScope};
 use crate::cli::{EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS, baseline, parallel};
+use crate::drill::quick_reports;
 use crate::fencing::display_reports as fencing_of_files;
 use crate::input::multiple_cibs_note;
 use crate::linter::suppress::review::Review;
@@ -51,13 +52,12 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> Result<u8, Box<dyn
     for note in jobs.iter().filter_map(|job| multiple_cibs_note(&job.files)) {
         output::print_message(&note);
     }
-    let mut fencing = Vec::new();
+    let (mut fencing, mut drills) = (Vec::new(), Vec::new());
     if args.formats(stream).any(|format| format == Format::Html) {
         for job in &jobs {
-            fencing.extend(fencing_of_files(
-                &job.files,
-                scopes[job.scope].args.pacemaker,
-            ));
+            let pacemaker = scopes[job.scope].args.pacemaker;
+            fencing.extend(fencing_of_files(&job.files, pacemaker));
+            drills.extend(quick_reports(&job.files, pacemaker, jobs.len()));
         }
     }
     let mut checked = lint_all(&scopes, jobs);
@@ -68,6 +68,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> Result<u8, Box<dyn
         review: checked.review,
         sources: checked.sources,
         fencing,
+        drills,
     };
     let is_written = write_reports(&reported, args, stream, color);
     print_not_checked(&reported.review, args.stream_format(stream), status);

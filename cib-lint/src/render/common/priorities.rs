@@ -37,7 +37,7 @@ pub(crate) fn most_urgent(report: &Report) -> Vec<String> {
 
 /// Returns the rank of a category. Schema errors come first, because Pacemaker may reject the whole document; then
 /// risks to data.
-fn urgency(category: Category) -> usize {
+pub(crate) fn urgency(category: Category) -> usize {
     let order = [Category::Schema, Category::Safety, Category::Availability];
     order
         .iter()

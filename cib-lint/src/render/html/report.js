@@ -13,9 +13,6 @@ function filter() {
     count += isWanted;
   }
   const isWhole = count === findings.length;
-  for (const hunk of all(".hunk")) {
-    hunk.hidden = !isWhole && !hunk.querySelector(".finding:not([hidden])");
-  }
   document.querySelector("#shown").value = isWhole ? "" : `${count} of ${findings.length} findings shown`;
 }
 

@@ -1,0 +1,62 @@
+//! The fencing report as HTML: the picture, and a list for screens that are too narrow to read it.
+
+use maud::{Markup, PreEscaped, html};
+
+use super::labels::{self, NOT_FENCED};
+use super::{Coverage, Device, FencedNode, FencingReport, svg};
+use crate::text::html::inline_markup;
+
+/// Returns the summary in the colour of the worst node, and the picture with the list.
+pub(crate) fn verdict_and_picture(report: &FencingReport) -> (Markup, Markup) {
+    let class = match report.tally() {
+        tally if tally.not_fenced > 0 => Some("error"),
+        tally if tally.undecided > 0 => Some("warning"),
+        _ => None,
+    };
+    let picture = html! {
+        div.fencing { (PreEscaped(svg(report))) }
+        div.fenced-nodes {
+            dl { @for node in &report.nodes { (entry(node)) } }
+            @for unused in labels::describe_unused(&report.idle) { p { (unused) } }
+            @if let Some(split) = &report.split { p { (split.describe()) } }
+        }
+    };
+    (
+        html! { span class=[class] { (labels::summary(report)) } },
+        picture,
+    )
+}
+
+fn entry(node: &FencedNode) -> Markup {
+    let coverage = inline_markup(node.describe_coverage());
+    html! {
+        dt { (labels::name(&node.name)) }
+        @match node.coverage {
+            gap if gap.is_gap() => dd { span.error { (NOT_FENCED) ": " (coverage) } },
+            Coverage::Covered => {},
+            _ => dd { (coverage) },
+        }
+        @for way in &node.ways {
+            @for device in &way.devices {
+                dd {
+                    @if let Some(level) = way.level { "level " (level) ": " }
+                    (describe(device))
+                }
+            }
+        }
+        @for weakness in node.weaknesses.iter().filter(|_| !node.coverage.is_gap()) {
+            dd { span.warning { (inline_markup(&labels::line(&weakness.text))) } }
+        }
+    }
+}
+
+fn describe(device: &Device) -> Markup {
+    html! {
+        @if let Some(problem) = device.problem() {
+            span.error { (labels::name(&device.name)) ": " (problem) }
+        } @else {
+            "fenced by " (labels::name(&device.name))
+            @if let Some(endpoint) = &device.endpoint { " through " (endpoint.describe()) }
+        }
+    }
+}
