@@ -56,7 +56,12 @@ fn every_format_escapes_special_characters() {
     let expected = findings("json", json);
     assert!(expected.len() > 2 * SPECIAL_STRINGS.len(), "{expected:?}");
     for (format, read) in FORMATS {
-        let parsed = findings(format, *read);
+        let (mut parsed, mut expected) = (findings(format, *read), expected.clone());
+        // The HTML report orders findings by severity.
+        if *format == "html" {
+            parsed.sort();
+            expected.sort();
+        }
         assert_eq!(parsed.len(), expected.len(), "{format}");
         for (parsed, expected) in parsed.iter().zip(&expected) {
             let (line, rule, message) = expected;
