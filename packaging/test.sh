@@ -21,7 +21,7 @@ inside() { chroot "$root" /usr/bin/env -i PATH="${prefix:-/usr}/bin:/usr/sbin:/u
 use() {
     local report status=0 command
     ! inside sh -c 'command -v cargo' || fail "there is a cargo"
-    report=$(inside cib-lint /example.xml) || status=$?
+    report=$(inside cib-lint /cib.xml) || status=$?
     [[ $status = 1 && $report = *'error[node-without-fencing]'* ]] || fail "$1: cib-lint ended with $status: $report"
     inside cib-gen --uri qemu+ssh://root@host1.example.com/system node1 node2 | grep -q 'stonith' || fail "$1: cib-gen"
     for command in cib-lint cib-gen; do
@@ -51,7 +51,7 @@ for command in cib-lint cib-gen; do
 done
 
 mmdebstrap --quiet --variant=essential --include=man-db,bash-completion,python3-venv stable "$root"
-cp docs/example.xml "$packages"/*.{deb,whl} "$root"
+cp docs/examples/cib.xml "$packages"/*.{deb,whl} "$root"
 
 prefix=/opt/cib-lint
 inside python3 -m venv "$prefix"

@@ -154,7 +154,7 @@ const service = (at) => `      <primitive id="web${at}" class="ocf" provider="he
       </primitive>
 `;
 const services = Array.from({ length: 150 }, (_, at) => service(at)).join("");
-const large = readFileSync("docs/fire-drill-example.xml", "utf8").replace(
+const large = readFileSync("docs/examples/drill.xml", "utf8").replace(
   "    </resources>",
   `${services}    </resources>`,
 );

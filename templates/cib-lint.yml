@@ -1,4 +1,4 @@
-# A GitLab CI component that checks the configuration of a Pacemaker cluster. See docs/ci.md for how to include it.
+# A GitLab CI component that checks the configuration of a Pacemaker cluster. See docs/cib-lint/ci.md for how to include it.
 spec:
   inputs:
     files:

@@ -35,7 +35,7 @@ pub enum Format {
     Crmsh,
     /// The changes as a shell script of pcs commands.
     Pcs,
-    /// The plan as data, without secrets; `docs/plan-v1.schema.json` describes it.
+    /// The plan as data, without secrets; `docs/reference/schemas/plan-v1.schema.json` describes it.
     Json,
 }
 

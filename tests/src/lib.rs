@@ -58,3 +58,8 @@ pub mod run;
 pub mod sample_size;
 pub mod skip;
 pub mod tools;
+
+/// Runs the Rust examples of the manual as doctests.
+#[cfg(doctest)]
+#[doc = include_str!("../../docs/library.md")]
+struct LibraryPage;

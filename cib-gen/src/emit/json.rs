@@ -1,4 +1,4 @@
-//! Writes the plan as JSON, format version 1. Its schema is `docs/plan-v1.schema.json`.
+//! Writes the plan as JSON, format version 1. Its schema is `docs/reference/schemas/plan-v1.schema.json`.
 //!
 //! The format is stable and may only gain fields, so these types are separate from the in-memory plan.
 

@@ -96,7 +96,7 @@ impl<'de> Deserialize<'de> for Entry {
 }
 
 impl Spec {
-    /// Reads a specification in TOML; `docs/cib-gen.md` describes it.
+    /// Reads a specification in TOML; `docs/cib-gen/specification.md` describes it.
     ///
     /// ```
     /// use cib_gen::{Encryption, Spec};

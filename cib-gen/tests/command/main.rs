@@ -10,7 +10,6 @@ mod common;
 mod discover;
 mod findings;
 mod growth;
-mod manual;
 #[path = "../../../cib-lint/tests/library/secrets/marked.rs"]
 mod marked;
 mod output;

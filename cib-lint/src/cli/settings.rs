@@ -1,4 +1,4 @@
-//! The settings file `cib-lint.toml`. `docs/settings.md` describes it.
+//! The settings file `cib-lint.toml`. `docs/cib-lint/settings.md` describes it.
 
 mod apply;
 pub(super) mod scope;
@@ -34,7 +34,7 @@ pub(super) struct Settings {
     file: File,
 }
 
-/// The raw contents of the file. Keep it in sync with `docs/settings.schema.json`.
+/// The raw contents of the file. Keep it in sync with `docs/reference/schemas/settings.schema.json`.
 #[derive(Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields, default, rename_all = "kebab-case")]
 struct File {

@@ -1,4 +1,4 @@
-//! The drill report as JSON, version 1. Its schema is `docs/drill-v1.schema.json`.
+//! The drill report as JSON, version 1. Its schema is `docs/reference/schemas/drill-v1.schema.json`.
 
 use std::io::{self, Write};
 

@@ -1,4 +1,4 @@
-//! The fencing report as JSON, version 1. Its schema is `docs/fencing-v1.schema.json`.
+//! The fencing report as JSON, version 1. Its schema is `docs/reference/schemas/fencing-v1.schema.json`.
 
 use std::io::{self, Write};
 

@@ -1,4 +1,4 @@
-//! The dependency report as JSON, version 1. Its schema is `docs/needs-v1.schema.json`.
+//! The dependency report as JSON, version 1. Its schema is `docs/reference/schemas/needs-v1.schema.json`.
 
 use std::io::{self, Write};
 

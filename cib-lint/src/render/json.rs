@@ -1,4 +1,4 @@
-//! The lint report as JSON, version 1. Its schema is `docs/report-v1.schema.json`.
+//! The lint report as JSON, version 1. Its schema is `docs/reference/schemas/report-v1.schema.json`.
 //!
 //! The types here define a stable format that changes only by additions, so they are separate from the in-memory report
 //! types.
@@ -54,7 +54,7 @@ impl Serialize for Review {
 }
 
 impl Serialize for Report {
-    /// Serializes version 1 of the report, as `docs/report-v1.schema.json` describes it.
+    /// Serializes version 1 of the report, as `docs/reference/schemas/report-v1.schema.json` describes it.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         JsonReport::new(self, &[]).serialize(serializer)
     }

@@ -114,7 +114,7 @@ impl fmt::Display for NotChecked {
 }
 
 impl Serialize for NotChecked {
-    /// Writes an item of `not_checked`, as the JSON schemas in `docs/` describe it.
+    /// Writes an item of `not_checked`, as the JSON schemas in `docs/reference/schemas/` describe it.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         #[derive(Serialize)]
         struct Item<'a> {

@@ -9,10 +9,10 @@ use saphyr::{LoadableYamlNode as _, Yaml};
 use crate::sandbox::{RunResult, Sandbox};
 
 const README: &str = include_str!("../../../README.md");
-const PAGE: &str = include_str!("../../../docs/ci.md");
+const PAGE: &str = include_str!("../../../docs/cib-lint/ci.md");
 const ACTION: &str = include_str!("../../../action.yml");
 const COMPONENT: &str = include_str!("../../../templates/cib-lint.yml");
-const FAULTY: &str = include_str!("../../../docs/example.xml");
+const FAULTY: &str = include_str!("../../../docs/examples/cib.xml");
 const CLEAN: &str = "<resources/>\n";
 
 const REPOSITORY: &str = "https://git.example.org/cib-lint.git";

@@ -32,7 +32,6 @@ mod old_cluster;
 mod output;
 mod packaged;
 mod parsed_output;
-mod readme;
 mod real_cluster;
 mod repository;
 mod sample;

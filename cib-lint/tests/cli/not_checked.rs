@@ -119,7 +119,7 @@ fn json_and_sarif_follow_their_schemas() {
         &sandbox,
         &["--format", "json", "none.xml", "cut.xml", "failed.xml"],
     );
-    assert_valid(&report, "../docs/report-v1.schema.json");
+    assert_valid(&report, "../docs/reference/schemas/report-v1.schema.json");
     let entries = report["not_checked"].as_array().unwrap().iter();
     let entries: Vec<_> = entries
         .map(|it| ["kind", "cause", "file"].map(|key| it[key].as_str().unwrap()))
@@ -137,7 +137,10 @@ fn json_and_sarif_follow_their_schemas() {
     assert_eq!(invocation["toolExecutionNotifications"][1]["level"], "note");
     for command in ["fencing", "needs"] {
         let report = json(&sandbox, &[command, "--format", "json", "failed.xml"]);
-        assert_valid(&report, &format!("../docs/{command}-v1.schema.json"));
+        assert_valid(
+            &report,
+            &format!("../docs/reference/schemas/{command}-v1.schema.json"),
+        );
         assert_eq!(report["not_checked"][0]["cause"], "status");
     }
 }

@@ -152,7 +152,10 @@ fn invalid_settings_are_reported_with_position() {
 
 #[test]
 fn settings_schema_matches_accepted_keys() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/settings.schema.json");
+    let path = concat!(
+        env!("CARGO_MANIFEST_DIR"),
+        "/../docs/reference/schemas/settings.schema.json"
+    );
     let schema: Value = serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
     let result = lint("no-such-key = 1", &[]);
     let (_, known) = result.stderr.split_once("expected one of ").unwrap();

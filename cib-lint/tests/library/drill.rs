@@ -1,4 +1,4 @@
-//! The `drill` command, its output formats and its manual page. `UPDATE=1` rewrites the samples.
+//! The `drill` command and its output formats. `UPDATE=1` rewrites the golden file.
 
 #![expect(
     clippy::unwrap_used,
@@ -19,16 +19,7 @@ use cib_lint::drill;
 use cib_model::SourceFile;
 use serde_json::Value;
 
-const EXAMPLE: &str = "docs/fire-drill-example.xml";
-/// The samples in the manual: the command line as shown, and its arguments.
-const SAMPLES: [(&str, &[&str]); 2] = [
-    ("docs/fire-drill-example.xml", &[EXAMPLE]),
-    (
-        "--event 'shop fails' --why vip docs/fire-drill-example.xml",
-        &["--event", "shop fails", "--why", "vip", EXAMPLE],
-    ),
-];
-const END: &str = "```\n<!-- end of sample -->";
+const EXAMPLE: &str = "docs/examples/drill.xml";
 
 fn workspace() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("..")
@@ -72,25 +63,6 @@ fn run_drill_on(text: &str, args: &[&str]) -> Output {
     let path = folder.path().join("cib.xml");
     fs::write(&path, text).unwrap();
     run(&[args, &[path.to_str().unwrap()]].concat())
-}
-
-#[test]
-fn manual_samples_are_up_to_date() {
-    let path = workspace().join("docs/fire-drill.md");
-    for (shown, args) in SAMPLES {
-        let output = run(args);
-        assert_eq!(output.status.code(), Some(0), "{}", stderr(&output));
-        let page = fs::read_to_string(&path).unwrap();
-        let start = format!("<!-- sample: cib-lint drill {shown} -->\n```\n");
-        let (before, rest) = page.split_once(&start).unwrap();
-        let (sample, after) = rest.split_once(END).unwrap();
-        if is_updating() {
-            let page = [before, &start, &stdout(&output), END, after].concat();
-            fs::write(&path, page).unwrap();
-        } else {
-            assert_eq!(sample, stdout(&output), "run this test with UPDATE=1");
-        }
-    }
 }
 
 #[test]
@@ -145,7 +117,7 @@ fn html_table_matches_text_output() {
 
 #[test]
 fn json_matches_schema() {
-    let schema = include_str!("../../../docs/drill-v1.schema.json");
+    let schema = include_str!("../../../docs/reference/schemas/drill-v1.schema.json");
     let schema = serde_json::from_str(schema).unwrap();
     for cib in [EXAMPLE, "tests/fixtures/healthy/galera-haproxy.xml"] {
         let output = run(&["--format", "json", cib]);

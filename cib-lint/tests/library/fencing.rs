@@ -6,7 +6,6 @@
 )]
 
 mod command;
-mod docs;
 mod formats;
 mod many;
 

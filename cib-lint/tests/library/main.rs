@@ -5,7 +5,6 @@ mod bad_input;
 mod calls;
 mod commands;
 mod crm;
-mod docs;
 mod drill;
 mod fencing;
 mod fix;

@@ -1,4 +1,4 @@
-//! The `needs` command, its output formats and its manual page. `UPDATE=1` rewrites the sample.
+//! The `needs` command and its output formats.
 
 #![expect(
     clippy::unwrap_used,
@@ -11,9 +11,7 @@ use std::process::{Command, Output, Stdio};
 
 use serde_json::Value;
 
-const EXAMPLE: &str = "docs/needs-example.xml";
-const START: &str = "<!-- sample: cib-lint needs docs/needs-example.xml -->\n```\n";
-const END: &str = "```\n<!-- end of sample -->";
+const EXAMPLE: &str = "docs/examples/needs.xml";
 
 fn workspace() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("..")
@@ -35,26 +33,10 @@ fn stdout(output: &Output) -> String {
 }
 
 #[test]
-fn manual_sample_is_up_to_date() {
-    let printed = run(&[EXAMPLE]);
-    assert_eq!(printed.status.code(), Some(1), "the example has a gap");
-    let path = workspace().join("docs/needs.md");
-    let page = fs::read_to_string(&path).unwrap();
-    let (before, rest) = page.split_once(START).unwrap();
-    let (sample, after) = rest.split_once(END).unwrap();
-    if std::env::var_os("UPDATE").is_some_and(|value| value == "1") {
-        let page = [before, START, &stdout(&printed), END, after].concat();
-        fs::write(path, page).unwrap();
-    } else {
-        assert_eq!(sample, stdout(&printed), "run this test with UPDATE=1");
-    }
-}
-
-#[test]
 fn json_matches_schema_and_reports_gap() {
     let printed = run(&["--format", "json", EXAMPLE]);
     let report: Value = serde_json::from_slice(&printed.stdout).unwrap();
-    let schema = include_str!("../../../docs/needs-v1.schema.json");
+    let schema = include_str!("../../../docs/reference/schemas/needs-v1.schema.json");
     let schema = serde_json::from_str(schema).unwrap();
     assert!(jsonschema::is_valid(&schema, &report), "{report}");
     let gap = &report["needs"][0];

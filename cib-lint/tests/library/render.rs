@@ -263,7 +263,7 @@ fn text_output_is_short_and_printable() {
 
 #[test]
 fn json_matches_schema() {
-    let schema = include_str!("../../../docs/report-v1.schema.json");
+    let schema = include_str!("../../../docs/reference/schemas/report-v1.schema.json");
     let schema = serde_json::from_str(schema).unwrap();
     for (_, report) in sample_reports() {
         let value = json(&report);

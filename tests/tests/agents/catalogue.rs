@@ -191,7 +191,10 @@ fn has_parameter(agent: &Agent, parameter: &str) -> bool {
         || facts::read_by_any_agent(agent.class(), parameter).is_some()
 }
 
-const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/known-agents.md");
+const PAGE: &str = concat!(
+    env!("CARGO_MANIFEST_DIR"),
+    "/../docs/reference/known-agents.md"
+);
 
 /// `UPDATE=1` rewrites the page.
 #[test]

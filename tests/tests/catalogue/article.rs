@@ -187,7 +187,7 @@ fn crm_verify_accepts_readme_example() {
     ) {
         return;
     }
-    let example = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/example.xml");
+    let example = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/examples/cib.xml");
     let ran = tools::crm_verify_file(&example).unwrap();
     assert_eq!(ran.code, 0, "{}", ran.stderr);
 }

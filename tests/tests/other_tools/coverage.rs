@@ -1,4 +1,4 @@
-//! Maps each check of other tools to the cib-lint rules that cover it, and generates `docs/coverage.md`.
+//! Maps each check of other tools to the cib-lint rules that cover it, and generates `docs/reference/coverage.md`.
 //!
 //! The tables in `coverage/` have one entry per check, grouped by area, with the equivalent rules or the reason why
 //! there are none. `UPDATE=1` rewrites the page.
@@ -222,7 +222,7 @@ fn coverage_cell(check: &Check) -> String {
 
 #[test]
 fn coverage_page_is_up_to_date() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/coverage.md");
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/reference/coverage.md");
     let page = page();
     if env::var_os("UPDATE").is_some() {
         fs::write(&path, &page).unwrap();
@@ -230,6 +230,6 @@ fn coverage_page_is_up_to_date() {
     let written = fs::read_to_string(&path).unwrap_or_default();
     assert!(
         written == page,
-        "docs/coverage.md is out of date: run with UPDATE=1"
+        "docs/reference/coverage.md is out of date: run with UPDATE=1"
     );
 }

@@ -1,7 +1,8 @@
-//! Runs other tools on the bad examples of the fencing and quorum rules, and generates `docs/other-tools.md`.
+//! Runs other tools on the bad examples of the fencing and quorum rules, and generates `docs/reference/other-tools.md`.
 //!
-//! `UPDATE=1` rewrites the page. `crm_verify` checks every example in each run. `crmsh` and `pcs` take a second each,
-//! so they check a sample and any new examples, or all with `CIB_FULL=1`.
+//! `mistakes.md` records the result for each example, and the page summarizes it by rule. `UPDATE=1` rewrites both.
+//! `crm_verify` checks every example in each run. `crmsh` and `pcs` take a second each, so they check a sample and any
+//! new examples, or all with `CIB_FULL=1`.
 
 #![expect(
     clippy::unwrap_used,
@@ -69,6 +70,29 @@ struct Row {
 
 #[test]
 fn other_tools_page_is_up_to_date() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let results = folder.join("tests/other_tools/mistakes.md");
+    check_results(&results);
+    let page = render_page(&fs::read_to_string(results).unwrap());
+    assert_up_to_date(&folder.join("../docs/reference/other-tools.md"), &page);
+}
+
+/// Asserts that a file has this content. With `UPDATE` set, writes it instead.
+fn assert_up_to_date(path: &Path, text: &str) {
+    if env::var_os("UPDATE").is_some() {
+        return fs::write(path, text).unwrap();
+    }
+    let committed = fs::read_to_string(path).unwrap_or_default();
+    assert!(
+        committed == text,
+        "{} is out of date; UPDATE=1 writes it:\n{}",
+        path.display(),
+        difference(&committed, text)
+    );
+}
+
+/// Compares the recorded results with the real tools, if they are available.
+fn check_results(results: &Path) {
     let what = "what other tools say to our examples";
     let tools = [
         Tool::CrmVerify,
@@ -86,19 +110,9 @@ fn other_tools_page_is_up_to_date() {
             return announce(what, &format!("{program} {release}"));
         }
     }
-    let page = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/other-tools.md");
-    let committed = fs::read_to_string(&page).unwrap_or_default();
+    let committed = fs::read_to_string(results).unwrap_or_default();
     let (rows, asked) = rows(&parse_result_cells(&committed));
-    let text = render_page(&rows);
-    if env::var_os("UPDATE").is_some() {
-        fs::write(&page, &text).unwrap();
-    } else {
-        assert!(
-            committed == text,
-            "docs/other-tools.md is not what the tools say; UPDATE=1 writes it:\n{}",
-            difference(&committed, &text)
-        );
-    }
+    assert_up_to_date(results, &render_results(&rows));
     if asked < rows.len() {
         announce(
             &format!(
@@ -130,7 +144,7 @@ fn examples() -> Vec<(&'static Rule, &'static Example)> {
         .collect()
 }
 
-/// Returns all rows, and how many were passed to the slow tools. The other results are copied from the existing page.
+/// Returns all rows, and how many were passed to the slow tools. The other results are copied from the recorded ones.
 fn rows(committed: &BTreeMap<String, [String; 3]>) -> (Vec<Row>, usize) {
     let all = is_full();
     let examples = examples();
@@ -315,7 +329,7 @@ fn title(example: &Example) -> String {
     }
 }
 
-/// Parses the page into the last three cells of each row, keyed by the cells before them.
+/// Parses the recorded results into the last three cells of each row, keyed by the cells before them.
 fn parse_result_cells(page: &str) -> BTreeMap<String, [String; 3]> {
     let cells = |line: &str| -> Option<(String, [String; 3])> {
         let mut parts = line.strip_suffix(" |")?.rsplitn(4, " | ");
@@ -325,43 +339,66 @@ fn parse_result_cells(page: &str) -> BTreeMap<String, [String; 3]> {
     page.lines().filter_map(cells).collect()
 }
 
-fn render_page(rows: &[Row]) -> String {
-    let mut page = "# Fencing and quorum mistakes in other tools\n\n".to_owned();
-    let [verify, crmsh, pcs] = RELEASES.map(|(_, release)| release);
-    let passed_over = |at: usize| {
-        let cells = rows.iter().map(|row| &row.cells[at]);
-        let silent = |cell: &&String| {
-            cell.starts_with("accepts") && (*cell == "accepts" || cell.ends_with(" 0 about it"))
-        };
-        cells.filter(silent).count()
-    };
-    writeln!(
-        page,
-        "This page shows what other tools of Debian 12 report for the bad examples of the rules about fencing and quorum:\n\
-         `crm_verify -V` ({verify}), `crm configure verify` ({crmsh}) and `pcs cluster verify` ({pcs}). The examples are completed,\n\
-         so that the tools have no other reason to complain.\n\n\
-         Of {} mistakes, crm_verify does not report {}, crmsh {} and pcs {}.\n\n\
-         The table shows whether the tool accepts or rejects the example, with its exit status, and how many of its messages are\n\
-         about the mistake: they name the wrong value or the element that contains it.\n",
-        rows.len(),
-        passed_over(0),
-        passed_over(1),
-        passed_over(2)
-    )
-    .unwrap();
-    page.push_str(
-        "| rule | example | crm_verify | crmsh | pcs |\n| --- | --- | --- | --- | --- |\n",
-    );
+const RESULTS_HEADER: &str =
+    "| rule | example | crm_verify | crmsh | pcs |\n| --- | --- | --- | --- | --- |\n";
+
+/// Lists whether each tool accepts each example, its exit status, and how many of its messages are about the mistake.
+fn render_results(rows: &[Row]) -> String {
+    let mut table = RESULTS_HEADER.to_owned();
     for row in rows {
-        writeln!(
-            page,
-            "{} {} |",
-            row_key(row.rule, row.example),
-            row.cells.join(" | ")
-        )
-        .unwrap();
+        let key = row_key(row.rule, row.example);
+        writeln!(table, "{key} {} |", row.cells.join(" | ")).unwrap();
     }
-    page.push_str("\n## Mistakes that crm_verify rejects, too\n\n");
+    table
+}
+
+/// Returns for each rule whether each tool reports its examples: `yes`, `some` or `no`.
+fn verdicts(results: &str) -> BTreeMap<String, [&'static str; 3]> {
+    let mut by_rule: BTreeMap<String, Vec<[bool; 3]>> = BTreeMap::new();
+    for (key, cells) in parse_result_cells(results.strip_prefix(RESULTS_HEADER).unwrap()) {
+        let is_silent = cells.map(|cell| {
+            cell == "accepts" || (cell.starts_with("accepts") && cell.ends_with(" 0 about it"))
+        });
+        let rule = key.split(' ').nth(1).unwrap().to_owned();
+        by_rule.entry(rule).or_default().push(is_silent);
+    }
+    let verdict = |examples: &[[bool; 3]], tool: usize| match examples
+        .iter()
+        .filter(|is_silent| is_silent[tool])
+        .count()
+    {
+        0 => "yes",
+        silent if silent == examples.len() => "no",
+        _ => "some",
+    };
+    let rules = by_rule.into_iter();
+    rules
+        .map(|(rule, examples)| (rule, [0, 1, 2].map(|tool| verdict(&examples, tool))))
+        .collect()
+}
+
+fn render_page(results: &str) -> String {
+    let verdicts = verdicts(results);
+    let [verify, crmsh, pcs] = RELEASES.map(|(_, release)| release);
+    let missed = |tool: usize| verdicts.values().filter(|it| it[tool] == "no").count();
+    let mut page = format!(
+        "# Comparison with crm_verify, crmsh and pcs\n\n\
+         The table lists the fencing and quorum rules that need only the CIB, and whether these tools of Debian 12 report the same\n\
+         mistake: `crm_verify -V` ({verify}), `crm configure verify` ({crmsh}) and `pcs cluster verify` ({pcs}). The inputs are\n\
+         cib-lint's own examples of each rule. A tool reports an example if it rejects it for any reason, or prints a message\n\
+         about the wrong value or its element. [Checks of other tools](coverage.md) compares in the opposite direction.\n\n\
+         Of {} rules, crm_verify reports no example of {}, crmsh of {} and pcs of {}.\n\n\
+         | rule | crm_verify | crmsh | pcs |\n| --- | --- | --- | --- |\n",
+        verdicts.len(),
+        missed(0),
+        missed(1),
+        missed(2)
+    );
+    for (rule, cells) in &verdicts {
+        let cells = cells.join(" | ");
+        writeln!(page, "| [{rule}](rules/{rule}.md) | {cells} |").unwrap();
+    }
+    page.push_str("\n## Mistakes that crm_verify also rejects\n\n");
     for (rule, reason) in ALSO_REJECTED_BY_CRM_VERIFY {
         writeln!(page, "- `{rule}`: {reason}.").unwrap();
     }

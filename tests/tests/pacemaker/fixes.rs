@@ -111,7 +111,7 @@ fn safe_fix_does_not_change_agent_behavior() {
     assert!(count >= 3, "{count}");
 }
 
-/// Follows the procedure in `docs/fixes.md`.
+/// Follows the procedure in `docs/cib-lint/fixes.md`.
 #[test]
 fn fix_applies_as_patch_to_changed_cluster() {
     if !require("fixes as patches", &[Tool::CrmDiff, Tool::Cibadmin]) {

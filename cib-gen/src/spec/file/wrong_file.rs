@@ -8,7 +8,7 @@ use crate::diagnostic::error::{Error, Problem};
 
 /// The help text for a domain file that was passed without `--domains`.
 pub(crate) const DOMAINS: &str = "add the URI of its hypervisor: `cib-gen --uri URI --domains FILE`, with a file of `virsh dumpxml --inactive`";
-const SHOWN: &str = "name a specification: docs/cib-gen.md shows one";
+const SHOWN: &str = "name a specification: docs/cib-gen/specification.md shows one";
 
 /// Returns an error that names the file's real type, if it is recognizably not a specification.
 pub(crate) fn detect_wrong_spec(text: &str) -> Option<Error> {
@@ -58,7 +58,7 @@ mod tests {
             (
                 "primitive a ocf:pacemaker:Dummy\n",
                 "in the syntax of `crm`",
-                "docs/cib-gen.md",
+                "docs/cib-gen/specification.md",
             ),
         ] {
             let problem = Spec::from_toml(text, Encryption::Required)

@@ -30,7 +30,7 @@ fn formats_omit_status_and_unchanged_resources() {
 
 #[test]
 fn json_plan_matches_schema_without_secrets() {
-    let schema = include_str!("../../../../docs/plan-v1.schema.json");
+    let schema = include_str!("../../../../docs/reference/schemas/plan-v1.schema.json");
     let schema = serde_json::from_str(schema).unwrap();
     let validator = jsonschema::validator_for(&schema).unwrap();
     for (base, spec) in merge_cases() {

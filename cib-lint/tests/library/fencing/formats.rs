@@ -141,10 +141,12 @@ fn no_format_shows_a_password() {
 
 #[test]
 fn json_matches_schema() {
-    let schema: Value =
-        serde_json::from_str(include_str!("../../../../docs/fencing-v1.schema.json")).unwrap();
+    let schema: Value = serde_json::from_str(include_str!(
+        "../../../../docs/reference/schemas/fencing-v1.schema.json"
+    ))
+    .unwrap();
     let validator = jsonschema::validator_for(&schema).unwrap();
-    let example = include_str!("../../../../docs/fencing-example.xml");
+    let example = include_str!("../../../../docs/examples/fencing.xml");
     let split = libvirt("f1", "n1", "hv") + &libvirt("f2", "n2", "hv");
     for report in [
         report(example),
@@ -164,7 +166,7 @@ fn json_matches_schema() {
 
 #[test]
 fn output_is_deterministic() {
-    let example = include_str!("../../../../docs/fencing-example.xml");
+    let example = include_str!("../../../../docs/examples/fencing.xml");
     assert_eq!(render_all(&report(example)), render_all(&report(example)));
 }
 

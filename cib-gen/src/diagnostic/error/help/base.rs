@@ -50,7 +50,7 @@ fn help_with_names(problem: &Problem) -> Option<String> {
             format!("use one of its nodes: {}", quoted_list(known))
         }
         Problem::NotSaid { id, .. } => format!(
-            "correct `{id}` in the configuration, or write the specification by hand: docs/cib-gen.md shows one"
+            "correct `{id}` in the configuration, or write the specification by hand: docs/cib-gen/specification.md shows one"
         ),
         _ => return None,
     })

@@ -25,7 +25,9 @@ pub(super) fn help(problem: &Problem) -> Option<String> {
             ));
         }
         Problem::Name { help, .. } => help,
-        Problem::NoGuests => "name the nodes to fence; docs/cib-gen.md shows a specification",
+        Problem::NoGuests => {
+            "name the nodes to fence; docs/cib-gen/specification.md shows a specification"
+        }
         Problem::GuestTwice(_) => "name each node once; upper and lower case are the same",
         Problem::DomainTwice { .. } => "give each node its own domain: `node:domain`",
         Problem::DelayTwice { .. } => "keep `delay` only for the guest that must survive",

@@ -1,0 +1,46 @@
+//! Reads and updates the files of the manual.
+
+use std::path::{Path, PathBuf};
+use std::{env, fs};
+
+pub(crate) fn workspace() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("..")
+}
+
+pub(crate) fn read(path: &str) -> String {
+    fs::read_to_string(workspace().join(path)).unwrap()
+}
+
+/// Returns the paths of the README and of all pages outside the reference, relative to the workspace.
+pub(crate) fn guides() -> Vec<String> {
+    let mut pages = vec!["README.md".to_owned()];
+    for folder in ["docs", "docs/cib-lint", "docs/cib-gen"] {
+        for entry in fs::read_dir(workspace().join(folder)).unwrap() {
+            let path = entry.unwrap().path();
+            if path.extension().is_some_and(|it| it == "md") {
+                let name = path.file_name().unwrap().to_str().unwrap();
+                pages.push(format!("{folder}/{name}"));
+            }
+        }
+    }
+    pages
+}
+
+/// Asserts that a file has this content. With `UPDATE` set, writes it instead.
+#[track_caller]
+pub(crate) fn assert_up_to_date(path: &str, expected: &str) {
+    let file = workspace().join(path);
+    let found = fs::read_to_string(&file).unwrap_or_default();
+    if found == expected {
+        return;
+    }
+    let difference = found.lines().zip(expected.lines()).find(|(a, b)| a != b);
+    assert!(
+        env::var_os("UPDATE").is_some(),
+        "{path} is out of date, run with UPDATE=1: {difference:#?}"
+    );
+    // Other tests read the page at the same time, so replace it in one step.
+    let temporary = file.with_extension("new");
+    fs::write(&temporary, expected).unwrap();
+    fs::rename(temporary, file).unwrap();
+}

@@ -1,0 +1,91 @@
+//! Runs the samples of the manual, and compares their output with the page.
+//!
+//! In a `console` block, each line that starts with `$ ` is a command, and the other lines are its output. The blocks
+//! of a page share a folder. `<!-- file: NAME -->` before a code block saves that block in the folder.
+
+use cib_tests::skip::skip_unless_required;
+
+use crate::pages::{assert_up_to_date, guides, read};
+use crate::shell::Shell;
+
+/// Returns the page with the present output of its commands.
+fn regenerate(page: &str, shell: &mut Shell) -> String {
+    let mut result = String::new();
+    let mut lines = page.split_inclusive('\n');
+    while let Some(line) = lines.next() {
+        result.push_str(line);
+        if line == "```console\n" {
+            let block = lines.by_ref().take_while(|line| *line != "```\n");
+            for line in block.filter(|line| line.starts_with("$ ")) {
+                result.push_str(line);
+                result.push_str(&shell.run(line[2..].trim_end()));
+            }
+            result.push_str("```\n");
+        } else if let Some(rest) = line.strip_prefix("<!-- file: ") {
+            let block = lines.clone().skip(1).take_while(|line| *line != "```\n");
+            shell.write(rest.trim_end_matches(" -->\n"), &block.collect::<String>());
+        }
+    }
+    result
+}
+
+#[test]
+fn replaces_outdated_output() {
+    let Some(mut shell) = Shell::new() else {
+        return;
+    };
+    let page = |output| {
+        format!(
+            "<!-- file: a -->\n```text\nnew\n```\n```console\n$ cat a; false\n{output}\n$ echo $?\n1\n```\n"
+        )
+    };
+    assert_eq!(regenerate(&page("old"), &mut shell), page("new"));
+}
+
+#[test]
+fn samples_are_up_to_date() {
+    for path in guides() {
+        let Some(mut shell) = Shell::new() else {
+            return;
+        };
+        let page = read(&path);
+        if page.contains("$ python3") && shell.run("command -v python3 || true").is_empty() {
+            skip_unless_required(&path, "python3");
+            continue;
+        }
+        assert_up_to_date(&path, &regenerate(&page, &mut shell));
+    }
+}
+
+#[test]
+fn fencing_picture_is_up_to_date() {
+    let Some(mut shell) = Shell::new() else {
+        return;
+    };
+    let picture = shell.run("cib-lint fencing --format svg docs/examples/fencing.xml");
+    assert_up_to_date("docs/examples/fencing.svg", &picture);
+}
+
+#[test]
+fn library_page_shows_whole_python_example() {
+    assert!(read("docs/library.md").contains(&read("docs/examples/findings.py")));
+}
+
+/// These commands need a cluster. The tests on real containers run them from the checklist.
+#[test]
+fn tutorial_fencing_tests_come_from_checklist() {
+    let Some(mut shell) = Shell::new() else {
+        return;
+    };
+    let page = read("docs/cib-gen/tutorial.md");
+    regenerate(&page, &mut shell);
+    let checklist = shell.run("cib-gen checklist cluster.toml");
+    let (_, section) = page.split_once(". Test the fencing\n").unwrap();
+    let (section, _) = section.split_once("\n## ").unwrap();
+    let commands = section.lines().filter_map(|line| line.split_once(" # "));
+    let commands: Vec<_> = commands.map(|(command, _)| command.trim()).collect();
+    assert!(!commands.is_empty());
+    for command in commands {
+        assert!(checklist.contains(command), "{command}");
+    }
+}

@@ -1,0 +1,67 @@
+//! A shell session in a temporary folder, with both commands and a copy of the examples.
+
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::{env, fs};
+
+use cib_tests::skip::skip_unless_required;
+use tempfile::TempDir;
+
+use crate::pages::workspace;
+
+pub(crate) struct Shell {
+    _root: TempDir,
+    folder: PathBuf,
+    path: String,
+    /// The exit status of the last command, for `echo $?`.
+    status: i32,
+}
+
+impl Shell {
+    /// Starts a session, or returns `None` if cib-lint was not built, as with `cargo test -p cib-gen`.
+    pub(crate) fn new() -> Option<Self> {
+        let programs = Path::new(env!("CARGO_BIN_EXE_cib-gen")).parent().unwrap();
+        if !programs.join("cib-lint").exists() {
+            skip_unless_required("the manual", "`cargo build -p cib-lint`");
+            return None;
+        }
+        let root = tempfile::tempdir().unwrap();
+        let folder = root.path().to_owned();
+        fs::create_dir(folder.join("docs")).unwrap();
+        let mut copy = Command::new("cp");
+        copy.arg("-R").arg(workspace().join("docs/examples"));
+        assert!(copy.arg(folder.join("docs")).status().unwrap().success());
+        Some(Self {
+            _root: root,
+            folder,
+            path: format!("{}:{}", programs.display(), env::var("PATH").unwrap()),
+            status: 0,
+        })
+    }
+
+    pub(crate) fn write(&self, name: &str, text: &str) {
+        fs::write(self.folder.join(name), text).unwrap();
+    }
+
+    /// Runs a command line, and returns its stdout and stderr, interleaved. Exit status 1 means findings, so only a
+    /// higher one fails the test.
+    pub(crate) fn run(&mut self, line: &str) -> String {
+        if let Some(folder) = line.strip_prefix("cd ") {
+            self.folder.push(folder);
+            return String::new();
+        }
+        let output = Command::new("sh")
+            .arg("-c")
+            .arg(format!("exec 2>&1; (exit {}); {line}", self.status))
+            .current_dir(&self.folder)
+            .env_clear()
+            .env("PATH", &self.path)
+            .stdin(Stdio::null())
+            .output()
+            .unwrap();
+        self.status = output.status.code().unwrap();
+        let text = String::from_utf8(output.stdout).unwrap();
+        assert!(self.status < 2, "{line}: {text}");
+        text
+    }
+}
