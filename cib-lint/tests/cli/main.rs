@@ -35,7 +35,6 @@ mod output;
 mod packaged;
 mod parsed_output;
 mod quiet;
-mod readme;
 mod real_cluster;
 mod repository;
 mod sample;
