@@ -40,7 +40,10 @@ fn report(old: &str, new: &str) -> Value {
     let result = run(old, new, &["--format", "json"]);
     assert_eq!(result.stderr, "");
     let report = serde_json::from_str(&result.stdout).unwrap();
-    let schema = serde_json::from_str(include_str!("../../../docs/diff-v1.schema.json")).unwrap();
+    let schema = serde_json::from_str(include_str!(
+        "../../../docs/reference/schemas/diff-v1.schema.json"
+    ))
+    .unwrap();
     assert!(jsonschema::is_valid(&schema, &report), "{report:#}");
     report
 }
