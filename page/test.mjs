@@ -119,7 +119,10 @@ console.log("a finding leads to its line in the editor, and is gone when that is
 const compare = tab.getByRole("button", { name: "Compare" });
 await answer(() => compare.click());
 assert.equal((await tab.locator(".diff pre").textContent()).trim(), "No changes.");
-const changed = (await tab.locator("#text").inputValue()).replace('name="pcmk_host_list" value="web2"', 'name="pcmk_host_list" value="web1"');
+const changed = (await tab.locator("#text").inputValue()).replace(
+  'name="pcmk_host_list" value="web2"',
+  'name="pcmk_host_list" value="web1"',
+);
 await answer(() => tab.locator("#text").evaluate(paste, changed));
 assert.match(await tab.locator(".diff pre").textContent(), /restarts fence-web2.*web2 can no longer be fenced/s);
 assert.match(await copied(), /^### cib-lint diff/);

@@ -164,12 +164,17 @@ function showDrills(drills) {
       drill.className = "drill";
       drill.id = `drill-${at}`;
       drill.append(...parse(html));
-      document.getElementById(`file-${at}`).append(drill);
+      const fencing = document.getElementById(`fencing-${at}`);
+      if (fencing) {
+        fencing.after(drill);
+      } else {
+        document.getElementById(`file-${at}`).before(drill);
+      }
       const link = document.createElement("li");
       link.className = "below";
       link.append(...parse(`<a class="row" href="#${drill.id}"><span>fire drill</span></a>`));
       const links = result.querySelectorAll(`li [href="#file-${at}"], li [href="#fencing-${at}"]`);
-      links[links.length - 1].closest("li").after(link);
+      links[links.length - 1]?.closest("li").after(link);
     }
   }
 }

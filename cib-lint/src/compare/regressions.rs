@@ -38,11 +38,11 @@ pub(super) fn find(
     let [old_findings, new_findings] =
         [old, new].map(|side| findings(side.configuration(), related, linter));
 
-    let renamed = diff
+    let id_pairs = diff
         .changes
         .iter()
         .filter_map(|it| Some((it.old_id.as_deref()?, it.id.as_str())));
-    let renames: HashMap<_, _> = renamed.collect();
+    let renames: HashMap<_, _> = id_pairs.collect();
     let changed = diff
         .changes
         .iter()

@@ -35,11 +35,11 @@ fn escape(text: &str, markdown: &mut String) {
             // Code hosts turn these into mentions, issue references and links, even after a backslash.
             '@' => markdown.push_str("&#64;"),
             '#' | '!' if next.is_ascii_digit() => {
-                markdown.push_str(if character == '#' { "&#35;" } else { "&#33;" })
+                markdown.push_str(if character == '#' { "&#35;" } else { "&#33;" });
             }
             ':' if next == '/' => markdown.push_str("&#58;"),
             '&' | '|' | '*' | '_' | '[' | ']' | '\\' | '~' | '$' => {
-                markdown.extend(['\\', character])
+                markdown.extend(['\\', character]);
             }
             _ => markdown.push(character),
         }

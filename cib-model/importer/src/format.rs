@@ -32,6 +32,10 @@ pub(crate) struct AgentRow {
 
 #[derive(Debug, Default, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
+#[expect(
+    clippy::struct_excessive_bools,
+    reason = "each is a flag in the metadata"
+)]
 pub(crate) struct ParameterRow {
     pub(crate) name: String,
     /// The value type: `integer`, `boolean` or `seconds`. Empty means any text.

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::settings::LayeredSets;
 use super::{Cluster, ResolvedPrimitive};
-use crate::cib::{AttributeSet, Rule, Setting};
+use crate::cib::{AttributeSet, Resource, Rule, Setting};
 
 /// A value that applies if one of its rules is satisfied, or if it has none.
 #[derive(Debug, Clone, Copy)]
@@ -57,7 +57,7 @@ impl<'c> Cluster<'c> {
         let container = resolved
             .container
             .into_iter()
-            .flat_map(|it| it.instance_attributes());
+            .flat_map(Resource::instance_attributes);
         self.effective_values([own.collect(), group.collect(), container.collect()], None)
     }
 }

@@ -112,7 +112,7 @@ impl Cluster<'_> {
     }
 }
 
-impl<'v, 'c> FencingStep<'v, 'c> {
+impl FencingStep<'_, '_> {
     #[doc(hidden)]
     pub fn only_pretends(&self) -> bool {
         self.may_report_false_success()

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::objects::{self, Object, ObjectKind, PropertyKind, Renames, Value};
 use super::sections::is_text;
-use crate::cluster::Cluster;
+use crate::cluster::{Cluster, ClusterResource};
 use crate::text::Span;
 use crate::text::hash::{HashMap, HashSet};
 
@@ -127,10 +127,10 @@ pub(super) fn compare(old: &Cluster<'_>, new: &Cluster<'_>) -> Comparison {
     }));
 
     let new_id = |object: &Object| {
-        let renamed = renames
+        let id = renames
             .get(&object.id)
             .filter(|_| object.kind != ObjectKind::Node);
-        renamed.unwrap_or(&object.id).clone()
+        id.unwrap_or(&object.id).clone()
     };
     let mut unmatched: HashMap<_, _> = old_objects
         .iter()
@@ -184,7 +184,7 @@ fn order<'c>(cluster: &Cluster<'c>, other: &Cluster<'_>) -> Vec<&'c str> {
             .resource(id)
             .is_some_and(|it| cluster.container_of(it).is_none())
     };
-    let ids = cluster.resources().iter().map(|it| it.id());
+    let ids = cluster.resources().iter().map(ClusterResource::id);
     ids.filter(|id| is_top(cluster, id) && is_top(other, id))
         .collect()
 }

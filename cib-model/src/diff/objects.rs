@@ -202,7 +202,7 @@ fn text<'a, T>(attribute: Option<&'a Attr<'_, T>>) -> &'a str {
     attribute.map_or("", Attr::as_str)
 }
 
-impl<'c> Builder<'_, 'c> {
+impl Builder<'_, '_> {
     /// Records that `object` names a resource, and returns the resource's id after the renames.
     fn refer(&self, object: &mut Object, id: &str) -> String {
         let id = self.renames.get(id).map_or(id, String::as_str).to_owned();

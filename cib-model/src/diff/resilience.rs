@@ -264,7 +264,7 @@ impl<'v> Expected<'v> {
             match locations.get(service) {
                 None => harms.extend([(*service, Harm::RunsNowhere)]),
                 Some(nodes) if *needs_promotion && !nodes.iter().any(|it| it.1) => {
-                    harms.extend([(*service, Harm::NotPromoted)])
+                    harms.extend([(*service, Harm::NotPromoted)]);
                 }
                 Some(_) => {}
             }
@@ -306,11 +306,11 @@ impl<'v> Expected<'v> {
             let (from, to) = (active(while_down), active(after));
             to.contains(&node) && from.iter().any(|it| !to.contains(it))
         };
-        let moved = self
+        let returning = self
             .services
             .iter()
             .filter(|(service, is_promoted)| moves(service, **is_promoted));
-        moved
+        returning
             .map(|(service, _)| (*service, Harm::MovesBack))
             .collect()
     }

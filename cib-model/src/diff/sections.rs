@@ -76,7 +76,7 @@ pub(super) fn apply<'a>(old: &Parsed<'a>, new: &Parsed<'a>) -> Parsed<'a> {
             // The status section refers to the id, which crm and pcs output can omit.
             Some(node) => node.id.clone_from(&old_node.id),
             None if new.has_gap(Gap::Nodes) || new.cib.nodes().next().is_none() => {
-                nodes.push(old_node.clone())
+                nodes.push(old_node.clone());
             }
             None => nodes.push(Node {
                 instance_attributes: Vec::new(),

@@ -185,10 +185,10 @@ fn read_section(
             }
         }
         Section::ResourceDefaults => {
-            config::defaults::read_defaults("rsc_defaults", heading, entries, builder)
+            config::defaults::read_defaults("rsc_defaults", heading, entries, builder);
         }
         Section::OperationDefaults => {
-            config::defaults::read_defaults("op_defaults", heading, entries, builder)
+            config::defaults::read_defaults("op_defaults", heading, entries, builder);
         }
         Section::Options => {
             let id = lex::split::trimmed_from(heading, "Cluster Properties:".len());

@@ -75,7 +75,9 @@ pub(super) fn apply(script: &SourceFile, base: &Parsed<'_>) -> Option<Applied> {
     } else if let Some(level) = crm_level {
         crm::run_input(&all, level, &mut run);
     } else {
-        statements.iter().for_each(|it| run.statement(it));
+        for it in &statements {
+            run.statement(it);
+        }
     }
     let outcome = run.files.finish();
     run.report(outcome);

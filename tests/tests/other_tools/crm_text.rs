@@ -133,6 +133,7 @@ fn compare_xml_and_crm_findings(
 }
 
 #[test]
+#[expect(clippy::print_stdout, reason = "the figures, with `--nocapture`")]
 fn installed_crmsh_output_has_no_diff_from_xml() {
     let what = "the diff of a CIB and its crm output";
     if !require(what, &[Tool::Crm]) {
@@ -143,7 +144,7 @@ fn installed_crmsh_output_has_no_diff_from_xml() {
     };
     let step = sample_or_full(files.len().div_ceil(SAMPLE_SIZE), 1);
     let files: Vec<_> = files.iter().step_by(step).collect();
-    let crm = CachedPrinter::new(Tool::Crm, show, is_complete);
+    let crm = CachedPrinter::new(Tool::Crm, crm_configure_show, showed_whole_configuration);
     let mut config = cib_lint::Config::default();
     config.rules.clear();
     let linter = cib_lint::Linter::new(config);

@@ -140,7 +140,7 @@ impl Tally {
                 *self
                     .unknown
                     .entry(reason.split('`').step_by(2).collect::<Vec<_>>().join("X"))
-                    .or_default() += 1
+                    .or_default() += 1;
             }
         }
     }

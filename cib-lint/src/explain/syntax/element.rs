@@ -65,7 +65,7 @@ impl<'t> Element<'t> {
         };
         let mut pairs: Vec<_> = self.children().map(pair).collect::<Option<_>>()?;
         let first = pairs.first_mut()?;
-        *first = format!("{keyword} {first}").trim_start().to_owned();
+        *first = String::from(format!("{keyword} {first}").trim_start());
         self.has_only(&[]).then_some(pairs)
     }
 

@@ -55,7 +55,7 @@ pub(super) fn wrap(text: &str, size: i64, max_width: i64) -> Vec<String> {
         let longer = lines.last().map(|line| format!("{line} {word}"));
         match (longer, lines.last_mut()) {
             (Some(longer), Some(line)) if width(&longer, size, false) <= max_width => {
-                *line = longer
+                *line = longer;
             }
             _ => lines.push(fit(word, size, false, max_width)),
         }

@@ -233,7 +233,7 @@ impl<'c> Cluster<'c> {
                 None if !certain => for_others = None,
                 None => {
                     for_others =
-                        for_others.map(|other| other || self.enables_exclusive_discovery(location))
+                        for_others.map(|other| other || self.enables_exclusive_discovery(location));
                 }
             }
         }

@@ -68,11 +68,11 @@ impl<'c> Builder<'_, 'c> {
             Some(attribute) => format!("the score in {}", attribute.as_str()),
             None => format!("score {}", normalize_score(text(rule.score.as_ref()))),
         };
-        let role = rule.role.as_ref().map(|it| normalize_role(it.as_str()));
-        let role = role.filter(|it| it != "Started").unwrap_or_default();
+        let in_role = rule.role.as_ref().map(|it| normalize_role(it.as_str()));
+        let in_role = in_role.filter(|it| it != "Started").unwrap_or_default();
         format!(
             "{} if {}",
-            with_role(score, &role),
+            with_role(score, &in_role),
             self.describe_rule(rule)
         )
     }

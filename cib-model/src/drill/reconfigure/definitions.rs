@@ -5,6 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::cib::Attr;
 use crate::cluster::effective::{Alternative, EffectiveValues};
 use crate::cluster::{Cluster, ResolvedPrimitive};
 use crate::drill::model::Model;
@@ -51,7 +52,7 @@ impl<'v, 'c> Definitions<'v, 'c> {
                 .any(|it| !it.as_str().contains("simulate") && !it.as_str().contains("inject"));
             if let Some(primitive) = history.of.filter(|_| list.is_some() || is_real) {
                 let known: &mut Option<_> = recorded.entry(primitive.id()).or_default();
-                *known = known.or(list.map(|it| it.as_str()));
+                *known = known.or(list.map(Attr::as_str));
             }
         }
         Self {

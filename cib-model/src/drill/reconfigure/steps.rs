@@ -275,19 +275,19 @@ fn last_restarted(
 type Combined<'v> = (ActionKind, Option<&'v str>, Option<&'v str>, Trigger<'v>);
 
 /// Combines the steps of one resource: a stop and a start are a restart on one node, and a move on two.
-fn combine<'v>(steps: &[Step<'v>]) -> Vec<Combined<'v>> {
+fn combine<'v>(history: &[Step<'v>]) -> Vec<Combined<'v>> {
     let mut actions = Vec::new();
     let (mut stops, mut starts) = (Vec::new(), Vec::new());
-    let nodes: BTreeSet<_> = steps.iter().map(|it| it.node).collect();
+    let nodes: BTreeSet<_> = history.iter().map(|it| it.node).collect();
     for node in nodes {
-        let on_node = || steps.iter().filter(move |it| it.node == node);
+        let on_node = || history.iter().filter(move |it| it.node == node);
         let mut toggles =
             on_node().filter(|it| matches!(it.kind, ActionKind::Start | ActionKind::Stop));
         let first = toggles.next();
         if let Some((first, last)) = first.zip(toggles.next_back().or(first)) {
             match (first.kind, last.kind) {
                 (ActionKind::Stop, ActionKind::Start) => {
-                    actions.push((ActionKind::Restart, Some(node), Some(node), first.trigger))
+                    actions.push((ActionKind::Restart, Some(node), Some(node), first.trigger));
                 }
                 (ActionKind::Start, ActionKind::Stop) => {
                     actions.push((ActionKind::Start, None, Some(node), first.trigger));

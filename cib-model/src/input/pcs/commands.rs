@@ -206,7 +206,7 @@ fn apply_resource_command(
             constraints::add_move_constraint(verb, id, ("prefer", node), state);
         }
         ("clear", [id, node @ ..]) => {
-            constraints::removed::clear_move_constraints(id, node.first(), state)
+            constraints::removed::clear_move_constraints(id, node.first(), state);
         }
         ("level", [add, index, target, devices @ ..]) if add.text() == "add" => {
             settings::add_level(add, index, target, devices, state);

@@ -60,7 +60,7 @@ pub(super) fn level_of_file(text: &SpannedText) -> Option<Level> {
         .map(|it| it.text().split_whitespace().take(4).collect())
         .collect();
     let is_top = |words: &Vec<&str>| match words[..] {
-        ["configure"] | ["configure", _, _, ..] | ["resource" | "node"] => true,
+        ["configure" | "resource" | "node"] | ["configure", _, _, ..] => true,
         ["resource" | "node", verb, _, ..] => contains(VERBS, verb),
         _ => false,
     };

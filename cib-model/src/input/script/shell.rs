@@ -68,7 +68,7 @@ impl Statement {
             .words
             .iter()
             .take(3)
-            .flat_map(|it| it.text().split(' ').next());
+            .filter_map(|it| it.text().split(' ').next());
         words.any(|it| {
             Program::from_name(it).is_some() || QUERIES.iter().any(|(name, _)| *name == it)
         })

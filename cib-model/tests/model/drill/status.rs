@@ -286,7 +286,7 @@ fn initial_placement_follows_status_section() {
         let outcome = drill.play(&Event::NodeFails("n1"));
         match case.expected {
             Ok(expected) => {
-                assert_eq!(format_placement(&outcome.before), expected, "{}", case.name)
+                assert_eq!(format_placement(&outcome.before), expected, "{}", case.name);
             }
             Err(reason) => assert_eq!(outcome.after.unwrap_err().reason, reason, "{}", case.name),
         }

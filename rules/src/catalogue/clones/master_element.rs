@@ -120,7 +120,7 @@ fn promotable_clone_fix(
     edits.rename_element(master.place, "clone");
     match &master.meta_attributes[..] {
         [only] if can_add_promotable(cluster, only) => {
-            edits.append(only.place, pair.to_xml("nvpair"))
+            edits.append(only.place, pair.to_xml("nvpair"));
         }
         others => {
             let set = AttributeSet {

@@ -160,7 +160,7 @@ impl Verdict {
             }
             match issue {
                 Some(issue) => {
-                    self.record_difference(Difference::Further, case, issue, finding.text)
+                    self.record_difference(Difference::Further, case, issue, finding.text);
                 }
                 None => self.unexplained.push(format!(
                     "not done wrong: p{} {} {}: {}",

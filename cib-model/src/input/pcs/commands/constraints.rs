@@ -38,7 +38,7 @@ pub(super) fn apply(
         }
         ("location", [resource, verb, rest @ ..]) => match verb.text() {
             "prefers" | "avoids" if !rest.is_empty() => {
-                add_node_preferences(kind, resource, verb, rest, state)
+                add_node_preferences(kind, resource, verb, rest, state);
             }
             "rule" => add_location_with_rule(kind, resource, verb, rest, state),
             _ => return false,

@@ -36,7 +36,7 @@ pub(super) fn apply(
             }
         }
         [update, rest @ ..] if update.text() == "update" => {
-            update_only_set(section, verb, rest, state)
+            update_only_set(section, verb, rest, state);
         }
         [first, ..] if first.text().contains('=') => update_only_set(section, verb, words, state),
         _ => return false,

@@ -57,7 +57,8 @@ pub(in crate::input::pcs) fn read(entry: &Entry, builder: &mut DraftBuilder) -> 
             Some(Child::Ignored) => {}
             Some(Child::Description(text)) => resource.set("description", text.span(), text),
             None => {
-                builder.report_unreadable_entry(part, "a part of a resource, such as `Attributes:`")
+                builder
+                    .report_unreadable_entry(part, "a part of a resource, such as `Attributes:`");
             }
         }
     }

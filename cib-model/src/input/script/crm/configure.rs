@@ -111,9 +111,9 @@ fn define(root: &mut Element, definition: Definition, span: Span) -> Outcome {
     }
     if let Some(id) = element.value("id").filter(|_| !members.is_empty()) {
         // crm moves the constraints of the members to their new parent.
-        members
-            .iter()
-            .for_each(|member| redirect(root, member.text(), id, true));
+        for member in &members {
+            redirect(root, member.text(), id, true);
+        }
         drop_pointless_constraints(root, id)?;
     }
     let Some(parent) = root.child_or_new(section.tag(), span) else {
@@ -229,9 +229,9 @@ fn delete(root: &mut Element, id: &SpannedText) -> Outcome {
         let heir = tree::id_at(first, id);
         redirect(root, id.text(), &heir, false);
     }
-    members
-        .into_iter()
-        .for_each(|it| root.push_into("resources", it));
+    for it in members {
+        root.push_into("resources", it);
+    }
     let is_reference = |it: &Element| {
         matches!(it.tag(), "resource_ref" | "obj_ref") && it.effective_id() == id.text()
     };

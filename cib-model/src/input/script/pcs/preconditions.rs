@@ -12,7 +12,7 @@ pub(super) fn check(root: &Element, call: &Arguments, words: &[&str], span: Span
     match *words {
         ["resource" | "stonith", ..] => return check_resource(root, call, &words[1..], span),
         ["constraint", "delete" | "remove", ..] => {
-            exist(root, "constraints", "constraint", &all[2..])?
+            exist(root, "constraints", "constraint", &all[2..])?;
         }
         ["constraint", "location" | "rule", "delete" | "remove", ..] => {
             exist(root, "constraints", "constraint", &all[3..])?;
@@ -98,37 +98,7 @@ fn check_resource(root: &Element, call: &Arguments, words: &[&str], span: Span) 
                 }
             }
         }
-        ["op", "add", _, name, ref options @ ..] => {
-            check_operations(&all[3..], true)?;
-            let role = options.iter().find_map(|it| it.strip_prefix("role="));
-            let has_level = options.iter().any(|it| it.starts_with("OCF_CHECK_LEVEL="));
-            let mut known = tree::section(of_kind(root, &all[2], "primitive")?, "operations");
-            if !call.has("--force")
-                && !has_level
-                && known.any(|it| it.text("name") == Some(name) && it.text("role") == role)
-            {
-                return refuse(
-                    all[3].span(),
-                    "the resource already has this operation",
-                    "use `pcs resource update`, or add `--force`",
-                );
-            }
-        }
-        ["op", "delete" | "remove", _, name, ref options @ ..] => {
-            // pcs requires all attributes of the operation, or none.
-            let is_match = |it: &Element| {
-                let own = it
-                    .attributes
-                    .iter()
-                    .filter(|it| !matches!(&*it.name, "id" | "name"));
-                let mut own = own.map(|it| format!("{}={}", it.name, it.value.text()));
-                it.text("name") == Some(name)
-                    && (options.is_empty() || own.all(|it| options.contains(&&*it)))
-            };
-            if !tree::section(of_kind(root, &all[2], "primitive")?, "operations").any(is_match) {
-                return missing("operation with exactly these attributes named", &all[3]);
-            }
-        }
+        ["op", "add" | "delete" | "remove", ..] => check_operation_change(root, call, words)?,
         ["defaults", ..] => return check_defaults(root, "rsc_defaults", &all[1..], span),
         ["op", "defaults", ..] => return check_defaults(root, "op_defaults", &all[2..], span),
         ["clone" | "promotable" | "unclone", _, ..] => resources(&all[1..2])?,
@@ -165,6 +135,46 @@ fn check_resource(root: &Element, call: &Arguments, words: &[&str], span: Span) 
         _ => {}
     }
     Ok(true)
+}
+
+/// Checks `resource op add` and `resource op remove`.
+fn check_operation_change(root: &Element, call: &Arguments, words: &[&str]) -> Outcome<()> {
+    let all = &call.words[1..];
+    match *words {
+        ["op", "add", _, name, ref options @ ..] => {
+            check_operations(&all[3..], true)?;
+            let role = options.iter().find_map(|it| it.strip_prefix("role="));
+            let has_level = options.iter().any(|it| it.starts_with("OCF_CHECK_LEVEL="));
+            let mut known = tree::section(of_kind(root, &all[2], "primitive")?, "operations");
+            if !call.has("--force")
+                && !has_level
+                && known.any(|it| it.text("name") == Some(name) && it.text("role") == role)
+            {
+                return refuse(
+                    all[3].span(),
+                    "the resource already has this operation",
+                    "use `pcs resource update`, or add `--force`",
+                );
+            }
+        }
+        ["op", "delete" | "remove", _, name, ref options @ ..] => {
+            // pcs requires all attributes of the operation, or none.
+            let is_match = |it: &Element| {
+                let own = it
+                    .attributes
+                    .iter()
+                    .filter(|it| !matches!(&*it.name, "id" | "name"));
+                let mut own = own.map(|it| format!("{}={}", it.name, it.value.text()));
+                it.text("name") == Some(name)
+                    && (options.is_empty() || own.all(|it| options.contains(&&*it)))
+            };
+            if !tree::section(of_kind(root, &all[2], "primitive")?, "operations").any(is_match) {
+                return missing("operation with exactly these attributes named", &all[3]);
+            }
+        }
+        _ => {}
+    }
+    Ok(())
 }
 
 fn of_kind<'e>(root: &'e Element, id: &SpannedText, tag: &str) -> Outcome<&'e Element> {
@@ -230,7 +240,7 @@ fn check_operations(words: &[SpannedText], mut is_operation: bool) -> Outcome {
             }
             None if word.text() == "op" => is_operation = true,
             None if matches!(word.text(), "meta" | "clone" | "promotable" | "master") => {
-                is_operation = false
+                is_operation = false;
             }
             _ => {}
         }
