@@ -7,3 +7,5 @@ pub(super) mod priorities;
 #[cfg(feature = "html")]
 pub(super) mod source_line;
 pub(super) mod summary;
+#[cfg(feature = "html")]
+pub(super) mod urgency;

@@ -1,7 +1,8 @@
 //! Selects the findings to fix first in a long report.
 
-use cib_rules::{Category, Severity};
+use cib_rules::Severity;
 
+use super::urgency::urgency;
 use crate::report::{Report, ReportedFinding};
 use crate::text::sanitize::plain;
 
@@ -33,14 +34,4 @@ pub(crate) fn most_urgent(report: &Report) -> Vec<String> {
         format!("{}:{line}: {}", plain(name), plain(&finding.message))
     });
     lines.collect()
-}
-
-/// Returns the rank of a category. Schema errors come first, because Pacemaker may reject the whole document; then
-/// risks to data.
-pub(crate) fn urgency(category: Category) -> usize {
-    let order = [Category::Schema, Category::Safety, Category::Availability];
-    order
-        .iter()
-        .position(|it| *it == category)
-        .unwrap_or(order.len())
 }

@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use maud::{Markup, html};
 
 use super::file::Files;
-use crate::render::common::priorities::urgency;
+use crate::render::common::urgency::urgency;
 use crate::report::{Report, ReportedFinding, help};
 use crate::text::html::inline_markup;
 use crate::text::sanitize::plain;
