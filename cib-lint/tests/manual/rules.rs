@@ -43,13 +43,18 @@ fn rule_pages_are_up_to_date() {
     }
 }
 
+/// Leaves current pages alone, because the link tests read them at the same time.
 fn write_pages(docs: &Path, wanted: &BTreeMap<PathBuf, String>) {
     fs::create_dir_all(docs.join("rules")).unwrap();
-    for stale in existing_pages(docs) {
-        fs::remove_file(stale).unwrap();
+    for path in existing_pages(docs) {
+        if !wanted.contains_key(&path) {
+            fs::remove_file(path).unwrap();
+        }
     }
     for (path, text) in wanted {
-        fs::write(path, text).unwrap();
+        if fs::read_to_string(path).unwrap_or_default() != *text {
+            fs::write(path, text).unwrap();
+        }
     }
 }
 
