@@ -219,7 +219,7 @@ fn empty_diff_prints_explanation() {
     ]);
     let result = sandbox.run(&["--diff", "a.xml", "b.xml"]);
     assert_eq!((result.code, &*result.stdout), (0, ""));
-    for words in ["nothing to fix", "`cib-lint --baseline OLD NEW`"] {
+    for words in ["nothing to fix", "`cib-lint diff OLD NEW`"] {
         assert!(result.stderr.contains(words), "{}", result.stderr);
     }
 }
