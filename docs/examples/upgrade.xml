@@ -1,4 +1,4 @@
-<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="31" num_updates="0">
+<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.1" admin_epoch="0" epoch="31" num_updates="0">
   <configuration>
     <crm_config>
       <cluster_property_set id="options">

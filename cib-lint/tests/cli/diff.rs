@@ -350,3 +350,18 @@ fn live_compares_with_cibadmin() {
     assert!(RunResult::from(output).stdout.contains("restarts fs"));
     assert_eq!(sandbox.run(&["diff", "new.crm"]).code, 2);
 }
+
+#[test]
+fn ordering_cycle_through_promotion_terminates() {
+    let old = format!(
+        "{OLD}primitive data ocf:pacemaker:Stateful\nclone data-clone data meta promotable=true\n\
+         order data-first Mandatory: data-clone:promote db:start\n"
+    );
+    let new = format!(
+        "{old}order cycle Mandatory: db data-clone\nlocation away data-clone role=Promoted -inf: pg1\n"
+    );
+    assert_eq!(
+        fields(&report(&old, &new)["changes"], &["id"]),
+        ["away", "cycle"]
+    );
+}

@@ -246,3 +246,15 @@ fn a_target_may_be_a_platform() {
     assert_eq!(result.code, 2);
     assert!(result.stderr.contains("`sles-16`"), "{}", result.stderr);
 }
+
+#[test]
+fn clean_upgrade_check_says_what_it_left_out() {
+    let sandbox = Sandbox::new(&[("cib.xml", crate::CLEAN.as_bytes())]);
+    let stderr = |options: &[&str]| {
+        sandbox
+            .run(&[options, &["--format", "fancy", "cib.xml"]].concat())
+            .stderr
+    };
+    assert!(stderr(&["--target", "3.0"]).contains("checks only the upgrade"));
+    assert!(!stderr(&[]).contains("checks only the upgrade"));
+}

@@ -12,7 +12,7 @@ const RESOURCES: &str = r#"<group id="g">DUMMY(a)DUMMY(b)DUMMY(c)</group>DUMMY(d
 <primitive id="db" class="ocf" provider="pacemaker" type="Stateful"/></clone>"#;
 
 const CONSTRAINTS: &str = r#"<rsc_order id="g-then-d" first="g" then="d"/><rsc_colocation id="d-with-g" rsc="d" with-rsc="g" score="INFINITY"/>
-<rsc_location id="g-place" rsc="g" node="node1" score="10"/><rsc_location id="e-place" rsc="e" node="node1" score="10"/>
+<rsc_location id="g-place" rsc="g" node="node1" score="10"/><rsc_location id="e-place" rsc-pattern="^e$" node="node1" score="10"/>
 <rsc_location id="db-place" rsc="db-clone" role="Promoted" node="node1" score="50"/>"#;
 
 /// Each change replaces a part of the configuration that the previous ones left.
@@ -44,8 +44,8 @@ const CHANGES: [(&str, &str, &str); 10] = [
     ),
     (
         "a migration",
-        r#"rsc="e" node="node1" score="10""#,
-        r#"rsc="e" node="node2" score="INFINITY""#,
+        r#"rsc-pattern="^e$" node="node1" score="10""#,
+        r#"rsc-pattern="^e$" node="node2" score="INFINITY""#,
     ),
     (
         "a ban of the promoted role",
@@ -57,7 +57,7 @@ const CHANGES: [(&str, &str, &str); 10] = [
         r#"id="x-role" name="target-role" value="Started""#,
         r#"id="x-role" name="target-role" value="Stopped""#,
     ),
-    ("a removed group member", "DUMMY(x)", ""),
+    ("a removed resource", "DUMMY(e)", ""),
     (
         "a removed clone instance",
         r#"<nvpair id="db-promotable""#,

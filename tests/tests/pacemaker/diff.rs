@@ -264,7 +264,13 @@ fn agrees_on_random_changes_of_real_clusters() {
     };
     let tally = compare_random_changes(TITLE, sample_or_full(30, 500), |random| {
         let file = random.pick(&files);
-        let cib = prepared::with_status(std::str::from_utf8(&file.bytes).ok()?)?;
+        let cib = std::str::from_utf8(&file.bytes).ok()?;
+        // The oracle ignores a status section that has no resource history.
+        let cib = if cib.contains("<lrm_rsc_op") {
+            prepared::with_status(cib)?
+        } else {
+            prepared::without_status(cib)?
+        };
         // The oracle needs seconds for the largest ones.
         (cib.len() < 200_000).then(|| {
             (

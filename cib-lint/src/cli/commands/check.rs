@@ -80,6 +80,14 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> Result<u8, Box<dyn
         args.quiet,
         status,
     );
+    let is_clean = reported.review.report.worst().is_none();
+    if is_clean
+        && args.target.is_some()
+        && !args.quiet
+        && args.stream_format(stream) == Format::Fancy
+    {
+        output::print_message(&"--target checks only the upgrade; omit it for the other rules");
+    }
     // Skip the destructors: the process is about to exit.
     std::mem::forget((reported, scopes));
     Ok(if is_written { status } else { EXIT_ERROR })

@@ -44,8 +44,8 @@ impl RestartCause {
         let mut at = unit;
         let mut orderings = Vec::new();
         let mut not_interleaved = None;
-        // This loop ends: each restart points to an instance whose start or stop was determined earlier.
-        loop {
+        // Orderings can form a cycle through a promotion, so the length of the chain is limited.
+        for _ in 0..restarts.len() {
             at = match restarts[at] {
                 Some(RestartReason::Ordered { order, first }) => {
                     if waits_for_other_node(model, next, order, (first, at)) {

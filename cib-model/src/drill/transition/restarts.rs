@@ -89,7 +89,12 @@ impl Actions<'_, '_> {
                             OrderAction::Promote => is_newly_promoted(it),
                             _ => is_new(it),
                         };
-                        let is_again = |it: usize| restarts[it].is_some() && !quiet[it];
+                        // The restart of an unpromoted instance repeats no promotion.
+                        let is_again = |it: usize| {
+                            restarts[it].is_some()
+                                && !quiet[it]
+                                && (*action != OrderAction::Promote || self.promotes[it])
+                        };
                         first.find(|it| {
                             action.is_upward()
                                 && (is_new(*it) || is_again(*it))
