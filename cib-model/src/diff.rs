@@ -71,7 +71,7 @@ pub struct Diff {
     pub events: Vec<EventChange>,
     /// The changes that do more than they seem to.
     pub traps: Vec<Trap>,
-    /// The parts that could not be compared, such as ``the parameter `passwd` of `ipmi1`, whose value is masked``.
+    /// The parts that could not be compared, such as ``the parameter `passwd` of `ipmi1`, whose value is hidden``.
     pub not_compared: Vec<String>,
 }
 

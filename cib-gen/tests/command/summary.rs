@@ -167,10 +167,10 @@ fn diff_reports_what_restarts() {
         <nodes><node id="1" uname="a"/><node id="2" uname="b"/></nodes><resources/><constraints/></configuration><status/></cib>"#;
     let [fenced, _] = run(empty, &["--uri", "qemu+ssh://root@kvm1/system"]);
     let [_, summary] = run(&fenced, &["--diff", "--uri", "qemu+ssh://root@kvm2/system"]);
-    assert!(summary.contains("restart fence-a and fence-b"), "{summary}");
+    assert!(summary.contains("restart fence-a, fence-b"), "{summary}");
     let [_, summary] = run(empty, &["--diff", "--uri", "qemu+ssh://root@kvm1/system"]);
     assert!(
-        summary.contains("start fence-a and fence-b; nothing stops"),
+        summary.contains("start fence-a, fence-b; nothing stops"),
         "{summary}"
     );
 }

@@ -2,6 +2,7 @@
 
 use cib_model::diff::{Diff, EventChange, Harm, Scenario};
 use cib_model::input::Companions;
+use cib_model::text::prose_list;
 use cib_model::{Cluster, Parsed, SourceFile};
 use cib_rules::{Area, Category};
 use foldhash::{HashMap, HashSet};
@@ -218,8 +219,10 @@ fn describe_scenarios(scenarios: &[&Scenario]) -> String {
                 _ => None,
             });
             let resources: Vec<_> = resources.collect();
-            let one_of = if resources.len() > 1 { "one of " } else { "" };
-            format!("if {one_of}{} fails", short_list(&resources, MAX_NAMES))
+            if resources.len() > MAX_NAMES {
+                return format!("if one of {} fails", short_list(&resources, MAX_NAMES));
+            }
+            format!("if {} fails", prose_list(&resources, "or"))
         }
     }
 }

@@ -231,7 +231,7 @@ fn masked_secret_is_noted_as_not_compared() {
     assert_eq!(report["changes"], json!([]));
     assert_eq!(
         report["notes"],
-        json!(["not compared: `password` of `fence1`, whose value is masked"])
+        json!(["not compared: `password` of `fence1`, whose value is hidden"])
     );
 }
 
@@ -364,4 +364,12 @@ fn ordering_cycle_through_promotion_terminates() {
         fields(&report(&old, &new)["changes"], &["id"]),
         ["away", "cycle"]
     );
+}
+
+#[test]
+fn setting_that_pcs_may_omit_is_no_change() {
+    let xml = r#"<resources><clone id="all"><meta_attributes id="m"><nvpair id="n" name="notify" value="true"/></meta_attributes>
+        <primitive id="web" class="systemd" type="nginx"/></clone></resources>"#;
+    let pcs = "Resources:\n  Clone: all\n    Meta Attributes: m\n      notify=true\n    Resource: web (class=systemd type=nginx)\n";
+    assert_eq!(report(xml, pcs)["changes"], json!([]));
 }

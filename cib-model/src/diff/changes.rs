@@ -235,15 +235,22 @@ impl Comparison {
         let mut properties = Vec::new();
         for key in keys {
             let [old_value, new_value] = [old, new].map(|object| object?.properties.get(key));
-            match old_value.zip(new_value) {
-                Some((old, new)) if old.is_masked || new.is_masked => {
+            let is_masked = old_value
+                .into_iter()
+                .chain(new_value)
+                .any(|it| it.is_masked);
+            // A masked secret is known to exist. A masked meta-attribute is one that pcs output may or may not omit.
+            let may_be_equal =
+                old_value.is_some() && new_value.is_some() || key.0 == PropertyKind::Meta;
+            if is_masked && may_be_equal {
+                if old.is_some() && new.is_some() {
                     self.not_compared.push(format!(
-                        "`{}` of `{}`, whose value is masked",
+                        "`{}` of `{}`, whose value is hidden",
                         key.1, object.id
                     ));
                 }
-                Some((old, new)) if old.text == new.text => {}
-                _ => properties.push(PropertyChange::new(key, old_value, new_value)),
+            } else if old_value.map(|it| &it.text) != new_value.map(|it| &it.text) {
+                properties.push(PropertyChange::new(key, old_value, new_value));
             }
         }
         let old_id = old.map(|it| it.id.clone()).filter(|id| *id != object.id);

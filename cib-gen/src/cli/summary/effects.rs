@@ -38,7 +38,7 @@ fn compare(
     Diff::new(&parse(base?).ok()?, &parse(&result).ok()?, &options).ok()
 }
 
-/// Lists the resources by action, as in `restart fence-a; start fence-b and fence-c`.
+/// Lists the resources by action, as in `restart fence-a; start fence-b, fence-c`.
 fn describe(effects: &Effects) -> String {
     let mut actions: Vec<_> = effects
         .actions
