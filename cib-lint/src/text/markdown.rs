@@ -12,12 +12,14 @@ pub(crate) fn inline(text: &str) -> String {
         if !is_code {
             escape(part, &mut markdown);
         } else if !part.is_empty() {
-            // Two adjacent spans would form a double backtick, which ends neither.
+            // Adjacent spans are joined: the double backtick between them would end neither.
             if markdown.ends_with('`') {
-                markdown.push(' ');
+                markdown.pop();
+            } else {
+                markdown.push('`');
             }
-            // A table is split into cells before code spans are parsed. Only an odd number of backslashes escapes a pipe everywhere.
-            markdown.extend(["`", &part.replace("\\|", "\\\\|").replace('|', "\\|"), "`"]);
+            // A table is split into cells before code spans are parsed.
+            markdown.extend([&part.replace('|', "\\|"), "`"]);
         }
     }
     markdown
@@ -65,6 +67,6 @@ mod tests {
             inline("<b>*a*</b> [x](y) @z `a|b"),
             r"&lt;b>\*a\*&lt;/b> \[x\](y) &#64;z a\|b"
         );
-        assert_eq!(inline("`a|b``<c>`"), r"`a\|b` `<c>`");
+        assert_eq!(inline("`a|b``<c>`"), r"`a\|b<c>`");
     }
 }

@@ -98,8 +98,7 @@ fn member_names_omit_common_root_folder() {
         "fancy",
     ] {
         let result = sandbox.run(&["--format", format, "report.tar.bz2"]);
-        // The Markdown format escapes `!`.
-        let report = result.stdout.replace("&#33;", "!");
+        let report = &result.stdout;
         assert!(report.contains(cib), "{format}: {report}");
         assert!(!result.stdout.contains(SECRET), "{format}");
         assert_eq!(result.code, 1, "{format}");

@@ -3,7 +3,7 @@
 use cib_model::{SourceFile, parse};
 use serde_json::Value;
 
-/// A finding's line, rule and message. Backticks are removed, because the Markdown format turns them into tags.
+/// A finding's line, rule and message. Backticks are removed, because formats turn them into markup.
 pub(crate) type ParsedFinding = (u64, String, String);
 
 /// Parses the findings from a report.
@@ -148,16 +148,47 @@ fn parse_checkstyle(report: &str) -> Vec<ParsedFinding> {
 fn parse_markdown(report: &str) -> Vec<ParsedFinding> {
     let rows = report.lines().skip_while(|line| !line.starts_with("|---"));
     let rows = rows.skip(1).take_while(|row| !row.is_empty()).map(|row| {
-        let cells: Vec<&str> = row.split('|').map(str::trim).collect();
+        // An escaped pipe belongs to its cell, even in a code span.
+        let protected = row.replace("\\|", "\0");
+        let cells: Vec<_> = protected
+            .split('|')
+            .map(|it| it.trim().replace('\0', "|"))
+            .collect();
         assert_eq!(cells.len(), 6, "{row}");
-        let (position, problem) = (cells[2], cells[3]);
-        let text = problem.replace("<code>", "").replace("</code>", "");
-        assert!(!text.contains(['<', '>', '[', '*', '_', '@']), "{row}");
+        let position = &cells[2];
+        let parts = cells[3].split('`').enumerate();
+        let text: String = parts
+            .map(|(index, part)| {
+                if index % 2 == 1 {
+                    part.to_owned()
+                } else {
+                    unescape_markdown(part)
+                }
+            })
+            .collect();
         let (message, rule) = text.rsplit_once(" (").unwrap();
         let line = position.rsplit(':').next().unwrap();
-        parsed_finding(line, rule.strip_suffix(')').unwrap(), &unescape(message))
+        parsed_finding(line, rule.strip_suffix(')').unwrap(), message)
     });
     rows.collect()
+}
+
+/// Resolves the escapes of text outside code spans, which must have no markup.
+fn unescape_markdown(text: &str) -> String {
+    let mut with_entities = String::new();
+    let mut characters = text.chars();
+    while let Some(character) = characters.next() {
+        assert!(!"<[*@~".contains(character), "{text}");
+        match if character == '\\' {
+            characters.next()
+        } else {
+            None
+        } {
+            Some('&') => with_entities.push_str("&amp;"),
+            escaped => with_entities.push(escaped.unwrap_or(character)),
+        }
+    }
+    unescape(&with_entities)
 }
 
 fn parse_html(report: &str) -> Vec<ParsedFinding> {
