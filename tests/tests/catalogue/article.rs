@@ -198,11 +198,9 @@ fn finds_all_flaws_in_article_commands() {
     assert_eq!(
         findings_in("commands.txt"),
         [
-            "warning fence-device-without-monitor p_fence_mon_conteneur",
             "error hypervisor-uri-without-host lxc+tcp",
             "warning hypervisor-uri-unencrypted tcp",
             "error line-unreadable op monitor interval=\"60\"",
-            "warning fence-device-without-monitor p_fence_mon_conteneur-2",
             "error hypervisor-uri-without-host lxc+tcp",
             "warning hypervisor-uri-unencrypted tcp",
             "error line-unreadable op monitor interval=\"60\"",

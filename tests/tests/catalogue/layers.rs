@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 const LAYERS: [(&str, &str); 4] = [
     (
         "cib-model",
-        "text value xml facts cib schema corosync libvirt connection input secrets cluster drill change compat",
+        "text value xml facts cib schema corosync libvirt connection input secrets cluster drill diff change compat",
     ),
     (
         "rules",
@@ -20,7 +20,7 @@ const LAYERS: [(&str, &str); 4] = [
     ),
     (
         "cib-lint",
-        "text report linter system explain fencing drill needs input render cli compat",
+        "text report linter system explain fencing drill needs compare input render cli compat",
     ),
     (
         "cib-gen",
