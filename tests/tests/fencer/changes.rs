@@ -59,9 +59,9 @@ const CHANGES: [(&str, &str, &str); 10] = [
     ),
     ("a removed resource", "DUMMY(e)", ""),
     (
-        "a removed clone instance",
+        "a stopped clone",
         r#"<nvpair id="db-promotable""#,
-        r#"<nvpair id="db-max" name="clone-max" value="1"/><nvpair id="db-promotable""#,
+        r#"<nvpair id="db-role" name="target-role" value="Stopped"/><nvpair id="db-promotable""#,
     ),
 ];
 
