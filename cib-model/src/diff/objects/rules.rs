@@ -41,13 +41,20 @@ fn describe(rule: &Rule<'_>) -> String {
             if operation.ends_with("defined") {
                 return format!("{operation} {attribute}");
             }
+            // crmsh omits the type `string`. It matters only in an ordering comparison with a number.
+            let is_numeric =
+                !matches!(operation, "eq" | "ne") && text(it.value.as_ref()).parse::<f64>().is_ok();
+            let kind = it
+                .kind
+                .as_ref()
+                .filter(|kind| is_numeric || kind.as_str() != "string");
             let source = it
                 .value_source
                 .as_ref()
                 .filter(|source| source.as_str() != "literal");
             format!(
                 "{attribute} {operation} {}",
-                words([it.kind.as_ref(), source, it.value.as_ref()])
+                words([kind, source, it.value.as_ref()])
             )
         }
         Condition::Date(date) => describe_date(date),
