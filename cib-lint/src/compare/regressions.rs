@@ -22,10 +22,12 @@ pub(super) fn find(
     diff: &Diff,
     linter: &Linter,
 ) -> (Vec<Consequence>, Vec<Consequence>) {
-    if diff.changes.is_empty() {
+    let [(old, _), (new, _)] = sides;
+    // A misspelt element or a repeated id changes no object, so only the findings show it. Between XML and text, a
+    // difference without a change comes from the form.
+    if diff.changes.is_empty() && old.is_text() != new.is_text() {
         return (Vec::new(), Vec::new());
     }
-    let [(old, _), (new, _)] = sides;
     // Both sides get the same related files, so that only the change of the CIB makes a difference.
     let related = if new.related.is_empty() {
         &old.related

@@ -258,7 +258,7 @@ pub(super) fn describe_consequence(consequence: &Consequence, is_worse: bool) ->
 
 /// Returns the closing line, such as `2 changes: 2 restarts, 1 move. 1 failure is worse. No new findings.`
 pub(super) fn summary(report: &DiffReport) -> String {
-    if report.changes.is_empty() {
+    if report.changes.is_empty() && report.worse.is_empty() {
         return "No changes.".to_owned();
     }
     let kinds = [

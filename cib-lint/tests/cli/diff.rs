@@ -373,3 +373,34 @@ fn setting_that_pcs_may_omit_is_no_change() {
     let pcs = "Resources:\n  Clone: all\n    Meta Attributes: m\n      notify=true\n    Resource: web (class=systemd type=nginx)\n";
     assert_eq!(report(xml, pcs)["changes"], json!([]));
 }
+
+#[test]
+fn applies_script_that_defines_nothing() {
+    for script in [
+        "#!/bin/bash\r\nsudo crm resource stop vip\r\n",
+        "pcs node standby pg1\n",
+    ] {
+        assert!(!actions(&report(OLD, script)).is_empty(), "{script}");
+    }
+}
+
+#[test]
+fn invalid_xml_without_changed_object_is_no_pass() {
+    let old = r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>
+        <crm_config/><nodes/><resources><primitive id="web" class="systemd" type="nginx"/></resources>
+        <constraints></constraints></configuration><status/></cib>"#;
+    let misspelt = r#"<constraints><rsc_locaton id="ban" rsc="web" node="a" score="-INFINITY"/>"#;
+    let repeated = r#"<primitive id="web" class="systemd" type="httpd"/></resources>"#;
+    for new in [
+        old.replace("<constraints>", misspelt),
+        old.replace("</resources>", repeated),
+    ] {
+        let result = run(old, &new, &[]);
+        assert!(
+            result.code == 1 && result.stdout.contains("new error"),
+            "{}",
+            result.stdout
+        );
+    }
+    assert_eq!(run(old, old, &[]).stdout, "No changes.\n");
+}

@@ -37,21 +37,13 @@ pub(super) struct Applied {
 
 /// Applies a script. Returns `None` if the text is not a script.
 pub(super) fn apply(script: &SourceFile, base: &Parsed<'_>) -> Option<Applied> {
-    if script.content().starts_with('<') || FileKind::of(script).is_some() {
-        return None;
-    }
-    let text = script.text();
-    let start = text.len() - text.trim_start_matches('\u{feff}').len();
-    let all = SpannedText::verbatim(&text[start..], start);
+    let all = script_text(script)?;
     let statements = shell::statements(&all);
     let first = statements.iter().find_map(|it| match it.kind {
         Kind::Call(program) => Some(program),
         _ => None,
     });
-    let is_shell = calls::is_script(all.text())
-        || statements.iter().any(Statement::names_a_tool)
-            && !statements.iter().any(Statement::is_output);
-    let crm_level = if is_shell {
+    let crm_level = if is_shell(&all, &statements) {
         None
     } else {
         Some(crm::level_of_file(&all)?)
@@ -91,6 +83,27 @@ pub(super) fn apply(script: &SourceFile, base: &Parsed<'_>) -> Option<Applied> {
             _ => Language::Crm,
         },
     })
+}
+
+/// Returns whether a file is a shell script, as opposed to a configuration or a file of crm commands.
+pub(super) fn is_shell_script(script: &SourceFile) -> bool {
+    script_text(script).is_some_and(|text| is_shell(&text, &shell::statements(&text)))
+}
+
+/// Returns the text without its byte order mark, or `None` for XML and for related files such as `corosync.conf`.
+fn script_text(script: &SourceFile) -> Option<SpannedText> {
+    if script.content().starts_with('<') || FileKind::of(script).is_some() {
+        return None;
+    }
+    let text = script.text();
+    let start = text.len() - text.trim_start_matches('\u{feff}').len();
+    Some(SpannedText::verbatim(&text[start..], start))
+}
+
+fn is_shell(text: &SpannedText, statements: &[Statement]) -> bool {
+    calls::is_script(text.text())
+        || statements.iter().any(Statement::names_a_tool)
+            && !statements.iter().any(Statement::is_output)
 }
 
 /// The state of a script between two commands.

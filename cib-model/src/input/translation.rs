@@ -183,6 +183,11 @@ impl Translation {
         })
     }
 
+    /// Returns whether a file is a shell script that [`applied`](Self::applied) accepts, even if it defines nothing.
+    pub fn is_shell_script(source: &SourceFile) -> bool {
+        script::is_shell_script(source)
+    }
+
     /// Returns whether a text is in crm or pcs syntax, and so can be translated.
     pub fn reads(source: &SourceFile) -> bool {
         Dialect::detect(source).is_some()

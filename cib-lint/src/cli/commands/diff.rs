@@ -3,9 +3,12 @@
 use std::error::Error;
 use std::path::Path;
 
+use cib_model::SourceFile;
+use cib_model::input::Translation;
+
 use crate::cli::args::diff::{DiffArgs, DiffFormat, DiffResult};
 use crate::cli::args::{Color, LintArgs};
-use crate::cli::input::{self, Inputs};
+use crate::cli::input::{self, Input, InputFile, Inputs};
 use crate::cli::output::{self, Stream};
 use crate::cli::settings::scope;
 use crate::cli::{EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS};
@@ -26,8 +29,8 @@ fn compare(args: &DiffArgs, color: Color) -> Result<u8, Box<dyn Error>> {
         ([old, new], false) if [old, new] == [Path::new("-"); 2] => {
             return Err("only one of OLD and NEW can be standard input".into());
         }
-        ([old, new], false) => (read(old, limit)?, read(new, limit)?),
-        ([new], true) => (input::read(&[], true, limit), read(new, limit)?),
+        ([old, new], false) => (read(old, limit)?, read_new(new, limit)?),
+        ([new], true) => (input::read(&[], true, limit), read_new(new, limit)?),
         _ => return Err("name two configurations, OLD and NEW, or --live and NEW".into()),
     };
     old.print_notes();
@@ -68,6 +71,25 @@ fn compare(args: &DiffArgs, color: Color) -> Result<u8, Box<dyn Error>> {
         DiffResult::Never => false,
     });
     Ok(if fails { EXIT_FINDINGS } else { EXIT_CLEAN })
+}
+
+/// Reads the new side. Unlike the lint, this accepts a script that only changes objects, such as `pcs node standby a`.
+fn read_new(path: &Path, limit: u64) -> Result<Inputs, String> {
+    let is_plain_file = path.is_file() && !input::is_folder_or_archive(path);
+    let bytes = is_plain_file.then(|| input::bytes(path).ok()).flatten();
+    let source = bytes.and_then(|bytes| SourceFile::from_bytes(path.to_string_lossy(), bytes).ok());
+    let Some(source) = source.filter(Translation::is_shell_script) else {
+        return read(path, limit);
+    };
+    let file = InputFile {
+        input: Input::File(path.to_owned()),
+        source,
+        origin: path.to_owned(),
+    };
+    Ok(Inputs {
+        clusters: vec![vec![file]],
+        notes: Vec::new(),
+    })
 }
 
 /// Reads a file, folder or archive. A name with a colon that is no file means `REVISION:PATH` in git.
