@@ -224,6 +224,9 @@ impl Linter {
         let mut survey = CibInfo::default();
         let found = self.lint_source(source, related, &mut survey);
         review.not_checked.extend(survey.entries(source, secrets));
+        if cib.is_some() || review.upgrades.is_empty() {
+            review.upgrades.extend(survey.upgrade.take());
+        }
         if let Some(cib) = cib
             && let Some(origin) = review.origins.get_mut(cib)
         {

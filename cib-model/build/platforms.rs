@@ -18,6 +18,8 @@ struct Platforms {
 #[serde(deny_unknown_fields)]
 struct Platform {
     name: String,
+    #[serde(default)]
+    aliases: Vec<String>,
     title: String,
     release: String,
     #[serde(default = "yes")]
@@ -61,6 +63,12 @@ pub(super) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
             return Err(format!("{}: there is no platform {gone}", agent.name).into());
         }
     }
+    let aliases: Vec<_> = platforms
+        .iter()
+        .map(|it| format!("&{:?}", it.aliases))
+        .collect();
+    let aliases = aliases.join(", ");
+    writeln!(code, "static PLATFORM_ALIASES: &[&[&str]] = &[{aliases}];")?;
     writeln!(code, "static PLATFORMS: &[Platform] = &[")?;
     for platform in platforms {
         writeln!(

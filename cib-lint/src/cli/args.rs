@@ -153,7 +153,7 @@ pub(super) struct LintArgs {
     /// Validate against this schema version, such as `3.9` [default: `validate-with` of the CIB]
     #[arg(long, value_name = "VERSION", value_parser = schema, help_heading = CLUSTER)]
     pub(super) schema: Option<&'static Schema>,
-    /// Report only what changes with an upgrade to this Pacemaker release or platform, such as `3.0` or `sles-16`
+    /// Report only what changes with an upgrade to this Pacemaker release or platform, such as `3.0`, `rhel-9` or `sles-16`
     ///
     /// For a platform, cib-lint checks for the Pacemaker release that it ships, and reports agents that it does not ship.
     #[arg(

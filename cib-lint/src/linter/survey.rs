@@ -4,7 +4,7 @@ use cib_model::secrets::Secrets;
 use cib_model::text::{Language, SyntaxError};
 use cib_model::{Cluster, SourceFile, Span};
 
-use super::Linter;
+use super::{Config, Linter};
 use crate::report::identity::Identity;
 use crate::report::not_checked::{NotChecked, syntax, unjudged};
 
@@ -14,6 +14,8 @@ pub(super) struct CibInfo {
     pub(super) identity: Identity,
     /// The tool whose syntax the CIB uses. `None` for XML.
     pub(super) language: Option<Language>,
+    /// Both ends of the upgrade that is checked, such as "from Pacemaker 2.1.5 to Pacemaker 3.0.0".
+    pub(super) upgrade: Option<String>,
     unread: Vec<(Span, String)>,
     unjudged: Vec<NotChecked>,
 }
@@ -36,6 +38,7 @@ impl CibInfo {
     /// Records the identity of the cluster, and what the enabled rules cannot check in it.
     pub(super) fn inspect(&mut self, file: &str, cluster: &Cluster<'_>, linter: &Linter) {
         self.identity = Identity::from_cib(cluster.cib);
+        self.upgrade = describe_upgrade(cluster, &linter.config);
         if !linter.is_enabled("resource-failed") {
             let status = unjudged::status(file, cluster, linter.config.now);
             self.unjudged.extend(status);
@@ -60,4 +63,18 @@ impl CibInfo {
         });
         unread.chain(unjudged).collect()
     }
+}
+
+/// Names the cluster's release and the target of its upgrade. `None` if no upgrade is checked.
+fn describe_upgrade(cluster: &Cluster<'_>, config: &Config) -> Option<String> {
+    let release = config.target.or(config.platform.map(|it| it.release))?;
+    let target = match config.platform {
+        Some(platform) => format!("{} (Pacemaker {release})", platform.title),
+        None => format!("Pacemaker {release}"),
+    };
+    Some(if cluster.surely_runs(cluster.version) {
+        format!("from Pacemaker {} to {target}", cluster.version)
+    } else {
+        format!("from an unknown release to {target}")
+    })
 }

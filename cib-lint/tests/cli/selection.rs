@@ -248,6 +248,55 @@ fn a_target_may_be_a_platform() {
 }
 
 #[test]
+fn rejects_target_release_that_does_not_exist() {
+    for target in ["16", "9", "9.4", "4.0.0", "0", "15.6"] {
+        let result = lint(VALID, &["--target", target]);
+        assert_eq!((result.code, &*result.stdout), (2, ""), "{target}");
+        for part in ["is not a known release", "`el-9`", "`sles-16`"] {
+            assert!(result.stderr.contains(part), "{}", result.stderr);
+        }
+    }
+    for target in ["1.1.24", "2", "3.0.9"] {
+        assert_ne!(lint(VALID, &["--target", target]).code, 2, "{target}");
+    }
+}
+
+#[test]
+fn verdict_names_both_ends_of_the_upgrade() {
+    let verdict = |cib: &str, options: &[&str]| {
+        let sandbox = Sandbox::new(&[("cib.xml", cib.as_bytes())]);
+        sandbox
+            .run(&[options, &["--format", "fancy", "cib.xml"]].concat())
+            .stdout
+    };
+    let known = r#"<crm_config><cluster_property_set id="s"><nvpair id="v" name="dc-version" value="2.1.5"/></cluster_property_set></crm_config>"#;
+    let el9 = "Enterprise Linux 9 (Pacemaker 2.1.10)";
+    for (target, end) in [
+        ("3.0", "Pacemaker 3.0.0"),
+        ("sles16", "SLES 16 (Pacemaker 3.0.2)"),
+        ("el9", el9),
+        ("rhel-9", el9),
+        ("RHEL 9", el9),
+        ("rhel9", el9),
+        ("trixie", "Debian 13 (Pacemaker 3.0.0)"),
+    ] {
+        assert_eq!(
+            verdict(known, &["--target", target]),
+            format!(
+                "No problems found in cib.xml for the upgrade from Pacemaker 2.1.5 to {end}.\n"
+            )
+        );
+    }
+    let upstart = r#"<resources><primitive id="web" class="upstart" type="web"/></resources>"#;
+    let expected =
+        "1 error, 1 info in cib.xml for the upgrade from an unknown release to Pacemaker 3.0.0\n";
+    assert!(verdict(upstart, &["--target", "3.0"]).contains(expected));
+    let given = verdict(upstart, &["--target", "3.0", "--pacemaker", "2.0.5"]);
+    assert!(given.contains("from Pacemaker 2.0.5 to"), "{given}");
+    assert!(!verdict(known, &[]).contains("upgrade"));
+}
+
+#[test]
 fn clean_upgrade_check_says_what_it_left_out() {
     let sandbox = Sandbox::new(&[("cib.xml", crate::CLEAN.as_bytes())]);
     let stderr = |options: &[&str]| {

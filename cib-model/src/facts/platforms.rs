@@ -1,6 +1,6 @@
 //! The platforms that a cluster can be upgraded to, and the agents that were replaced or removed.
 
-use super::{FORMER_AGENTS, PLATFORMS, SUCCESSORS_SINCE};
+use super::{FORMER_AGENTS, PLATFORM_ALIASES, PLATFORMS, SUCCESSORS_SINCE};
 use crate::value::Version;
 
 /// A major release of a Linux distribution.
@@ -25,16 +25,20 @@ pub fn platforms() -> &'static [Platform] {
     PLATFORMS
 }
 
-/// Returns the platform with this name, ignoring case.
+/// Returns the platform with this name or alias, such as `el-9` or `RHEL9`. Ignores case and separators.
 ///
 /// ```
 /// let platform = cib_model::facts::platform("sles-16").unwrap();
 /// assert_eq!(platform.without_filesystems, ["ocfs2"]);
 /// ```
 pub fn platform(name: &str) -> Option<&'static Platform> {
-    PLATFORMS
-        .iter()
-        .find(|platform| platform.name.eq_ignore_ascii_case(name))
+    let key = |name: &str| name.replace(['-', '_', ' '], "").to_ascii_lowercase();
+    let wanted = key(name);
+    let mut platforms = PLATFORMS.iter().zip(PLATFORM_ALIASES);
+    let found = platforms.find(|(platform, aliases)| {
+        key(platform.name) == wanted || aliases.iter().any(|alias| key(alias) == wanted)
+    });
+    found.map(|(platform, _)| platform)
 }
 
 /// An agent that another one replaced, or that a platform does not ship.

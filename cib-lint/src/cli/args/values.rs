@@ -19,19 +19,25 @@ pub(in crate::cli) enum Target {
     Platform(&'static Platform),
 }
 
-/// Parses a Pacemaker release or a platform name.
+/// Parses a Pacemaker release or a platform name. Rejects unknown major releases, such as the number of a distribution.
 pub(super) fn target(text: &str) -> Result<Target, String> {
     if let Some(platform) = facts::platform(text) {
         return Ok(Target::Platform(platform));
     }
-    text.parse().map(Target::Release).map_err(|_| {
-        let names = facts::platforms().iter().map(|it| format!("`{}`", it.name));
-        let names: Vec<_> = names.collect();
-        format!(
-            "expected a Pacemaker release such as `3.0.0`, or a platform: {}",
-            names.join(", ")
-        )
-    })
+    let newest = facts::newest_release();
+    let reason = match text.parse::<Version>() {
+        Ok(release) if (1..=newest.major).contains(&release.major) => {
+            return Ok(Target::Release(release));
+        }
+        Ok(release) => format!("Pacemaker {} is not a known release; ", release.major),
+        Err(_) => String::new(),
+    };
+    let names = facts::platforms().iter().map(|it| format!("`{}`", it.name));
+    let names: Vec<_> = names.collect();
+    Err(format!(
+        "{reason}expected a Pacemaker release such as `{newest}`, or a platform: {}",
+        names.join(", ")
+    ))
 }
 
 /// Parses `RULES=SEVERITY`.

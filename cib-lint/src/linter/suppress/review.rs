@@ -3,6 +3,8 @@
 mod index;
 mod origin;
 
+use std::collections::BTreeSet;
+
 use cib_model::SourceFile;
 use cib_model::secrets::{Secrets, masked_text};
 use cib_rules::finding::Finding;
@@ -33,6 +35,8 @@ pub struct Review {
     pub not_checked: Vec<NotChecked>,
     /// The origin of each file of the report, except for settings files.
     pub(crate) origins: Vec<Origin>,
+    /// The upgrades that were checked, such as "from Pacemaker 2.1.5 to Pacemaker 3.0.0".
+    pub(crate) upgrades: BTreeSet<String>,
 }
 
 /// A finding that an allow accepts.
@@ -89,6 +93,7 @@ impl Review {
             origin.main_file += files;
             self.origins.push(origin);
         }
+        self.upgrades.extend(other.upgrades);
         self.known += other.known;
         self.report.append(other.report);
     }

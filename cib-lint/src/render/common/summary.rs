@@ -6,10 +6,27 @@ use crate::text::sanitize::plain;
 
 /// Returns the totals, such as "2 errors, 1 warning in cib.xml".
 pub(crate) fn total(report: &Report) -> String {
-    let place = match &report.files[..] {
+    total_in(report, &files(report))
+}
+
+fn files(report: &Report) -> String {
+    match &report.files[..] {
         [file] => plain(&file.name).into_owned(),
         files => format!("{} files", files.len()),
-    };
+    }
+}
+
+/// Returns what was checked: the files, and with `--target` both ends of the upgrade.
+pub(crate) fn scope(review: &Review) -> String {
+    let files = files(&review.report);
+    if review.upgrades.is_empty() {
+        return files;
+    }
+    let upgrades: Vec<_> = review.upgrades.iter().map(String::as_str).collect();
+    format!("{files} for the upgrade {}", upgrades.join(", and "))
+}
+
+fn total_in(report: &Report, place: &str) -> String {
     let counts = report.counts();
     let counted = [
         (counts.errors, "error"),
@@ -31,7 +48,7 @@ pub(crate) fn total(report: &Report) -> String {
 /// Returns the [`total`], or that the check is incomplete: there may be problems in what could not be read.
 pub(crate) fn verdict(review: &Review) -> String {
     if review.is_complete() || review.report.worst().is_some() {
-        total(&review.report)
+        total_in(&review.report, &scope(review))
     } else {
         "Incomplete check: part of the input could not be read.".to_owned()
     }

@@ -8,7 +8,7 @@ use super::counts;
 use crate::drill::{self, DrillReport};
 use crate::fencing::{self, FencingReport};
 use crate::linter::suppress::review::Review;
-use crate::render::common::summary::{suppressed_note, verdict};
+use crate::render::common::summary::{scope, suppressed_note, verdict};
 use crate::report::{Report, help, hints};
 use crate::status::{self, StatusReport};
 use crate::text::html::inline_markup;
@@ -80,11 +80,7 @@ pub(super) fn head(review: &Review, clusters: &[ClusterView<'_>]) -> Markup {
                 @if report.worst().is_none() {
                     (verdict(review))
                 } @else {
-                    (counts(report.findings())) " in "
-                    @match &report.files[..] {
-                        [file] => (plain(&file.name)),
-                        files => { (files.len()) " files" }
-                    }
+                    (counts(report.findings())) " in " (scope(review))
                 }
             }
             @if let Some(advice) = advice {
