@@ -27,7 +27,7 @@ pub enum Format {
     /// The whole configuration, for `cibadmin --replace --xml-pipe`.
     Xml,
     /// The element `<configuration>` alone, for `cibadmin --replace --scope configuration --xml-pipe`, which ignores
-    /// versions.
+    /// versions. Without a base, this deletes all resources and nodes of the cluster.
     Configuration,
     /// The changes as a Pacemaker XML diff (format 2), for `cibadmin --patch --xml-pipe`.
     Patch,

@@ -34,8 +34,10 @@ use crate::spec::Spec;
     after_help = "To change a running cluster, run on one of its nodes:\n  \
         cib-gen --live --diff cluster.toml\n  \
         cib-gen --live --format patch cluster.toml | cibadmin --patch --xml-pipe\n\
-        The first command only shows the changes. Do not add --scope to cibadmin: it then ignores versions and can \
-        overwrite concurrent changes.\n\n\
+        The first command only shows the changes. Instead of the patch, you can replace the whole CIB:\n  \
+        cib-gen --live cluster.toml | cibadmin --replace --xml-pipe\n\
+        Do not add --scope to cibadmin: it then overwrites concurrent changes, and without --live it deletes all \
+        resources and nodes.\n\n\
         If the specification file is named like a command, write its path: ./spec\n\n\
         Exit status: 0 success, 2 error (nothing is printed to stdout)"
 )]
@@ -130,6 +132,9 @@ pub(super) struct GenerateArguments {
     /// The Pacemaker release of the cluster [default: the release that wrote the existing configuration]
     #[arg(long, value_name = "VERSION", value_parser = parse_release)]
     pub(super) pacemaker: Option<Version>,
+    /// Write a new configuration with --format configuration, even if a cluster with resources runs on this machine
+    #[arg(long, conflicts_with_all = ["base", "live"])]
+    pub(super) new: bool,
     /// Show the changes as a diff, and what they restart, instead of the configuration
     #[arg(long)]
     pub(super) diff: bool,

@@ -14,11 +14,15 @@ use crate::diagnostic::note::Note;
 use crate::emit::{Format, emit};
 use crate::generate::output::Generated;
 
+/// The danger of the formats `xml` and `configuration` without a base.
+const DELETES_EVERYTHING: &str = "this is a new configuration: with `--scope configuration`, `cibadmin --replace` deletes all \
+    resources and nodes of a cluster; use `--live` to add the fencing to one";
+
 #[derive(Debug, Args)]
 pub(super) struct OutputArguments {
     /// The output format. For a running cluster, use patch
     #[arg(long, value_name = "FORMAT", default_value = "xml", value_parser = format_value_parser(), conflicts_with = "diff")]
-    format: Format,
+    pub(super) format: Format,
     /// Write to this file instead of stdout
     #[arg(short, long, value_name = "FILE", conflicts_with = "diff")]
     output: Option<OsString>,
@@ -100,10 +104,23 @@ impl OutputArguments {
         messages: &mut Messages,
     ) -> Result<String, Error> {
         let text = emit(generated, base, self.format)?;
-        if self.format == Format::Configuration {
-            messages.warning(&Note::Unguarded.to_string());
+        match (self.format, base) {
+            (Format::Configuration, Some(_)) => messages.warning(&Note::Unguarded.to_string()),
+            (Format::Configuration, None) => messages.warning(DELETES_EVERYTHING),
+            _ => {}
         }
         Ok(text)
+    }
+
+    /// Returns the summary's note about a result without a base, unless the format already has a warning.
+    pub(super) fn note_without_base(&self) -> Option<&'static str> {
+        match self.format {
+            Format::Configuration => None,
+            Format::Xml => Some(DELETES_EVERYTHING),
+            Format::Patch | Format::Crmsh | Format::Pcs | Format::Json => Some(
+                "these are the changes to an empty configuration: use `--live` to add the fencing to a running cluster",
+            ),
+        }
     }
 
     /// Writes the text to the output file, or returns the bytes for stdout. A whole configuration keeps the encoding of

@@ -41,10 +41,6 @@ pub(super) fn summary_lines(generated: &Generated, context: &ClusterContext<'_>)
         lines.extend(shared_host_risk(&report).map(|text| ("risk", text)));
     }
     lines.push(("next", next_step(plan)));
-    if context.base.is_none() {
-        let hint = "this is a new configuration, which a running cluster rejects: use `--live` to add the fencing to one";
-        lines.push(("note", hint.to_owned()));
-    }
     lines
 }
 

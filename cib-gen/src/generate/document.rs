@@ -14,9 +14,9 @@ use crate::plan::Plan;
 
 /// Renders a complete CIB that contains only the plan.
 ///
-/// Its version is 0.1.0, like that of `cibadmin --empty`, so a configured cluster rejects it instead of losing its
-/// configuration. It omits `crm_feature_set`, which an older Pacemaker would reject, and the nodes: the cluster fills
-/// in both. The status is empty.
+/// Its version is 0.1.0, like that of `cibadmin --empty`, so a configured cluster rejects it, unless `--scope`
+/// disables the version check. It omits `crm_feature_set`, which an older Pacemaker would reject, and the nodes: the
+/// cluster fills in both. The status is empty.
 pub(crate) fn render_standalone_cib(plan: &Plan) -> String {
     let mut ids = Ids::default();
     let mut options = Vec::new();

@@ -12,6 +12,7 @@ mod findings;
 mod growth;
 #[path = "../../../cib-lint/tests/library/secrets/marked.rs"]
 mod marked;
+mod new_configuration;
 mod output;
 mod probe;
 mod secrets;

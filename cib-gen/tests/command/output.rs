@@ -120,8 +120,16 @@ fn rejects_invalid_output_and_format_flags() {
 
 #[test]
 fn configuration_format_warns_about_missing_version_check() {
-    let args = ["--uri", URI, "--format", "configuration", "a"];
-    let ran = cib_gen(&args, "");
+    let args = [
+        "--base",
+        "-",
+        "--uri",
+        URI,
+        "--format",
+        "configuration",
+        "a",
+    ];
+    let ran = cib_gen(&args, &generated(&["a"], ""));
     assert_eq!(ran.code, 0, "{ran:?}");
     assert!(
         ran.stderr

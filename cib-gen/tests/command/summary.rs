@@ -12,7 +12,7 @@ fencing: 2 of 2 nodes can be fenced
 split: `a` survives, and fences `b`
 risk: all fencing depends on `192.168.122.1`: if it cannot be reached, no node can be fenced
 next: install cluster-glue and virsh on every node, and test the connection with `cib-gen probe`
-note: this is a new configuration, which a running cluster rejects: use `--live` to add the fencing to one
+note: this is a new configuration: with `--scope configuration`, `cibadmin --replace` deletes all resources and nodes of a cluster; use `--live` to add the fencing to one
 ";
     assert_eq!(ran.stderr, expected);
     let quiet = cib_gen(
@@ -20,6 +20,16 @@ note: this is a new configuration, which a running cluster rejects: use `--live`
         "",
     );
     assert_eq!((quiet.stdout, &*quiet.stderr), (ran.stdout, ""));
+}
+
+#[test]
+fn summarizes_the_settings_that_enable_the_devices() {
+    let options = ON.to_owned() + &option("x", "symmetric-cluster", "false");
+    let base = cib([&options, &nodes(&["a", "b"]), "", ""]);
+    let base = with_section(&base, "rsc_defaults", &meta("d", "target-role", "Stopped"));
+    let ran = cib_gen(&["--base", "-", "--uri", URI, "a", "b"], &base);
+    let expected = "and 2 bans, adds 2 location constraints for `symmetric-cluster=false`, sets `target-role=Started` in 2 fence devices\n";
+    assert!(ran.stderr.contains(expected), "{ran:?}");
 }
 
 #[test]

@@ -7,9 +7,11 @@ use cib_lint::system::diff;
 use cib_model::SourceFile;
 use clap::ColorChoice;
 
+use crate::base::context::ClusterContext;
 use crate::cli::arguments::GenerateArguments;
 use crate::cli::message::{Failure, Messages, input_secrets, use_color};
-use crate::cli::{findings, summary};
+use crate::cli::{cluster, findings, summary};
+use crate::emit::Format;
 use crate::generate::generate;
 use crate::generate::output::Generated;
 
@@ -38,6 +40,10 @@ pub(in crate::cli) fn run(
             reason: None,
         });
     }
+    if context.base.is_none() && arguments.output.format == Format::Configuration && !arguments.new
+    {
+        cluster::check_no_resources_at_risk()?;
+    }
     for note in &generated.plan.notes {
         messages.note(note, &secrets);
     }
@@ -56,19 +62,28 @@ pub(in crate::cli) fn run(
         arguments.output.write_or_return(text, context.base)?
     };
     if !arguments.quiet {
-        let mut lines = summary::summary_lines(&generated, &context);
-        if arguments.diff {
-            lines.extend(effects::lines(
-                &generated,
-                context.base,
-                arguments.pacemaker,
-            ));
-        }
-        for (heading, text) in lines {
+        for (heading, text) in summary_lines(arguments, &generated, &context) {
             messages.summary(heading, text, &secrets);
         }
     }
     Ok(output)
+}
+
+/// Returns the summary, with the lines that depend on the output format.
+fn summary_lines(
+    arguments: &GenerateArguments,
+    generated: &Generated,
+    context: &ClusterContext<'_>,
+) -> Vec<summary::Line> {
+    let mut lines = summary::summary_lines(generated, context);
+    if context.base.is_none() {
+        let note = arguments.output.note_without_base();
+        lines.extend(note.map(|note| ("note", note.to_owned())));
+    }
+    if arguments.diff {
+        lines.extend(effects::lines(generated, context.base, arguments.pacemaker));
+    }
+    lines
 }
 
 /// Returns a unified diff from the base to the result. Without a base, every line is new.
