@@ -8,10 +8,11 @@ mod prune;
 mod verify;
 
 use cib_model::cluster::FenceDevice;
-use cib_model::text::Edit;
-use cib_model::{SourceFile, Span};
+use cib_model::text::{Edit, apply_edits};
+use cib_model::{Cluster, SourceFile, Span};
 
 use crate::base::context::ClusterContext;
+use crate::base::membership::Membership;
 use crate::base::{self, Base};
 use crate::diagnostic::error::{Error, Input, Problem};
 use crate::diagnostic::note::Note;
@@ -19,6 +20,7 @@ use crate::generate::document::render_standalone_cib;
 use crate::generate::merge::{Merged, merge};
 use crate::generate::output::Generated;
 use crate::generate::prune::prune;
+use crate::plan::devices::{opt_in, startup};
 use crate::plan::{self, Plan, build_plan};
 use crate::spec::Spec;
 
@@ -58,9 +60,17 @@ fn generate_or_merge(spec: &Spec, context: &ClusterContext<'_>) -> Result<Genera
                 plan,
             });
         };
+        if base.cluster.is_symmetric() == Some(false) {
+            let edits = merge::configuration_edits(&plan, base);
+            let draft = SourceFile::new("the result", apply_edits(base.source.text(), &edits));
+            let draft = base::read_base(&draft)?;
+            let draft = Cluster::new(&draft, Some(plan.version));
+            let membership = Membership::new(Some(&base.cluster), corosync);
+            opt_in::plan_opt_ins(&mut plan.devices, &membership, &draft);
+        }
         let merged = merge(&plan, base)?;
-        verify_merged_result(spec, context, &plan, &merged, base)?;
-        plan.notes.extend(merged.notes);
+        let warnings = verify_merged_result(spec, context, &plan, &merged, base)?;
+        plan.notes.extend(merged.notes.into_iter().chain(warnings));
         Ok(Generated {
             document: merged.document,
             configuration: merged.configuration,
@@ -91,28 +101,36 @@ pub fn plan(spec: &Spec, context: &ClusterContext<'_>) -> Result<Plan, Error> {
 }
 
 /// Verifies the merged result: it must be valid, a second merge must change nothing, and some node must be able to run
-/// each device.
+/// each device. Returns the warnings about devices that will stay stopped.
 fn verify_merged_result(
     spec: &Spec,
     context: &ClusterContext<'_>,
     planned: &Plan,
     merged: &Merged,
     before: &Base<'_>,
-) -> Result<(), Error> {
+) -> Result<Vec<Note>, Error> {
     let source = SourceFile::new("the result", merged.document.as_str());
     let result = ClusterContext {
         base: Some(&source),
         ..*context
     };
     result.read(|result, corosync| {
-        let Some(result) = result else { return Ok(()) };
+        let Some(result) = result else {
+            return Ok(Vec::new());
+        };
         base::schema::check_valid(result.parsed, before.parsed)?;
         let again = build_plan(spec, Some(result), corosync, context.pacemaker)?;
         let Some(edit) = merge::configuration_edits(&again, result)
             .into_iter()
             .next()
         else {
-            return verify::check_fencing_possible(planned, &result.cluster, &before.cluster);
+            let (result, before) = (&result.cluster, &before.cluster);
+            verify::check_fencing_possible(planned, result, before)?;
+            return Ok(startup::note_stopped_devices(
+                &planned.devices,
+                result,
+                before,
+            ));
         };
         Err(override_error(&again, result, &edit, before))
     })

@@ -159,7 +159,8 @@ fn note_base(
             .any(|own| own.id == topology::level_id_or_empty(level))
     });
     notes.extend(devices::watchdog::note_leftover_timeout(&left, cluster));
-    let left = existing::stale::reported_ids(&stale, &left).into_iter();
+    let opt_ins = existing::stale::stale_opt_ins(cluster, devices);
+    let left = existing::stale::reported_ids(&stale, &left, &opt_ins).into_iter();
     notes.extend(left.map(|id| Note::LeftBehind { id }));
     notes.extend(note_schema(cluster));
 }
@@ -177,6 +178,9 @@ pub(crate) fn plan_devices(
     if let Some(cluster) = membership.cluster {
         existing::matching::check_layouts(spec, &devices, cluster)?;
         existing::noop_actions::remove_noop_actions(&mut devices, cluster);
+        for device in &mut devices {
+            device.needs_target_role = devices::startup::needs_target_role(device, cluster);
+        }
     }
     Ok(devices)
 }

@@ -77,6 +77,11 @@ pub(crate) fn is_level_id(id: &str, node: &str) -> bool {
     number.len() < rest.len() && is_numeric_suffix(number)
 }
 
+/// Returns the id of a node's copy of a level that matches it by pattern or attribute: `fence-NODE-level-INDEX-copy`.
+pub(crate) fn level_copy_id(node: &str, index: u8) -> String {
+    child_id(&level_id(node, index), "copy")
+}
+
 fn level_prefix(node: &str) -> String {
     format!("{}-level-", device_id(node))
 }
@@ -89,6 +94,11 @@ pub(crate) fn ban_id(device: &str) -> String {
 /// Whether `id` is the device's [`ban_id`], with an optional numeric suffix.
 pub(crate) fn is_ban_id(id: &str, device: &str) -> bool {
     is_part_id(id, device, "ban")
+}
+
+/// Returns the id of the location constraint that allows a device on a node of an opt-in cluster: `DEVICE-on-NODE`.
+pub(crate) fn opt_in_id(device: &str, node: &str) -> String {
+    child_id(device, &format!("on-{}", to_ncname(node)))
 }
 
 /// Whether `id` is `OWNER-PART` as built by [`child_id`], with an optional numeric suffix.

@@ -153,7 +153,7 @@ struct Reach {
     /// Add missing settings to fence devices that cib-gen did not create
     #[arg(long)]
     adopt: bool,
-    /// Remove fence devices, bans and levels that cib-gen created and the specification no longer needs
+    /// Remove fence devices, constraints and levels that cib-gen created and the specification no longer needs
     #[arg(long)]
     prune: bool,
 }

@@ -62,6 +62,20 @@ fn describe_changes(plan: &Plan, base: Option<&SourceFile>) -> String {
     if !kept.is_empty() {
         parts.push(format!("keeps or updates {}", describe_devices(&kept)));
     }
+    let opt_ins = plan.devices.iter().map(|device| device.opt_ins.len()).sum();
+    if opt_ins > 0 {
+        let constraints = pluralize(opt_ins, "location constraint");
+        parts.push(format!("adds {constraints} for `symmetric-cluster=false`"));
+    }
+    let started = plan
+        .devices
+        .iter()
+        .filter(|it| it.needs_target_role)
+        .count();
+    if started > 0 {
+        let devices = pluralize(started, "fence device");
+        parts.push(format!("sets `target-role=Started` in {devices}"));
+    }
     let options = plan.options.iter();
     parts.extend(options.map(|option| format!("sets `{}={}`", option.name, option.value)));
     parts.join(", ")

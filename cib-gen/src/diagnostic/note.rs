@@ -255,6 +255,22 @@ pub enum Note {
         /// The id of the fencing level.
         level: String,
     },
+    /// A guest gets its own copy of a fencing level that matches it by pattern or attribute.
+    #[non_exhaustive]
+    LevelCopied {
+        /// The node name of the guest.
+        node: String,
+        /// The id of the original level.
+        level: String,
+    },
+    /// Pacemaker will not start some fence devices.
+    #[non_exhaustive]
+    StaysStopped {
+        /// The ids of the fence devices.
+        devices: Vec<String>,
+        /// The setting or the nodes that prevent the start.
+        reason: String,
+    },
     /// A node has fencing levels, and none contains the planned device.
     NeverTried {
         /// The id of the fence device that the note is about.
@@ -334,6 +350,7 @@ impl Note {
                 | Self::DelayNotRead { .. }
                 | Self::NoPriorities
                 | Self::Secret { .. }
+                | Self::StaysStopped { .. }
                 | Self::NeverTried { .. }
                 | Self::NoLongerTried { .. }
                 | Self::SbdRunsFirst
@@ -412,6 +429,8 @@ impl Note {
             Self::NoPriorities => "`priority-fencing-delay` has no effect: no resource has a `priority`".to_owned(),
             Self::Secret { agent, host, parameter } => readable_secret_message(agent, host, parameter),
             Self::LevelOfOthers { node, level } => format!("the fencing level `{level}` of `{node}` remains unchanged"),
+            Self::LevelCopied { node, level } => format!("`{node}` gets a copy of the fencing level `{level}`: Pacemaker ignores the original for a node with its own levels"),
+            Self::StaysStopped { devices, reason } => format!("{} will stay stopped and unmonitored: {reason}", abbreviated_list(devices)),
             Self::NeverTried { device, node } => format!("Pacemaker never uses `{device}` to fence `{node}`: no fencing level of this node has the device"),
             Self::NoLongerTried { device, node } => format!("Pacemaker no longer uses `{device}` to fence `{node}`: the node now has fencing levels, and none has the device"),
             Self::SbdHasToRun => "SBD must run with these disks in every guest: a guest without SBD counts as fenced but continues to run".to_owned(),

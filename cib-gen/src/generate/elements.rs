@@ -5,9 +5,17 @@ use cib_model::cib::{
 };
 use cib_model::value::Score;
 
-use crate::base::ids::{Ids, ban_id, child_id};
+use crate::base::ids::{Ids, ban_id, child_id, opt_in_id};
+use crate::plan::devices::startup::TARGET_ROLE;
 use crate::plan::{ClusterOption, Device, Level};
 use crate::spec::Monitor;
+
+/// The suffixes of the ids of a device's `instance_attributes` and `meta_attributes`.
+pub(crate) const PARAMS: &str = "params";
+pub(crate) const META: &str = "meta";
+
+/// The meta-attribute that overrides a resource default of `Stopped`.
+pub(crate) const STARTED: (&str, &str) = (TARGET_ROLE, "Started");
 
 /// Builds the `primitive` of a fence device.
 pub(crate) fn build_primitive(device: &Device, ids: &mut Ids) -> Primitive<'static> {
@@ -16,6 +24,11 @@ pub(crate) fn build_primitive(device: &Device, ids: &mut Ids) -> Primitive<'stat
         class: Some(Attr::new("stonith")),
         kind: Some(Attr::new(device.agent.clone())),
         instance_attributes: vec![build_device_attributes(device, ids)],
+        meta_attributes: Vec::from_iter(
+            device
+                .needs_target_role
+                .then(|| build_nvset(&device.id, META, &[STARTED], ids)),
+        ),
         operations: vec![Operations {
             operations: vec![build_monitor(&device.id, &device.monitor, ids)],
             ..Operations::default()
@@ -28,16 +41,17 @@ fn build_device_attributes(device: &Device, ids: &mut Ids) -> AttributeSet<'stat
     let wanted = device.parameters.iter();
     let wanted = wanted.filter_map(|own| Some((own.name.as_str(), own.value.as_deref()?)));
     let wanted: Vec<_> = wanted.collect();
-    build_instance_attributes(&device.id, &wanted, ids)
+    build_nvset(&device.id, PARAMS, &wanted, ids)
 }
 
-/// Builds the `instance_attributes` of the device with the id `owner`.
-pub(crate) fn build_instance_attributes(
+/// Builds an nvset of the device with the id `owner`. `suffix` is [`PARAMS`] or [`META`].
+pub(crate) fn build_nvset(
     owner: &str,
+    suffix: &str,
     wanted: &[(&str, &str)],
     ids: &mut Ids,
 ) -> AttributeSet<'static> {
-    let id = ids.take(&child_id(owner, "params"));
+    let id = ids.take(&child_id(owner, suffix));
     let pairs = wanted
         .iter()
         .map(|(name, value)| build_nvpair(owner, name, value, ids));
@@ -70,11 +84,30 @@ pub(crate) fn build_monitor(owner: &str, monitor: &Monitor, ids: &mut Ids) -> Op
 
 /// Builds the constraint that bans a device from its target, so that a node does not have to fence itself.
 pub(crate) fn build_ban(device: &Device, node: &str, ids: &mut Ids) -> Location<'static> {
+    build_location(
+        ids.take(&ban_id(&device.id)),
+        device,
+        node,
+        Score::MINUS_INFINITY,
+    )
+}
+
+/// Builds the constraint that allows a device on a node of an opt-in cluster, without preferring the node.
+pub(crate) fn build_opt_in(device: &Device, node: &str, ids: &mut Ids) -> Location<'static> {
+    build_location(
+        ids.take(&opt_in_id(&device.id, node)),
+        device,
+        node,
+        Score::ZERO,
+    )
+}
+
+fn build_location(id: String, device: &Device, node: &str, score: Score) -> Location<'static> {
     Location {
-        id: Some(Attr::new(ids.take(&ban_id(&device.id)))),
+        id: Some(Attr::new(id)),
         rsc: Some(Attr::new(device.id.clone())),
         node: Some(Attr::new(node.to_owned())),
-        score: Some(Attr::new(Score::MINUS_INFINITY.to_string())),
+        score: Some(Attr::new(score.to_string())),
         ..Location::default()
     }
 }

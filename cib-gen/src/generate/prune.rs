@@ -1,7 +1,7 @@
 //! Removes stale devices and levels that cib-gen created. This runs before planning, so that the plan sees the pruned
 //! cluster.
 
-use cib_model::cib::{Edits, ElementSpans, FencingLevel};
+use cib_model::cib::{Attr, Edits, ElementSpans, FencingLevel, Location};
 use cib_model::cluster::FenceDevice;
 use cib_model::text::{Edit, apply_edits};
 use cib_model::{SourceFile, Span};
@@ -13,7 +13,7 @@ use crate::diagnostic::error::{self, Error, Input, Problem};
 use crate::diagnostic::note::Note;
 use crate::generate::output::Generated;
 use crate::plan;
-use crate::plan::devices::{ban, watchdog};
+use crate::plan::devices::{ban, opt_in, watchdog};
 use crate::plan::existing::stale;
 use crate::plan::topology;
 use crate::spec::Spec;
@@ -27,7 +27,7 @@ pub(crate) struct Pruned {
     watchdogs: Option<Note>,
 }
 
-/// Removes the devices, bans and levels that cib-gen created and the specification no longer needs. `None` if there are
+/// Removes the devices, constraints and levels that cib-gen created and the specification no longer needs. `None` if there are
 /// none.
 pub(crate) fn prune(spec: &Spec, context: &ClusterContext<'_>) -> Result<Option<Pruned>, Error> {
     if !spec.prune {
@@ -39,16 +39,18 @@ pub(crate) fn prune(spec: &Spec, context: &ClusterContext<'_>) -> Result<Option<
         let planned = plan::plan_devices(spec, &membership, &mut base.ids.clone())?;
         let devices = stale::stale_devices(&base.cluster, &planned);
         let levels = stale::stale_levels(spec, &base.cluster, &planned);
-        (!devices.is_empty() || !levels.is_empty())
-            .then(|| remove_elements(&devices, &levels, base))
+        let opt_ins = stale::stale_opt_ins(&base.cluster, &planned);
+        (!devices.is_empty() || !levels.is_empty() || !opt_ins.is_empty())
+            .then(|| remove_elements(&devices, &levels, &opt_ins, base))
             .transpose()
     })
 }
 
-/// Removes these devices and levels from the base.
+/// Removes these devices, levels and location constraints from the base.
 fn remove_elements(
     devices: &[&FenceDevice<'_>],
     levels: &[&FencingLevel<'_>],
+    opt_ins: &[&Location<'_>],
     base: &Base<'_>,
 ) -> Result<Pruned, Error> {
     let source = base.source;
@@ -57,7 +59,9 @@ fn remove_elements(
         .flat_map(|device| device_elements(device, base));
     let own = levels.iter();
     let own = own.map(|level| (topology::level_id_or_empty(level), level.place));
-    let gone: Vec<_> = parts.chain(own).collect();
+    let locations = opt_ins.iter();
+    let locations = locations.map(|it| (it.id.as_ref().map_or("", Attr::as_str), it.place));
+    let gone: Vec<_> = parts.chain(own).chain(locations).collect();
     check_unreferenced(&gone, base)?;
     let mut edits = Edits::new(source, base.cluster.cib);
     for (_, place) in &gone {
@@ -67,19 +71,21 @@ fn remove_elements(
     Ok(Pruned {
         source: SourceFile::new(source.name(), apply_edits(source.text(), &removals)),
         removals,
-        ids: stale::reported_ids(devices, levels),
+        ids: stale::reported_ids(devices, levels, opt_ins),
         watchdogs: watchdog::note_leftover_timeout(levels, &base.cluster),
     })
 }
 
-/// Returns the elements to remove with a device: its primitive and the bans that cib-gen created for it.
+/// Returns the elements to remove with a device: its primitive and the constraints that cib-gen created for it.
 fn device_elements<'b>(
     device: &'b FenceDevice<'b>,
     base: &'b Base<'b>,
 ) -> impl Iterator<Item = (&'b str, ElementSpans)> {
-    let bans = base.cluster.cib.locations();
-    let bans = bans.filter(|location| ban::is_generated_ban_of(location, device.id()));
-    let places = bans.map(|ban| ban.place);
+    let locations = base.cluster.cib.locations().filter(|location| {
+        ban::is_generated_ban_of(location, device.id())
+            || opt_in::generated_node(location, device.id()).is_some()
+    });
+    let places = locations.map(|location| location.place);
     let places = places.chain([device.resource.primitive.place]);
     places.map(|place| (device.id(), place))
 }

@@ -62,13 +62,7 @@ fn check_guests(plan: &Plan, result: &Cluster<'_>, base: &Cluster<'_>) -> Result
         ),
         Some(device) if device.is_stopped => (
             format!("the fence device `{}` is disabled", device.name),
-            match base.fence_device(device.name) {
-                Some(_) => format!(
-                    "remove `target-role` from `{}`, or from the resource defaults",
-                    device.name
-                ),
-                None => "remove `target-role` from the resource defaults".to_owned(),
-            },
+            format!("set `target-role` to `Started` in `{}`", device.name),
         ),
         Some(device) => (
             format!(

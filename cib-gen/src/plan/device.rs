@@ -26,6 +26,10 @@ pub struct Device {
     pub monitor: Monitor,
     /// The nodes that the device is banned from, as spelled in the base.
     pub bans: Vec<String>,
+    /// The nodes of an opt-in cluster that need a new location constraint to run the device.
+    pub(crate) opt_ins: Vec<String>,
+    /// Whether the device needs its own `target-role`, because the resource defaults would disable it.
+    pub(crate) needs_target_role: bool,
 }
 
 /// A node to fence, and its libvirt domain.

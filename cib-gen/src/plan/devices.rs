@@ -3,8 +3,10 @@
 pub(crate) mod ban;
 pub(super) mod connection;
 pub(super) mod first_level;
+pub(crate) mod opt_in;
 pub(super) mod parameter;
 pub(super) mod parameters;
 pub(super) mod second_level;
 pub(super) mod shared;
+pub(crate) mod startup;
 pub(crate) mod watchdog;

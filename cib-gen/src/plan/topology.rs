@@ -41,14 +41,18 @@ pub(super) fn plan_fencing_levels(
         let wanted = wanted_devices(spec, devices, node);
         let known = cluster.map(|cluster| ExistingLevels::new(cluster, node));
         let known = known.unwrap_or_default();
-        if let (Some(level), true) = (known.pattern_level, wanted.len() > 1) {
+        let needs_levels =
+            || wanted.len() > 1 || cluster.is_some_and(|it| is_left_out(it, node, &wanted));
+        if let Some(level) = known.uncertain_level.filter(|_| needs_levels()) {
             let problem = Problem::LevelForMany {
                 level: level_id_or_empty(level).to_owned(),
                 node: node.to_owned(),
             };
             return Err(problem.at(Input::Base, level.span()));
         }
-        if wanted.len() > 1 || !known.levels.is_empty() {
+        if known.is_shared {
+            levels.extend(known.plan_levels_with_copies(node, &wanted, ids, notes)?);
+        } else if wanted.len() > 1 || !known.levels.is_empty() {
             levels.extend(known.plan_levels(node, &wanted, ids, notes)?);
         }
     }
@@ -81,33 +85,63 @@ type IndexedLevel<'c> = (u8, &'c FencingLevel<'c>);
 /// The fencing levels that the base has for one node.
 #[derive(Default)]
 struct ExistingLevels<'c> {
-    /// The levels that target the node by name, sorted by index.
+    /// The levels that apply to the node, sorted by index.
     levels: Vec<IndexedLevel<'c>>,
-    /// A level that matches the node by pattern or attribute, if none names it. Adding named levels would override it.
-    pattern_level: Option<&'c FencingLevel<'c>>,
+    /// Whether the levels match the node by pattern or attribute, because none names it.
+    is_shared: bool,
+    /// A level that may apply to the node, if it is unknown which ones the fencer uses.
+    uncertain_level: Option<&'c FencingLevel<'c>>,
 }
 
 impl<'c> ExistingLevels<'c> {
     fn new(cluster: &Cluster<'c>, node: &str) -> Self {
         let by_name = cluster.cib.fencing_levels();
         let by_name = by_name.filter(|level| names_node(level, node));
-        let mut levels: Vec<_> = by_name
-            .filter_map(|level| Some((level.valid_index()?, level)))
-            .collect();
-        levels.sort_by_key(|(index, _)| *index);
-        let pattern_level = match effective_levels(cluster, node) {
-            _ if !levels.is_empty() => None,
-            Some(levels) => levels.first().copied(),
-            // The match cannot be evaluated offline, so any level without a `target` may apply.
-            None => {
-                let mut all = cluster.cib.fencing_levels();
-                all.find(|level| level.target.is_none())
-            }
+        let mut known = Self {
+            levels: sort_by_index(by_name),
+            ..Self::default()
         };
-        Self {
-            levels,
-            pattern_level,
+        if !known.levels.is_empty() {
+            return known;
         }
+        if let Some(levels) = effective_levels(cluster, node) {
+            known.levels = sort_by_index(levels.into_iter());
+            known.is_shared = !known.levels.is_empty();
+        } else {
+            let mut all = cluster.cib.fencing_levels();
+            known.uncertain_level = all.find(|level| level.target.is_none());
+        }
+        known
+    }
+
+    /// Plans new levels behind those that match the node by pattern or attribute, and copies the latter for the node: once
+    /// a level names a node, the fencer ignores all others (`find_topology_for_host` in `daemons/fenced/fenced_remote.c`).
+    fn plan_levels_with_copies(
+        &self,
+        node: &str,
+        wanted: &[&str],
+        ids: &mut Ids,
+        notes: &mut Vec<Note>,
+    ) -> Result<Vec<Level>, Error> {
+        let mut levels = self.plan_levels(node, wanted, ids, &mut Vec::new())?;
+        if levels.is_empty() {
+            return Ok(levels);
+        }
+        for (index, level) in &self.levels {
+            notes.push(Note::LevelCopied {
+                node: node.to_owned(),
+                level: level_id_or_empty(level).to_owned(),
+            });
+            levels.push(Level {
+                id: ids.take(&ids::level_copy_id(node, *index)),
+                exists: false,
+                node: node.to_owned(),
+                index: *index,
+                devices: level_devices(level).map(str::to_owned).collect(),
+            });
+        }
+        levels.sort_by_key(|level| level.index);
+        Ok(levels)
     }
 
     /// Plans cib-gen's levels for the node: its existing ones, and new ones for devices without a level. New levels
@@ -193,6 +227,24 @@ impl<'c> ExistingLevels<'c> {
     }
 }
 
+/// Whether some level matches the node, and no level lists one of these devices.
+fn is_left_out(cluster: &Cluster<'_>, node: &str, devices: &[&str]) -> bool {
+    let matches = |level| {
+        let nodes = cluster.meant_by(level).unwrap_or_default();
+        nodes.iter().any(|own| own.is_named(node))
+    };
+    let lists = |level| devices.iter().any(|device| names_device(level, device));
+    cluster.cib.fencing_levels().any(matches) && !cluster.cib.fencing_levels().any(lists)
+}
+
+/// Returns the levels with a valid index, sorted by it.
+fn sort_by_index<'c>(levels: impl Iterator<Item = &'c FencingLevel<'c>>) -> Vec<IndexedLevel<'c>> {
+    let levels = levels.filter_map(|level| Some((level.valid_index()?, level)));
+    let mut levels: Vec<_> = levels.collect();
+    levels.sort_by_key(|(index, _)| *index);
+    levels
+}
+
 /// Returns the lowest free index between `last` and `later`, or else the one after the highest index in use.
 fn free_index(last: u8, later: Option<u8>, taken: &[u8]) -> Option<u8> {
     let end = later.unwrap_or(FencingLevel::HIGHEST_INDEX + 1);
@@ -220,7 +272,14 @@ fn names_device(level: &FencingLevel<'_>, device: &str) -> bool {
 
 /// Whether cib-gen created the level, regardless of its current devices.
 pub(super) fn is_generated(level: &FencingLevel<'_>, node: &str) -> bool {
-    ids::is_level_id(level_id_or_empty(level), node)
+    level.target.is_some() && ids::is_level_id(level_id_or_empty(level), node)
+}
+
+/// Whether cib-gen created the level as a copy of one that matches its node by pattern or attribute.
+pub(super) fn is_copy(level: &FencingLevel<'_>) -> bool {
+    let id = |index| ids::level_copy_id(level_target_or_empty(level), index);
+    let id = level.valid_index().map(id);
+    id.is_some_and(|id| ids::is_numbered_id(level_id_or_empty(level), &id))
 }
 
 pub(crate) fn level_id_or_empty<'c>(level: &'c FencingLevel<'_>) -> &'c str {

@@ -126,3 +126,21 @@ pub(crate) fn findings(document: &str) -> Vec<String> {
         .map(|finding| format!("{}: {}", finding.rule.id, finding.message))
         .collect()
 }
+
+/// Appends a section to the configuration.
+pub(crate) fn with_section(base: &str, tag: &str, content: &str) -> String {
+    let section = format!("<{tag}>{content}</{tag}></configuration>");
+    base.replace("</configuration>", &section)
+}
+
+/// Builds a `meta_attributes` element with one pair.
+pub(crate) fn meta(id: &str, name: &str, value: &str) -> String {
+    option(id, name, value).replace("cluster_property_set", "meta_attributes")
+}
+
+/// A `fence_kdump` device for the nodes `a`, `b` and `c`.
+pub(crate) const KDUMP: &str = r#"<primitive id="kd" class="stonith" type="fence_kdump"><instance_attributes id="kd-p"><nvpair id="kd-l" name="pcmk_host_list" value="a b c"/></instance_attributes><operations><op id="kd-m" name="monitor" interval="60s" timeout="60s"/></operations></primitive>"#;
+
+/// A first level with [`KDUMP`] for all nodes.
+pub(crate) const KDUMP_LEVEL: &str =
+    r#"<fencing-level id="many" target-pattern="[a-c]" index="1" devices="kd"/>"#;

@@ -55,12 +55,6 @@ fn refuses_device_with_error() {
         &["(reset-method-reboot)", "help: remove `reset_method`"],
     );
     let role = pair("target-role", "Stopped");
-    let stopped =
-        format!(r#"<rsc_defaults><meta_attributes id="d">{role}</meta_attributes></rsc_defaults>"#);
-    refused(
-        &merge(&base("", "", "", "", &stopped)),
-        &["`a` could not be fenced", "is disabled"],
-    );
     let own = format!(r#"<meta_attributes id="d">{role}</meta_attributes></primitive>"#);
     let stopped = base("", "", "", "", "").replace("</primitive>", &own);
     refused(

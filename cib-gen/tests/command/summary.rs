@@ -1,6 +1,6 @@
 //! The summary on stderr, and what cib-gen refuses because cib-lint would report an error.
 
-use crate::bases::{ON, ban, cib, device, nodes};
+use crate::bases::{ON, ban, cib, device, meta, nodes, option, with_section};
 use crate::common::{URI, cib_gen, refused};
 
 #[test]

@@ -34,7 +34,7 @@ fn merge_into_real_configurations_is_idempotent() {
                         | Problem::NotWhole(_)
                         | Problem::NobodyMayRun { .. }
                         | Problem::Masked
-                ) || is_stopped_by_defaults(&error.problem, &source);
+                );
                 assert!(honest, "{name}: {error}");
                 continue;
             }
@@ -46,12 +46,4 @@ fn merge_into_real_configurations_is_idempotent() {
         assert_eq!(twice.configuration, result.text(), "{name}");
     }
     assert!(merged > 0, "none of {} was merged into", files.len());
-}
-
-/// `target-role=Stopped` in the resource defaults would disable the new devices too.
-fn is_stopped_by_defaults(problem: &Problem, source: &SourceFile) -> bool {
-    let blames_defaults =
-        matches!(problem, Problem::Unfenceable { help, .. } if help.contains("resource defaults"));
-    let defaults = source.text().split("rsc_defaults>").nth(1);
-    blames_defaults && defaults.is_some_and(|defaults| defaults.contains("target-role"))
 }

@@ -23,6 +23,7 @@ use cib_tests::tools::{self, Tool};
 use summary::{normalized, patch_operations};
 
 use crate::bases::{MONITOR, ON, ban, cib, device, nodes, option, spec};
+use crate::restrictive::{kdump_by_pattern, opt_in, with_default};
 
 /// Builds a `Generated` whose result is the given configuration.
 pub(crate) fn generated_with(after: &str) -> Generated {
@@ -105,7 +106,11 @@ guests = ["b", "c:vm-c"]
 "#;
     let agents = Spec::from_toml(agents, Encryption::Required).unwrap();
     let three = cib(["", &nodes(&["a", "b", "c"]), "", ""]);
+    let held = |base: &str| with_default(base, "target-role", "Stopped");
     vec![
+        (held(&opt_in(&["a", "b"], VIP, "")), two()),
+        (held(&changing), two()),
+        (kdump_by_pattern(), spec(&["a", "b", "c"])),
         (empty, two()),
         (others, two()),
         (changing, two()),
@@ -171,8 +176,15 @@ fn patch_and_pcs_apply_pruning() {
     if !require("pruning by patch and by pcs", &[Tool::Cibadmin, Tool::Pcs]) {
         return;
     }
-    let base = cib([ON, &nodes(&["a", "b", "c"]), VIP, ""]);
-    let source = SourceFile::new("base", base.as_str());
+    let names = ["a", "b", "c"];
+    assert_pruning_applies(&cib([ON, &nodes(&names), VIP, ""]));
+    assert_pruning_applies(&opt_in(&names, VIP, ""));
+    assert_pruning_applies(&kdump_by_pattern());
+}
+
+/// Merges the guests `a`, `b` and `c` into the base, and then prunes `c` in each format.
+fn assert_pruning_applies(base: &str) {
+    let source = SourceFile::new("base", base);
     let three = generate(&spec(&["a", "b", "c"]), &ClusterContext::of(&source)).unwrap();
     let source = SourceFile::new("base", three.configuration.as_str());
     let two = generate(&spec(&["a", "b"]).pruning(), &ClusterContext::of(&source)).unwrap();

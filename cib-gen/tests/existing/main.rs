@@ -10,6 +10,7 @@ mod odd_bases;
 mod others;
 mod prune;
 mod recover;
+mod restrictive;
 mod secrets;
 mod switched;
 mod verdict;

@@ -162,10 +162,9 @@ fn rejects_device_that_cannot_run_anywhere() {
     };
     let asymmetric = option("x", "symmetric-cluster", "false");
     let both = ["a", "b"];
-    assert_eq!(nobody(&asymmetric, &both, "", ""), "false");
-    assert_eq!(nobody(&asymmetric, &[], "", ""), "false");
     let pattern = r#"<rsc_location id="all" rsc-pattern="fence-.*" node="b" score="-INFINITY"/>"#;
     assert_eq!(nobody("", &both, "", pattern), "all");
+    assert_eq!(nobody(&asymmetric, &both, "", pattern), "all");
     let own = device(
         "fence-b",
         &[("hostlist", "b"), ("hypervisor_uri", URI)],

@@ -212,28 +212,71 @@ fn reuses_foreign_level_with_planned_device() {
     );
 }
 
+const SBD: &str = r#"<primitive id="x" class="stonith" type="external/sbd"/>"#;
+const ONLY_A: &str = "[[hypervisor]]\nuri = \"qemu+ssh://root@h1/system\"\nguests = [\"a\"]\n";
+
 #[test]
-fn does_not_override_pattern_levels() {
+fn new_levels_follow_copies_of_pattern_levels() {
     let pattern = level("many", r#"target-pattern="[ab]""#, 1, "x");
-    let base = with_levels(
-        &["a", "b"],
-        r#"<primitive id="x" class="stonith" type="external/sbd"/>"#,
-        &pattern,
+    let base = with_levels(&["a", "b"], SBD, &pattern);
+    let merged = generated(ONLY_A, Some(&base));
+    assert_eq!(levels(&merged.plan.levels), ["a 1 x", "a 2 fence-a"]);
+    assert!(merged.document.contains(&pattern));
+    let is_copied =
+        |note: &Note| matches!(note, Note::LevelCopied { level, .. } if level == "many");
+    assert!(merged.plan.notes.iter().any(is_copied));
+    // A later second level does not take the place of the copy.
+    let second = generated(ONE_EACH, Some(&merged.document));
+    let expected = [
+        "a 2 fence-a",
+        "a 3 fence-host-h1",
+        "b 1 x",
+        "b 2 fence-b",
+        "b 3 fence-host-h2",
+    ];
+    assert_eq!(levels(&second.plan.levels), expected);
+    assert_eq!(generated(ONE_EACH, Some(&second.document)).edits, []);
+}
+
+#[test]
+fn copies_attribute_levels_only_for_matching_nodes() {
+    let rack = level(
+        "many",
+        r#"target-attribute="rack" target-value="1""#,
+        2,
+        "x",
     );
-    let (problem, place) = refused(ONE_EACH, Some(&base));
-    let many = Problem::LevelForMany {
-        level: "many".to_owned(),
-        node: "a".to_owned(),
-    };
-    assert_eq!((problem, &*place), (many, "many"));
-    let plain = "[[hypervisor]]\nuri = \"qemu+ssh://root@h1/system\"\nguests = [\"a\"]\n";
-    let merged = generated(plain, Some(&base));
-    assert_eq!(merged.plan.levels, []);
-    let note = Note::NeverTried {
-        device: "fence-a".to_owned(),
-        node: "a".to_owned(),
-    };
-    assert!(merged.plan.notes.contains(&note), "{:?}", merged.plan.notes);
+    let attribute = r#"uname="a"><instance_attributes id="n"><nvpair id="n1" name="rack" value="1"/></instance_attributes></node>"#;
+    let base = with_levels(&["a", "b"], SBD, &rack);
+    assert_eq!(generated(ONLY_A, Some(&base)).plan.levels, []);
+    let merged = generated(ONLY_A, Some(&base.replace(r#"uname="a"/>"#, attribute)));
+    assert_eq!(levels(&merged.plan.levels), ["a 2 x", "a 3 fence-a"]);
+}
+
+#[test]
+fn pattern_level_with_planned_device_is_enough() {
+    let own = level("many", r#"target-pattern="^a""#, 1, "fence-a");
+    let other = level("all", r#"target-pattern=".""#, 1, "fence-a");
+    for existing in [own.clone(), own + &other] {
+        let base = with_levels(&["a", "b"], "", &existing);
+        assert_eq!(generated(ONLY_A, Some(&base)).plan.levels, []);
+    }
+}
+
+/// The fencer picks either pattern, so there is no right one to copy.
+#[test]
+fn does_not_override_overlapping_patterns() {
+    let patterns = level("many", r#"target-pattern="[ab]""#, 1, "x")
+        + &level("all", r#"target-pattern=".""#, 1, "x");
+    let base = with_levels(&["a", "b"], SBD, &patterns);
+    for spec in [ONLY_A, ONE_EACH] {
+        let (problem, place) = refused(spec, Some(&base));
+        let many = Problem::LevelForMany {
+            level: "many".to_owned(),
+            node: "a".to_owned(),
+        };
+        assert_eq!((problem, &*place), (many, "many"));
+    }
 }
 
 #[test]

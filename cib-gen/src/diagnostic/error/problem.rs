@@ -243,9 +243,10 @@ pub enum Problem {
         /// The steps that need this time, such as "the watchdog".
         what: &'static str,
     },
-    /// New levels for a node would override a level that matches it by pattern or attribute.
+    /// New levels for a node would override levels that match by pattern or attribute. They cannot be copied, because
+    /// it is unknown which ones the fencer uses.
     #[error(
-        "the fencing level `{level}` also applies to `{node}`: new levels for this node would replace it"
+        "the fencing level `{level}` may apply to `{node}`: new levels for this node would replace it"
     )]
     LevelForMany {
         /// The id of the existing level.

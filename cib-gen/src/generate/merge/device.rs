@@ -1,12 +1,12 @@
 //! Updates an existing device in place, and adds its missing settings.
 
 use cib_model::Span;
-use cib_model::cib::{Attr, Operation, Primitive};
+use cib_model::cib::{Attr, AttributeSet, Operation, Primitive};
 use cib_model::cluster::FenceDevice;
 use cib_model::value::{Duration, Scalar, Score};
 
 use super::edits::Merge;
-use crate::generate::elements;
+use crate::generate::elements::{self, META, PARAMS, STARTED};
 use crate::plan::devices::ban;
 use crate::plan::{DELAY, Device, Parameter, current_delay};
 
@@ -21,7 +21,18 @@ impl<'c> Merge<'_, 'c> {
                 self.set_parameter(own, device, parameter);
             }
         }
-        self.update_monitor(own.resource.primitive, device);
+        let primitive = own.resource.primitive;
+        if device.needs_target_role {
+            let sets = &primitive.meta_attributes;
+            self.add_to_nvset(
+                primitive,
+                sets,
+                ("meta_attributes", META),
+                &device.id,
+                STARTED,
+            );
+        }
+        self.update_monitor(primitive, device);
     }
 
     /// Describes the settings in which an existing device differs from the plan.
@@ -43,6 +54,9 @@ impl<'c> Merge<'_, 'c> {
         let bans = device.bans.iter();
         let bans = bans.filter(|node| !ban::is_banned(cluster, device, node));
         lacking.extend(bans.map(|node| format!("the ban from `{node}`")));
+        let opt_ins = device.opt_ins.iter();
+        lacking.extend(opt_ins.map(|node| format!("a location constraint for `{node}`")));
+        lacking.extend(device.needs_target_role.then(|| format!("`{}`", STARTED.0)));
         lacking
     }
 
@@ -94,13 +108,31 @@ impl<'c> Merge<'_, 'c> {
         name: &str,
         value: &str,
     ) {
-        let mut sets = primitive.instance_attributes.iter();
-        let plain = sets.find(|set| set.rules.is_empty() && set.id_ref.is_none());
+        let (sets, kind) = (
+            &primitive.instance_attributes,
+            ("instance_attributes", PARAMS),
+        );
+        self.add_to_nvset(primitive, sets, kind, &device.id, (name, value));
+    }
+
+    /// Adds a pair to the first of the sets that has no rule or reference, or else to a new set with this tag and id
+    /// suffix.
+    fn add_to_nvset(
+        &mut self,
+        primitive: &Primitive<'_>,
+        sets: &[AttributeSet<'_>],
+        (tag, suffix): (&str, &str),
+        owner: &str,
+        (name, value): (&str, &str),
+    ) {
+        let plain = sets
+            .iter()
+            .find(|set| set.rules.is_empty() && set.id_ref.is_none());
         if let Some(set) = plain {
-            return self.add_pair(set, &device.id, name, value);
+            return self.add_pair(set, owner, name, value);
         }
-        let set = elements::build_instance_attributes(&device.id, &[(name, value)], &mut self.ids);
-        self.add(primitive.place, set.to_xml("instance_attributes"));
+        let set = elements::build_nvset(owner, suffix, &[(name, value)], &mut self.ids);
+        self.add(primitive.place, set.to_xml(tag));
     }
 
     fn update_monitor(&mut self, primitive: &'c Primitive<'c>, device: &Device) {

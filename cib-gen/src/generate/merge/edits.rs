@@ -39,6 +39,12 @@ impl<'b, 'c> Merge<'b, 'c> {
         for node in &device.bans {
             self.ensure_ban(device, node);
         }
+        for node in &device.opt_ins {
+            let location = elements::build_opt_in(device, node, &mut self.ids);
+            self.sections
+                .constraints
+                .push(location.to_xml("rsc_location"));
+        }
     }
 
     pub(super) fn merge_options(&mut self, options: &[ClusterOption]) {

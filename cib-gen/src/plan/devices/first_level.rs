@@ -89,6 +89,8 @@ impl WantedDevice<'_> {
             monitor: monitor.clone(),
             bans: own.map(|target| target.node.clone()).collect(),
             targets,
+            opt_ins: Vec::new(),
+            needs_target_role: false,
         })
     }
 

@@ -144,6 +144,8 @@ impl WantedDevice<'_> {
             parameters: self.parameters,
             monitor: self.monitor,
             bans: self.bans,
+            opt_ins: Vec::new(),
+            needs_target_role: false,
         })
     }
 

@@ -1,12 +1,13 @@
-//! Finds stale devices and levels: those that cib-gen created and the specification no longer needs.
+//! Finds stale devices, levels and location constraints: those that cib-gen created and the specification no longer needs.
 
 use cib_model::Cluster;
-use cib_model::cib::{Attr, FencingLevel};
+use cib_model::cib::{Attr, FencingLevel, Location};
 use cib_model::cluster::{FenceDevice, WATCHDOG};
 
 use crate::agent::Agent;
 use crate::base::ids;
 use crate::plan::device::{Device, is_planned};
+use crate::plan::devices::opt_in;
 use crate::plan::topology;
 use crate::spec::{SBD_AGENT, SBD_NAME, Spec};
 
@@ -22,7 +23,8 @@ pub(crate) fn stale_devices<'b, 'c>(
 }
 
 /// Returns the stale levels that cib-gen created. A level is stale if none of its devices is planned for its node, as
-/// after a move to another host, or if it is the last level of a node with a single device.
+/// after a move to another host, or if it is the last level of a node with a single device. Copied levels are stale once
+/// a node that is not a guest has no others.
 pub(crate) fn stale_levels<'c>(
     spec: &Spec,
     cluster: &Cluster<'c>,
@@ -43,6 +45,11 @@ pub(crate) fn stale_levels<'c>(
         topology::is_generated(level, node) && names.all(|name| is_needless(name, node))
     });
     left.retain(|level| level.valid_index().is_some());
+    gone.extend(left.iter().filter(|level| {
+        let node = topology::level_target_or_empty(level);
+        let mut own = left.iter().filter(|own| topology::names_node(own, node));
+        topology::is_copy(level) && !is_for(node) && own.all(|own| topology::is_copy(own))
+    }));
     for node in topology::target_nodes(planned) {
         let mut own = left
             .iter()
@@ -57,16 +64,41 @@ pub(crate) fn stale_levels<'c>(
     gone
 }
 
-/// Returns the ids to report: the stale devices, and the stale levels that do not use them.
+/// Returns the constraints that cib-gen created to allow a planned device on a node that has left the cluster, or that
+/// the device is now banned from.
+pub(crate) fn stale_opt_ins<'c>(
+    cluster: &Cluster<'c>,
+    planned: &[Device],
+) -> Vec<&'c Location<'c>> {
+    let is_stale = |location: &Location<'_>, device: &Device| {
+        opt_in::generated_node(location, &device.id).is_some_and(|node| {
+            let has_left = cluster.nodes().is_some() && cluster.node(node).is_none();
+            has_left || device.bans.iter().any(|ban| ban.eq_ignore_ascii_case(node))
+        })
+    };
+    let locations = cluster.cib.locations();
+    let stale = locations.filter(|location| planned.iter().any(|it| is_stale(location, it)));
+    stale.collect()
+}
+
+/// Returns the ids to report: the stale devices, the stale levels that do not use them, and the stale constraints.
 pub(crate) fn reported_ids(
     devices: &[&FenceDevice<'_>],
     levels: &[&FencingLevel<'_>],
+    opt_ins: &[&Location<'_>],
 ) -> Vec<String> {
     let is_stale = |name: &str| devices.iter().any(|device| device.id() == name);
     let own = levels.iter();
     let own = own.filter(|level| !topology::level_devices(level).any(is_stale));
     let own = own.map(|level| topology::level_id_or_empty(level));
-    let all = devices.iter().map(|device| device.id()).chain(own);
+    let opt_ins = opt_ins
+        .iter()
+        .filter_map(|it| it.id.as_ref().map(Attr::as_str));
+    let all = devices
+        .iter()
+        .map(|device| device.id())
+        .chain(own)
+        .chain(opt_ins);
     all.map(str::to_owned).collect()
 }
 

@@ -1,9 +1,8 @@
 //! Base configurations that cib-gen rejects, in general or for a given specification.
 
 use crate::advice::errors::{Attempt, hypervisor};
-use crate::bases::{MONITOR, ON, TWO_HOSTS, URI, ban, cib, device, nodes, option};
+use crate::bases::{MONITOR, ON, TWO_HOSTS, URI, ban, cib, device, meta, nodes, option};
 
-const ALL_STOPPED: &str = r#"<rsc_defaults><meta_attributes id="d"><nvpair id="r" name="target-role" value="Stopped"/></meta_attributes></rsc_defaults></configuration>"#;
 const TIME_WITH_UNIT: &str = "agent = 'fence_xvm'\n[[hypervisor]]\nuri = 'qemu+ssh://h/system'\nguests = ['a']\nparameters = { timeout = '30s' }\n";
 
 pub(crate) fn all() -> Vec<Attempt> {
@@ -39,7 +38,6 @@ fn malformed_bases() -> Vec<Attempt> {
 }
 
 /// Returns runs with bases that conflict with the specification.
-#[expect(clippy::too_many_lines, reason = "a list of cases")]
 fn conflicting_bases() -> Vec<Attempt> {
     let one = hypervisor(URI, "");
     let names = nodes(&["a", "b"]);
@@ -64,6 +62,7 @@ fn conflicting_bases() -> Vec<Attempt> {
     let reference = r#"<cluster_property_set id="cib-bootstrap-options"><nvpair id-ref="x-stonith-enabled"/></cluster_property_set>"#;
     let watchdog = option("cib-bootstrap-options", "have-watchdog", "false");
     let from_elsewhere = r#"<primitive id="o" class="ocf" provider="x" type="y"><instance_attributes id="s"><nvpair id="s1" name="hostlist" value="a"/><nvpair id="s2" name="hypervisor_uri" value="x"/></instance_attributes></primitive><primitive id="fence-a" class="stonith" type="external/libvirt"><instance_attributes id="own"/><instance_attributes id-ref="s"/></primitive>"#;
+    let stopped = own("fence-a", URI).replace(MONITOR, &meta("r", "target-role", "Stopped"));
     let texts = [
         (one.as_str(), cib([ON, &nodes(&["a", "c"]), "", ""])),
         (&one, cib([ON, &nodes(&["a", "b", "h"]), "", ""])),
@@ -84,18 +83,9 @@ fn conflicting_bases() -> Vec<Attempt> {
         (&one, cib([ON, &names, &shared, ""])),
         (
             &one,
-            cib([ON, &names, "", ""]).replace("</configuration>", ALL_STOPPED),
+            cib([ON, &names, &stopped, ""]),
         ),
         (TIME_WITH_UNIT, cib([ON, &names, "", ""])),
-        (
-            &one,
-            cib([
-                &(ON.to_owned() + &option("x", "symmetric-cluster", "false")),
-                &names,
-                "",
-                "",
-            ]),
-        ),
         (
             &one,
             cib([
@@ -126,7 +116,7 @@ fn conflicting_bases() -> Vec<Attempt> {
         (&one, cib([ON, "", from_elsewhere, ""])),
         (
             TWO_HOSTS,
-            levels(r#"<fencing-level id="many" target-pattern="[ab]" index="1" devices="x"/>"#)
+            levels(r#"<fencing-level id="many" target-pattern="[ab]" index="1" devices="x"/><fencing-level id="all" target-pattern="." index="1" devices="x"/>"#)
                 .replace(&names, &nodes(&["a", "b", "c", "d"])),
         ),
         (

@@ -4,7 +4,7 @@ use cib_tests::cluster::{Containers, Site};
 
 use super::page::Section;
 use super::user::{
-    apply_spec, assert_lint_passes, assert_unchanged, boot_identity, crash, crm_mon_lists,
+    apply_spec, assert_lint_passes, assert_unchanged, boot_identity, crash, crm_mon_lists, shell,
     started_devices, wait_for, wait_for_all,
 };
 
@@ -70,4 +70,32 @@ fn shared_device_fences_two_containers() {
         split(&cluster, 1);
     }
     assert_unchanged(&cluster, NODES[0], &page.spec());
+}
+
+/// An opt-in cluster whose resources are stopped by default, with a kdump level by pattern.
+const RESTRICTIONS: &str = r#"<configuration>
+<crm_config><cluster_property_set id="own"><nvpair id="own-1" name="symmetric-cluster" value="false"/></cluster_property_set></crm_config>
+<resources><primitive id="kdump" class="stonith" type="fence_kdump"/></resources>
+<fencing-topology><fencing-level id="all" target-pattern="^mon-" index="1" devices="kdump"/></fencing-topology>
+<rsc_defaults><meta_attributes id="held"><nvpair id="held-1" name="target-role" value="Stopped"/></meta_attributes></rsc_defaults>
+</configuration>"#;
+
+#[test]
+fn devices_fence_in_restrictive_cluster() {
+    let Some(cluster) = cluster("an opt-in cluster with a level by pattern, live") else {
+        return;
+    };
+    let ran = shell(
+        &cluster,
+        NODES[0],
+        "cibadmin --modify --xml-pipe",
+        RESTRICTIONS,
+    );
+    assert_eq!(ran.code, 0, "{ran:?}");
+    apply_spec(
+        &cluster,
+        NODES[0],
+        &Section("One device for each guest").spec(),
+    );
+    crash(&cluster, NODES[1], NODES[0], 2);
 }

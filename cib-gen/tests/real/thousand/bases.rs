@@ -11,7 +11,7 @@ use proptest::sample::{select, subsequence};
 use super::specs::{self, RandomSpec};
 
 /// Optional elements of a base, each with its section. Those that they refer to are in every base.
-const PARTS: [(&str, &str); 16] = [
+const PARTS: [(&str, &str); 18] = [
     (
         "resources",
         r#"<primitive id="x-ip" class="ocf" provider="heartbeat" type="IPaddr2"><instance_attributes id="x-ip-i"><nvpair id="x-ip-ip" name="ip" value="192.0.2.7"/></instance_attributes><operations><op id="x-ip-m" name="monitor" interval="10s" timeout="20s"/></operations></primitive>"#,
@@ -62,6 +62,14 @@ const PARTS: [(&str, &str); 16] = [
     (
         "rsc_defaults",
         r#"<meta_attributes id="x-defaults"><nvpair id="x-sticky" name="resource-stickiness" value="1"/></meta_attributes>"#,
+    ),
+    (
+        "rsc_defaults",
+        r#"<meta_attributes id="x-held"><nvpair id="x-stopped" name="target-role" value="Stopped"/></meta_attributes>"#,
+    ),
+    (
+        "crm_config",
+        r#"<cluster_property_set id="x-opt-in"><nvpair id="x-symmetric" name="symmetric-cluster" value="false"/></cluster_property_set>"#,
     ),
     (
         "op_defaults",
