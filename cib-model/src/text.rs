@@ -34,5 +34,5 @@ pub use quote::{is_all_printable, is_printable, quote_value};
 pub use shell::shell_word;
 pub use source::{Position, SourceFile};
 pub use span::Span;
-pub use suggest::suggest;
+pub use suggest::{suggest, suggest_name};
 pub use syntax_error::SyntaxError;

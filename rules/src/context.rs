@@ -1,6 +1,8 @@
 //! The input of a rule, and the findings that it has reported.
 
 pub(crate) mod cache;
+mod host_lists;
+mod unfencing;
 
 use std::sync::Arc;
 
@@ -118,6 +120,7 @@ impl<'c> Context<'c> {
 
     /// Removes and returns the findings recorded so far. The query cache is kept for the next rule.
     pub fn take_findings(&mut self) -> Vec<Finding> {
+        unfencing::mark_fixes(self.cluster, &mut self.findings);
         std::mem::take(&mut self.findings)
     }
 }

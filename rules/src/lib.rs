@@ -24,6 +24,8 @@ mod compat;
 mod context;
 pub mod finding;
 mod fix;
+mod host_lists;
+mod node_names;
 mod references;
 mod rule;
 mod severity;

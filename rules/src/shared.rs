@@ -2,6 +2,7 @@
 
 pub(crate) mod agents;
 pub(crate) mod bans;
+pub(crate) mod capacity;
 pub(crate) mod clone_support;
 pub(crate) mod connection;
 pub(crate) mod corosync;
@@ -9,6 +10,7 @@ pub(crate) mod dependencies;
 pub(crate) mod drill;
 pub(crate) mod guests;
 pub(crate) mod host;
+pub(crate) mod hypervisor_uris;
 pub(crate) mod move_meta;
 pub(crate) mod no_quorum;
 pub(crate) mod node_modes;

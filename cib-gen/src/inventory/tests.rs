@@ -132,13 +132,13 @@ fn rejects_ambiguous_or_invalid_mappings() {
 
 #[test]
 fn suggests_similar_name_for_missing_domain() {
-    let problem = problem(&inventory(&["vm-web1", "vm-db"]), &["web1:vm-web2"], None);
+    let problem = problem(&inventory(&["vm-web1", "vm-db"]), &["web1:vm-wbe1"], None);
     assert_eq!(
         problem.to_string(),
-        "the domain `vm-web2` of the node `web1` does not exist"
+        "the domain `vm-wbe1` of the node `web1` does not exist"
     );
     assert_eq!(help(&problem), "did you mean `vm-web1`?");
-    let other = tests::problem(&inventory(&["vm-web1", "vm-db"]), &["web1:x"], None);
+    let other = tests::problem(&inventory(&["vm-web1", "vm-db"]), &["web1:vm-web2"], None);
     assert_eq!(
         help(&other),
         "use one of the existing domains: `vm-web1`, `vm-db`"

@@ -1,7 +1,7 @@
 //! Evaluates the replies of the checks for each guest.
 
 use cib_model::libvirt::{is_readable_uuid, same_uuid};
-use cib_model::text::suggest;
+use cib_model::text::suggest_name;
 
 use super::diagnose::{CheckKind, Obstacle, diagnose_failure};
 use super::{Reply, Subject, find_reply, first_level_device, second_level_settings};
@@ -205,7 +205,7 @@ impl GuestReplies<'_> {
 
     fn missing_domain_obstacle(&self, place: &str, names: &[&str]) -> Obstacle {
         let name = &self.target.domain;
-        let help = match suggest(name, names.iter().copied()) {
+        let help = match suggest_name(name, names.iter().copied()) {
             Some(meant) => format!("did you mean `{meant}`? Domain names are case-sensitive"),
             None if names.is_empty() => {
                 "check the host and the driver in the URI: this hypervisor has no domains"

@@ -257,7 +257,10 @@ proptest! {
         let mut config = Config::default();
         config.pacemaker = release;
         let report = Linter::new(config).lint(&SourceFile::new("t", document));
-        let worse: Vec<_> = report.findings().filter(|finding| finding.severity > Severity::Info).collect();
+        // These warn about the specification itself: it has no second level, and its domains have random names.
+        let expected = ["fence-shared-hypervisor", "fence-domain-of-another-node"];
+        let worse = report.findings().filter(|finding| finding.severity > Severity::Info);
+        let worse: Vec<_> = worse.filter(|finding| !expected.contains(&finding.rule.id)).collect();
         prop_assert!(worse.is_empty(), "{:#?}", worse);
     }
 

@@ -52,9 +52,10 @@ fn applies_unsafe_fixes_on_request() {
     let result = sandbox.run(&["--fix", "--unsafe-fixes", "cib.xml"]);
     assert_eq!(result.code, 1, "the alias remains");
     assert_eq!(sandbox.read("cib.xml"), device("node1:vm1,node2:vm2"));
+    // One fix repairs the whole list.
     assert_eq!(
         result.other_messages().lines().count(),
-        2,
+        1,
         "{}",
         result.stderr
     );

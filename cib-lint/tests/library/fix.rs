@@ -410,8 +410,11 @@ fn unfixable_parts(text: &str) -> String {
     let pieces = text.split('<').map(|piece| {
         let behind = piece.find('>').map_or(0, |end| end + 1);
         let tag = &piece[..behind];
-        // A misspelt operation name also has a fix.
-        let is_fixable = tag.starts_with("op ") || FIXABLE.iter().any(|name| tag.contains(name));
+        // A misspelt operation name and a missing ban also have fixes.
+        let is_fixable = tag.starts_with("op ")
+            || tag.starts_with("rsc_location ")
+            || tag.contains("constraints")
+            || FIXABLE.iter().any(|name| tag.contains(name));
         &piece[if is_fixable { behind } else { 0 }..]
     });
     pieces.flat_map(str::split_whitespace).collect()

@@ -142,7 +142,14 @@ impl UriError {
         let wrong = uri.get(self.range.clone())?;
         match self.kind {
             UriErrorKind::Quoted => Some(wrong.trim_matches(QUOTES).to_owned()),
-            UriErrorKind::UnbracketedAddress => Some(format!("[{wrong}]")),
+            // `2001:db8::1:22` may be an address with the port of ssh.
+            UriErrorKind::UnbracketedAddress => {
+                let without_port = wrong.strip_suffix(":22").unwrap_or_default();
+                without_port
+                    .parse::<Ipv6Addr>()
+                    .is_err()
+                    .then(|| format!("[{wrong}]"))
+            }
             _ => None,
         }
     }

@@ -28,6 +28,43 @@ pub fn suggest<'c>(word: &str, candidates: impl Iterator<Item = &'c str>) -> Opt
     (distance <= max_typos_for_length(candidate.chars().count())).then_some(candidate)
 }
 
+/// Like [`suggest`], for the names of nodes, domains and resources, which often differ only in a number or a last
+/// letter. Such a name is another object and not a typo. Returns `None` if several candidates are equally close.
+///
+/// ```
+/// use cib_model::text::suggest_name;
+///
+/// assert_eq!(suggest_name("nodee2", ["node1", "node2"].into_iter()), Some("node2"));
+/// assert_eq!(suggest_name("node4", ["node1", "node2"].into_iter()), None);
+/// ```
+pub fn suggest_name<'c>(name: &str, candidates: impl Iterator<Item = &'c str>) -> Option<&'c str> {
+    let name = name.to_lowercase();
+    let close = candidates.filter_map(|candidate| {
+        let lower = candidate.to_lowercase();
+        suggest(&name, std::iter::once(&*lower)).filter(|_| !are_siblings(&name, &lower))?;
+        Some((bounded_edit_distance(MAX_TYPOS, &name, &lower)?, candidate))
+    });
+    let mut close: Vec<_> = close.collect();
+    close.sort_unstable();
+    close.dedup();
+    match close[..] {
+        [(best, _), (second, _), ..] if best == second => None,
+        _ => close.first().map(|(_, candidate)| *candidate),
+    }
+}
+
+/// Returns whether two names belong to a series, as `node1` and `node4`, or `db-a` and `db-b`.
+fn are_siblings(one: &str, other: &str) -> bool {
+    let numbers = |name| {
+        let digits = str::split(name, |c: char| !c.is_ascii_digit()).filter(|it| !it.is_empty());
+        digits.map(|digits| digits.trim_start_matches('0'))
+    };
+    let words = |name| str::split(name, |c: char| !c.is_alphabetic());
+    let stem = |word| str::strip_suffix(word, |_| true);
+    let have_same_stems = words(one).map(stem).eq(words(other).map(stem));
+    !numbers(one).eq(numbers(other)) || have_same_stems && !words(one).eq(words(other))
+}
+
 /// Returns the maximum edit distance that counts as a typo for a word of this length.
 fn max_typos_for_length(length: usize) -> usize {
     (length / 3).clamp(1, MAX_TYPOS)
@@ -89,7 +126,36 @@ pub(crate) fn bounded_edit_distance(max: usize, one: &str, other: &str) -> Optio
 
 #[cfg(test)]
 mod tests {
-    use super::{WordSummary, bounded_edit_distance, suggest};
+    use super::{WordSummary, bounded_edit_distance, suggest, suggest_name};
+
+    #[test]
+    fn names_of_a_series_are_not_typos() {
+        let names = [
+            "node1",
+            "node2",
+            "Mgmt01",
+            "hana-a",
+            "fence-db1",
+            "alder",
+            "elder",
+        ];
+        for (name, expected) in [
+            ("node01", Some("node1")),
+            ("ndoe2", Some("node2")),
+            ("mgnt01", Some("Mgmt01")),
+            ("hana_a", Some("hana-a")),
+            ("fnece-db1", Some("fence-db1")),
+            ("node4", None),
+            ("node", None),
+            ("node12", None),
+            ("mgmt02", None),
+            ("hana-b", None),
+            ("fence-db3", None),
+            ("older", None),
+        ] {
+            assert_eq!(suggest_name(name, names.into_iter()), expected, "{name}");
+        }
+    }
 
     #[test]
     fn letter_filter_keeps_all_close_words() {

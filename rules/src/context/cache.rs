@@ -14,6 +14,7 @@ use cib_model::facts::AgentSuggestion;
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
 use crate::context::Context;
+use crate::context::host_lists::Diagnoses;
 
 /// A list that several rules read. Unlike `Arc<[T]>`, it is built from a `Vec` without copying.
 type SharedList<T> = Arc<Vec<T>>;
@@ -39,6 +40,7 @@ pub(crate) struct QueryCache<'c> {
     misspelt_agents: OnceLock<SharedList<MisspeltAgent<'c, 'c>>>,
     single_target_devices: OnceLock<SharedList<SingleTargetDevice<'c>>>,
     connection_defects: OnceLock<SharedList<DeviceDefect<'c>>>,
+    pub(super) host_lists: OnceLock<Arc<Diagnoses<'c>>>,
     has_unfenceable_node: OnceLock<bool>,
     needs: OnceLock<SharedList<Need<'c, 'c>>>,
     uncolocated: OnceLock<SharedList<Uncolocated<'c, 'c>>>,

@@ -1,7 +1,9 @@
 //! Classifies risky values of `no-quorum-policy`, so that at most one of the rules about them reports a cluster.
 
+use cib_model::Cluster;
+use cib_model::change::{Change, ChangeTarget};
 use cib_model::cib::Setting;
-use cib_model::cluster::NoQuorumPolicy;
+use cib_model::cluster::{NoQuorumPolicy, ResolvedPrimitive};
 
 use crate::context::Context;
 use crate::shared::single_node::has_one_vote;
@@ -43,4 +45,22 @@ pub(crate) fn quorum_risk<'c>(cx: &Context<'c>) -> Option<(QuorumRisk, Setting<'
         _ => return None,
     };
     Some((risk, setting))
+}
+
+/// Returns the resource that runs DLM, which needs the policy `freeze`.
+pub(crate) fn dlm<'c>(cluster: &'c Cluster<'c>) -> Option<&'c ResolvedPrimitive<'c>> {
+    let mut primitives = cluster.primitives().iter();
+    primitives.find(|primitive| primitive.is_agent("ocf", Some("pacemaker"), "controld"))
+}
+
+/// Returns the advice and the change that replace the policy `ignore`.
+pub(crate) fn replace_ignore<'c>(cluster: &'c Cluster<'c>) -> (&'static str, Change) {
+    let (options, name) = (ChangeTarget::ClusterOptions, "no-quorum-policy");
+    match dlm(cluster) {
+        Some(_) => (
+            "set `no-quorum-policy` to `freeze`, as DLM requires",
+            Change::set(options, name, "freeze"),
+        ),
+        None => ("remove `no-quorum-policy`", Change::unset(options, name)),
+    }
 }

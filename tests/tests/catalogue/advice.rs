@@ -5,7 +5,7 @@
 use cib_lint::{Config, Linter, Report, Severity};
 use cib_model::SourceFile;
 
-/// A healthy cluster of two nodes.
+/// A cluster of two nodes, healthy but for a second fencing level.
 const CIB: &str = r#"<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.2" admin_epoch="0" epoch="1" num_updates="0"><configuration>
 <crm_config><cluster_property_set id="cib-bootstrap-options">
   <nvpair id="name" name="cluster-name" value="lab"/><!--option-->
@@ -28,7 +28,8 @@ const CIB: &str = r#"<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.2"
     <operations><op id="b-monitor" name="monitor" interval="60s"/></operations>
   </primitive>
 </resources>
-<constraints><!--constraint--></constraints></configuration><status/></cib>"#;
+<constraints><rsc_location id="ban-b" rsc="fence-b" node="b" score="-INFINITY"/>
+<rsc_location id="ban-a" rsc="fence-a" node="a" score="-INFINITY"/></constraints></configuration><status/></cib>"#;
 
 const COROSYNC: &str = "totem {\n version: 2\n cluster_name: lab\n crypto_cipher: aes256\n crypto_hash: sha256\n}
 nodelist {\n node {\n name: a\n nodeid: 1\n ring0_addr: 192.0.2.11\n }\n node {\n name: b\n nodeid: 2\n ring0_addr: 192.0.2.12\n }\n}
@@ -51,7 +52,11 @@ fn lint(edits: &[Edit<'_>]) -> Report {
         SourceFile::new("cib.xml", cib),
         SourceFile::new("corosync.conf", corosync),
     ];
-    Linter::new(Config::default()).lint_cluster(&sources)
+    let mut config = Config::default();
+    config
+        .rules
+        .retain(|rule| rule.id != "fence-shared-hypervisor");
+    Linter::new(config).lint_cluster(&sources)
 }
 
 /// Makes a mistake, expects a finding whose help contains `help`, and follows that help with `correction`.
@@ -190,9 +195,16 @@ fn advice_about_parameters_works() {
     );
     let list = r#"<nvpair id="a-list" name="pcmk_host_list" value="a"/>"#;
     assert_advice_works(
-        &[(list, "")],
+        // With a ban, the device could only fence the peer.
+        &[
+            (list, ""),
+            ("-INFINITY\"/></constraints>", "0\"/></constraints>"),
+        ],
         "keep `plug`, and set `pcmk_host_list`",
-        &[("<!--parameter-->", list)],
+        &[
+            ("<!--parameter-->", list),
+            ("0\"/></constraints>", "-INFINITY\"/></constraints>"),
+        ],
     );
     assert_advice_works(
         &[("b:vm-b", "b:a")],
@@ -209,11 +221,11 @@ fn advice_about_parameters_works() {
 
 #[test]
 fn advice_about_constraints_works() {
-    let ban = r#"<rsc_location id="ban" rsc="fence-a" node="b" score="-INFINITY"/>"#;
+    let (right, wrong) = (r#"rsc="fence-a" node="a""#, r#"rsc="fence-a" node="b""#);
     assert_advice_works(
-        &[("<!--constraint-->", ban)],
+        &[(right, wrong)],
         "allow it on a node other than `a`",
-        &[("node=\"b\"", "node=\"a\"")],
+        &[(wrong, right)],
     );
 }
 

@@ -61,11 +61,11 @@ fn finds_all_flaws_in_article_as_printed() {
     assert_eq!(
         findings_in("as-printed.xml"),
         [
-            "info fence-device-without-ban p_fence_mon_conteneur",
+            "warning fence-device-without-ban p_fence_mon_conteneur",
             "warning fence-device-without-monitor p_fence_mon_conteneur",
             "error hypervisor-uri-without-host lxc+tcp",
             "warning hypervisor-uri-unencrypted tcp",
-            "info fence-device-without-ban p_fence_mon_conteneur-2",
+            "warning fence-device-without-ban p_fence_mon_conteneur-2",
             "warning fence-device-without-monitor p_fence_mon_conteneur-2",
             "error hypervisor-uri-without-host lxc+tcp",
             "warning hypervisor-uri-unencrypted tcp",

@@ -16,7 +16,7 @@ const LAYERS: [(&str, &str); 4] = [
     ),
     (
         "rules",
-        "references severity fix finding context rule shared catalogue compat",
+        "references severity fix finding node_names host_lists context rule shared catalogue compat",
     ),
     (
         "cib-lint",

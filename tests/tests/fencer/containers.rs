@@ -206,7 +206,6 @@ const CASES: [Case; 14] = [
             ],
         ],
         expected_outcome: Outcome::Failed,
-        rules: &["hypervisor-uri-implicit-tls"],
         cross_file_rules: &["libvirtd-not-listening"],
         ..GOOD
     },

@@ -1,6 +1,6 @@
 //! Errors in turning libvirt domains into guests.
 
-use cib_model::text::suggest;
+use cib_model::text::suggest_name;
 
 use crate::diagnostic::text::{abbreviated_list, quoted_alternatives, quoted_list, redact_uri};
 
@@ -209,5 +209,5 @@ fn duplicate_message(domain: &str, first: &str) -> String {
 }
 
 fn did_you_mean<'k>(word: &str, known: impl Iterator<Item = &'k str>) -> Option<String> {
-    suggest(word, known).map(|known| format!("did you mean `{known}`?"))
+    suggest_name(word, known).map(|known| format!("did you mean `{known}`?"))
 }

@@ -23,7 +23,15 @@ struct ClaimedSpans(BTreeSet<Span>);
 
 impl ClaimedSpans {
     fn try_claim(&mut self, edits: &[Edit]) -> bool {
-        let is_free = edits.iter().all(|edit| !self.overlaps(edit.span));
+        // Several fixes can add an element to one parent. Deferring them would take one round for each.
+        let adds_sibling = |edit: &Edit| {
+            edit.span.is_empty()
+                && edit.text.trim_start().starts_with('<')
+                && self.0.contains(&edit.span)
+        };
+        let is_free = edits
+            .iter()
+            .all(|edit| adds_sibling(edit) || !self.overlaps(edit.span));
         if is_free {
             self.0.extend(edits.iter().map(|edit| edit.span));
         }

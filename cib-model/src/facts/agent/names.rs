@@ -139,9 +139,11 @@ impl Agent {
         let lower: Vec<_> = lower
             .filter(|own| is_likely_typo(&lower_name, own))
             .collect();
-        let near = suggest(name, lower.iter().map(String::as_str))?;
-        let same = own().find(|own| own.to_lowercase() == near)?;
-        self.current_name(same)
+        let current = |near| self.current_name(own().find(|own| own.to_lowercase() == near)?);
+        let first = current(suggest(name, lower.iter().map(String::as_str))?);
+        // In a tie, the search from the end finds another name: `iport` is as close to `port` as to `ipport`.
+        let last = current(suggest(name, lower.iter().rev().map(String::as_str))?);
+        first.filter(|_| first == last)
     }
 
     /// Returns the current name of a parameter that may have been renamed.

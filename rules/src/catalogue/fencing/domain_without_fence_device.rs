@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let companions = cx.companions;
-    let machines = cluster.fenced_machines();
+    let machines = cx.intact_domains();
     let is_open = |device: &FenceDevice<'_>| {
         let is_libvirt = device.known.is_some_and(|agent| agent.libvirt);
         is_libvirt

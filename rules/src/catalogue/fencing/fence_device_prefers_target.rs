@@ -76,6 +76,9 @@ fn check(cx: &mut Context<'_>) {
             ),
             OnOwnTarget::Forbidden | OnOwnTarget::Free | OnOwnTarget::Undecided => continue,
         };
+        if cx.has_broken_list(device) {
+            continue;
+        }
         let (id, name) = (quote_value(device.id()), quote_value(target.name));
         let message = format!("the fence device {id} {verb} its own target {name}: {effect}");
         cx.report(

@@ -1,11 +1,16 @@
 //! `fence-device-without-ban`: a fence device can run on its own target
 
+use std::cell::LazyCell;
+
+use cib_model::Cluster;
 use cib_model::change::Change;
-use cib_model::cluster::OnOwnTarget;
+use cib_model::cluster::{FenceDevice, OnOwnTarget, is_host_list_character};
 use cib_model::text::quote_value;
+use foldhash::HashSet;
 
 use crate::context::Context;
 use crate::finding::Finding;
+use crate::fix::{Fix, Safety};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -17,10 +22,13 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Info,
     since: "0.1.0",
     summary: "A fence device can run on the node that it fences",
-    why: "If the device runs on its own target, its monitor does not show whether other nodes can reach it. \
-          When the target fails, only other nodes can fence it. Pacemaker uses another node for fencing if \
-          possible, so this is only advice; vendors recommend a ban.",
-    remedy: "Ban the device from its target: add an `rsc_location` with this node and the score -INFINITY.",
+    why: "If the device runs on its own target, its monitor does not show whether other nodes can reach it, \
+          and when the target fails, only other nodes can fence it. This is a warning for `external/libvirt` \
+          and `fence_virsh`: each node needs its own login to the hypervisor, and the monitor then tests the \
+          wrong one. For other agents it is advice; vendors recommend a ban.",
+    remedy: "Ban the device from its target: add an `rsc_location` with this node and the score -INFINITY. For \
+          the two libvirt agents, `cib-lint --fix --unsafe-fixes` adds it; the device then moves to another \
+          node.",
     references: &[references::FENCING, references::CONSTRAINTS],
     bad: &[Example::new(
         "No location constraint",
@@ -57,33 +65,67 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+/// The agents that log in to the hypervisor from each node.
+const LIBVIRT_AGENTS: [&str; 2] = ["external/libvirt", "fence_virsh"];
+
 fn check(cx: &mut Context<'_>) {
-    if !cx.cluster.knows_constraints() {
+    let cluster = cx.cluster;
+    if !cluster.knows_constraints() {
         return;
     }
-    let on_own = cx.single_target_devices();
-    for (device, target, _) in on_own.filter(|(.., relation)| matches!(relation, OnOwnTarget::Free))
-    {
+    let colocated = cx.colocations();
+    let colocated = LazyCell::new(|| -> HashSet<_> {
+        colocated
+            .flat_map(|pair| [pair.dependent.resource.id(), pair.primary.resource.id()])
+            .collect()
+    });
+    for (device, target, relation) in cx.single_target_devices() {
+        if !matches!(relation, OnOwnTarget::Free) || cx.has_broken_list(device) {
+            continue;
+        }
         let (id, name) = (quote_value(device.id()), quote_value(target.name));
         let message = format!(
             "the fence device {id} can run on its own target {name}: its monitor then does not test the connection from other nodes"
         );
-        let finding = Finding::for_device(device, device.span(), message);
-        let shows_commands = cx.shows_commands;
+        let is_libvirt = LIBVIRT_AGENTS.contains(&device.agent());
+        let mut finding = Finding::for_device(device, device.span(), message);
+        if is_libvirt {
+            finding = finding.severity(Severity::Warning);
+        }
         cx.report_with_details(finding, |finding| {
-            let finding = finding
-                .related(target.span, "its only target")
-                .help(format!(
-                    "add a location constraint for {id} on {name} with the score -INFINITY"
+            let mut finding = finding.related(target.span, "its only target");
+            let ban = format!("a location constraint for {id} on {name} with the score -INFINITY");
+            // A ban would also apply to the rest of a group, and to colocated resources.
+            if device.resource.container.is_some() || colocated.contains(device.id()) {
+                return finding.help(format!(
+                    "separate {id} from its group, clone or colocations, then add {ban}"
                 ));
-            if !shows_commands {
-                return finding;
             }
-            finding.change(Change::Location {
+            let node = cluster
+                .node(target.name)
+                .map_or(target.name, |node| &node.name);
+            finding.fix = is_libvirt.then(|| add_ban(cluster, device, node)).flatten();
+            finding.help(format!("add {ban}")).change(Change::Location {
                 resource: device.id().to_owned(),
-                node: target.name.to_owned(),
+                node: node.to_owned(),
                 allowed: false,
             })
         });
     }
+}
+
+fn add_ban(cluster: &Cluster<'_>, device: &FenceDevice<'_>, node: &str) -> Option<Fix> {
+    let constraints = cluster.cib.configuration.as_ref()?.constraints.as_ref()?;
+    let resource = device.id();
+    let id = format!("{resource}-not-on-{node}");
+    let id = id
+        .chars()
+        .all(is_host_list_character)
+        .then(|| cluster.free_id(&id))?;
+    let mut edits = cluster.edits();
+    let ban =
+        format!(r#"<rsc_location id="{id}" rsc="{resource}" node="{node}" score="-INFINITY"/>"#);
+    edits.append(constraints.place, ban);
+    let title = format!("ban {} from {}", quote_value(resource), quote_value(node));
+    Some(Fix::new(Safety::Unsafe, title, edits))
 }

@@ -66,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
         if !uses_map || cluster.fixed_plug(device).is_some() {
             continue;
         }
-        for plug in cluster.plugs(device) {
+        for plug in cx.intact_plugs(device) {
             if !plug.name.is_empty() && plug.name.bytes().all(|byte| byte.is_ascii_digit()) {
                 let message = format!(
                     "the `pcmk_host_map` of the fence device {} names the domain of {} by a number: the ID of a domain changes at every start",

@@ -1,10 +1,11 @@
 //! `fence-domain-of-another-node`: a fence device stops the domain of another node
 
-use cib_model::cluster::FencedDomain;
+use cib_model::cluster::{FencedDomain, host_name};
 use cib_model::text::quote_value;
 
 use crate::context::Context;
 use crate::finding::Finding;
+use crate::node_names::NodeNames;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -18,7 +19,8 @@ pub(crate) const RULE: Rule = Rule {
     summary: "A fence device stops the domain of another node",
     why: "The agent stops the domain that it is given, and reports success. If this is the domain of another \
           node, a healthy node goes down. The failed node keeps running, and its resources start a second time \
-          elsewhere.",
+          elsewhere. A domain is taken to belong to the node that it is named after, as `vm-node2` or \
+          `node2.example.com`.",
     remedy: "Give each node the domain that it runs in.",
     references: &[references::FENCING, references::EXTERNAL_LIBVIRT],
     bad: &[
@@ -81,26 +83,36 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for machine in cluster.fenced_machines() {
-        let is_other = !machine.domain.eq_ignore_ascii_case(machine.node);
-        if !is_other || cluster.node(machine.domain).is_none() {
+    let mut machines = cx.intact_domains();
+    machines.retain(|machine| cluster.node(machine.node).is_some() || cluster.nodes().is_none());
+    // A domain may well be named after its hypervisor, so only the names of guests count as part of a name.
+    let guests = NodeNames::new(machines.iter().map(|machine| machine.node));
+    for machine in &machines {
+        if machine.domain.eq_ignore_ascii_case(machine.node) {
             continue;
         }
+        let exact = cluster.node(machine.domain).map(|node| &*node.name);
+        let Some(other) = exact.or_else(|| guests.other_in(machine.domain, machine.node)) else {
+            continue;
+        };
         cx.report_if(if cx.companions.domains.is_empty() {
-            cluster
-                .node(machine.node)
-                .map(|_| finding_from_names(&machine))
+            Some(finding_from_names(machine, other))
         } else {
-            finding(cx, &machine)
+            finding(cx, machine, other)
         });
     }
 }
 
-fn finding(cx: &Context<'_>, machine: &FencedDomain<'_, '_>) -> Option<Finding> {
+/// Creates the finding if the given files define the domain, and another one that is named in the same way after the
+/// target.
+fn finding(cx: &Context<'_>, machine: &FencedDomain<'_, '_>, other: &str) -> Option<Finding> {
     let stopped = cx.companions.domains_called(machine.domain).next()?;
+    let expected = machine.domain.to_ascii_lowercase();
+    let expected = expected.replacen(&*host_name(other), &host_name(machine.node), 1);
     let own = cx.companions.domains.iter().find(|domain| {
-        let name = domain.it.name();
-        name.is_some_and(|name| name.eq_ignore_ascii_case(machine.node))
+        let name = domain.it.name().unwrap_or_default();
+        domain.file != stopped.file
+            && (name.eq_ignore_ascii_case(machine.node) || name.eq_ignore_ascii_case(&expected))
     })?;
     let message = format!(
         "the fence device {} stops {}, the domain of another node, instead of {}",
@@ -128,11 +140,12 @@ fn finding(cx: &Context<'_>, machine: &FencedDomain<'_, '_>) -> Option<Finding> 
 }
 
 /// Creates the finding from the names alone. Without domain definitions it is less certain, and so a warning.
-fn finding_from_names(machine: &FencedDomain<'_, '_>) -> Finding {
+fn finding_from_names(machine: &FencedDomain<'_, '_>, other: &str) -> Finding {
     let (node, domain) = (quote_value(machine.node), quote_value(machine.domain));
     let message = format!(
-        "the fence device {} stops the domain {domain} to fence {node}: {domain} is the name of another node",
-        quote_value(machine.device.id())
+        "the fence device {} stops the domain {domain} to fence {node}: this domain is named after the node {}",
+        quote_value(machine.device.id()),
+        quote_value(other)
     );
     Finding::for_device(machine.device, machine.span, message)
         .severity(Severity::Warning)

@@ -61,7 +61,7 @@ fn check(cx: &mut Context<'_>) {
     if cx.companions.domains.is_empty() {
         return;
     }
-    let machines = cluster.fenced_machines();
+    let machines = cx.intact_domains();
     for uri in cluster.hypervisor_uris() {
         let own = |machine: &&FencedDomain<'_, '_>| machine.device.id() == uri.device.id();
         let found = machines

@@ -3,7 +3,7 @@
 use cib_model::cluster::FencedDomain;
 use cib_model::input::{Companions, InFile};
 use cib_model::libvirt::Domain;
-use cib_model::text::{quote_value, suggest};
+use cib_model::text::{quote_value, suggest_name};
 
 use crate::context::Context;
 use crate::finding::Finding;
@@ -70,7 +70,7 @@ fn check(cx: &mut Context<'_>) {
     if domains.is_empty() || !companions.malformed.is_empty() || domains.iter().any(unread) {
         return;
     }
-    let machines = cluster.fenced_machines();
+    let machines = cx.intact_domains();
     let free = companions.domains_without(&machines);
     let one_host = cluster.has_one_hypervisor();
     for machine in &machines {
@@ -99,19 +99,10 @@ fn finding(
         .domains
         .iter()
         .filter_map(|domain| domain.it.name());
-    // `suggest` ignores case, so names that differ only in case are compared here.
-    let meant = suggest(machine.domain, names);
-    let near = free
-        .iter()
-        .find(|domain| meant.is_some() && domain.it.name() == meant);
-    let other_case = free.iter().find(|domain| {
-        let name = domain.it.name();
-        name.is_some_and(|name| name.eq_ignore_ascii_case(machine.domain))
-    });
-    let Some((near, name)) = other_case
-        .or(near)
-        .and_then(|near| Some((near, near.it.name.as_ref()?)))
-    else {
+    let meant = suggest_name(machine.domain, names);
+    let mut free_domains = free.iter().filter(|_| meant.is_some());
+    let near = free_domains.find(|domain| domain.it.name() == meant);
+    let Some((near, name)) = near.and_then(|near| Some((near, near.it.name.as_ref()?))) else {
         // The domain is surely missing only if there is one host and its files are given. Another host's files may be
         // omitted.
         let severity = if one_host && !free.is_empty() {

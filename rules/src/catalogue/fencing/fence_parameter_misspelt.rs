@@ -7,6 +7,7 @@ use cib_model::text::{quote_value, suggest};
 use crate::context::Context;
 use crate::finding::Finding;
 use crate::fix::{Fix, Safety};
+use crate::host_lists::MalformedList;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -79,7 +80,14 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let mut finding = finding.help(format!("did you mean {}?", quote_value(meant)));
-        if let Some(place) = place.filter(|_| cluster.device_parameter(device, meant).is_none()) {
+        let mut renamed = setting;
+        renamed.name = meant;
+        // In a tie, the search from the end finds another name: `pcmk_of_action` is as close to `on` as to `off`.
+        let is_evident = suggest(&name, facts::fence_parameters().iter().rev().copied())
+            == Some(meant)
+            && cluster.device_parameter(device, meant).is_none()
+            && MalformedList::new(cluster, device, renamed).is_none();
+        if let Some(place) = place.filter(|_| is_evident) {
             let mut edits = cluster.edits();
             edits.set(place, meant);
             let title = format!("rename {shown_name} to `{meant}`");

@@ -6,6 +6,8 @@ use cib_model::text::quote_value;
 use crate::context::Context;
 use crate::finding::Finding;
 use crate::fix::{Fix, Safety};
+use crate::host_lists::MalformedList;
+use crate::host_lists::syntax::QUOTES;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -50,14 +52,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-/// Characters that no valid value of these parameters contains.
-const QUOTES: [char; 2] = ['"', '\''];
-
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for (device, setting) in cx.cluster.each_fence_parameter() {
         let text = setting.value.as_str();
-        let Some(at) = QUOTES.iter().filter_map(|mark| text.find(*mark)).min() else {
+        let Some((at, mark)) = text.match_indices(QUOTES).next() else {
             continue;
         };
         let own_list = device.known.and_then(|agent| agent.targets);
@@ -67,15 +66,18 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let (id, name) = (quote_value(device.id()), quote_value(setting.name));
-        let mark = &text[at..=at];
         let message = format!(
             "the parameter {name} of the fence device {id} contains a `{mark}`, which becomes part of its value"
         );
         let title = "remove the quotation marks";
+        if let Some(list) = MalformedList::new(cluster, device, setting) {
+            cx.report(list.finding(cluster, message, title));
+            continue;
+        }
         let mut edits = cluster.edits();
         edits.set(setting.value, &text.replace(QUOTES, ""));
         cx.report(
-            Finding::for_device(device, setting.value.part(&(at..at + 1)), message)
+            Finding::for_device(device, setting.value.part(&(at..at + mark.len())), message)
                 .help(title)
                 .fix(Fix::new(Safety::Unsafe, title, edits)),
         );

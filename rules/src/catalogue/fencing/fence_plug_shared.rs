@@ -61,7 +61,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let switches = plug_namespaces(cluster, device);
-        for plug in cluster.plugs(device) {
+        for plug in cx.intact_plugs(device) {
             if cluster.nodes().is_some() && cluster.node(plug.node).is_none() {
                 continue;
             }

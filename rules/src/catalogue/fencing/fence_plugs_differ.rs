@@ -65,7 +65,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         // Skip UUIDs and numeric ids, which only the host can resolve to names.
-        let plugs = cluster.plugs(device).into_iter();
+        let plugs = cx.intact_plugs(device).into_iter();
         for plug in plugs.filter(|plug| !is_uuid(plug.name) && plug.name.parse::<u64>().is_err()) {
             let node = plug.node.to_ascii_lowercase();
             let seen = seen

@@ -88,9 +88,12 @@ fn check(cx: &mut Context<'_>) {
         quote_value(&one.name),
         quote_value(&other.name)
     );
-    let mut finding = Finding::new(Subject::new("cluster", ""), first.device.map_or(first.span, FenceDevice::span), message)
-        .label(format!("fences {} without a delay", quote_value(&one.name)))
-        .help("set `pcmk_delay_base` on each device that fences the more important node, or set `priority-fencing-delay`");
+    let mut finding = Finding::new(
+        Subject::new("cluster", ""),
+        first.device.map_or(first.span, FenceDevice::span),
+        message,
+    )
+    .label(format!("fences {} without a delay", quote_value(&one.name)));
     if second.name == first.name {
         // A fixed delay on a shared device would delay both nodes equally.
         let parameters = ChangeTarget::Parameters(first.name.to_owned());
@@ -101,8 +104,14 @@ fn check(cx: &mut Context<'_>) {
             ))
             .change(Change::set(parameters, "pcmk_delay_max", "15s"));
     } else {
-        let parameters = ChangeTarget::Parameters(first.name.to_owned());
-        finding = finding.change(Change::set(parameters, "pcmk_delay_base", "5s"));
+        finding = finding.help(format!(
+            "set `priority-fencing-delay`, or set `pcmk_delay_base` on each device that fences the node that should survive, for example {}",
+            quote_value(&one.name)
+        ));
+        for device in of_one.iter().filter(|it| !may_avoid_race(cluster, it)) {
+            let parameters = ChangeTarget::Parameters(device.name.to_owned());
+            finding = finding.change(Change::set(parameters, "pcmk_delay_base", "5s"));
+        }
         finding = finding.related(
             second.device.map_or(second.span, FenceDevice::span),
             format!("fences {} without a delay", quote_value(&other.name)),

@@ -53,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for (device, setting, entries) in cx.cluster.host_domain_lists() {
+    for (device, setting, entries) in cx.intact_domain_lists() {
         // If rules select the effective list, only the running cluster knows which one applies.
         let possible = cx
             .cluster
@@ -76,12 +76,15 @@ fn check(cx: &mut Context<'_>) {
                 "the fence device {id} cannot fence {name}: the node is in `{}`, but not in `{}`",
                 target.parameter, setting.name
             );
+            let entry = format!("{}:{}", target.name, target.plug.unwrap_or("DOMAIN"));
             cx.report(
                 Finding::for_device(device, target.span, message)
                     .related(setting.value.span(), "the agent reads this list")
                     .help(format!(
-                        "add {name} to `{}`, or remove `{}`",
-                        setting.name, target.parameter
+                        "add {} to `{}`, or remove `{}`",
+                        quote_value(&entry),
+                        setting.name,
+                        target.parameter
                     )),
             );
         }

@@ -1,13 +1,16 @@
 //! `fence-target-unknown`: a target of a fence device is not a cluster node
 
+use cib_model::Cluster;
 use cib_model::change::{Change, ChangeTarget};
-use cib_model::cluster::{FenceDevice, HostEntry};
-use cib_model::text::{quote_value, suggest};
-use cib_model::{Cluster, Span};
-use foldhash::HashSet;
+use cib_model::cluster::{ClusterNode, FenceDevice, Target};
+use cib_model::facts::FenceAgent;
+use cib_model::text::{quote_value, suggest_name};
 
 use crate::context::Context;
 use crate::finding::Finding;
+use crate::host_lists::syntax::{Mistake, Syntax};
+use crate::host_lists::syntax_of;
+use crate::node_names::same_host;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -20,9 +23,12 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     since: "0.1.0",
     summary: "A target of a fence device is not a cluster node",
-    why: "Pacemaker never fences a node of this name, so the entry has no effect. Usually, the name of a node \
-          is misspelt, and this node has no fencing. Or the entry remains from a node that was removed.",
-    remedy: "Write the target as in `<node uname=\"...\">`, or remove it.",
+    why: "Pacemaker never fences a node of this name, so the entry has no effect. Often, it remains from a \
+          node that was removed. Otherwise a node has no fencing, because its name is misspelt or comes after \
+          that of its domain.",
+    remedy: "Remove the entry, or the whole device, if its node has left the cluster. Otherwise write the name of \
+          the node, and keep the name of its domain: `node1:vm1`. Never give a leftover device to another \
+          node: it still stops the old machine.",
     references: &[references::FENCING],
     bad: &[Example::new(
         "`node2.example.com` instead of `node2`",
@@ -60,72 +66,148 @@ fn check(cx: &mut Context<'_>) {
     let Some(nodes) = cluster.nodes() else {
         return;
     };
+    report_reversed_pairs(cx);
     if cluster.devices_name_only_nodes() {
         return;
     }
-    let lists = cluster.host_domain_lists();
-    let detached: HashSet<_> = lists
-        .filter(|(_, _, entries)| entries.iter().any(HostEntry::is_cut))
-        .map(|(device, _, _)| device.id())
-        .collect();
     let mut suggestions = SuggestionBudget::new();
     for device in cluster.fence_devices() {
-        for target in device.known_targets() {
-            // Other rules report commas between map entries, quotation marks, and spaces next to a colon.
-            let is_spoilt =
-                || target.name.contains([',', '"', '\'']) || detached.contains(device.id());
-            if cluster.node(target.name).is_some() || is_spoilt() {
-                continue;
-            }
-            let (id, name) = (quote_value(device.id()), quote_value(target.name));
-            let message =
-                format!("the target {name} of the fence device {id} is not a cluster node");
-            let meant = suggestions.find(|| {
-                let namesake = nodes.iter().find(|node| node.is_namesake(target.name));
-                let near = || suggest(target.name, nodes.iter().map(|node| node.name.as_ref()));
-                namesake.map(|node| node.name.as_ref()).or_else(near)
-            });
-            let help = match meant {
-                Some(meant) => format!("did you mean {}?", quote_value(meant)),
-                None => "write the target as in `<node uname=\"...\">`, or remove it".to_owned(),
-            };
+        let targets = device.known_targets().iter();
+        let unknown: Vec<_> = targets
+            .filter(|it| cluster.node(it.name).is_none())
+            .collect();
+        if unknown.is_empty() || cx.has_broken_list(device) {
+            continue;
+        }
+        let mut intended = |target: &&Target<'_>| {
+            suggestions.find(|| intended_node(cluster, nodes, device, target.name))
+        };
+        let meant: Vec<_> = unknown.iter().map(&mut intended).collect();
+        let change = correct_dns_domains(cluster, device, &unknown, &meant);
+        for (target, meant) in unknown.iter().zip(meant) {
+            let message = format!(
+                "the target {} of the fence device {} is not a cluster node",
+                quote_value(target.name),
+                quote_value(device.id())
+            );
+            let is_leftover = unknown.len() == device.known_targets().len();
+            let help = help(cluster, device, target, meant, is_leftover);
             let finding = Finding::for_device(device, target.span, message).help(help);
-            // The command sets the whole list, so offer it only if all other targets are valid.
-            let mut unknown = device.known_targets().iter();
-            let change = meant
-                .filter(|_| {
-                    unknown.all(|it| it.span == target.span || cluster.node(it.name).is_some())
-                })
-                .and_then(|meant| replace_target(cluster, device, target.span, meant));
-            cx.report(change.into_iter().fold(finding, Finding::change));
+            cx.report(change.iter().cloned().fold(finding, Finding::change));
         }
     }
 }
 
-/// Returns the change that replaces the target at `target` with `meant` in its parameter.
-fn replace_target(
+/// Reports `vm1:node1`. There is no command: `node1` could also be the domain of a node that was renamed.
+fn report_reversed_pairs(cx: &mut Context<'_>) {
+    let cluster = cx.cluster;
+    for list in cx
+        .malformed_lists()
+        .filter(|list| list.mistake == Mistake::Reversed)
+    {
+        let (domain, node) = list.part().split_once([':', '=']).unwrap_or_default();
+        let pair = quote_value(&format!("{node}:{domain}"));
+        let range = list.range.start..list.range.start + domain.len();
+        let (domain, node) = (quote_value(domain), quote_value(node));
+        let message = format!(
+            "the `{}` of the fence device {} has a reversed pair: the target {domain} is not a cluster node, but {node} is",
+            list.setting.name,
+            quote_value(list.device.id())
+        );
+        let help = format!(
+            "write the node first in each pair: {pair}, if {domain} is the domain or plug of {node}"
+        );
+        cx.report(list.finding_at(cluster, &range, message).help(help));
+    }
+}
+
+/// Returns the node that a name is another spelling of, unless that node already has a device of this kind.
+fn intended_node<'n>(
     cluster: &Cluster<'_>,
+    nodes: &'n [ClusterNode<'_>],
     device: &FenceDevice<'_>,
-    target: Span,
-    meant: &str,
-) -> Option<Change> {
-    let parameters = cluster.each_fence_parameter();
-    let mut own = parameters.filter(|(owner, _)| owner.id() == device.id());
-    let (_, setting) = own.find(|(_, setting)| {
-        let place = setting.value.span();
-        place.start() <= target.start() && target.end() <= place.end()
-    })?;
-    let value = setting.value;
-    let at = |offset: u32| {
-        offset
-            .checked_sub(value.span().start())
-            .map(|at| at as usize)
+    name: &str,
+) -> Option<&'n str> {
+    let similar = || suggest_name(name, nodes.iter().map(|node| &*node.name));
+    let node = same_host(nodes, name).or_else(similar)?;
+    let mut alike = cluster
+        .fence_devices()
+        .iter()
+        .filter(|it| it.agent() == device.agent());
+    alike
+        .all(|other| other.target(node).is_none())
+        .then_some(node)
+}
+
+/// Returns whether the name of the target also selects the machine that the device stops.
+fn selects_machine<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+    target: &Target<'_>,
+) -> bool {
+    target.plug.is_none()
+        && !device.known.is_some_and(FenceAgent::is_onboard)
+        && cluster.fixed_plug(device).is_none()
+}
+
+fn help<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+    target: &Target<'_>,
+    meant: Option<&str>,
+    is_leftover: bool,
+) -> String {
+    let name = quote_value(target.name);
+    let object = if is_leftover {
+        "fence device"
+    } else {
+        "target"
     };
-    let text = value.as_str();
-    let before = text.get(..at(target.start())?)?;
-    let behind = text.get(at(target.end())?..)?;
+    let (advice, joint) = match meant {
+        Some(meant) => (format!("did you mean {}?", quote_value(meant)), " If"),
+        None => (
+            format!("remove the {object} if {name} has left the cluster, or correct the name"),
+            "; if",
+        ),
+    };
+    let is_libvirt = device.known.is_some_and(|agent| agent.libvirt);
+    if !is_libvirt || !selects_machine(cluster, device, target) {
+        return advice;
+    }
+    let own_list = device.known.and_then(|agent| agent.targets);
+    let parameter = own_list.map_or("pcmk_host_map", |list| list.name);
+    let pair = quote_value(&format!("{}:{}", meant.unwrap_or("NODE"), target.name));
+    format!("{advice}{joint} {name} is its domain, write {pair} in `{parameter}`")
+}
+
+/// Returns the change that corrects all unknown targets of a device, if they differ from nodes only in the DNS domain
+/// and the device then stops the same machines.
+fn correct_dns_domains<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+    unknown: &[&Target<'c>],
+    meant: &[Option<&str>],
+) -> Option<Change> {
+    let parameter = unknown.first()?.parameter;
+    let settings = cluster.parameters_of(device).into_iter();
+    let mut lists =
+        settings.filter(|it| it.name == parameter || syntax_of(device, it.name).is_some());
+    let list = lists
+        .next()
+        .filter(|list| list.value.is_verbatim() && lists.next().is_none())?;
+    let mut text = list.value.as_str().to_owned();
+    for (at, target) in unknown.iter().enumerate().rev() {
+        let node = same_host(cluster.nodes()?, meant[at].and(Some(target.name))?)?;
+        if selects_machine(cluster, device, target) || meant[..at].contains(&Some(node)) {
+            return None;
+        }
+        let node = match syntax_of(device, parameter) {
+            Some(Syntax::Domains) => node.to_ascii_lowercase(),
+            _ => node.to_owned(),
+        };
+        let start = target.span.start().checked_sub(list.value.span().start())? as usize;
+        text.replace_range(start..start + target.name.len(), &node);
+    }
     let parameters = ChangeTarget::Parameters(device.id().to_owned());
-    let corrected = [before, meant, behind].concat();
-    let change = Change::set(parameters, setting.name, corrected);
-    value.is_verbatim().then_some(change)
+    Some(Change::set(parameters, parameter, text))
 }

@@ -60,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let machines = cluster.fenced_machines();
+    let machines = cx.intact_domains();
     let by_virsh = machines.iter().filter(|machine| {
         machine.device.agent() == "fence_virsh" && !cluster.sets_libvirt_default_uri(machine.device)
     });

@@ -1,11 +1,13 @@
 //! `host-check-invalid`: `pcmk_host_check` is invalid, so the device cannot fence any node
 
-use cib_model::facts;
+use cib_model::cluster::FenceDevice;
 use cib_model::text::{quote_value, suggest};
+use cib_model::{Cluster, facts};
 
 use crate::context::Context;
 use crate::finding::Finding;
 use crate::fix::{Fix, Safety};
+use crate::host_lists::syntax::QUOTES;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -20,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker knows `static-list`, `dynamic-list`, `status` and `none`. With any other value, even an \
           empty one, Pacemaker logs an error whenever a node must be fenced, and does not use the device.",
     remedy: "Write one of the four values, or remove the parameter: with `pcmk_host_list` or `pcmk_host_map`, \
-          the default is `static-list`. `cib-lint --fix --unsafe-fixes` corrects a misspelt value; the device \
+          the default is `static-list`. `cib-lint --fix --unsafe-fixes` corrects a misspelt default; the device \
           then fences nodes that it did not fence before.",
     references: &[references::FENCING],
     bad: &[Example::new(
@@ -62,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
         let text = setting.value.as_str();
         let ways = facts::host_checks();
         let is_one = ways.iter().any(|way| way.eq_ignore_ascii_case(text));
-        let quoted = text.contains(['"', '\'']);
+        let quoted = text.contains(QUOTES);
         if is_one || quoted {
             continue;
         }
@@ -72,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
         );
         let mut finding = Finding::for_device(device, setting.value.span(), message);
         finding = match expand_abbreviation(text).or_else(|| suggest(text, ways.iter().copied())) {
-            Some(meant) => {
+            Some(meant) if meant == default_check(cluster, device) => {
                 let mut edits = cluster.edits();
                 edits.set(setting.value, meant);
                 let title = format!("write `{meant}`");
@@ -80,12 +82,22 @@ fn check(cx: &mut Context<'_>) {
                     .help(format!("did you mean `{meant}`?"))
                     .fix(Fix::new(Safety::Unsafe, title, edits))
             }
+            // Any other value lets the device fence nodes that it does not list.
+            Some(meant) => finding.help(format!("did you mean `{meant}`?")),
             None => finding.help(format!(
                 "remove `pcmk_host_check`, or write one of {}",
                 ways.join(", ")
             )),
         };
         cx.report(finding);
+    }
+}
+
+/// Returns the value that agrees with the other parameters of the device.
+fn default_check<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> &'static str {
+    match cluster.first_parameter(device, &["pcmk_host_list", "pcmk_host_map"]) {
+        Some(_) => "static-list",
+        None => "dynamic-list",
     }
 }
 

@@ -1,12 +1,10 @@
 //! `host-list-cut`: an entry in `pcmk_host_list` is truncated or ignored
 
-use std::ops::Range;
-
-use cib_model::cluster::{host_list_entries, is_host_list_character};
+use cib_model::cluster::host_list_entries;
 use cib_model::text::quote_value;
 
 use crate::context::Context;
-use crate::finding::Finding;
+use crate::host_lists::syntax::{Mistake, causes_line_skip};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -63,73 +61,27 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for (device, setting) in cx
-        .cluster
-        .fence_parameters_named(|name| name == "pcmk_host_list")
+    let cluster = cx.cluster;
+    for list in cx
+        .malformed_lists()
+        .filter(|list| list.mistake == Mistake::Cut)
     {
-        if setting.is_hidden() {
-            continue;
-        }
-        let text = setting.value.as_str();
-        if is_read_unchanged(text) || text.contains(['"', '\'']) {
-            continue;
-        }
-        let id = quote_value(device.id());
-        let read = host_list_entries(text);
-        for word in word_ranges(text) {
-            let at = read.partition_point(|it| it.range.start < word.start);
-            let kept = read.get(at).filter(|it| it.range == word);
-            if kept.is_some_and(|kept| kept.host_range == kept.range) {
-                continue;
+        let effect = match host_list_entries(list.part()).first() {
+            Some(kept) => format!(
+                "is truncated: Pacemaker reads it as {}",
+                quote_value(kept.host)
+            ),
+            None if causes_line_skip(list.part()) => {
+                "makes Pacemaker ignore the whole line".to_owned()
             }
-            let entry = quote_value(&text[word.clone()]);
-            let message = match kept {
-                Some(kept) => format!(
-                    "the entry {entry} in the `pcmk_host_list` of the fence device {id} is \
-                     truncated: Pacemaker reads it as {}",
-                    quote_value(kept.host)
-                ),
-                None if causes_line_skip(&text[word.clone()]) => format!(
-                    "the entry {entry} in the `pcmk_host_list` of the fence device {id} makes \
-                     Pacemaker ignore the whole line"
-                ),
-                // Another word makes Pacemaker skip the whole line.
-                None if text.split('\n').any(causes_line_skip) => continue,
-                None => format!(
-                    "the entry {entry} in the `pcmk_host_list` of the fence device {id} is ignored"
-                ),
-            };
-            cx.report(
-                Finding::for_device(device, setting.value.part(&word), message)
-                    .help("write node names separated by spaces; set plugs in `pcmk_host_map`"),
-            );
-            break;
-        }
+            None => "is ignored".to_owned(),
+        };
+        let message = format!(
+            "the entry {} in the `pcmk_host_list` of the fence device {} {effect}",
+            quote_value(list.part()),
+            quote_value(list.device.id())
+        );
+        let help = "write node names separated by spaces; set plugs in `pcmk_host_map`";
+        cx.report(list.finding(cluster, message, help));
     }
-}
-
-/// Returns whether Pacemaker reads every word of the list unchanged. This is the fast path for nearly all lists.
-fn is_read_unchanged(text: &str) -> bool {
-    let is_skipped =
-        |word: &[u8]| word.eq_ignore_ascii_case(b"on") || word.eq_ignore_ascii_case(b"off");
-    text.bytes()
-        .all(|byte| byte == b' ' || is_host_list_character(byte.into()))
-        && !text.as_bytes().split(|byte| *byte == b' ').any(is_skipped)
-        && !causes_line_skip(text)
-}
-
-fn causes_line_skip(text: &str) -> bool {
-    text.contains("invalid") || text.contains("variable")
-}
-
-/// Returns the byte range of each word in a host list.
-fn word_ranges(text: &str) -> impl Iterator<Item = Range<usize>> {
-    let mut start = 0;
-    let words = text.split(|c: char| matches!(c, ',' | ';') || c.is_ascii_whitespace());
-    let ranges = words.map(move |word| {
-        let range = start..start + word.len();
-        start = range.end + 1;
-        range
-    });
-    ranges.filter(|range| !range.is_empty())
 }

@@ -4,7 +4,6 @@ use cib_model::text::quote_value;
 
 use crate::context::Context;
 use crate::finding::Finding;
-use crate::fix::Safety;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -19,9 +18,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker reads the list only with `static-list`. With `none`, every node is a target; with \
           `dynamic-list` or `status`, Pacemaker asks the agent. It may then use the device for nodes that are \
           not in the list, and not for some that are.",
-    remedy: "Remove `pcmk_host_check`: with a list, its default is `static-list`. Or remove the list. \
-          `cib-lint --fix --unsafe-fixes` removes `pcmk_host_check`; the device then fences only the nodes in \
-          the list.",
+    remedy: "Remove `pcmk_host_check` if the list names every node that the device must fence: with a list, the \
+          default is `static-list`. Otherwise remove the list.",
     references: &[references::FENCING],
     bad: &[Example::new(
         "With `none`, every node is a target",
@@ -74,8 +72,7 @@ fn check(cx: &mut Context<'_>) {
         cx.report(
             Finding::for_device(device, check.value.span(), message)
                 .related(list.value.span(), "ignored")
-                .help("remove `pcmk_host_check`, or remove `pcmk_host_list`")
-                .fix_by_removing(cluster, check.pair, Safety::Unsafe),
+                .help("remove `pcmk_host_check`, or remove `pcmk_host_list`"),
         );
     }
 }

@@ -61,7 +61,11 @@ fn check(cx: &mut Context<'_>) {
         };
         let entries = cib_model::cluster::host_map_entries(map.value.as_str(), cluster.version);
         let renamed = |entry: &&HostEntry<'_>| entry.plug.is_some_and(|plug| plug != entry.host);
-        let Some(entry) = entries.iter().find(renamed) else {
+        let Some(entry) = entries
+            .iter()
+            .find(renamed)
+            .filter(|_| !cx.has_broken_list(device))
+        else {
             continue;
         };
         let (id, agent) = (quote_value(device.id()), quote_value(device.agent()));
@@ -73,9 +77,14 @@ fn check(cx: &mut Context<'_>) {
             "the `pcmk_host_map` of the fence device {id} maps {host} to {plug}, but the agent {agent} never receives this map"
         );
         cx.report(
-            Finding::for_device(device, map.value.part(&entry.range), message).help(
-                "set the domain in the agent's own parameter, for example `hostlist=\"node:domain\"`",
-            ),
+            Finding::for_device(device, map.value.part(&entry.range), message).help(format!(
+                "set the domain in the agent's own parameter, for example {} in `hostlist`",
+                quote_value(&format!(
+                    "{}:{}",
+                    entry.host,
+                    entry.plug.unwrap_or_default()
+                ))
+            )),
         );
     }
 }

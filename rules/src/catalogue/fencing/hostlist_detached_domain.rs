@@ -1,11 +1,9 @@
 //! `hostlist-detached-domain`: a space next to a colon in `hostlist` separates a host from its domain
 
-use cib_model::cluster::{HostEntry, host_domain_entries};
 use cib_model::text::quote_value;
 
 use crate::context::Context;
-use crate::finding::Finding;
-use crate::fix::{Fix, Safety};
+use crate::host_lists::syntax::Mistake;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -53,37 +51,16 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for (device, setting, entries) in cx.cluster.host_domain_lists() {
-        let Some(entry) = entries.iter().find(|entry| entry.is_cut()) else {
-            continue;
-        };
-        let word = &setting.value.as_str()[entry.range.clone()];
-        let id = quote_value(device.id());
+    let cluster = cx.cluster;
+    for list in cx
+        .malformed_lists()
+        .filter(|list| list.mistake == Mistake::DetachedDomain)
+    {
         let message = format!(
-            "the entry {} in the `hostlist` of the fence device {id} has a space next to its colon: the host loses its domain",
-            quote_value(word)
+            "the entry {} in the `hostlist` of the fence device {} has a space next to its colon: the host loses its domain",
+            quote_value(list.part()),
+            quote_value(list.device.id())
         );
-        let mut finding = Finding::for_device(device, setting.value.part(&entry.range), message)
-            .help("write `node:domain` without spaces");
-        let joined = without_blanks_at_colons(setting.value.as_str());
-        if !host_domain_entries(&joined).iter().any(HostEntry::is_cut) {
-            let mut edits = cx.cluster.edits();
-            edits.set(setting.value, &joined);
-            let title = "remove the spaces next to colons";
-            finding = finding.fix(Fix::new(Safety::Unsafe, title, edits));
-        }
-        cx.report(finding);
+        cx.report(list.finding(cluster, message, "write `node:domain` without spaces"));
     }
-}
-
-fn without_blanks_at_colons(list: &str) -> String {
-    let mut joined = String::with_capacity(list.len());
-    for (at, part) in list.split(':').enumerate() {
-        if at > 0 {
-            joined.truncate(joined.trim_end().len());
-            joined.push(':');
-        }
-        joined.push_str(if at > 0 { part.trim_start() } else { part });
-    }
-    joined
 }

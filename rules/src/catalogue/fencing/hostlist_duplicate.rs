@@ -52,12 +52,9 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for (device, setting, entries) in cx.cluster.host_domain_lists() {
+    for (device, setting, entries) in cx.intact_domain_lists() {
         let mut earlier = HashMap::new();
         for (at, entry) in entries.iter().enumerate() {
-            if entry.host.is_empty() {
-                continue;
-            }
             let host = entry.host.to_ascii_lowercase();
             let Some(first) = earlier.insert(host.clone(), entry) else {
                 continue;

@@ -3,8 +3,7 @@
 use cib_model::text::quote_value;
 
 use crate::context::Context;
-use crate::finding::Finding;
-use crate::fix::{Fix, Safety};
+use crate::host_lists::syntax::Mistake;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -19,8 +18,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "The agent reads the text before the first colon as the host and the text after the last \
           colon as the domain. It ignores everything between them, so it may fence the wrong \
           domain.",
-    remedy: "Write `host:domain` with one colon. `cib-lint --fix` writes what the agent reads now. If that \
-          removes a word, cib-lint only suggests the change, because the word may be the correct domain.",
+    remedy: "Write `host:domain` with one colon, and a comma between two entries. `cib-lint --fix` removes a \
+          repeated colon. If there is a word between the colons, decide which one is the domain.",
     references: &[references::EXTERNAL_LIBVIRT],
     bad: &[Example::new(
         "Three parts",
@@ -52,41 +51,20 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for (device, setting, entries) in cx.cluster.host_domain_lists() {
-        for entry in &entries {
-            let word = &setting.value.as_str()[entry.range.clone()];
-            if word.matches(':').count() < 2 {
-                continue;
-            }
-            let id = quote_value(device.id());
-            let domain = entry.plug.unwrap_or_default();
-            let message = format!(
-                "the entry {} in the `hostlist` of the fence device {id} has too many colons: the agent reads it as the host {} and the domain {}",
-                quote_value(word),
-                quote_value(entry.host),
-                quote_value(domain)
-            );
-            let mut finding =
-                Finding::for_device(device, setting.value.part(&entry.range), message)
-                    .help("write `host:domain` with one colon");
-            if !entry.host.is_empty() && !domain.is_empty() {
-                let read = format!("{}:{domain}", entry.host);
-                let colons = word.len() - entry.host.len() - domain.len();
-                let loses_nothing = word.matches(':').count() == colons;
-                let safety = if loses_nothing {
-                    Safety::Safe
-                } else {
-                    Safety::Manual
-                };
-                let mut edits = cx.cluster.edits();
-                edits.set_part(setting.value, &entry.range, &read);
-                finding = finding.fix(Fix::new(
-                    safety,
-                    format!("write {}", quote_value(&read)),
-                    edits,
-                ));
-            }
-            cx.report(finding);
-        }
+    let cluster = cx.cluster;
+    for list in cx
+        .malformed_lists()
+        .filter(|list| list.mistake == Mistake::ExtraColon)
+    {
+        let mut parts = list.part().split(':');
+        let message = format!(
+            "the entry {} in the `hostlist` of the fence device {} has too many colons: the agent reads it as the host {} and the domain {}",
+            quote_value(list.part()),
+            quote_value(list.device.id()),
+            quote_value(parts.next().unwrap_or_default()),
+            quote_value(parts.next_back().unwrap_or_default())
+        );
+        let help = "write `host:domain` with one colon, and a comma between two entries";
+        cx.report(list.finding(cluster, message, help));
     }
 }

@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for (device, setting, entries) in cx.cluster.host_domain_lists() {
+    for (device, setting, entries) in cx.intact_domain_lists() {
         for entry in &entries {
             let number = |domain: &&str| {
                 !domain.is_empty() && domain.bytes().all(|byte| byte.is_ascii_digit())

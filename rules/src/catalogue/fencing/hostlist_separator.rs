@@ -1,10 +1,10 @@
-//! `hostlist-separator`: a `hostlist` contains `;` or `=`, which are not separators
+//! `hostlist-separator`: a `hostlist` contains a wrong separator, such as `;` or `=`
 
+use cib_model::cluster::host_domain_entries;
 use cib_model::text::quote_value;
 
 use crate::context::Context;
-use crate::finding::Finding;
-use crate::fix::{Fix, Safety};
+use crate::host_lists::syntax::Mistake;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -15,10 +15,10 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A `hostlist` contains `;` or `=`, which are not separators",
+    summary: "A `hostlist` contains a wrong separator, such as `;` or `=`",
     why: "`external/libvirt` separates entries at spaces and commas, and a host from its domain at a colon. It \
-          reads `;` and `=` as part of a name. Pacemaker uses the device for the node, but the agent does not \
-          find the host in its list and fails.",
+          reads any other character as part of a name. With `node1:vm1;node2:vm2`, it stops `vm2` to fence \
+          `node1`, and cannot fence `node2`.",
     remedy: "Write `node1:domain1,node2:domain2`. `cib-lint --fix --unsafe-fixes` does that; the device can \
           then fence nodes that it could not fence before.",
     references: &[references::EXTERNAL_LIBVIRT],
@@ -52,28 +52,28 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for (device, setting, _) in cx.cluster.host_domain_lists() {
-        let text = setting.value.as_str();
-        let Some(at) = text.find([';', '=']) else {
-            continue;
+    let cluster = cx.cluster;
+    for list in cx
+        .malformed_lists()
+        .filter(|list| list.mistake == Mistake::Separator)
+    {
+        let mut entries = host_domain_entries(list.setting.value.as_str()).into_iter();
+        let entry = entries.find(|entry| entry.range.contains(&list.range.start));
+        let entry = entry.filter(|entry| entry.host_range.end < list.range.start);
+        let effect = match entry.and_then(|entry| Some((entry.host, entry.plug?))) {
+            Some((host, domain)) => format!(
+                "stops the domain {} to fence {}",
+                quote_value(domain),
+                quote_value(host)
+            ),
+            None => "reads it as part of a name".to_owned(),
         };
-        let sign = &text[at..=at];
-        let id = quote_value(device.id());
         let message = format!(
-            "the `hostlist` of the fence device {id} contains `{sign}`: the agent reads it as part of a name"
+            "the `hostlist` of the fence device {} contains {}, which is not a separator: the agent {effect}",
+            quote_value(list.device.id()),
+            quote_value(list.part())
         );
-        let help = if sign == ";" {
-            "separate the nodes with commas"
-        } else {
-            "separate node and domain with a colon"
-        };
-        let title = "separate nodes with `,`, and node and domain with `:`";
-        let mut edits = cx.cluster.edits();
-        edits.set(setting.value, &text.replace(';', ",").replace('=', ":"));
-        cx.report(
-            Finding::for_device(device, setting.value.part(&(at..at + 1)), message)
-                .help(help)
-                .fix(Fix::new(Safety::Unsafe, title, edits)),
-        );
+        let help = "separate the nodes with commas, and each node from its domain with a colon";
+        cx.report(list.finding(cluster, message, help));
     }
 }

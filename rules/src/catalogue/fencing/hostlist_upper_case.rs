@@ -3,8 +3,7 @@
 use cib_model::text::quote_value;
 
 use crate::context::Context;
-use crate::finding::Finding;
-use crate::fix::{Fix, Safety};
+use crate::host_lists::syntax::Mistake;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -53,29 +52,17 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for (device, setting, entries) in cx.cluster.host_domain_lists() {
-        for entry in entries
-            .iter()
-            .filter(|entry| entry.host.contains(|c: char| c.is_ascii_uppercase()))
-        {
-            let id = quote_value(device.id());
-            let message = format!(
-                "the host {} in the `hostlist` of the fence device {id} has an upper-case letter: the agent of cluster-glue 1.0.12 never finds it",
-                quote_value(entry.host)
-            );
-            let domain = entry.plug.unwrap_or(entry.host);
-            let lower = entry.host.to_ascii_lowercase();
-            let help = format!("write {}", quote_value(&format!("{lower}:{domain}")));
-            let mut edits = cx.cluster.edits();
-            match entry.plug {
-                Some(_) => edits.set_part(setting.value, &entry.host_range, &lower),
-                None => edits.set_part(setting.value, &entry.range, &format!("{lower}:{domain}")),
-            }
-            cx.report(
-                Finding::for_device(device, setting.value.part(&entry.host_range), message)
-                    .fix(Fix::new(Safety::Unsafe, &*help, edits))
-                    .help(&*help),
-            );
-        }
+    let cluster = cx.cluster;
+    for list in cx
+        .malformed_lists()
+        .filter(|list| list.mistake == Mistake::UpperCase)
+    {
+        let message = format!(
+            "the host {} in the `hostlist` of the fence device {} has an upper-case letter: the agent of cluster-glue 1.0.12 never finds it",
+            quote_value(list.part()),
+            quote_value(list.device.id())
+        );
+        let help = "write each host in lower case, and its domain after a colon";
+        cx.report(list.finding(cluster, message, help));
     }
 }

@@ -12,12 +12,12 @@ pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-implicit-tls",
     area: Area::Fencing,
     category: Category::Availability,
-    severity: Severity::Warning,
+    severity: Severity::Info,
     since: "0.1.0",
     summary: "A `hypervisor_uri` has a host but no transport: libvirt uses TLS",
-    why: "Without a transport, libvirt connects to a host over TLS. If a node does not have the \
-          certificates, the connection fails with \"Cannot read CA certificate\", and the device \
-          fails to start.",
+    why: "Without a transport, libvirt connects to a host over TLS. This is valid, but often not intended. If \
+          a node does not have the certificates, the connection fails with \"Cannot read CA certificate\", and \
+          the device fails to start.",
     remedy: "Add the transport: `+ssh`, or `+tls` if every node has the certificates.",
     references: &[references::LIBVIRT_URI, references::LIBVIRT_REMOTE],
     bad: &[Example::new(

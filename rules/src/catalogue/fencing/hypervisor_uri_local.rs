@@ -8,6 +8,7 @@ use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
 use crate::shared::guests::fences_guests_only;
+use crate::shared::hypervisor_uris::with_host_from_path;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-local",
@@ -72,7 +73,8 @@ fn check(cx: &mut Context<'_>) {
                 finding.help("check that every node has the socket of the hypervisor at this path"),
             );
         }
-        if !uri.is_local() {
+        // `hypervisor-uri-without-host` reports a host in the path.
+        if !uri.is_local() || with_host_from_path(found.setting.value.as_str(), uri).is_some() {
             continue;
         }
         let text = shown_uri(found.setting.value.as_str());

@@ -5,7 +5,6 @@ use cib_model::text::quote_value;
 
 use crate::context::Context;
 use crate::finding::{Finding, shown_uri};
-use crate::fix::{Fix, Safety};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -70,12 +69,7 @@ fn check(cx: &mut Context<'_>) {
         let help = error.kind.help();
         let help = help.unwrap_or("write the URI as `driver+transport://user@host/path`");
         let span = found.setting.value.part(&error.range);
-        let mut finding = Finding::for_device(found.device, span, message).help(help);
-        if let Some(replacement) = error.replacement(text) {
-            let mut edits = cluster.edits();
-            edits.set_part(found.setting.value, &error.range, &replacement);
-            finding = finding.fix(Fix::new(Safety::Unsafe, help, edits));
-        }
-        cx.report(finding);
+        let finding = Finding::for_device(found.device, span, message).help(help);
+        cx.report(finding.fix_uri(cluster, &found));
     }
 }

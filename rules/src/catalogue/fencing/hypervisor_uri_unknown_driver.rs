@@ -1,14 +1,13 @@
 //! `hypervisor-uri-unknown-driver`: a `hypervisor_uri` names a driver that libvirt does not have
 
-use cib_model::facts;
-use cib_model::text::{quote_value, suggest};
+use cib_model::text::quote_value;
 
 use crate::context::Context;
 use crate::finding::{Finding, quote_uri_part};
-use crate::fix::{Fix, Safety};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
+use crate::shared::hypervisor_uris::{UriMistake, intended_driver, uris_with};
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-unknown-driver",
@@ -19,9 +18,9 @@ pub(crate) const RULE: Rule = Rule {
     summary: "A `hypervisor_uri` names a driver that libvirt does not have",
     why: "libvirt rejects the URI, because it has no connection driver for it. The device fails \
           to start, and its target is not fenced.",
-    remedy: "Write the driver of the hypervisor: `lxc`, `qemu` (also for KVM) or `xen`. If the path fits the \
-          likely driver, `cib-lint --fix --unsafe-fixes` writes that driver; the device then connects to a \
-          hypervisor and fences there.",
+    remedy: "Write the driver of the hypervisor: `lxc`, `qemu` (also for KVM) or `xen`. `cib-lint --fix \
+          --unsafe-fixes` corrects a misspelt driver; the device then connects to the hypervisor and fences \
+          there.",
     references: &[references::LIBVIRT_URI],
     bad: &[Example::new(
         "`kvm` instead of `qemu`",
@@ -54,12 +53,8 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for found in cluster.hypervisor_uris() {
-        let Ok(uri) = &found.uri else {
-            continue;
-        };
+    for (found, uri) in uris_with(cluster, UriMistake::Driver) {
         let dropped = match uri.known_driver() {
-            _ if uri.has_driver() => continue,
             Some(driver) if !driver.supported => "no longer has",
             _ => "does not have",
         };
@@ -68,12 +63,7 @@ fn check(cx: &mut Context<'_>) {
         let message = format!(
             "the `hypervisor_uri` of the fence device {id} names the driver {name}, which libvirt {dropped}"
         );
-        let supported = facts::libvirt_drivers()
-            .iter()
-            .filter(|driver| driver.supported && driver.hypervisor);
-        let near = || suggest(uri.driver.text, supported.map(|driver| driver.name));
-        let meant = facts::libvirt_driver_meant(uri.driver.text).or_else(near);
-        let help = match meant {
+        let help = match intended_driver(&uri) {
             Some(meant) => format!("did you mean `{meant}`?"),
             None => {
                 "write `lxc`, `qemu` or `xen`: `virsh uri` on the hypervisor prints the correct one"
@@ -81,14 +71,7 @@ fn check(cx: &mut Context<'_>) {
             }
         };
         let place = found.setting.value.part(&uri.driver.range);
-        let mut finding = Finding::for_device(found.device, place, message).help(help);
-        let fitting = meant.and_then(facts::libvirt_driver);
-        if let Some(driver) = fitting.filter(|driver| driver.paths.contains(&uri.path.text)) {
-            let mut edits = cluster.edits();
-            edits.set_part(found.setting.value, &uri.driver.range, driver.name);
-            let title = format!("write `{}`", driver.name);
-            finding = finding.fix(Fix::new(Safety::Unsafe, title, edits));
-        }
-        cx.report(finding);
+        let finding = Finding::for_device(found.device, place, message).help(help);
+        cx.report(finding.fix_uri(cluster, &found));
     }
 }

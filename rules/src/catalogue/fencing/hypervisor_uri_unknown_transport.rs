@@ -1,14 +1,13 @@
 //! `hypervisor-uri-unknown-transport`: a `hypervisor_uri` has a transport that libvirt or the driver does not support
 
-use cib_model::facts;
-use cib_model::text::{quote_value, suggest};
+use cib_model::text::quote_value;
 
 use crate::context::Context;
 use crate::finding::{Finding, quote_uri_part};
-use crate::fix::{Fix, Safety};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
+use crate::shared::hypervisor_uris::{UriMistake, intended_transport, uris_with};
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-unknown-transport",
@@ -60,53 +59,30 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for found in cluster.hypervisor_uris() {
-        let Ok(uri) = &found.uri else {
-            continue;
-        };
+    for (found, uri) in uris_with(cluster, UriMistake::Transport) {
         let Some(written) = uri.unknown_transport() else {
             continue;
         };
         let id = quote_value(found.device.id());
         let name = quote_uri_part(found.setting.value.as_str(), &written.range);
         let place = found.setting.value.part(&written.range);
-        if uri.direct().is_some() {
+        let (message, help) = if uri.direct().is_some() {
             let driver = uri.driver.text;
             let message = format!(
                 "the `hypervisor_uri` of the fence device {id} has the transport {name}: the driver `{driver}` supports none, it uses HTTPS"
             );
-            let mut edits = cluster.edits();
-            let with_plus = written.range.start - 1..written.range.end;
-            edits.set_part(found.setting.value, &with_plus, "");
-            let help = "remove the transport from the URI";
-            let fix = Fix::new(Safety::Unsafe, help.to_owned(), edits);
-            cx.report(
-                Finding::for_device(found.device, place, message)
-                    .help(help)
-                    .fix(fix),
+            (message, "remove the transport from the URI".to_owned())
+        } else {
+            let message = format!(
+                "the `hypervisor_uri` of the fence device {id} names the transport {name}, which libvirt does not have"
             );
-            continue;
-        }
-        let message = format!(
-            "the `hypervisor_uri` of the fence device {id} names the transport {name}, which libvirt does not have"
-        );
-        let known = facts::libvirt_transports()
-            .iter()
-            .map(|transport| transport.name);
-        let meant = suggest(written.text, known);
-        let help = match meant {
-            Some(meant) => format!("did you mean `{meant}`?"),
-            None => "write `ssh` or `tls`".to_owned(),
+            let help = match intended_transport(&uri) {
+                Some(meant) => format!("did you mean `{meant}`?"),
+                None => "write `ssh` or `tls`".to_owned(),
+            };
+            (message, help)
         };
-        let mut finding = Finding::for_device(found.device, place, message).help(help);
-        let good = meant.and_then(facts::libvirt_transport);
-        let good = good.filter(|it| it.network && it.encrypted && uri.host.is_some());
-        if let Some(transport) = good {
-            let mut edits = cluster.edits();
-            edits.set_part(found.setting.value, &written.range, transport.name);
-            let title = format!("write `{}`", transport.name);
-            finding = finding.fix(Fix::new(Safety::Unsafe, title, edits));
-        }
-        cx.report(finding);
+        let finding = Finding::for_device(found.device, place, message).help(help);
+        cx.report(finding.fix_uri(cluster, &found));
     }
 }

@@ -7,6 +7,7 @@ use crate::finding::{Finding, shown_uri};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
+use crate::shared::hypervisor_uris::{UriMistake, uris_with};
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-without-command",
@@ -51,12 +52,8 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for found in cluster.hypervisor_uris() {
-        let Ok(uri) = &found.uri else {
-            continue;
-        };
-        let written = uri.written_transport.as_ref();
-        let Some(written) = written.filter(|_| uri.lacks_command()) else {
+    for (found, uri) in uris_with(cluster, UriMistake::Command) {
+        let Some(written) = &uri.written_transport else {
             continue;
         };
         let id = quote_value(found.device.id());

@@ -7,6 +7,7 @@ use crate::finding::{Finding, shown_uri};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
+use crate::shared::hypervisor_uris::{UriMistake, uris_with, with_host_from_path};
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-without-host",
@@ -19,7 +20,9 @@ pub(crate) const RULE: Rule = Rule {
           name one. libvirt then uses `localhost`, the node that runs the device. The device \
           fails to start or reaches the wrong machine, and its target is not fenced. The drivers \
           for ESX and Hyper-V reject such a URI.",
-    remedy: "Write the hypervisor after the `//`.",
+    remedy: "Write the hypervisor after the `//`. If a wrong number of slashes has made it part of the path, \
+          `cib-lint --fix --unsafe-fixes` corrects that; the device then connects to this host and fences \
+          there.",
     references: &[references::LIBVIRT_URI],
     bad: &[Example::new(
         "No host after `//`",
@@ -52,35 +55,37 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for found in cluster.hypervisor_uris() {
-        let Ok(uri) = &found.uri else {
-            continue;
-        };
-        if !uri.lacks_host() {
-            continue;
-        }
-        let id = quote_value(found.device.id());
-        let text = shown_uri(found.setting.value.as_str());
-        let (driver, path) = (uri.driver.text, uri.expected_path());
-        let (scheme, reason) = if uri.direct().is_some() {
-            (driver.to_owned(), "has no host".to_owned())
-        } else {
-            let transport = uri.transport_name();
+    for (found, uri) in uris_with(cluster, UriMistake::Host) {
+        let text = found.setting.value.as_str();
+        let (reason, help) = if let Some(corrected) = with_host_from_path(text, &uri) {
+            let help = format!(
+                "write two slashes before the host, as in {}",
+                shown_uri(&corrected)
+            );
             (
-                format!("{driver}+{transport}"),
-                format!("has the network transport `{transport}` but no host"),
+                "has no host: libvirt reads it as part of the path".to_owned(),
+                help,
+            )
+        } else {
+            let reason = match uri.transport() {
+                Some(transport) => {
+                    format!("has the network transport `{}` but no host", transport.name)
+                }
+                None => "has no host".to_owned(),
+            };
+            let (scheme, path) = (&text[uri.scheme()], uri.expected_path());
+            (
+                reason,
+                format!("write the hypervisor into the URI: `{scheme}://HOST{path}`"),
             )
         };
-        let message = format!("the `hypervisor_uri` of the fence device {id}, {text}, {reason}");
-        cx.report(
-            Finding::for_device(
-                found.device,
-                found.setting.value.part(&uri.scheme()),
-                message,
-            )
-            .help(format!(
-                "write the hypervisor into the URI: `{scheme}://HOST{path}`"
-            )),
+        let message = format!(
+            "the `hypervisor_uri` of the fence device {}, {}, {reason}",
+            quote_value(found.device.id()),
+            shown_uri(text)
         );
+        let span = found.setting.value.part(&uri.scheme());
+        let finding = Finding::for_device(found.device, span, message).help(help);
+        cx.report(finding.fix_uri(cluster, &found));
     }
 }

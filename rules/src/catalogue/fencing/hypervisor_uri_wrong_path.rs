@@ -4,10 +4,10 @@ use cib_model::text::quote_value;
 
 use crate::context::Context;
 use crate::finding::{Finding, quote_uri_part};
-use crate::fix::{Fix, Safety};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
+use crate::shared::hypervisor_uris::{UriMistake, is_default_path, uris_with};
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-wrong-path",
@@ -20,8 +20,8 @@ pub(crate) const RULE: Rule = Rule {
           another path, libvirt rejects the connection and the device fails to start. \
           `qemu:///session` connects, but only to the domains of one user, and not to the guests \
           of the cluster.",
-    remedy: "Write the path that the driver expects. `cib-lint --fix --unsafe-fixes` does that; the device can \
-          then reach domains that it did not reach before.",
+    remedy: "Write the path that the driver expects. `cib-lint --fix --unsafe-fixes` does that if the path is \
+          missing or misspelt; the device can then reach domains that it did not reach before.",
     references: &[references::LIBVIRT_URI],
     bad: &[Example::new(
         "The path of another driver",
@@ -54,10 +54,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for found in cluster.hypervisor_uris() {
-        let Ok(uri) = &found.uri else {
-            continue;
-        };
+    for (found, uri) in uris_with(cluster, UriMistake::Path) {
         let Some(driver) = uri.path_refused_by() else {
             continue;
         };
@@ -85,13 +82,13 @@ fn check(cx: &mut Context<'_>) {
             (None, "") => uri.scheme(),
             _ => uri.path.range.clone(),
         };
-        let mut edits = cluster.edits();
-        edits.set_part(found.setting.value, &uri.path.range, expected);
-        let title = format!("write the path `{expected}`");
-        cx.report(
-            Finding::for_device(found.device, found.setting.value.part(&place), message)
-                .help(format!("end the URI with `{expected}`"))
-                .fix(Fix::new(Safety::Unsafe, title, edits)),
-        );
+        let help = if is_default_path(path) || driver.session.contains(&path) {
+            format!("end the URI with `{expected}`")
+        } else {
+            format!("write one host and the path `{expected}`; a domain belongs in `hostlist`")
+        };
+        let span = found.setting.value.part(&place);
+        let finding = Finding::for_device(found.device, span, message).help(help);
+        cx.report(finding.fix_uri(cluster, &found));
     }
 }

@@ -5,6 +5,7 @@ use cib_model::cluster::{
     ClusterNode, Connection, FenceDevice, FencingVerdict, NodeFencing, NodeKind, StepDevice, Target,
 };
 use cib_model::text::quote_value;
+use foldhash::HashSet;
 
 use crate::context::Context;
 use crate::finding::{Finding, Subject};
@@ -68,12 +69,20 @@ fn check<'c>(cx: &mut Context<'c>) {
         return;
     }
     let mut suggestions = SuggestionBudget::new();
+    // The finding about a malformed list is an error if that loses a node.
+    let lost_in_list: HashSet<_> = cx
+        .malformed_lists()
+        .flat_map(|list| list.lost_nodes(cluster))
+        .collect();
     for node in cluster.nodes().unwrap_or_default() {
         let has_error = |device: &StepDevice<'_, 'c>| is_reported_by_other_rule(cx, device, node);
         let Some(fencing) = &cluster.unfenceable_unless(node, cx.companions, has_error) else {
             continue;
         };
-        if node.kind == NodeKind::Leftover || has_only_heuristics(fencing) {
+        if node.kind == NodeKind::Leftover
+            || has_only_heuristics(fencing)
+            || lost_in_list.contains(&*node.name)
+        {
             continue;
         }
         let name = quote_value(&node.name);
@@ -94,7 +103,9 @@ fn check<'c>(cx: &mut Context<'c>) {
         } else {
             (
                 format!("no fence device can fence the node {name}"),
-                format!("add {name} to the targets of a device that can stop it"),
+                format!(
+                    "add {name} to the targets of a device that can stop it, with its domain or plug if that has another name"
+                ),
             )
         };
         let message = format!("{problem}: if the node fails, its resources are not recovered");

@@ -2,6 +2,7 @@
 
 use cib_model::Cluster;
 use cib_model::cib::{Attr, FencingLevel};
+use cib_model::cluster::ClusterNode;
 use cib_model::facts::FenceAgent;
 use cib_model::text::quote_value;
 
@@ -80,6 +81,7 @@ fn check(cx: &mut Context<'_>) {
             && levels
                 .iter()
                 .all(|level| all_agents_match(cluster, level, |agent| agent.heuristic))
+            && !is_overridden(cluster, level)
         {
             let message = format!(
                 "the levels of this node have only {}: it stops nothing, and succeeds only if the node has crashed",
@@ -95,6 +97,16 @@ fn check(cx: &mut Context<'_>) {
                 .help("add a device that stops the node: in a later level than `fence_kdump`, or after other checks in their level"),
         );
     }
+}
+
+/// Returns whether every node that a level matches has more specific levels, which Pacemaker uses instead.
+fn is_overridden<'c>(cluster: &Cluster<'c>, level: &'c FencingLevel<'c>) -> bool {
+    let nodes = cluster.meant_by(level).unwrap_or_default();
+    let has_other_levels = |node: &&ClusterNode<'c>| {
+        let levels = cluster.levels_for(node);
+        levels.is_some_and(|levels| !levels.iter().any(|it| std::ptr::eq(*it, level)))
+    };
+    !nodes.is_empty() && nodes.iter().all(has_other_levels)
 }
 
 /// Returns whether the agents of all devices in a level are known and satisfy the predicate.

@@ -4,7 +4,7 @@ use std::cell::LazyCell;
 
 use cib_model::cib::Attr;
 use cib_model::cluster::{FenceDevice, ResolvedPrimitive, WATCHDOG};
-use cib_model::text::{quote_value, suggest};
+use cib_model::text::{quote_value, suggest_name};
 use foldhash::HashSet;
 
 use crate::context::Context;
@@ -103,7 +103,7 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(name)
             );
             let names = cluster.fence_devices().iter().map(FenceDevice::id);
-            let help = match suggestions.find(|| suggest(name, names)) {
+            let help = match suggestions.find(|| suggest_name(name, names)) {
                 Some(meant) => format!("did you mean {}?", quote_value(meant)),
                 None => "write the id of a primitive of class `stonith`".to_owned(),
             };

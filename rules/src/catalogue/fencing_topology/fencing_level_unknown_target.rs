@@ -1,10 +1,11 @@
 //! `fencing-level-unknown-target`: a fencing level matches no node
 
 use cib_model::cib::{Attr, FencingLevel};
-use cib_model::text::{quote_value, suggest};
+use cib_model::text::{quote_value, suggest_name};
 
 use crate::context::Context;
 use crate::finding::{Finding, Subject};
+use crate::node_names::same_host;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -80,7 +81,8 @@ fn check(cx: &mut Context<'_>) {
         let subject = Subject::new("fencing-level", id);
         let names = nodes.iter().map(|node| node.name.as_ref());
         let written = level.target.as_ref();
-        let help = match written.and_then(|it| suggestions.find(|| suggest(it.as_str(), names))) {
+        let similar = |name| same_host(nodes, name).or_else(|| suggest_name(name, names));
+        let help = match written.and_then(|it| suggestions.find(|| similar(it.as_str()))) {
             Some(meant) => format!("did you mean {}?", quote_value(meant)),
             None => {
                 "write the name of a node, or a pattern or attribute that matches one".to_owned()

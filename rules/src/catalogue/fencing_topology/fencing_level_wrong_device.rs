@@ -70,7 +70,11 @@ fn check(cx: &mut Context<'_>) {
                 continue;
             };
             let unable = |node: &&&ClusterNode<'_>| device.can_fence(&node.name) == Some(false);
-            let Some(node) = nodes.iter().find(unable) else {
+            let Some(node) = nodes
+                .iter()
+                .find(unable)
+                .filter(|_| !cx.has_broken_list(device))
+            else {
                 continue;
             };
             let message = format!(

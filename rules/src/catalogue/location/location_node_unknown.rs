@@ -3,10 +3,11 @@
 use cib_model::change::Change;
 use cib_model::cib::{Attr, Expression, Rule as Conditions};
 use cib_model::facts;
-use cib_model::text::{quote_value, suggest};
+use cib_model::text::{quote_value, suggest_name};
 
 use crate::context::Context;
 use crate::finding::{Finding, Subject};
+use crate::node_names::same_host;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -22,7 +23,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker ignores a location constraint for an unknown node, and reports it only at the most \
           detailed log level. The resource can then run on a node from which it should be banned, or loses \
           its preference. In a rule, the name matches no node.",
-    remedy: "Write the name as in `<node uname=\"...\">`, or remove the constraint.",
+    remedy: "Correct the name. If the node has left the cluster, remove its constraint, or its expression from \
+          the rule.",
     references: &[references::CONSTRAINTS, references::RULES],
     bad: &[Example::new(
         "A misspelt node name",
@@ -82,16 +84,17 @@ fn check(cx: &mut Context<'_>) {
             if cluster.node(name.as_str()).is_some() {
                 continue;
             }
-            let namesake = || nodes.iter().find(|node| node.is_namesake(name.as_str()));
-            let near = || suggest(name.as_str(), nodes.iter().map(|node| node.name.as_ref()));
             let meant = suggestions.find(|| {
-                let namesake = namesake().map(|node| node.name.as_ref());
-                namesake.or_else(near)
+                let similar = || suggest_name(name.as_str(), nodes.iter().map(|it| &*it.name));
+                let same = same_host(nodes, name.as_str());
+                Some((same.or_else(similar)?, same.is_some()))
             });
             let help = match meant {
-                Some(meant) => format!("did you mean {}?", quote_value(meant)),
-                None => "write the name as in `<node uname=\"...\">`, or remove the constraint"
-                    .to_owned(),
+                Some((meant, _)) => format!("did you mean {}?", quote_value(meant)),
+                None => format!(
+                    "remove {} if it has left the cluster, or correct the name",
+                    quote_value(name.as_str())
+                ),
             };
             let message = format!(
                 "the location constraint {} names {}, which is not a cluster node: {then}",
@@ -99,16 +102,16 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(name.as_str())
             );
             let subject = Subject::new("rsc_location", id);
-            let change = match meant {
-                Some(meant) if location.node.is_some() => Change::Attributes {
+            let mut finding = Finding::new(subject, name.span(), message).help(help);
+            // A similar name is a guess, but the same name with or without a DNS domain is the same node.
+            if let (Some((node, true)), Some(_)) = (meant, &location.node) {
+                finding = finding.change(Change::Attributes {
                     tag: "rsc_location",
                     id: id.to_owned(),
-                    attributes: vec![("node", meant.to_owned())],
-                },
-                _ => Change::RemoveConstraint { id: id.to_owned() },
-            };
-            let finding = Finding::new(subject, name.span(), message).help(help);
-            cx.report(finding.change(change));
+                    attributes: vec![("node", node.to_owned())],
+                });
+            }
+            cx.report(finding);
         }
     }
 }

@@ -81,22 +81,19 @@ fn check(cx: &mut Context<'_>) {
         }
         let asymmetric = cluster.option("symmetric-cluster");
         let asymmetric = asymmetric.filter(|_| cluster.is_symmetric() == Some(false));
-        let change = match stranded
-            .reasons
-            .first()
-            .and_then(|location| location.id.as_ref())
-        {
-            Some(id) if asymmetric.is_none() => Some(Change::RemoveConstraint {
-                id: id.as_str().to_owned(),
-            }),
-            _ => {
-                let members = cluster.members().unwrap_or_default();
-                members.first().map(|node| Change::Location {
-                    resource: resource.id().to_owned(),
-                    node: node.name.to_string(),
-                    allowed: true,
-                })
+        // With several bans or nodes, the user must decide where the resource runs.
+        let members = cluster.members().unwrap_or_default();
+        let change = match (&stranded.reasons[..], &members[..]) {
+            ([ban], _) if asymmetric.is_none() => {
+                let id = ban.id.as_ref().map(|id| id.as_str().to_owned());
+                id.map(|id| Change::RemoveConstraint { id })
             }
+            ([], [only]) => Some(Change::Location {
+                resource: resource.id().to_owned(),
+                node: only.name.to_string(),
+                allowed: true,
+            }),
+            _ => None,
         };
         let help = match asymmetric {
             Some(option) => {

@@ -1,13 +1,14 @@
 //! `utilization-ignored`: utilization that Pacemaker ignores
 
-use cib_model::change::{Change, ChangeTarget};
 use cib_model::cib::{ScopedSet, SetKind};
+use cib_model::text::{quote_value, truncated_list};
 
 use crate::context::Context;
 use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
+use crate::shared::capacity::excessive_demands;
 
 pub(crate) const RULE: Rule = Rule {
     id: "utilization-ignored",
@@ -19,8 +20,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "With `placement-strategy=default`, Pacemaker ignores `<utilization>`: it distributes \
           resources by their number, and can overload a node. Some agents, such as VirtualDomain, \
           write utilization themselves.",
-    remedy: "Set `placement-strategy` to `balanced`, `utilization` or `minimal`, or remove the \
-             utilization.",
+    remedy: "Remove the utilization, or set `placement-strategy` to `balanced`, `utilization` or `minimal`. Give \
+          the nodes their capacities first: Pacemaker then stops each resource that fits on no node.",
     references: &[references::UTILIZATION, references::CLUSTER_OPTIONS],
     bad: &[Example::new(
         "No `placement-strategy`",
@@ -58,6 +59,9 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+/// The maximum number of resources that the help names.
+const MAX_NAMED: usize = 5;
+
 fn check(cx: &mut Context<'_>) {
     // Another rule reports an invalid strategy.
     if cx.cluster.counts_utilization() != Some(false)
@@ -85,13 +89,22 @@ fn check(cx: &mut Context<'_>) {
         number => format!("{number} utilization sets have"),
     };
     let message = format!("{sets} no effect: `placement-strategy` is `default`");
-    let mut finding = Finding::for_nvset(*first, first.set.place.tag, message)
-        .help("set `placement-strategy`, for example to `balanced`, or remove the utilization")
-        .change(Change::set(
-            ChangeTarget::ClusterOptions,
-            "placement-strategy",
-            "balanced",
-        ));
+    // There is no command: any strategy can move resources, and stops those that do not fit.
+    let excessive = excessive_demands(cx.cluster);
+    let mut names: Vec<_> = excessive
+        .iter()
+        .map(|it| quote_value(it.resource.id()))
+        .collect();
+    names.dedup();
+    let advice = if names.is_empty() {
+        "remove the utilization, or set `placement-strategy`; resources can then move, and stop if no node has room".to_owned()
+    } else {
+        format!(
+            "remove the utilization, or correct the capacities of the nodes first: with a `placement-strategy`, {} would stop",
+            truncated_list(names.into_iter(), MAX_NAMED)
+        )
+    };
+    let mut finding = Finding::for_nvset(*first, first.set.place.tag, message).help(advice);
     if let Some(strategy) = cx.cluster.option("placement-strategy") {
         finding = finding.related(strategy.value.span(), "this ignores utilization");
     }

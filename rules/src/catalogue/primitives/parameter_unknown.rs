@@ -142,7 +142,13 @@ fn check(cx: &mut Context<'_>) {
         let shows_commands = cx.shows_commands;
         cx.report_with_details(finding, |finding| {
             let finding = add_help_and_fix(cluster, &unknown, finding, &mut valid_names);
-            if !shows_commands || is_shared || finding.fix.is_some() {
+            // The value is needed under the intended name, which is only a guess.
+            let is_needed = || {
+                unknown
+                    .intended_name()
+                    .is_some_and(|it| !is_set(cluster, first, it))
+            };
+            if !shows_commands || is_shared || finding.fix.is_some() || is_needed() {
                 return finding;
             }
             let changes = remove_or_move_changes(first.id(), &given.setting);

@@ -1,6 +1,5 @@
 //! `no-quorum-ignored`: a cluster that continues without quorum
 
-use cib_model::change::{Change, ChangeTarget};
 use cib_model::corosync::EvenSplit;
 
 use crate::context::Context;
@@ -9,7 +8,7 @@ use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
 use crate::shared::corosync::corosync_confs;
-use crate::shared::no_quorum::{QuorumRisk, quorum_risk};
+use crate::shared::no_quorum::{QuorumRisk, quorum_risk, replace_ignore};
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-quorum-ignored",
@@ -63,21 +62,23 @@ fn check(cx: &mut Context<'_>) {
         let entry = entry.filter(|_| conf.it.is_two_node())?;
         Some((conf.file, entry.value_span))
     });
+    let (advice, change) = replace_ignore(cx.cluster);
     cx.report(match two_node {
         Some((file, place)) => finding
-            .help("remove `no-quorum-policy`: with `two_node`, one of two nodes keeps quorum")
+            .help(format!(
+                "{advice}: with `two_node`, one of two nodes keeps quorum"
+            ))
             .related_in(file, place, "this replaces `no-quorum-policy=ignore`")
             // Offer the command only here: without `two_node`, it would stop everything when a node fails.
-            .change(Change::unset(ChangeTarget::ClusterOptions, setting.name)),
+            .change(change),
         None if has_tie_breaker(cx) => finding
-            .help(
-                "remove `no-quorum-policy`: corosync already decides which partition keeps quorum",
-            )
-            .change(Change::unset(ChangeTarget::ClusterOptions, setting.name)),
-        None => finding.help(
-            "remove `no-quorum-policy`; if the cluster has two nodes, also set `two_node: 1` in \
-             corosync.conf",
-        ),
+            .help(format!(
+                "{advice}: corosync already decides which partition keeps quorum"
+            ))
+            .change(change),
+        None => finding.help(format!(
+            "{advice}; if the cluster has two nodes, also set `two_node: 1` in corosync.conf"
+        )),
     });
 }
 

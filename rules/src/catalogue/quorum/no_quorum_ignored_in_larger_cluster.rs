@@ -1,13 +1,11 @@
 //! `no-quorum-ignored-in-larger-cluster`: three or more nodes that continue without quorum
 
-use cib_model::change::{Change, ChangeTarget};
-
 use crate::context::Context;
 use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::no_quorum::{QuorumRisk, quorum_risk};
+use crate::shared::no_quorum::{QuorumRisk, quorum_risk, replace_ignore};
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-quorum-ignored-in-larger-cluster",
@@ -19,8 +17,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "A partition without quorum continues as if nothing had happened. With three or more \
           nodes, a majority can decide which partition continues. If the cluster ignores it, a \
           single node that lost its network fences all others, or runs all resources beside them.",
-    remedy: "Remove the option. With the default, `stop`, the partition with the majority \
-          continues.",
+    remedy: "Remove the option. With the default, `stop`, the partition with the majority continues. If the \
+          cluster runs DLM, set it to `freeze` instead.",
     references: &[references::CLUSTER_OPTIONS, references::VOTEQUORUM],
     bad: &[Example::new(
         "Three nodes that ignore quorum loss",
@@ -65,9 +63,11 @@ fn check(cx: &mut Context<'_>) {
         "quorum loss is ignored in a cluster of {members} nodes: a single isolated node can fence \
          the others"
     );
+    let (advice, change) = replace_ignore(cx.cluster);
+    let help = format!("{advice}: then only the majority continues");
     cx.report(
         Finding::for_option(&setting, message)
-            .help("remove `no-quorum-policy`: with the default, `stop`, the majority continues")
-            .change(Change::unset(ChangeTarget::ClusterOptions, setting.name)),
+            .help(help)
+            .change(change),
     );
 }

@@ -1,13 +1,11 @@
 //! `no-quorum-ignored-without-fencing`: neither quorum nor fencing protects the data
 
-use cib_model::change::{Change, ChangeTarget};
-
 use crate::context::Context;
 use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::no_quorum::{QuorumRisk, quorum_risk};
+use crate::shared::no_quorum::{QuorumRisk, quorum_risk, replace_ignore};
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-quorum-ignored-without-fencing",
@@ -56,17 +54,19 @@ fn check(cx: &mut Context<'_>) {
     };
     let message = "quorum loss is ignored and fencing is disabled: in a split, both partitions \
                    run all resources";
+    let (advice, change) = replace_ignore(cluster);
     let help = if cluster.is_before_corosync_2() {
-        "enable fencing with a device for every node"
+        "enable fencing with a device for every node".to_owned()
     } else {
-        "enable fencing with a device for every node, and remove `no-quorum-policy`; two nodes \
-         then need `two_node: 1` in corosync.conf"
+        format!(
+            "enable fencing with a device for every node, and {advice}; two nodes then need `two_node: 1` in corosync.conf"
+        )
     };
     let mut finding = Finding::for_option(&setting, message).help(help);
     // Two nodes need `two_node` first: without it, everything stops when a node fails.
     let is_larger = cluster.members().is_some_and(|members| members.len() > 2);
     if is_larger && !cluster.is_before_corosync_2() {
-        finding = finding.change(Change::unset(ChangeTarget::ClusterOptions, setting.name));
+        finding = finding.change(change);
     }
     if let Some(fencing) = cluster.option("fencing-enabled") {
         finding = finding.related(fencing.value.span(), "fencing is disabled");

@@ -9,6 +9,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
+use crate::shared::no_quorum::dlm;
 use crate::shared::single_node::has_one_vote;
 
 pub(crate) const RULE: Rule = Rule {
@@ -63,9 +64,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let mut primitives = cluster.primitives().iter();
-    let dlm = primitives.find(|primitive| primitive.is_agent("ocf", Some("pacemaker"), "controld"));
-    let Some(dlm) = dlm.filter(|_| cluster.knows_options() && !has_one_vote(cx)) else {
+    let Some(dlm) = dlm(cluster).filter(|_| cluster.knows_options() && !has_one_vote(cx)) else {
         return;
     };
     let own = dlm

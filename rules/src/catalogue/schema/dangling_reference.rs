@@ -2,7 +2,7 @@
 
 use cib_model::cib::{Attr, Resource};
 use cib_model::schema::{Owner, Problem};
-use cib_model::text::{quote_value, suggest};
+use cib_model::text::{quote_value, suggest_name};
 
 use crate::context::Context;
 use crate::references;
@@ -81,7 +81,7 @@ fn check(cx: &mut Context<'_>) {
             (_, "id-ref") => &[],
             _ => resources.as_slice(),
         };
-        let meant = suggestions.find(|| suggest(id, ids.iter().copied()));
+        let meant = suggestions.find(|| suggest_name(id, ids.iter().copied()));
         let help = match meant {
             Some(meant) => format!("did you mean {}?", quote_value(meant)),
             None => "correct the id, or remove the reference".to_owned(),

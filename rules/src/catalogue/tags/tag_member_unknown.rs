@@ -5,7 +5,7 @@ use std::cell::LazyCell;
 use cib_model::Cluster;
 use cib_model::cib::Attr;
 use cib_model::schema::Problem;
-use cib_model::text::{quote_value, suggest};
+use cib_model::text::{quote_value, suggest_name};
 use foldhash::{HashMap, HashSet};
 
 use crate::context::Context;
@@ -137,5 +137,5 @@ fn suggest_resource<'c>(cluster: &Cluster<'c>, name: &str) -> Option<&'c str> {
         .resources()
         .iter()
         .map(cib_model::cluster::ClusterResource::id);
-    suggest(name, resources)
+    suggest_name(name, resources)
 }
