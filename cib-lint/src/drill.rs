@@ -115,7 +115,7 @@ pub struct Service {
 pub struct PlayedEvent {
     /// The kind of event.
     pub event: EventKind,
-    /// The affected node or primitive. `None` for the cold start.
+    /// The affected node, hypervisor or primitive. `None` for the cold start.
     pub subject: Option<String>,
     /// The affected instance of a unique clone, or replica of a bundle.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -189,6 +189,20 @@ pub struct PlayedEvent {
     /// The remote node that must be fenced, because the failing primitive is its connection.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lost_remote: Option<String>,
+    /// The nodes that fail with the hypervisor.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub guests: Vec<Guest>,
+}
+
+/// A node that fails with its hypervisor.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Guest {
+    /// The name of the node.
+    pub node: String,
+    /// The reason why the node is not fenced.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub not_fenced: Option<NotFenced>,
 }
 
 /// The cluster's reaction to a resource failure.
@@ -212,7 +226,8 @@ pub enum Reaction {
 }
 
 /// The reason why a failed node is not fenced.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize)]
+#[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum NotFenced {
     /// Fencing is disabled: the cluster does not wait for it.
@@ -221,6 +236,8 @@ pub enum NotFenced {
     Impossible,
     /// The cluster manages no resource, as in maintenance mode, and delays fencing until it does.
     Unmanaged,
+    /// The remaining nodes have no quorum: they fence no node, and recover no resource.
+    NoQuorum,
 }
 
 /// The kind of a simulated event.
@@ -240,6 +257,8 @@ pub enum EventKind {
     NodeStandby,
     /// A resource fails, and cannot start on that node again.
     ResourceFails,
+    /// A hypervisor fails, and all its guests with it.
+    HypervisorFails,
 }
 
 /// An instance of a primitive, and where it runs.
@@ -334,22 +353,31 @@ impl DrillReport {
         let stopped = events.flat_map(move |event| {
             let stopped = event.assumed_outcome().placement.iter();
             let is_sure = |it| event.possible.iter().all(|end| end.placement.contains(it));
-            let has_replica = |stopped: &PlacedInstance| {
+            // Without quorum, a resource stays recorded on its lost node.
+            let is_lost = |node: &String| event.guests.iter().any(|guest| guest.node == *node);
+            let runs =
+                move |it: &PlacedInstance| it.node.as_ref().is_some_and(|node| !is_lost(node));
+            let has_replica = move |stopped: &PlacedInstance| {
                 let mut all = event.assumed_outcome().placement.iter();
-                all.any(|it| it.node.is_some() && it.member() == stopped.member())
+                all.any(|it| runs(it) && it.member() == stopped.member())
             };
-            stopped.filter(move |it| self.is_gap(it) && is_sure(*it) && !has_replica(it))
+            stopped.filter(move |it| {
+                !runs(it) && self.should_run(it) && is_sure(*it) && !has_replica(it)
+            })
         });
         stopped.map(PlacedInstance::member)
     }
 
     /// Returns whether an instance is stopped, and neither disabled nor a fence device.
     fn is_gap(&self, instance: &PlacedInstance) -> bool {
+        instance.node.is_none() && self.should_run(instance)
+    }
+
+    fn should_run(&self, instance: &PlacedInstance) -> bool {
         let name = instance.member();
         // The resources that Pacemaker creates for bundles and guest nodes belong to no service.
         let mut services = self.services.iter().filter(|it| !it.is_fence_device);
-        instance.node.is_none()
-            && !self.disabled.iter().any(|it| it == name)
+        !self.disabled.iter().any(|it| it == name)
             && services.any(|it| it.resources.iter().any(|it| it == name))
     }
 }

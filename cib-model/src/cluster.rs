@@ -86,10 +86,10 @@ pub use fencing::device::host_list::{
 pub use fencing::libvirt::daemons::UrisTo;
 pub use fencing::libvirt::domains::FencedDomain;
 pub use fencing::{
-    CappedDelay, Connection, Endpoint, FenceDevice, FencingStep, FencingVerdict, HypervisorUri,
-    NodeFencing, OnOwnTarget, Partition, Plug, RefusedAddress, RequestedAction, Split,
-    SplitOutcome, StepDevice, Target, TargetCondition, Targets, WATCHDOG, Weakness, base_delay,
-    base_delay_is_read, base_delay_may_be_map, delay_is_read, delay_uses_up_timeout,
+    CappedDelay, Connection, Endpoint, FenceDevice, FencingStep, FencingVerdict, Hypervisor,
+    HypervisorUri, NodeFencing, OnOwnTarget, Partition, Plug, RefusedAddress, RequestedAction,
+    Split, SplitOutcome, StepDevice, Target, TargetCondition, Targets, WATCHDOG, Weakness,
+    base_delay, base_delay_is_read, base_delay_may_be_map, delay_is_read, delay_uses_up_timeout,
 };
 use fencing::{DeviceIndex, Executors, Topology};
 pub use host::{ManagedStorage, Manager, VolumeAccess, VolumeGroup, volume_group_of};

@@ -38,6 +38,7 @@
 
 mod events;
 mod explain;
+mod hypervisors;
 mod model;
 mod on_fail;
 mod outcome;
@@ -52,6 +53,7 @@ mod what_if;
 
 use std::sync::OnceLock;
 
+pub use hypervisors::LostGuest;
 use model::Model;
 pub use outcome::{
     Alternative, Event, Instance, InstanceRole, NodeScore, NotKnown, Outcome, Placement,
@@ -61,7 +63,7 @@ pub use plan::{FencedNode, FencingReason, Plan, PlanAction};
 use state::ClusterState;
 use what_if::promotion_scores::AgentScoresCache;
 
-use crate::cluster::Cluster;
+use crate::cluster::{Cluster, Hypervisor};
 use crate::value::DateTime;
 
 /// A failure simulator for one cluster.
@@ -74,6 +76,7 @@ pub struct Drill<'v, 'c> {
     model: Result<Model<'v>, NotKnown<'v>>,
     initial_state: OnceLock<Result<ClusterState, NotKnown<'v>>>,
     agent_scores_cache: AgentScoresCache,
+    hypervisors: OnceLock<Vec<Hypervisor<'v>>>,
 }
 
 /// The current time and time zone of the nodes, for evaluating date rules.
@@ -106,6 +109,7 @@ impl<'v, 'c> Drill<'v, 'c> {
             ),
             model,
             initial_state: OnceLock::new(),
+            hypervisors: OnceLock::new(),
         }
     }
 }

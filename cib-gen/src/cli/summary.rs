@@ -38,7 +38,8 @@ pub(super) fn summary_lines(generated: &Generated, context: &ClusterContext<'_>)
                 .and_then(describe_survivor)
                 .map(|text| ("split", text)),
         );
-        lines.extend(shared_host_risk(&report).map(|text| ("risk", text)));
+        let risk = shared_host_risk(&report).or_else(|| own_host_risk(&report));
+        lines.extend(risk.map(|text| ("risk", text)));
     }
     lines.push(("next", next_step(plan)));
     lines
@@ -151,6 +152,19 @@ fn shared_host_risk(report: &FencingReport) -> Option<String> {
     let host = shared.endpoint.as_ref()?.host.as_ref()?;
     Some(format!(
         "all fencing depends on `{host}`: if it cannot be reached, no node can be fenced"
+    ))
+}
+
+fn own_host_risk(report: &FencingReport) -> Option<String> {
+    let mut nodes = report.nodes.iter();
+    let node = nodes.find(|node| {
+        node.weaknesses
+            .iter()
+            .any(|it| it.kind == "only-own-hypervisor")
+    })?;
+    Some(format!(
+        "`{}` cannot be fenced if its hypervisor fails: give each hypervisor a `second-level`",
+        node.name
     ))
 }
 

@@ -180,9 +180,10 @@ fn guests_share_second_level_with_any_agent() {
             };
             let second = "second-level = { agent = \"fence_ipmilan\", parameters = { ip = \"bmc\", username = \"u\", password_script = \"/p\" } }";
             let text = format!(
-                "agent = \"{agent}\"\nlayout = \"{layout}\"\n{}{second}\n{}",
+                "agent = \"{agent}\"\nlayout = \"{layout}\"\n{}{second}\n{}{}\n",
                 host("h1", "[\"a\", \"b\"]"),
                 host("h2", "[\"c\"]"),
+                second.replace("bmc", "bmc2"),
             );
             let text = text
                 .replace("@h1 }", &format!("{} }}", key("h1")))

@@ -60,10 +60,13 @@ pub(super) enum Kind {
     Unmanaged,
     NoRetry,
     Unfenceable,
+    NoQuorum,
     AwaitsConfirmation,
     FencingDisabled,
     FencingDelayed,
     Fences,
+    /// A guest is fenced without its hypervisor.
+    Fenced,
     Standby,
     NeverSettles,
 
@@ -101,7 +104,8 @@ impl Kind {
 
     pub(super) fn severity(self) -> Severity {
         match self {
-            Self::Nowhere
+            Self::NoQuorum
+            | Self::Nowhere
             | Self::StillNowhere
             | Self::StopsEverywhere
             | Self::StaysDown
@@ -169,6 +173,10 @@ impl Kind {
             Self::Unmanaged => "NOT RESTARTED: `is-managed` is `false`".to_owned(),
             Self::NoRetry => "Pacemaker does not try a restart first".to_owned(),
             Self::Unfenceable => format!("{node} CANNOT BE FENCED"),
+            Self::NoQuorum => {
+                "QUORUM IS LOST: no node is fenced, and nothing fails over".to_owned()
+            }
+            Self::Fenced => format!("{node} is fenced without its hypervisor"),
             Self::AwaitsConfirmation => "Pacemaker waits until you confirm it is off".to_owned(),
             Self::FencingDisabled => format!("{node} is NOT FENCED: fencing is disabled"),
             Self::FencingDelayed => format!("{node} is NOT FENCED: no resource is managed"),

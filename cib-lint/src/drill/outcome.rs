@@ -63,6 +63,8 @@ impl<'r> Outcome<'r> {
                 outcome.possible.push(Possibility { condition, effects });
             }
         }
+        // Without quorum, a stopped device is not used for fencing either.
+        common.retain(|it| it.kind != Kind::DeviceStops || !outcome.has(Kind::NoQuorum));
         outcome.certain.extend(common);
         outcome
     }
@@ -122,15 +124,13 @@ fn reactions<'r>(event: &'r PlayedEvent, node: Place<'r>) -> Vec<Effect<'r>> {
         kinds.push(Kind::NoRetry);
     }
     kinds.extend(event.never_settles.then_some(Kind::NeverSettles));
-    let mut devices = &[][..];
-    match event.not_fenced {
-        Some(NotFenced::Disabled) => kinds.push(Kind::FencingDisabled),
-        Some(NotFenced::Impossible) => kinds.extend([Kind::Unfenceable, Kind::AwaitsConfirmation]),
-        Some(NotFenced::Unmanaged) => kinds.push(Kind::FencingDelayed),
-        None => devices = &event.fenced_by,
-    }
+    kinds.extend(fencing_problems(event.not_fenced));
+    let devices = event
+        .fenced_by
+        .iter()
+        .filter(|_| event.not_fenced.is_none());
     let kinds = kinds.into_iter().map(|kind| (kind, ""));
-    let fencing = devices.iter().map(|device| (Kind::Fences, &**device));
+    let fencing = devices.map(|device| (Kind::Fences, &**device));
     let effects = kinds.chain(fencing).map(|(kind, resource)| Effect {
         kind,
         // The reactions before this one concern the resource, whichever node runs it.
@@ -141,7 +141,37 @@ fn reactions<'r>(event: &'r PlayedEvent, node: Place<'r>) -> Vec<Effect<'r>> {
         },
         resource,
     });
-    effects.collect()
+    effects.chain(guest_reactions(event)).collect()
+}
+
+fn fencing_problems(reason: Option<NotFenced>) -> &'static [Kind] {
+    match reason {
+        Some(NotFenced::Disabled) => &[Kind::FencingDisabled],
+        Some(NotFenced::Impossible) => &[Kind::Unfenceable, Kind::AwaitsConfirmation],
+        Some(NotFenced::Unmanaged) => &[Kind::FencingDelayed],
+        Some(NotFenced::NoQuorum) => &[Kind::NoQuorum],
+        None => &[],
+    }
+}
+
+/// Returns how the cluster fences the guests of a failed hypervisor, in display order.
+fn guest_reactions(event: &PlayedEvent) -> Vec<Effect<'_>> {
+    let effects = event.guests.iter().flat_map(|guest| {
+        let fenced = guest.not_fenced.is_none().then_some(&Kind::Fenced);
+        let kinds = fencing_problems(guest.not_fenced).iter().chain(fenced);
+        kinds.map(|&kind| Effect {
+            kind,
+            place: match kind {
+                Kind::AwaitsConfirmation | Kind::NoQuorum => Place::Unnamed,
+                _ => Place::Node(&guest.node),
+            },
+            resource: "",
+        })
+    });
+    let mut effects: Vec<_> = effects.collect();
+    effects.sort_by_key(|effect| effect.kind);
+    effects.dedup();
+    effects
 }
 
 impl PlayedEvent {

@@ -9,7 +9,8 @@ use super::{DrillReport, EventKind, Service, UnknownEvent};
 use crate::text::phrases::short_list;
 
 /// Words that may precede a name.
-const NAME_PREFIXES: [&str; 8] = [
+const NAME_PREFIXES: [&str; 9] = [
+    "hypervisor",
     "node",
     "resource",
     "primitive",
@@ -137,6 +138,9 @@ fn resolve_single<'v>(
     let words: Vec<String> = words
         .map(|word| report.canonical_node_name(word.trim_matches(marks).to_owned()))
         .collect();
+    if let Some(event) = hypervisor_event(report, events, &words) {
+        return Ok(vec![event]);
+    }
     let Some(query) = Query::new(report, &words) else {
         return resolve_without_name(report, events, text, &words);
     };
@@ -155,6 +159,24 @@ fn resolve_single<'v>(
         return Err(report.unknown_words(text));
     }
     resolve_failure(report, events, &query)
+}
+
+/// Resolves `hypervisor kvm1 fails`, or `kvm1 fails` if no service has that name.
+fn hypervisor_event<'v>(
+    report: &DrillReport,
+    events: &[Event<'v>],
+    words: &[String],
+) -> Option<Event<'v>> {
+    let (name, rest) = match words {
+        [first, name, rest @ ..] if ["hypervisor", "host"].contains(&&**first) => (name, rest),
+        [name, rest @ ..] if report.service(name).is_none() => (name, rest),
+        _ => return None,
+    };
+    let fails = rest
+        .iter()
+        .all(|word| event_kind(word) == Some(EventKind::NodeFails));
+    let is_named = |event: &&Event<'_>| matches!(event, Event::HypervisorFails(host) if host.eq_ignore_ascii_case(name));
+    events.iter().find(is_named).filter(|_| fails).cloned()
 }
 
 /// Resolves a query that names no node or resource: either the cold start, or an error.

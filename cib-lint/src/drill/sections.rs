@@ -243,8 +243,15 @@ fn notes(report: &DrillReport, rows: &[EventRow<'_>]) -> Vec<String> {
     let has_event = |kind| rows.iter().any(|it| it.kind == kind);
     let has_replicas = report.running.iter().any(|it| it.role == Role::Promoted);
     let assumptions = [
-        (has_event(EventKind::NodeFails), "the cluster keeps quorum"),
-        (has(Kind::Fences), "fencing succeeds"),
+        (
+            has_event(EventKind::NodeFails),
+            if has(Kind::NoQuorum) {
+                "the cluster keeps quorum in the other events"
+            } else {
+                "the cluster keeps quorum"
+            },
+        ),
+        (has(Kind::Fences) || has(Kind::Fenced), "fencing succeeds"),
         (has_replicas && !rows.is_empty(), "replicas are in sync"),
         (has_event(EventKind::ResourceFails), FAILED_FOR_GOOD),
     ];

@@ -83,6 +83,7 @@ fn report(nodes: &str, services: &str, running: &str, events: &[(&str, &str)]) -
         fenced_by: Vec::new(),
         not_fenced: None,
         lost_remote: None,
+        guests: Vec::new(),
     };
     let played = events.iter().map(|(event, after)| {
         let mut words = event.split_whitespace();

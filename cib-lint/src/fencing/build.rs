@@ -1,6 +1,7 @@
 //! Builds the fencing report from a `Cluster`.
 
 mod findings;
+mod hypervisors;
 mod redact;
 mod truncate;
 
@@ -9,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use cib_model::Cluster;
 use cib_model::cluster::{
     ClusterNode, Connection, FenceDevice, FencingStep, FencingVerdict, NoQuorumPolicy, NodeFencing,
-    NodeKind, SplitOutcome, StepDevice, TargetCondition, Targets,
+    NodeKind, SplitOutcome, StepDevice, TargetCondition, Targets, Weakness as ModelWeakness,
 };
 use cib_model::corosync::EvenSplit;
 use cib_model::facts::Through;
@@ -46,9 +47,10 @@ impl FencingReport {
         let name = cluster.option("cluster-name");
         let name = name.filter(|name| !name.conditional && !name.is_hidden());
         let findings = findings::by_device(cluster, companions);
+        let hypervisors = hypervisors::weaknesses_by_node(cluster);
         let fenced = |node, lists| {
             let fencing = cluster.fencing_with(node, companions);
-            fenced_node(&fencing, cluster, &findings, lists)
+            fenced_node(&fencing, cluster, (&findings, &hypervisors), lists)
         };
         let nodes = cluster.nodes()?.iter();
         let mut nodes: Vec<FencedNode> = nodes.map(|node| fenced(node, lists)).collect();
@@ -76,7 +78,7 @@ impl FencingReport {
 fn fenced_node<'c>(
     fencing: &NodeFencing<'_, 'c>,
     cluster: &Cluster<'c>,
-    findings: &BTreeMap<String, Vec<String>>,
+    (findings, hypervisors): (&BTreeMap<String, Vec<String>>, &BTreeMap<String, Weakness>),
     lists: ListDetail,
 ) -> FencedNode {
     let node = &fencing.node;
@@ -86,6 +88,10 @@ fn fenced_node<'c>(
         .into_iter()
         .filter_map(|id| findings.get(id))
         .flatten();
+    // The weakness that all fencing depends on one host says the same.
+    let is_shared = |it: &ModelWeakness<'_, '_>| matches!(it, ModelWeakness::SharedEndpoint(_));
+    let hypervisor = hypervisors.get(&*node.name);
+    let hypervisor = hypervisor.filter(|_| !fencing.weaknesses.iter().any(is_shared));
     FencedNode {
         name: node.name.to_string(),
         kind: match node.kind {
@@ -112,6 +118,7 @@ fn fenced_node<'c>(
             .weaknesses
             .iter()
             .map(|it| weakness(it, &fencing.steps))
+            .chain(hypervisor.cloned())
             .chain(cluster.fencing_condition(fencing).map(condition))
             .chain(findings.map(|text| Weakness::new(FINDING, text.clone())))
             .collect(),
@@ -244,12 +251,7 @@ fn redacted_endpoint(endpoint: &cib_model::cluster::Endpoint<'_>) -> Endpoint {
     }
 }
 
-fn weakness(
-    weakness: &cib_model::cluster::Weakness<'_, '_>,
-    steps: &[FencingStep<'_, '_>],
-) -> Weakness {
-    use cib_model::cluster::Weakness as ModelWeakness;
-
+fn weakness(weakness: &ModelWeakness<'_, '_>, steps: &[FencingStep<'_, '_>]) -> Weakness {
     let agent = |device: &FenceDevice<'_>| (device.id().to_owned(), device.agent().to_owned());
     match weakness {
         ModelWeakness::FencesNothing(device) => {

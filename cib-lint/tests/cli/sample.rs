@@ -9,10 +9,10 @@ use rawzip::{CompressionMethod, ZipArchiveWriter};
 pub(crate) fn healthy() -> String {
     let device = |number: u8, delay: &str| {
         format!(
-            r#"      <primitive id="fence{number}" class="stonith" type="external/libvirt">
+            r#"      <primitive id="fence{number}" class="stonith" type="fence_xvm">
         <instance_attributes id="p{number}">
-          <nvpair id="h{number}" name="hostlist" value="alpha{number}"/>
-          <nvpair id="u{number}" name="hypervisor_uri" value="qemu+ssh://host{number}/system"/>{delay}
+          <nvpair id="h{number}" name="pcmk_host_list" value="alpha{number}"/>
+          <nvpair id="u{number}" name="key_file" value="/etc/cluster/host{number}.key"/>{delay}
         </instance_attributes>
         <operations><op id="m{number}" name="monitor" interval="60s" timeout="60s"/></operations>
       </primitive>

@@ -30,6 +30,7 @@ pub(crate) use index::DeviceIndex;
 pub use split::{Partition, Split, SplitOutcome};
 pub(crate) use topology::Topology;
 pub use weakness::Weakness;
+pub use weakness::hypervisor::Hypervisor;
 
 use super::resources::ResolvedPrimitive;
 use super::{Cluster, ClusterNode};

@@ -157,7 +157,7 @@ impl<'v> Side<'_, 'v, '_> {
                     resource: self.new_id(resource).to_owned(),
                     node: self.drill.is_cloned(resource).then(|| node.to_owned()),
                 },
-                Event::Now | Event::NodeStandby(_) => return None,
+                Event::Now | Event::NodeStandby(_) | Event::HypervisorFails(_) => return None,
             };
             Some((scenario, event))
         });

@@ -11,8 +11,8 @@ use super::transition::{SettleError, Settled, settle};
 use super::what_if::promotion_scores::AgentScores;
 
 impl<'v> Drill<'v, '_> {
-    /// Returns all events in report order: `Start`, then the events of each node, then a failure of each running
-    /// instance. Returns only `Start` if the initial state cannot be predicted.
+    /// Returns all events in report order: `Start`, the events of each node, a failure of each hypervisor, then a
+    /// failure of each running instance. Returns only `Start` if the initial state cannot be predicted.
     pub fn events(&self) -> Vec<Event<'v>> {
         let mut events = vec![Event::Start];
         let (Ok(model), Ok(initial_state)) = (&self.model, self.initial_state()) else {
@@ -25,6 +25,7 @@ impl<'v> Drill<'v, '_> {
                 Event::NodeStandby(node.name),
             ]);
         }
+        events.extend(self.hypervisor_events(model));
         let running = placement(model, initial_state).instances.into_iter();
         let running = running.filter(|it| !model.instances_of(it.resource).is_empty());
         events.extend(running.filter_map(|it| {
@@ -147,29 +148,14 @@ impl<'v> Drill<'v, '_> {
             );
         }
         let mut state = with_agent_scores(self.initial_state().clone()?);
-        let node_index = |name: &str| {
-            model
-                .node_index(name)
-                .ok_or_else(|| not_known(format!("there is no node `{name}`")))
-        };
+        let node_index = |name| node_index(model, name);
         match event {
             Event::Start | Event::Now => {}
-            Event::NodeFails(name) | Event::NodeReturns(name)
-                if model.dc == Some(node_index(name)?) =>
-            {
-                return Err(not_known("a rule asks which node leads the cluster"));
-            }
-            Event::NodeFails(name) | Event::NodeReturns(name)
-                if model.nodes[node_index(name)?].connection.is_some() =>
-            {
-                return Err(not_known(format!(
-                    "`{name}` is not a cluster node; let its connection resource fail instead"
-                )));
-            }
-            Event::NodeFails(name) => state.fail_node(model, node_index(name)?),
+            Event::NodeFails(name) => state.fail_node(model, failing_node(model, name)?),
+            Event::HypervisorFails(host) => self.fail_hypervisor(model, &mut state, host)?,
             Event::NodeStandby(name) => state.nodes[node_index(name)?] = NodeState::Standby,
             Event::NodeReturns(name) => {
-                let node = node_index(name)?;
+                let node = failing_node(model, name)?;
                 state.fail_node(model, node);
                 state = settle_or_explain(model, &state, &TracedResources::default())?.state;
                 state.nodes[node] = model.nodes[node].online_state();
@@ -265,7 +251,26 @@ pub(super) fn fenced_remote(model: &Model<'_>, unit: &Unit<'_>) -> Option<usize>
         .filter(|_| model.fencing_enabled && unit.is_managed && unit.container.is_none())
 }
 
-fn not_known<'v>(reason: impl Into<String>) -> NotKnown<'v> {
+fn node_index<'v>(model: &Model<'v>, name: &str) -> Result<usize, NotKnown<'v>> {
+    let index = model.node_index(name);
+    index.ok_or_else(|| not_known(format!("there is no node `{name}`")))
+}
+
+/// Returns the index of a node, if the drill can simulate its failure.
+pub(super) fn failing_node<'v>(model: &Model<'v>, name: &str) -> Result<usize, NotKnown<'v>> {
+    let node = node_index(model, name)?;
+    if model.dc == Some(node) {
+        Err(not_known("a rule asks which node leads the cluster"))
+    } else if model.nodes[node].connection.is_some() {
+        Err(not_known(format!(
+            "`{name}` is not a cluster node; let its connection resource fail instead"
+        )))
+    } else {
+        Ok(node)
+    }
+}
+
+pub(super) fn not_known<'v>(reason: impl Into<String>) -> NotKnown<'v> {
     NotKnown {
         reason: reason.into(),
         span: None,

@@ -28,6 +28,8 @@ pub enum Event<'v> {
         /// The node on which the resource fails.
         node: &'v str,
     },
+    /// A [hypervisor](crate::Cluster::hypervisors) fails, and all its guests with it.
+    HypervisorFails(&'v str),
 }
 
 /// The result of simulating an event.

@@ -9,6 +9,7 @@
 mod agent_scores;
 mod agents;
 pub(crate) mod clusters;
+mod hypervisors;
 pub(crate) mod prepared;
 mod releases;
 mod scores;

@@ -9,7 +9,7 @@ use foldhash::HashMap;
 
 use super::Redactor;
 use crate::drill::{
-    EventKind, NotFenced, PlacedInstance, PlayedEvent, Reaction, RestartedInstance, Role,
+    EventKind, Guest, NotFenced, PlacedInstance, PlayedEvent, Reaction, RestartedInstance, Role,
 };
 
 /// Simulates events on one cluster, with a cache that is shared between them.
@@ -117,6 +117,21 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
             .to_fence
             .and_then(|it| not_fenced(self.cluster, self.drill, it));
         played.fenced_by = self.redactor.names(&outcome.fenced_by);
+        if let Event::HypervisorFails(host) = event {
+            let guests = self.drill.lost_guests(host).into_iter().map(|guest| {
+                let not_fenced = not_fenced(self.cluster, self.drill, guest.node);
+                let not_fenced =
+                    not_fenced.or(guest.needs_hypervisor.then_some(NotFenced::Impossible));
+                Guest {
+                    node: self.redactor.name(guest.node),
+                    not_fenced: guest
+                        .loses_quorum
+                        .then_some(NotFenced::NoQuorum)
+                        .or(not_fenced),
+                }
+            });
+            played.guests = guests.collect();
+        }
         played
     }
 
@@ -178,6 +193,7 @@ pub(in crate::drill) fn new_event(event: &Event<'_>, redactor: &Redactor<'_>) ->
             *instance,
             Some(*node),
         ),
+        Event::HypervisorFails(host) => (EventKind::HypervisorFails, Some(*host), None, None),
         Event::Now => (EventKind::Now, None, None, None),
         _ => (EventKind::Start, None, None, None),
     };
@@ -208,6 +224,7 @@ pub(in crate::drill) fn new_event(event: &Event<'_>, redactor: &Redactor<'_>) ->
         is_at_once: false,
         not_fenced: None,
         lost_remote: None,
+        guests: Vec::new(),
     }
 }
 

@@ -51,7 +51,7 @@ pub(super) fn informative(report: &DrillReport) -> Vec<&PlayedEvent> {
     }
     let events = report.events.iter().filter(|event| match event.event {
         EventKind::Start | EventKind::Now => false,
-        EventKind::NodeFails | EventKind::NodeReturns => true,
+        EventKind::NodeFails | EventKind::NodeReturns | EventKind::HypervisorFails => true,
         EventKind::NodeStandby => !equals_node_failure(report, event),
         // The resources that Pacemaker creates for bundles and guest nodes belong to no service.
         EventKind::ResourceFails => {
@@ -146,6 +146,9 @@ fn failing_names<'r>(report: &'r DrillReport, events: &[&'r PlayedEvent]) -> Vec
 
 /// Returns a label such as "any node returns" or "db or vip fails on web1".
 fn label(report: &DrillReport, kind: EventKind, subjects: &[&str], nodes: &[&str]) -> String {
+    if kind == EventKind::HypervisorFails {
+        return format!("hypervisor {} fails", join_with_or(nodes));
+    }
     // Only cluster nodes have events of their own.
     let all = match kind {
         EventKind::ResourceFails => report.all_nodes().count(),

@@ -61,6 +61,7 @@ fn summarize(rows: &[&EventRow<'_>]) -> Row {
         EventKind::ResourceFails => ("resource failure", "failing"),
         EventKind::NodeReturns => ("node return", "nodes"),
         EventKind::NodeStandby => ("standby event", "nodes"),
+        EventKind::HypervisorFails => ("hypervisor failure", "hosts"),
         _ => ("node failure", "nodes"),
     };
     if rows[0].severity != Severity::Handled {

@@ -181,7 +181,7 @@ impl<'c> Cluster<'c> {
         required_bmc(&steps).filter(|_| verdict() == FencingVerdict::Covered)
     }
 
-    fn verdict(
+    pub(super) fn verdict(
         &self,
         steps: Option<&[FencingStep<'_, 'c>]>,
         node: &ClusterNode<'c>,

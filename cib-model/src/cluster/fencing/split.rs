@@ -82,18 +82,9 @@ impl<'c> Cluster<'c> {
         other: &[&'v ClusterNode<'c>],
         total: usize,
     ) -> Partition<'v, 'c> {
-        let has_quorum = match (own.len() * 2).cmp(&total) {
-            std::cmp::Ordering::Less => Some(false),
-            std::cmp::Ordering::Equal => None,
-            std::cmp::Ordering::Greater => Some(true),
-        };
-        let ignores = self
-            .no_quorum_policy()
-            .is_some_and(|(policy, _)| policy == NoQuorumPolicy::Ignore);
-        let may_fence = match has_quorum {
-            _ if self.fencing_enabled() == Some(false) => Some(false),
-            _ if ignores || total == 2 => Some(true),
-            known => known,
+        let may_fence = match self.fencing_enabled() {
+            Some(false) => Some(false),
+            _ => self.may_act(own.len(), total),
         };
         let member_subset = self.member_subset(own);
         let shots = other
@@ -102,7 +93,7 @@ impl<'c> Cluster<'c> {
         let shots: Vec<_> = shots.collect();
         Partition {
             nodes: own.to_vec(),
-            has_quorum,
+            has_quorum: is_majority(own.len(), total),
             may_fence,
             can_fence_other: all(shots.iter().map(|(can, _)| *can)),
             delay: shots.iter().try_fold(
@@ -112,6 +103,18 @@ impl<'c> Cluster<'c> {
                     Some((least.max(own_least), most.max(own_most)))
                 },
             ),
+        }
+    }
+
+    /// Returns whether a partition of `size` nodes has quorum or needs none. Two nodes are assumed to use `two_node`.
+    pub(super) fn may_act(&self, size: usize, total: usize) -> Option<bool> {
+        let ignores = self
+            .no_quorum_policy()
+            .is_some_and(|(policy, _)| policy == NoQuorumPolicy::Ignore);
+        if ignores || total == 2 {
+            Some(true)
+        } else {
+            is_majority(size, total)
         }
     }
 
@@ -176,4 +179,9 @@ impl<'c> Cluster<'c> {
             _ => SplitOutcome::Undecided,
         }
     }
+}
+
+/// Returns whether `size` is more than half of `total`, or `None` if it is exactly half.
+fn is_majority(size: usize, total: usize) -> Option<bool> {
+    (size * 2 != total).then_some(size * 2 > total)
 }

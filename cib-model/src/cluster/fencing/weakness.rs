@@ -1,6 +1,7 @@
 //! Finds weaknesses that could make fencing fail although it appears to work.
 
 mod bmc;
+pub(super) mod hypervisor;
 
 use super::attempt::{FencingStep, StepDevice};
 use super::{Endpoint, FenceDevice};

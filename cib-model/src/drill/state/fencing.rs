@@ -113,7 +113,7 @@ impl ClusterState {
     }
 
     /// Cancels the fencing that the cluster cannot or does not perform, and blocks the resources on those nodes.
-    pub(super) fn block_unfenceable(&mut self, model: &Model<'_>) {
+    pub(in crate::drill) fn block_unfenceable(&mut self, model: &Model<'_>) {
         let manages_any = model.top.iter().any(|top| {
             let unit = &model.units[*top];
             let is_collective = unit.is_managed && !model.children(*top).is_empty();

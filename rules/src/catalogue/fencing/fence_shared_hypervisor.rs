@@ -1,13 +1,18 @@
-//! `fence-shared-hypervisor`: all fence devices depend on the same host
+//! `fence-shared-hypervisor`: a node can be fenced only through the hypervisor that runs it
 
-use cib_model::libvirt::is_loopback;
+use cib_model::Cluster;
+use cib_model::cluster::{Hypervisor, NoQuorumPolicy};
+use cib_model::corosync::EvenSplit;
 use cib_model::text::quote_value;
+use foldhash::HashSet;
 
 use crate::context::Context;
 use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
+use crate::shared::corosync::corosync_confs;
+use crate::shared::single_node::has_one_vote;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-shared-hypervisor",
@@ -15,46 +20,54 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Info,
     since: "0.1.0",
-    summary: "All fence devices depend on the same host",
-    why: "When this host or its libvirt fails, no node can be fenced. If all nodes run on it, they also fail \
-          together with it. This is good enough for a test, but not for production.",
-    remedy: "Distribute the nodes over several hosts, and add a second fencing level that works without them: \
-          SBD, or the hosts' own management boards.",
+    summary: "A node can be fenced only through the hypervisor that runs it",
+    why: "When a hypervisor fails, its nodes are lost, and their fence devices get no answer. Pacemaker cannot \
+          confirm that the nodes are off, so it does not recover their resources. This is a warning if the \
+          other nodes keep quorum and could take over. Otherwise it is advice: the cluster stops anyway.",
+    remedy: "Add a second fencing level that works without the hypervisor: its management board or power outlet, \
+          or SBD. Distribute the nodes so that no hypervisor has half of them or more, or add a quorum device.",
     references: &[references::FENCING],
     bad: &[Example::new(
-        "Two nodes on one host",
-        r#"<resources>
-  <primitive id="fence-node1" class="stonith" type="fence_virsh">
-    <instance_attributes id="fence-node1-params">
-      <nvpair id="fence-node1-ip" name="ip" value="«host1»"/>
-      <nvpair id="fence-node1-pcmk_host_list" name="pcmk_host_list" value="node1"/>
-    </instance_attributes>
-  </primitive>
-  <primitive id="fence-node2" class="stonith" type="fence_virsh">
-    <instance_attributes id="fence-node2-params">
-      <nvpair id="fence-node2-ip" name="ip" value="host1"/>
-      <nvpair id="fence-node2-pcmk_host_list" name="pcmk_host_list" value="node2"/>
-    </instance_attributes>
-  </primitive>
-</resources>
+        "One node on each hypervisor, and no second level",
+        r#"<configuration>
+  <crm_config/>
+  <nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes>
+  <resources>
+    <primitive id="fence-node1" class="stonith" type="external/libvirt">
+      <instance_attributes id="fence-node1-params">
+        <nvpair id="fence-node1-hostlist" name="hostlist" value="node1"/>
+        <nvpair id="fence-node1-uri" name="hypervisor_uri" value="qemu+ssh://«host1»/system"/>
+      </instance_attributes>
+    </primitive>
+    <primitive id="fence-node2" class="stonith" type="external/libvirt">
+      <instance_attributes id="fence-node2-params">
+        <nvpair id="fence-node2-hostlist" name="hostlist" value="node2"/>
+        <nvpair id="fence-node2-uri" name="hypervisor_uri" value="qemu+ssh://host2/system"/>
+      </instance_attributes>
+    </primitive>
+  </resources>
+</configuration>
 "#,
     )],
     good: &[Example::new(
-        "Two nodes on two hosts",
-        r#"<resources>
-  <primitive id="fence-node1" class="stonith" type="fence_virsh">
-    <instance_attributes id="fence-node1-params">
-      <nvpair id="fence-node1-ip" name="ip" value="host1"/>
-      <nvpair id="fence-node1-pcmk_host_list" name="pcmk_host_list" value="node1"/>
-    </instance_attributes>
-  </primitive>
-  <primitive id="fence-node2" class="stonith" type="fence_virsh">
-    <instance_attributes id="fence-node2-params">
-      <nvpair id="fence-node2-ip" name="ip" value="host2"/>
-      <nvpair id="fence-node2-pcmk_host_list" name="pcmk_host_list" value="node2"/>
-    </instance_attributes>
-  </primitive>
-</resources>
+        "SBD is the second level",
+        r#"<configuration>
+  <crm_config/>
+  <nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes>
+  <resources>
+    <primitive id="libvirt" class="stonith" type="external/libvirt">
+      <instance_attributes id="libvirt-params">
+        <nvpair id="libvirt-hostlist" name="hostlist" value="node1,node2"/>
+        <nvpair id="libvirt-uri" name="hypervisor_uri" value="qemu+ssh://host1/system"/>
+      </instance_attributes>
+    </primitive>
+    <primitive id="sbd" class="stonith" type="external/sbd"/>
+  </resources>
+  <fencing-topology>
+    <fencing-level id="first" target-pattern="node.*" index="1" devices="libvirt"/>
+    <fencing-level id="second" target-pattern="node.*" index="2" devices="sbd"/>
+  </fencing-topology>
+</configuration>
 "#,
     )],
     check,
@@ -62,41 +75,93 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let devices = cluster.fence_devices().iter();
-    let devices: Vec<_> = devices
-        .filter(|device| !cluster.is_outside_topology(device))
-        .collect();
-    let several = match cluster.members() {
-        Some(members) => members.len() > 1,
-        None => devices.len() > 1,
-    };
-    if !devices
+    let mut hosts = cluster.hypervisors();
+    let all_guests: HashSet<_> = hosts
         .iter()
-        .all(|device| device.known.is_some_and(|agent| agent.libvirt))
+        .flat_map(|it| &it.guests)
+        .map(|it| it.name.clone())
+        .collect();
+    hosts.retain(|host| !host.dependents.is_empty());
+    let dependents: usize = hosts.iter().map(|host| host.dependents.len()).sum();
+    let is_alone = has_one_vote(cx) || cluster.nodes().is_none() && dependents < 2;
+    if hosts.is_empty()
+        || is_alone
+        || cx.malformed_lists().next().is_some()
+        || cx.has_unfenceable_node()
     {
         return;
     }
-    let Some(endpoints) = devices
+    // A node whose host is not known may fail too, and take quorum with it.
+    let mut members = cluster.members().unwrap_or_default().into_iter();
+    let knows_hosts =
+        members.all(|it| all_guests.contains(&it.name) || is_outside_libvirt(cluster, &it.name));
+    let blocking = hosts
         .iter()
-        .map(|device| cluster.endpoint(device))
-        .collect::<Option<Vec<_>>>()
-    else {
-        return;
-    };
-    let Some((first, others)) = endpoints.split_first().filter(|_| several) else {
-        return;
-    };
-    if others.iter().any(|other| other.host != first.host) || is_loopback(&first.host) {
-        return;
-    }
-    let message = format!(
-        "all fence devices depend on the host {}: if it fails, no node can be fenced",
-        quote_value(&first.host)
-    );
-    let mut finding = Finding::new(Subject::new("cluster", ""), first.span(), message)
-        .help("distribute the nodes over several hosts, or add a second fencing level that works without this host");
-    for other in others.iter().take(3) {
-        finding = finding.related(other.span(), "the same host");
-    }
+        .position(|host| knows_hosts && blocks_failover(cx, host));
+    let host = hosts.remove(blocking.unwrap_or(0));
+    let mut finding = finding(cluster, &host, &hosts);
+    finding.severity = blocking.map(|_| Severity::Warning);
     cx.report(finding);
+}
+
+/// Creates one finding for all hosts that nodes depend on.
+fn finding(cluster: &Cluster<'_>, host: &Hypervisor<'_>, others: &[Hypervisor<'_>]) -> Finding {
+    let name = quote_value(host.host);
+    let has_all = cluster
+        .nodes()
+        .is_none_or(|nodes| nodes.len() == host.guests.len());
+    let (message, advice) = if others.is_empty()
+        && has_all
+        && host.dependents.len() == host.guests.len()
+    {
+        let message = format!(
+            "all fence devices depend on the host {name}: if it fails, no node can be fenced"
+        );
+        (message, "distribute the nodes over several hosts, and add")
+    } else {
+        let node = host
+            .unfenceable_guests()
+            .next()
+            .unwrap_or(&host.dependents[0]);
+        let message = format!(
+            "the node {} cannot be fenced if its hypervisor {name} fails: its resources are then not recovered",
+            quote_value(&node.name)
+        );
+        (message, "add")
+    };
+    let mut finding = Finding::new(Subject::new("cluster", ""), host.span, message).help(format!(
+        "{advice} a second fencing level that works without the hypervisor: its management board or power outlet, or SBD"
+    ));
+    for other in others.iter().take(3) {
+        let node = quote_value(&other.dependents[0].name);
+        finding = finding.related(other.span, format!("also needed to fence {node}"));
+    }
+    finding
+}
+
+/// Returns whether a node has fence devices, and none of them uses libvirt.
+fn is_outside_libvirt(cluster: &Cluster<'_>, node: &str) -> bool {
+    let devices = cluster.devices_for(node).unwrap_or_default();
+    let mut agents = devices.iter().filter_map(|device| device.known);
+    !devices.is_empty() && !agents.any(|agent| agent.libvirt)
+}
+
+/// Returns whether the failure of a host leaves the other nodes with quorum, but unable to fence a guest.
+fn blocks_failover(cx: &Context<'_>, host: &Hypervisor<'_>) -> bool {
+    let cluster = cx.cluster;
+    let split = corosync_confs(cx)
+        .iter()
+        .find_map(|conf| conf.it.even_split());
+    let ignores = cluster
+        .no_quorum_policy()
+        .is_some_and(|(policy, _)| policy == NoQuorumPolicy::Ignore);
+    let has_quorum = match (cluster.has_quorum_without(host), split) {
+        // Two nodes lack the `two_node` that the model assumes.
+        (Some(true), Some(EvenSplit::Neither)) if cluster.two_members().is_some() => ignores,
+        (Some(has_quorum), _) => has_quorum,
+        (None, split) => {
+            cluster.nodes().is_some() && split.is_some_and(|it| it != EvenSplit::Neither)
+        }
+    };
+    has_quorum && host.unfenceable_guests().next().is_some()
 }

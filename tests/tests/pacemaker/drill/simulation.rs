@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::PathBuf;
 
-use cib_model::drill::{Event, InstanceRole};
+use cib_model::drill::{Event, InstanceRole, LostGuest};
 use roxmltree::{Document, Node};
 use tempfile::TempDir;
 
@@ -106,6 +106,20 @@ impl Simulation {
         let mut names: Vec<_> = there.map(|(name, _)| name.clone()).collect();
         names.dedup();
         names
+    }
+
+    /// Returns the placement after several nodes fail at once.
+    pub(super) fn after_loss_of(&self, guests: &[LostGuest<'_>]) -> Option<Vec<Entry>> {
+        let failures = guests.iter().map(|it| format!("--node-fail={}", it.node));
+        let quorum = guests
+            .first()?
+            .loses_quorum
+            .then(|| "--quorum=0".to_owned());
+        self.settle(
+            "started",
+            "now",
+            &failures.chain(quorum).collect::<Vec<_>>(),
+        )
     }
 
     /// Returns the placement after an event.

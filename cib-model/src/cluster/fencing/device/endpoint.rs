@@ -23,7 +23,12 @@ pub struct Endpoint<'c> {
     range: Range<usize>,
 }
 
-impl Endpoint<'_> {
+impl<'c> Endpoint<'c> {
+    /// Returns the host with the case that the parameter has.
+    pub(in crate::cluster) fn host_as_written(&self) -> &'c str {
+        &self.setting.value.as_str()[self.range.clone()]
+    }
+
     /// Returns the span of the host within the parameter value.
     pub fn span(&self) -> Span {
         self.setting.value.part(&self.range)

@@ -1,0 +1,110 @@
+//! Finds the nodes that fail with each libvirt host, and those that then cannot be fenced.
+
+use super::stopping_paths;
+use crate::cluster::fencing::{Endpoint, FenceDevice, FencingVerdict, StepDevice};
+use crate::cluster::{Cluster, ClusterNode, NodeKind};
+use crate::input::Companions;
+use crate::libvirt::is_loopback;
+use crate::text::Span;
+use crate::text::hash::{HashMap, HashSet};
+
+/// A host that libvirt fence devices connect to, and the consequences of its failure.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Hypervisor<'c> {
+    /// The host name or address, as the first device writes it.
+    pub host: &'c str,
+    /// The span of the host in the first device.
+    pub span: Span,
+    /// The nodes that run on this host: no device fences them through another one.
+    pub guests: Vec<ClusterNode<'c>>,
+    /// The nodes that may run on this host, and can be fenced only through libvirt.
+    pub dependents: Vec<ClusterNode<'c>>,
+}
+
+impl Hypervisor<'_> {
+    /// Returns the guests that cannot be fenced after the host has failed.
+    pub fn unfenceable_guests(&self) -> impl Iterator<Item = &ClusterNode<'_>> {
+        let dependents: HashSet<_> = self.dependents.iter().map(|node| &node.name).collect();
+        self.guests
+            .iter()
+            .filter(move |guest| dependents.contains(&guest.name))
+    }
+}
+
+impl<'c> Cluster<'c> {
+    /// Returns the hosts through which libvirt fences nodes, in the order of the devices. If the document lists no nodes,
+    /// the targets of the devices are used instead.
+    pub fn hypervisors(&self) -> Vec<Hypervisor<'c>> {
+        let mut hypervisors: Vec<Hypervisor<'c>> = Vec::new();
+        let mut indexes: HashMap<String, usize> = HashMap::default();
+        for node in self.libvirt_targets() {
+            let steps = self.fencing_steps(&node).unwrap_or_default();
+            let devices = steps.iter().flat_map(|step| &step.devices);
+            let mut hosts: Vec<_> = devices.filter_map(libvirt_host).collect();
+            let mut seen = HashSet::default();
+            hosts.retain(|host| seen.insert(&host.host));
+            // Without levels, the fencer waits for the node's watchdog after all devices have failed.
+            let has_fallback =
+                self.is_fenced_by_watchdog(&node) && steps.iter().all(|step| step.level.is_none());
+            let uses_libvirt = |path: &&[_]| path.iter().any(|it| libvirt_host(it).is_some());
+            let needs_libvirt = !has_fallback
+                && stopping_paths(&steps).iter().all(uses_libvirt)
+                && self.fencing_enabled() != Some(false)
+                && self.verdict(Some(&steps), &node, &Companions::default())
+                    == FencingVerdict::Covered;
+            for host in &hosts {
+                let at = *indexes
+                    .entry(host.host.clone())
+                    .or_insert(hypervisors.len());
+                if at == hypervisors.len() {
+                    hypervisors.push(Hypervisor {
+                        host: host.host_as_written(),
+                        span: host.span(),
+                        guests: Vec::new(),
+                        dependents: Vec::new(),
+                    });
+                }
+                if hosts.len() == 1 {
+                    hypervisors[at].guests.push(node.clone());
+                }
+                if needs_libvirt {
+                    hypervisors[at].dependents.push(node.clone());
+                }
+            }
+        }
+        hypervisors
+    }
+
+    /// Returns the nodes that a libvirt device lists as targets.
+    fn libvirt_targets(&self) -> Vec<ClusterNode<'c>> {
+        let devices = self.devices.iter();
+        let devices = devices.filter(|device| device.known.is_some_and(|agent| agent.libvirt));
+        let mut seen = HashSet::default();
+        let targets = devices.flat_map(FenceDevice::known_targets);
+        let targets = targets.filter(|target| seen.insert(target.name.to_ascii_lowercase()));
+        let nodes = targets.filter_map(|target| self.target_node(target));
+        nodes
+            .filter(|node| matches!(node.kind, NodeKind::Member | NodeKind::Remote))
+            .collect()
+    }
+
+    /// Returns whether the cluster nodes that survive the failure of a hypervisor may fence, because they have quorum or
+    /// ignore it. Returns `None` if the nodes are unknown, or if `corosync.conf` decides because exactly half survive.
+    pub fn has_quorum_without(&self, hypervisor: &Hypervisor<'_>) -> Option<bool> {
+        let total = self.nodes().and(Some(self.nodes.members().len()))?;
+        let lost = hypervisor.guests.iter().chain(self.node(hypervisor.host));
+        let lost = lost.filter(|node| node.kind == NodeKind::Member).count();
+        match total.saturating_sub(lost) {
+            0 => Some(false),
+            survivors => self.may_act(survivors, total),
+        }
+    }
+}
+
+/// Returns the host of a libvirt device, unless that is the node that runs the device.
+fn libvirt_host<'s, 'c>(device: &'s StepDevice<'_, 'c>) -> Option<&'s Endpoint<'c>> {
+    device.device?.known.filter(|agent| agent.libvirt)?;
+    let endpoint = device.endpoint.as_ref().filter(|it| !is_loopback(&it.host));
+    endpoint.filter(|_| device.can_fence == Some(true))
+}

@@ -1,0 +1,87 @@
+//! The failure of a hypervisor, which takes down all its guests at once.
+
+use super::Drill;
+use super::events::{failing_node, not_known};
+use super::model::Model;
+use super::outcome::{Event, NotKnown};
+use super::state::ClusterState;
+use crate::cluster::{Hypervisor, NoQuorumPolicy};
+
+/// A node that fails with its hypervisor.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct LostGuest<'v> {
+    /// The name of the node.
+    pub node: &'v str,
+    /// Whether every way to fence the node needs the hypervisor.
+    pub needs_hypervisor: bool,
+    /// Whether the remaining nodes lose quorum, so that they fence no node.
+    pub loses_quorum: bool,
+}
+
+impl<'v> Drill<'v, '_> {
+    /// Returns the failure of each hypervisor that has guests, and that some cluster node survives.
+    pub(super) fn hypervisor_events(&self, model: &Model<'v>) -> Vec<Event<'v>> {
+        let members = model
+            .nodes
+            .iter()
+            .filter(|it| it.connection.is_none())
+            .count();
+        let hosts = self
+            .hypervisors()
+            .iter()
+            .filter(|it| self.cluster.node(it.host).is_none());
+        let hosts = hosts.filter(|host| (1..members).contains(&host.guests.len()));
+        hosts.map(|it| Event::HypervisorFails(it.host)).collect()
+    }
+
+    /// Returns the nodes that fail with a hypervisor.
+    pub fn lost_guests(&self, host: &str) -> Vec<LostGuest<'v>> {
+        let Some(hypervisor) = self.hypervisors().iter().find(|it| it.host == host) else {
+            return Vec::new();
+        };
+        let loses_quorum = self.cluster.has_quorum_without(hypervisor) == Some(false);
+        let guests = hypervisor.guests.iter().filter_map(|guest| {
+            let mut dependents = hypervisor.dependents.iter();
+            Some(LostGuest {
+                node: &self.cluster.node(&guest.name)?.name,
+                needs_hypervisor: dependents.any(|it| it.name == guest.name),
+                loses_quorum,
+            })
+        });
+        guests.collect()
+    }
+
+    /// Fails all guests of a hypervisor. If exactly half of the nodes remain, they are assumed to keep quorum.
+    pub(super) fn fail_hypervisor(
+        &self,
+        model: &Model<'v>,
+        state: &mut ClusterState,
+        host: &str,
+    ) -> Result<(), NotKnown<'v>> {
+        let guests = self.lost_guests(host);
+        let first = guests
+            .first()
+            .ok_or_else(|| not_known(format!("there is no hypervisor `{host}`")))?;
+        for guest in &guests {
+            state.fail_node(model, failing_node(model, guest.node)?);
+        }
+        if first.loses_quorum {
+            let policy = self.cluster.no_quorum_policy_at(model.now);
+            state.no_quorum = match policy.map(|(policy, _)| policy) {
+                Some(NoQuorumPolicy::Fence) => {
+                    return Err(not_known(
+                        "the remaining nodes lose quorum, and fence themselves",
+                    ));
+                }
+                policy => policy.or(Some(NoQuorumPolicy::Stop)),
+            };
+            state.block_unfenceable(model);
+        }
+        Ok(())
+    }
+
+    fn hypervisors(&self) -> &[Hypervisor<'v>] {
+        self.hypervisors.get_or_init(|| self.cluster.hypervisors())
+    }
+}
