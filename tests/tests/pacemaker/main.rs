@@ -1,5 +1,6 @@
 //! Compares cib-lint and the model with Pacemaker's offline tools.
 
+mod advice;
 mod colocation;
 mod dates;
 mod diff;

@@ -1,0 +1,369 @@
+//! A mistake in a host list, a host map or a URI gets one diagnosis, and a command only if that is not a guess.
+
+#![expect(
+    clippy::unwrap_used,
+    reason = "this file has only tests and their helpers"
+)]
+
+use cib_lint::{Config, Linter, Report, Safety, Severity};
+use cib_model::SourceFile;
+
+const URI: &str = "qemu+ssh://root@192.0.2.1/system";
+
+fn lint(configuration: &str) -> Report {
+    let text = format!(
+        "node 1: node1\nnode 2: node2\nnode 3: node3\n{configuration}\nproperty cib-bootstrap-options: dc-version=2.1.5 cluster-infrastructure=corosync\n"
+    );
+    Linter::new(Config::default()).lint(&SourceFile::new("cib.crm", text))
+}
+
+fn libvirt(list: &str, uri: &str) -> String {
+    format!(
+        r#"primitive st stonith:external/libvirt params hostlist="{list}" hypervisor_uri="{uri}" op monitor interval=60s"#
+    )
+}
+
+fn xvm(parameters: &str) -> String {
+    format!("primitive st stonith:fence_xvm params {parameters} op monitor interval=60s")
+}
+
+/// Returns the rule of each warning and error, followed by the last word of its command if it has one.
+fn answers(configuration: &str) -> String {
+    let report = lint(configuration);
+    let serious = report.findings().filter(|it| it.severity > Severity::Info);
+    let answers = serious.map(
+        |finding| match finding.help.as_ref().unwrap().split_once('\n') {
+            Some((_, command)) => {
+                let value = command
+                    .rsplit(' ')
+                    .next()
+                    .unwrap()
+                    .trim_matches(['`', '\'']);
+                format!("{} {value}", finding.rule.id)
+            }
+            None => finding.rule.id.to_owned(),
+        },
+    );
+    answers.collect::<Vec<_>>().join(" + ")
+}
+
+fn help(configuration: &str, rule: &str) -> String {
+    let report = lint(configuration);
+    let finding = report.findings().find(|it| it.rule.id == rule);
+    finding.unwrap().help.clone().unwrap()
+}
+
+#[test]
+fn hostlist_gets_one_repair_of_whole_value() {
+    for (list, rule) in [
+        ("node1:vm1;node2:vm2;node3:vm3", "hostlist-separator"),
+        ("node1=vm1; node2 = vm2;Node3::vm3;", "hostlist-separator"),
+        (
+            "node1: vm1,node2 :vm2 node3::vm3",
+            "hostlist-detached-domain",
+        ),
+        ("node1::vm1 node2::vm2 node3:vm3", "hostlist-extra-colon"),
+        ("[node1:vm1, node2:vm2, node3:vm3]", "hostlist-separator"),
+        ("Node1:vm1,NODE2:vm2,node3:vm3", "hostlist-upper-case"),
+        (
+            "'node1:vm1';'node2:vm2';node3:vm3",
+            "fence-parameter-quoted",
+        ),
+        (
+            "{'node1': 'vm1', 'node2': 'vm2', 'node3': 'vm3'}",
+            "fence-parameter-quoted",
+        ),
+        ("“node1:vm1,node2:vm2,node3:vm3”", "fence-parameter-quoted"),
+    ] {
+        let expected = format!("{rule} node1:vm1,node2:vm2,node3:vm3");
+        assert_eq!(answers(&libvirt(list, URI)), expected, "{list}");
+    }
+}
+
+#[test]
+fn ambiguous_hostlist_gets_no_command() {
+    for (list, expected) in [
+        ("node1:x:vm1,node2:vm2,node3:vm3", "hostlist-extra-colon"),
+        ("node1:vm1:node2:vm2,node3:vm3", "hostlist-extra-colon"),
+        ("node1/vm1,node2/vm2,node3/vm3", "hostlist-separator"),
+        ("node1:vm1|node2:vm2|node3:vm3", "hostlist-separator"),
+        ("node1: node2 node3", "hostlist-detached-domain"),
+        ("node1: node2:vm2 node3:vm3", "hostlist-detached-domain"),
+        ("node1:vm1;node2:vm1;node3:vm3", "hostlist-separator"),
+        (
+            "node1:vm-node2;node2:vm-node1;node3:vm3",
+            "hostlist-separator",
+        ),
+        ("vm1:node1;vm2:node2;vm3:node3", "hostlist-separator"),
+        ("vm1:node1,vm2:node2,vm3:node3", "fence-target-unknown"),
+    ] {
+        assert_eq!(answers(&libvirt(list, URI)), expected, "{list}");
+    }
+}
+
+#[test]
+fn host_map_gets_one_repair_of_whole_value() {
+    for (map, repaired) in [
+        ("node1:a,node2:b,node3:c", " node1:a;node2:b;node3:c"),
+        ("node1:a, node2:b, node3:c", " node1:a;node2:b;node3:c"),
+        ("node1:a,x,node2=b;node3 : c", " node1:a,x;node2:b;node3:c"),
+        ("node1:a,node2:b,node3", ""),
+        ("node1:a:node2:b;node3:c", ""),
+        ("node1,node2:b;node3:c", ""),
+    ] {
+        let found = answers(&xvm(&format!(r#"pcmk_host_map="{map}""#)));
+        assert_eq!(found, format!("host-map-malformed{repaired}"), "{map}");
+    }
+}
+
+#[test]
+fn list_that_loses_node_is_error() {
+    for (list, expected) in [
+        ("node1:a:node2:b,node3", Severity::Error),
+        ("node1:a:b,node2,node3", Severity::Warning),
+    ] {
+        let report = lint(&libvirt(list, URI));
+        assert_eq!(
+            report.findings().map(|it| it.severity).max(),
+            Some(expected),
+            "{list}"
+        );
+    }
+}
+
+#[test]
+fn second_name_of_target_is_not_reversed_pair() {
+    let device = xvm(r#"pcmk_host_list="node1 node2 node3" pcmk_host_map=remote-node1:node1"#);
+    assert!(help(&device, "fence-target-unknown").starts_with("remove the target"));
+}
+
+#[test]
+fn uri_gets_one_repair_that_keeps_host() {
+    for (uri, rule, is_repaired) in [
+        ("qemu+ssh:///192.0.2.1/system", "without-host", true),
+        ("qemu+ssh:/192.0.2.1/system", "without-host", true),
+        ("qemu+ssh:///192.0.2.1", "without-host", true),
+        ("kvm+shh:///192.0.2.1/sytem", "unknown-driver", true),
+        ("qemu+ssh://192.0.2.1/system/", "wrong-path", true),
+        ("qemu+ssh://kvm1system", "wrong-path", false),
+        ("qemu+ssh://2001:db8::1:22/system", "malformed", false),
+        ("qemu+ssh:///sytem", "without-host", false),
+        ("qemu+ssh://root/192.0.2.1/system", "wrong-path", false),
+        ("qemu+ssh://192.0.2.1/system/vm1", "wrong-path", false),
+        (
+            "qemu+ssh://192.0.2.1/system,qemu+ssh://192.0.2.2/system",
+            "wrong-path",
+            false,
+        ),
+        ("kvm+ssh://192.0.2.1/vm1", "unknown-driver", false),
+    ] {
+        let repaired = if is_repaired {
+            " qemu+ssh://192.0.2.1/system"
+        } else {
+            ""
+        };
+        let found = answers(&libvirt("node1,node2,node3", uri));
+        assert_eq!(found, format!("hypervisor-uri-{rule}{repaired}"), "{uri}");
+    }
+}
+
+#[test]
+fn advice_for_unknown_target_keeps_domain() {
+    for (list, expected) in [
+        (
+            "vm1:node1,vm2:node2,node3",
+            "write the node first in each pair: `node1:vm1`, if `vm1` is the domain or plug of `node1`",
+        ),
+        (
+            "node1,node2,vm3",
+            "remove the target if `vm3` has left the cluster, or correct the name; if `vm3` is its domain, write `NODE:vm3` in `hostlist`",
+        ),
+        (
+            "node1,node2,node3.lab",
+            "did you mean `node3`? If `node3.lab` is its domain, write `node3:node3.lab` in `hostlist`",
+        ),
+        ("node1,node2,ndoe3:node3", "did you mean `node3`?"),
+        (
+            "node1.lab:a,node2.lab:b,node3",
+            "did you mean `node1`?\n`crm resource param st set hostlist node1:a,node2:b,node3`",
+        ),
+    ] {
+        assert_eq!(help(&libvirt(list, URI), "fence-target-unknown"), expected);
+    }
+}
+
+#[test]
+fn leftover_device_is_not_given_to_another_node() {
+    let board = |at: usize, node: &str| {
+        format!(
+            "primitive ipmi{at} stonith:fence_ipmilan params ip=192.0.2.{at} pcmk_host_list={node}\n"
+        )
+    };
+    for leftover in ["node4", "node1.old.example", "nodee1"] {
+        let devices = [board(1, "node1"), board(2, "node2"), board(4, leftover)].concat();
+        let expected = format!(
+            "remove the fence device if `{leftover}` has left the cluster, or correct the name"
+        );
+        assert_eq!(help(&devices, "fence-target-unknown"), expected);
+    }
+}
+
+#[test]
+fn finds_domains_named_after_other_nodes() {
+    for (domain, is_crossed) in [
+        ("vm-node2", true),
+        ("Lab_node2", true),
+        ("node2.example.com", true),
+        ("prod-node2-vm", true),
+        ("vmnode2", true),
+        ("node2vm", true),
+        ("vm-node1", false),
+        ("node20", false),
+        ("node1-copy-of-node2", false),
+    ] {
+        let found = answers(&libvirt(&format!("node1:{domain},node2:b,node3:c"), URI));
+        let expected = if is_crossed {
+            "fence-domain-of-another-node"
+        } else {
+            ""
+        };
+        assert_eq!(found, expected, "{domain}");
+    }
+}
+
+#[test]
+fn guesses_have_no_command() {
+    let all = r#"pcmk_host_list="node1 node2 node3""#;
+    let with_service = |rest: &str| {
+        format!(
+            "{}\nprimitive db ocf:pacemaker:Dummy op monitor interval=10s\n{rest}",
+            xvm(all)
+        )
+    };
+    for (configuration, rule) in [
+        (
+            xvm(&format!("{all} pcmk_host_check=non")),
+            "host-check-invalid",
+        ),
+        (
+            xvm(&format!("{all} pcmk_host_check=none")),
+            "host-list-unread",
+        ),
+        (
+            xvm(&format!("{all} pcmk_of_action=off")),
+            "fence-parameter-misspelt",
+        ),
+        (
+            xvm("pcmk_host_mapp=node1:a,node2:b"),
+            "fence-parameter-misspelt",
+        ),
+        (
+            with_service("location l db -inf: node01"),
+            "location-node-unknown",
+        ),
+        (
+            with_service("location l db rule -inf: #uname eq node2 or #uname eq node9"),
+            "location-node-unknown",
+        ),
+        (
+            with_service("location a db -inf: node1\nlocation b db rule -inf: #uname ne node1"),
+            "resource-without-node",
+        ),
+        (
+            "primitive ip ocf:heartbeat:IPaddr2 params adress=192.0.2.9".to_owned(),
+            "parameter-unknown",
+        ),
+        (
+            "primitive f stonith:fence_virsh params ip=192.0.2.1/192.0.2.2".to_owned(),
+            "fence-address-invalid",
+        ),
+    ] {
+        let help = help(&configuration, rule);
+        assert!(!help.contains('\n'), "{configuration}: {help}");
+    }
+}
+
+#[test]
+fn utilization_advice_names_resources_that_would_stop() {
+    let help = help(
+        "primitive db ocf:pacemaker:Dummy utilization cpu=2",
+        "utilization-ignored",
+    );
+    assert!(help.ends_with("`db` would stop"), "{help}");
+}
+
+#[test]
+fn cluster_with_dlm_is_told_to_freeze() {
+    let ignore = "primitive dlm ocf:pacemaker:controld\nproperty no-quorum-policy=ignore";
+    let help = help(ignore, "no-quorum-ignored-in-larger-cluster");
+    assert!(help.ends_with("no-quorum-policy=freeze`"), "{help}");
+}
+
+#[test]
+fn ban_is_not_suggested_for_grouped_or_colocated_device() {
+    let devices = format!(
+        "{}\nprimitive db ocf:pacemaker:Dummy\n",
+        libvirt("node1", URI)
+    );
+    for (link, has_command) in [
+        ("", true),
+        ("group g st db", false),
+        ("colocation c inf: db st", false),
+    ] {
+        let help = help(&format!("{devices}{link}"), "fence-device-without-ban");
+        assert_eq!(help.contains('\n'), has_command, "{help}");
+    }
+}
+
+fn device_xml(id: &str, agent: &str, parameter: (&str, &str), rest: &str) -> String {
+    let (name, value) = parameter;
+    format!(
+        r#"<primitive id="{id}" class="stonith" type="{agent}"><instance_attributes id="{id}-p"><nvpair id="{id}-{name}" name="{name}" value="{value}"/></instance_attributes>{rest}</primitive>"#
+    )
+}
+
+#[test]
+fn fix_adds_bans_for_many_nodes() {
+    let each = |element: &dyn Fn(usize) -> String| (1..=16).map(element).collect::<String>();
+    let nodes = each(&|at| format!(r#"<node id="{at}" uname="n{at}"/>"#));
+    let devices = each(&|at| {
+        device_xml(
+            &format!("f{at}"),
+            "external/libvirt",
+            ("hostlist", &format!("n{at}")),
+            "",
+        )
+    });
+    let text = format!(
+        "<configuration><crm_config/><nodes>{nodes}</nodes><resources>{devices}</resources><constraints/></configuration>"
+    );
+    let source = SourceFile::new("cib.xml", text);
+    let bans = |safety| {
+        let fixed = Linter::new(Config::default()).fix(&source, safety);
+        fixed.source.text().matches(r#"score="-INFINITY""#).count()
+    };
+    assert_eq!((bans(Safety::Safe), bans(Safety::Unsafe)), (0, 16));
+}
+
+#[test]
+fn parameter_fix_of_unfencing_device_is_unsafe() {
+    for (provides, safety) in [("unfencing", Safety::Unsafe), ("nothing", Safety::Safe)] {
+        let meta = format!(
+            r#"<meta_attributes id="m"><nvpair id="m1" name="provides" value="{provides}"/></meta_attributes>"#
+        );
+        let text = format!(
+            "<resources>{}</resources>",
+            device_xml("f", "fence_scsi", ("action", "reboot"), &meta)
+        );
+        let report = Linter::new(Config::default()).lint(&SourceFile::new("cib.xml", text));
+        let finding = report
+            .findings()
+            .find(|it| it.rule.id == "fence-parameter-ignored")
+            .unwrap();
+        assert_eq!(finding.fix.as_ref().unwrap().safety, safety);
+        assert_eq!(
+            finding.help.as_ref().unwrap().contains("restarts"),
+            safety == Safety::Unsafe
+        );
+    }
+}
