@@ -152,3 +152,18 @@ fn service_on_lost_node_without_quorum_is_gap() {
         assert_eq!(report.gaps().collect::<Vec<_>>(), expected, "{query}");
     }
 }
+
+#[test]
+fn stopped_device_for_former_host_does_not_count() {
+    let old = r#"<resources><primitive id="old" class="stonith" type="external/libvirt">
+<instance_attributes id="old-p"><nvpair id="old-l" name="hostlist" value="n0"/>
+<nvpair id="old-u" name="hypervisor_uri" value="qemu+ssh://kvm9/system"/></instance_attributes>
+<meta_attributes id="old-m"><nvpair id="old-r" name="target-role" value="Stopped"/></meta_attributes></primitive>"#;
+    let text = cluster(&[1, 2], false, "")
+        .text()
+        .replace("<resources>", old);
+    assert_eq!(
+        severity(&[SourceFile::new("cib.xml", text)]),
+        Some(Severity::Warning)
+    );
+}

@@ -102,9 +102,9 @@ impl<'c> Cluster<'c> {
     }
 }
 
-/// Returns the host of a libvirt device, unless that is the node that runs the device.
+/// Returns the host of a usable libvirt device, unless that is the node that runs the device.
 fn libvirt_host<'s, 'c>(device: &'s StepDevice<'_, 'c>) -> Option<&'s Endpoint<'c>> {
     device.device?.known.filter(|agent| agent.libvirt)?;
     let endpoint = device.endpoint.as_ref().filter(|it| !is_loopback(&it.host));
-    endpoint.filter(|_| device.can_fence == Some(true))
+    endpoint.filter(|_| device.can_fence == Some(true) && device.is_usable() != Some(false))
 }
