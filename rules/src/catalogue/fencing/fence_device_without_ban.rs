@@ -80,7 +80,13 @@ fn check(cx: &mut Context<'_>) {
             .collect()
     });
     for (device, target, relation) in cx.single_target_devices() {
-        if !matches!(relation, OnOwnTarget::Free) || cx.has_broken_list(device) {
+        // Pacemaker also uses the device for a node with the name of the plug, and a ban could prevent that.
+        let plug = target
+            .plug
+            .filter(|plug| !target.is(plug) && device.can_fence(plug) == Some(true));
+        let has_second_target = plug.is_some_and(|plug| cluster.node(plug).is_some());
+        if !matches!(relation, OnOwnTarget::Free) || has_second_target || cx.has_broken_list(device)
+        {
             continue;
         }
         let (id, name) = (quote_value(device.id()), quote_value(target.name));
