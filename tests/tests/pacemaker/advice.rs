@@ -87,11 +87,19 @@ impl State {
         Self { report, machines }
     }
 
-    fn count(&self, suggestion: &Suggestion) -> usize {
-        let same = |it: &&ReportedFinding| {
-            it.rule.id == suggestion.rule && it.subject == suggestion.subject
+    /// Counts the findings of the rule about the same object, and those with the same message. The first count misses
+    /// that a repair reveals the next mistake in a value, and the second that a report masks parts of messages.
+    fn counts(&self, suggestion: &Suggestion) -> [usize; 2] {
+        let count = |is_same: &dyn Fn(&ReportedFinding) -> bool| {
+            let findings = self.report.findings();
+            findings
+                .filter(|it| it.rule.id == suggestion.rule && is_same(it))
+                .count()
         };
-        self.report.findings().filter(same).count()
+        [
+            count(&|it| it.subject == suggestion.subject),
+            count(&|it| it.message == suggestion.message),
+        ]
     }
 
     fn errors(&self) -> impl Iterator<Item = String> {
@@ -177,7 +185,11 @@ impl Case {
         );
         let states = others.iter().chain((!rewrites_list).then_some(before));
         let machines: BTreeSet<_> = states.flat_map(|it| &it.machines).collect();
-        let harm = if after.count(suggestion) >= before.count(suggestion) {
+        let mut counts = after
+            .counts(suggestion)
+            .into_iter()
+            .zip(before.counts(suggestion));
+        let harm = if counts.all(|(after, before)| after >= before) {
             "the finding remains".to_owned()
         } else if let Some(error) = after.errors().find(|it| !errors.contains(it)) {
             format!("new error: {error}")

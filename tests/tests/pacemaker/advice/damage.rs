@@ -88,12 +88,11 @@ impl Damage {
                 device.set(name, *value);
             }
             11 => {
-                let (name, _) = random.pick(&device.parameters).clone();
-                let misspelt = device.parameters.iter_mut().find(|it| it.0 == name);
-                misspelt
-                    .unwrap()
-                    .0
-                    .remove(name.len().saturating_sub(2).max(1));
+                let at = random.below(device.parameters.len());
+                let (name, _) = &mut device.parameters[at];
+                if name.len() > 1 {
+                    name.remove((name.len() - 2).max(1));
+                }
             }
             12 => device.has_monitor = false,
             13 => device
