@@ -184,3 +184,18 @@ fn diff_reports_what_restarts() {
         "{summary}"
     );
 }
+
+#[test]
+fn names_risk_of_hypervisor_without_second_level() {
+    let board = r#"second-level = { agent = "fence_ipmilan", parameters = { ip = "bmc-HOST", username = "u", password_script = "/p" } }"#;
+    for (second_level, has_risk) in [("", true), (board, false)] {
+        let hosts = ["a", "b"].map(|guest| {
+            let second_level = second_level.replace("HOST", guest);
+            format!("[[hypervisor]]\nuri = \"lxc+ssh://host-{guest}/\"\nguests = [\"{guest}\"]\n{second_level}\n")
+        });
+        let ran = cib_gen(&["-"], &hosts.concat());
+        assert_eq!(ran.code, 0, "{}", ran.stderr);
+        let risk = "risk: `a` cannot be fenced if its hypervisor fails";
+        assert_eq!(ran.stderr.contains(risk), has_risk, "{}", ran.stderr);
+    }
+}

@@ -101,8 +101,9 @@ impl Case<'_> {
         let findings = findings.filter(|finding| match finding.rule.id {
             // A single node has no peer that could fence it.
             "fence-device-unusable" | "node-without-fencing" => !is_alone,
-            // The random specification gave a domain the name of another node. The command prints this warning.
-            "fence-domain-of-another-node" => false,
+            // The random specification gave a domain the name of another node, or a hypervisor no second level. The
+            // command reports both.
+            "fence-domain-of-another-node" | "fence-shared-hypervisor" => false,
             // The specification requested this, and a note reports it.
             "priority-fencing-delay-without-priority" => {
                 !self.made.plan.notes.contains(&Note::NoPriorities)
