@@ -9,8 +9,7 @@ use super::{DrillReport, EventKind, Service, UnknownEvent};
 use crate::text::phrases::short_list;
 
 /// Words that may precede a name.
-const NAME_PREFIXES: [&str; 9] = [
-    "hypervisor",
+const NAME_PREFIXES: [&str; 8] = [
     "node",
     "resource",
     "primitive",
@@ -20,6 +19,8 @@ const NAME_PREFIXES: [&str; 9] = [
     "the",
     "if",
 ];
+/// Words that may precede the name of a hypervisor, but not that of a node.
+const HOST_PREFIXES: [&str; 2] = ["hypervisor", "host"];
 /// Prepositions between a resource and its node.
 const PREPOSITIONS: [&str; 3] = ["on", "at", "in"];
 
@@ -168,7 +169,7 @@ fn hypervisor_event<'v>(
     words: &[String],
 ) -> Option<Event<'v>> {
     let (name, rest) = match words {
-        [first, name, rest @ ..] if ["hypervisor", "host"].contains(&&**first) => (name, rest),
+        [first, name, rest @ ..] if HOST_PREFIXES.contains(&&**first) => (name, rest),
         [name, rest @ ..] if report.service(name).is_none() => (name, rest),
         _ => return None,
     };
@@ -192,7 +193,10 @@ fn resolve_without_name<'v>(
     }
     let is_filler = |word: &&String| {
         let word = &&*word.to_lowercase();
-        event_kind(word).is_some() || NAME_PREFIXES.contains(word) || PREPOSITIONS.contains(word)
+        event_kind(word).is_some()
+            || NAME_PREFIXES.contains(word)
+            || HOST_PREFIXES.contains(word)
+            || PREPOSITIONS.contains(word)
     };
     Err(match words.iter().find(|it| !is_filler(it)) {
         Some(name) => report.unknown_name(name),

@@ -134,6 +134,7 @@ fn drill_finds_hypervisor_by_name() {
         assert_eq!(report.events.len(), count, "{query}");
         assert_eq!(report.events[count - 1].guests[0].node, "n1", "{query}");
     }
+    assert!(DrillReport::asked(&cluster, "hypervisor n1 fails", None).is_err());
     assert!(DrillReport::asked(&cluster, "hypervisor kvm3 fails", None).is_err());
     assert!(DrillReport::asked(&cluster, "hypervisor kvm2 returns", None).is_err());
 }
@@ -166,4 +167,13 @@ fn stopped_device_for_former_host_does_not_count() {
         severity(&[SourceFile::new("cib.xml", text)]),
         Some(Severity::Warning)
     );
+}
+
+#[test]
+fn device_that_may_not_work_still_needs_hypervisor() {
+    let text = cluster(&[1, 2], false, "")
+        .text()
+        .replace("/system", "/session");
+    let (_, reaction) = reports(&SourceFile::new("cib.xml", text));
+    assert_eq!(reaction, [Some(NotFenced::Impossible)]);
 }

@@ -51,8 +51,12 @@ impl<'c> Cluster<'c> {
             let needs_libvirt = !has_fallback
                 && stopping_paths(&steps).iter().all(uses_libvirt)
                 && self.fencing_enabled() != Some(false)
-                && self.verdict(Some(&steps), &node, &Companions::default())
-                    == FencingVerdict::Covered;
+                && match self.verdict(Some(&steps), &node, &Companions::default()) {
+                    FencingVerdict::Covered => true,
+                    // Without the nodes, the text is only a part, and a second level may be elsewhere.
+                    FencingVerdict::Undecided => self.nodes().is_some(),
+                    _ => false,
+                };
             for host in &hosts {
                 let at = *indexes
                     .entry(host.host.clone())
