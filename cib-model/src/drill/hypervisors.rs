@@ -6,6 +6,7 @@ use super::model::Model;
 use super::outcome::{Event, NotKnown};
 use super::state::ClusterState;
 use crate::cluster::{Hypervisor, NoQuorumPolicy};
+use crate::text::hash::HashSet;
 
 /// A node that fails with its hypervisor.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -41,11 +42,14 @@ impl<'v> Drill<'v, '_> {
             return Vec::new();
         };
         let loses_quorum = self.cluster.has_quorum_without(hypervisor) == Some(false);
+        let unfenceable: HashSet<_> = hypervisor
+            .unfenceable_guests()
+            .map(|it| &*it.name)
+            .collect();
         let guests = hypervisor.guests.iter().filter_map(|guest| {
-            let mut dependents = hypervisor.dependents.iter();
             Some(LostGuest {
                 node: &self.cluster.node(&guest.name)?.name,
-                needs_hypervisor: dependents.any(|it| it.name == guest.name),
+                needs_hypervisor: unfenceable.contains(&*guest.name),
                 loses_quorum,
             })
         });

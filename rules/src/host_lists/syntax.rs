@@ -115,7 +115,7 @@ impl Syntax {
                 Self::Domains => host.to_ascii_lowercase(),
                 Self::Names | Self::Map => host.clone(),
             };
-            // The name of a host is also that of its domain, in which case matters.
+            // An entry without a colon also names the domain, and domain names are case-sensitive.
             match plug.as_ref().or(Some(host).filter(|host| **host != node)) {
                 Some(plug) => format!("{node}:{plug}"),
                 None => node,
