@@ -4,6 +4,7 @@ mod alternatives;
 mod causes;
 mod continuation;
 pub(crate) mod fix;
+pub(crate) mod preview;
 pub(crate) mod project;
 mod read_errors;
 mod related;
@@ -16,7 +17,6 @@ pub(crate) mod threads;
 use std::sync::OnceLock;
 
 use causes::Trials;
-use cib_model::change::Commands;
 use cib_model::cib::WellFormed;
 use cib_model::cluster::Upgrade;
 use cib_model::facts::{Agent, Platform, Profile, Schema};
@@ -30,6 +30,7 @@ use cib_model::{Cluster, Parsed, SourceFile, Span, Version, parse};
 use cib_rules::finding::Finding;
 use cib_rules::{Context, Rule, Severity, reading};
 use foldhash::HashSet;
+use preview::{Previewer, Previews};
 use read_errors::{
     foreign_document, malformed_libvirt_xml_finding, map_to_original, syntax_finding,
 };
@@ -109,6 +110,7 @@ pub struct Linter {
     processors: Processors,
     /// Whether only the location, severity and message of each finding are needed.
     is_brief: bool,
+    previews: Previews,
 }
 
 impl Linter {
@@ -118,6 +120,7 @@ impl Linter {
             config,
             processors: Processors::default(),
             is_brief: false,
+            previews: Previews::All,
         }
     }
 
@@ -132,6 +135,12 @@ impl Linter {
     #[cfg(feature = "cli")]
     pub(crate) fn without_details(mut self) -> Self {
         self.is_brief = true;
+        self.with_previews(Previews::None)
+    }
+
+    /// Limits the work on suggestions to those that the output shows.
+    pub(crate) fn with_previews(mut self, previews: Previews) -> Self {
+        self.previews = previews;
         self
     }
 
@@ -263,6 +272,7 @@ impl Linter {
                 secrets.hide_in_value(time);
             }
             origin.links = survey.links.unwrap_or_default();
+            origin.links.redact_effects(secrets);
         }
     }
 
@@ -358,13 +368,12 @@ impl Linter {
         let rules = &self.config.rules;
         let mut found = threads::map(self.threads(parsed.source), rules, || {
             let mut context = context.fork();
-            let commands = Commands::new(&cluster, language);
             move |rule| {
                 (rule.check)(&mut context);
                 let found = context.take_findings().into_iter();
                 let found = found.map(|it| {
                     if context.advises {
-                        (*rule, help::with_command(it, &commands))
+                        (*rule, it)
                     } else {
                         (*rule, help::strip_details(it))
                     }
@@ -383,6 +392,8 @@ impl Linter {
             };
             trials.link(links);
         }
+        Previewer::new(self, &cluster, related, language)
+            .add_all(&mut found, survey.links.as_mut());
         found.push(findings);
         found
     }

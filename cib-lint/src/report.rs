@@ -1,5 +1,6 @@
 //! The lint report: findings with their lines and columns.
 
+pub(crate) mod effect;
 mod fix;
 pub(crate) mod help;
 #[cfg(feature = "html")]
@@ -160,7 +161,7 @@ fn redact(finding: &mut Finding, secrets: &Secrets<'_>) {
     }
     let command = |finding: &Finding| {
         let help = finding.help.as_deref();
-        help.and_then(|help| help::split(help).1.map(str::to_owned))
+        help.and_then(|help| help::split(help).command.map(str::to_owned))
     };
     let before = command(finding);
     let labels = std::iter::once(&mut finding.primary).chain(&mut finding.related);
@@ -174,7 +175,7 @@ fn redact(finding: &mut Finding, secrets: &Secrets<'_>) {
         && let Some(help) = &mut finding.help
     {
         // Drop the command: running it with a masked value would do harm.
-        *help = help::split(help).0.to_owned();
+        *help = help::split(help).advice.to_owned();
     }
     secrets.hide_in_value(&mut finding.subject.id);
 }

@@ -19,12 +19,14 @@
 //! ```
 
 mod action;
+mod apply;
 mod commands;
 mod crm;
 mod definition;
 mod difference;
 mod edited;
 mod element;
+mod impact;
 mod pacemaker;
 mod pcs;
 mod script;
@@ -34,6 +36,7 @@ pub use commands::Commands;
 pub use definition::definitions;
 pub use difference::ElementPair;
 pub use element::{Element, Inexpressible};
+pub use impact::Impact;
 pub use script::{crm_script, pcs_script};
 
 use crate::cib::{Attr, Operation, Scope, ScopedSet, SetKind};

@@ -35,6 +35,7 @@ mod sections;
 mod traps;
 
 pub use causes::Cause;
+pub(crate) use causes::{is_in_digest, is_placement_setting};
 pub use changes::{Change, ChangeKind, PropertyChange};
 pub use effects::{Action, Effects, NotPredicted, Unfencing};
 pub use objects::{ObjectKind, PropertyKind};
@@ -60,6 +61,8 @@ pub struct DiffOptions {
     pub now: Option<DateTime>,
     /// Agent metadata that overrides the built-in metadata. It does not affect which parameters can be reloaded.
     pub agents: Vec<Agent>,
+    /// Whether to leave [`Diff::events`] empty. Simulating the failures takes most of the time.
+    pub skips_failures: bool,
 }
 
 /// The differences between two configurations, and their consequences.
@@ -167,7 +170,10 @@ impl Diff {
         };
         match result {
             Ok((reconfiguration, effects)) => {
-                diff.events = resilience::compare(&reconfiguration, &old_cluster, &diff.changes);
+                if !options.skips_failures {
+                    diff.events =
+                        resilience::compare(&reconfiguration, &old_cluster, &diff.changes);
+                }
                 diff.effects = Ok(effects);
             }
             Err(_) if diff.changes.is_empty() && !is_stepwise => {}

@@ -2,7 +2,6 @@
 
 pub(crate) mod cache;
 mod host_lists;
-mod unfencing;
 
 use std::sync::Arc;
 
@@ -120,7 +119,6 @@ impl<'c> Context<'c> {
 
     /// Removes and returns the findings recorded so far. The query cache is kept for the next rule.
     pub fn take_findings(&mut self) -> Vec<Finding> {
-        unfencing::mark_fixes(self.cluster, &mut self.findings);
         std::mem::take(&mut self.findings)
     }
 }

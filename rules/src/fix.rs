@@ -23,7 +23,8 @@ pub enum Safety {
     Manual,
     /// The cluster may behave differently afterwards.
     Unsafe,
-    /// The cluster behaves as before: only the spelling changes.
+    /// The cluster behaves as before: only the spelling changes. The linter verifies this, and makes the fix unsafe if
+    /// applying it would act on a service.
     Safe,
 }
 

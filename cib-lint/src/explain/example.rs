@@ -89,7 +89,7 @@ pub(super) fn commands(
     let command = |tool| {
         let report = lint(rule, example, cib, Some(tool));
         let help = report.findings().next()?.help.as_deref()?;
-        help::split(help).1.map(str::to_owned)
+        help::split(help).command.map(str::to_owned)
     };
     let mut commands: Vec<_> = [Language::Crm, Language::Pcs]
         .into_iter()

@@ -139,7 +139,7 @@ fn correction((_, finding): Found<'_>) -> &[Edit] {
         .map_or(&finding.correction, |fix| &fix.edits)
 }
 
-fn severity((rule, finding): Found<'_>) -> Severity {
+pub(super) fn severity((rule, finding): Found<'_>) -> Severity {
     finding.severity.unwrap_or(rule.severity)
 }
 

@@ -11,6 +11,7 @@ use cib_rules::{Rule, Safety};
 use overlap::partition_disjoint;
 use verify::Snapshot;
 
+use crate::linter::preview::Previews;
 use crate::linter::{Config, Linter};
 use crate::report::{Report, ReportedFinding, ReportedFix};
 
@@ -41,6 +42,8 @@ pub struct Attempt {
     pub title: String,
     /// The line of its finding, in the text as it was when the fix was tried.
     pub line: u32,
+    /// What a fix that was rejected as [`FixRejection::Disruptive`] would do, such as "restarts `db`".
+    pub effect: Option<String>,
 }
 
 /// The reason why a fix was not applied.
@@ -61,6 +64,8 @@ pub enum FixRejection {
     NoEffect,
     /// Each fix leads to another one, without end.
     Endless,
+    /// The fix would act on a service or a node, and only safe fixes were requested. See [`Attempt::effect`].
+    Disruptive,
 }
 
 impl Linter {
@@ -69,8 +74,9 @@ impl Linter {
     /// All fixes that do not overlap are applied at once. The result is then linted and fixed again, up to ten times.
     ///
     /// A fix is kept only if the text stays well-formed, its finding is gone, and no rule of the catalogue, enabled or
-    /// not, reports more than before, except for findings milder than the fixed one. Never fails: a text that cannot be
-    /// parsed is returned unchanged.
+    /// not, reports more than before, except for findings milder than the fixed one. With [`Safety::Safe`], the
+    /// fixes together must also leave every service and node alone. Never fails: a text that cannot be parsed is returned
+    /// unchanged.
     ///
     /// ```
     /// use cib_lint::{Config, Linter, Safety};
@@ -96,23 +102,31 @@ impl Linter {
     /// assert!(fixed.refused.is_empty());
     /// ```
     pub fn fix(&self, source: &SourceFile, least: Safety) -> Fixed {
-        let strict = self.with_all_rules();
+        // Without previews, each fix has the safety that its rule claims. The verifier checks that claim.
+        let plain = Self::new(self.config().clone()).with_previews(Previews::None);
+        let strict = self.with_all_rules().with_previews(Previews::None);
         let mut fixed = Fixed {
             source: source.with_text(source.text()),
-            report: self.lint(source),
+            report: plain.lint(source),
             applied: Vec::new(),
             refused: Vec::new(),
         };
-        for _ in 0..MAX_ROUNDS {
-            let Some(next) = fixed.apply_round(&strict, least) else {
-                return fixed;
+        let is_endless = (0..MAX_ROUNDS).all(|_| {
+            let Some(next) = fixed.apply_round(&strict, source, least) else {
+                return false;
             };
-            fixed.report = self.lint(&next);
+            fixed.report = plain.lint(&next);
             fixed.source = next;
+            true
+        });
+        if is_endless {
+            let open = candidates(&fixed.report, least);
+            let open = open.map(|candidate| (candidate.attempt(), FixRejection::Endless));
+            fixed.refused = open.collect();
         }
-        let open = candidates(&fixed.report, least);
-        let open = open.map(|candidate| (candidate.attempt(), FixRejection::Endless));
-        fixed.refused = open.collect();
+        if self.previews != Previews::None {
+            fixed.report = self.lint(&fixed.source);
+        }
         fixed
     }
 
@@ -128,7 +142,12 @@ impl Linter {
 
 impl Fixed {
     /// Applies one round of non-overlapping fixes. Returns the new text, or `None` if no fix could be applied.
-    fn apply_round(&mut self, strict: &Linter, least: Safety) -> Option<SourceFile> {
+    fn apply_round(
+        &mut self,
+        strict: &Linter,
+        original: &SourceFile,
+        least: Safety,
+    ) -> Option<SourceFile> {
         self.refused.clear();
         let mut open: Vec<_> = candidates(&self.report, least).collect();
         if open.is_empty() {
@@ -137,7 +156,15 @@ impl Fixed {
         let before = Snapshot::new(&self.source, strict)?;
         while !open.is_empty() {
             let (taken, later) = partition_disjoint(open);
-            let mut verifier = FixVerifier::new(&self.source, strict, &before);
+            let mut verifier = FixVerifier {
+                source: &self.source,
+                undisturbed: (least == Safety::Safe).then_some(original),
+                strict,
+                before: &before,
+                accepted: Vec::new(),
+                result: None,
+                refused: Vec::new(),
+            };
             verifier.bisect(&taken);
             self.refused.append(&mut verifier.refused);
             if let Some(next) = verifier.result {
@@ -164,6 +191,7 @@ impl Candidate<'_> {
             rule: self.finding.rule,
             title: self.fix.title.clone(),
             line: self.finding.primary.start.line,
+            effect: None,
         }
     }
 }
@@ -179,6 +207,8 @@ fn candidates(report: &Report, least: Safety) -> impl Iterator<Item = Candidate<
 /// Verifies fixes, and uses bisection to find those that must be rejected.
 struct FixVerifier<'r> {
     source: &'r SourceFile,
+    /// The text before all rounds, if the fixes must not act on the cluster that runs with it.
+    undisturbed: Option<&'r SourceFile>,
     strict: &'r Linter,
     before: &'r Snapshot,
     accepted: Vec<Candidate<'r>>,
@@ -188,28 +218,31 @@ struct FixVerifier<'r> {
 }
 
 impl<'r> FixVerifier<'r> {
-    fn new(source: &'r SourceFile, strict: &'r Linter, before: &'r Snapshot) -> Self {
-        Self {
-            source,
-            strict,
-            before,
-            accepted: Vec::new(),
-            result: None,
-            refused: Vec::new(),
-        }
-    }
-
     /// Accepts the fixes if they pass together. Otherwise tries each half in turn.
     fn bisect(&mut self, fixes: &[Candidate<'r>]) {
         let together = [&self.accepted, fixes].concat();
-        match self.try_apply(&together) {
+        let mut effect = None;
+        let result = self.try_apply(&together).and_then(|result| {
+            effect = self.disruption(&result);
+            effect
+                .is_none()
+                .then_some(result)
+                .ok_or(FixRejection::Disruptive)
+        });
+        match result {
             Ok(result) => {
                 self.accepted = together;
                 self.result = Some(result);
             }
             Err(refusal) => match fixes {
                 [] => {}
-                [one] => self.refused.push((one.attempt(), refusal)),
+                [one] => self.refused.push((
+                    Attempt {
+                        effect,
+                        ..one.attempt()
+                    },
+                    refusal,
+                )),
                 _ => {
                     let (first, second) = fixes.split_at(fixes.len() / 2);
                     self.bisect(first);
@@ -217,6 +250,12 @@ impl<'r> FixVerifier<'r> {
                 }
             },
         }
+    }
+
+    /// Describes the effect of a fixed text, if that rules it out.
+    fn disruption(&self, result: &SourceFile) -> Option<String> {
+        let effect = self.strict.effect_between(self.undisturbed?, result)?;
+        effect.summary.filter(|_| effect.is_disruptive)
     }
 
     /// Applies these fixes and verifies the result.
@@ -262,6 +301,7 @@ impl fmt::Display for FixRejection {
             }
             Self::NoEffect => "the problem would remain",
             Self::Endless => "each fix leads to another one",
+            Self::Disruptive => "it would disturb the running cluster",
         })
     }
 }

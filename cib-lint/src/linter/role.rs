@@ -31,6 +31,6 @@ pub(super) fn map_to_variables(finding: &mut Finding, role: &RoleVariables) -> b
 /// Removes the pcs command from the help, because the next run of the role would undo its change.
 pub(super) fn remove_command(finding: &mut Finding) {
     if let Some(text) = &mut finding.help {
-        text.truncate(help::split(text).0.len());
+        text.truncate(help::split(text).advice.len());
     }
 }

@@ -154,7 +154,7 @@ impl<'r> TerminalView<'r> {
         let help = finding
             .help
             .as_deref()
-            .map(|it| ("help", help::split(it).0.to_owned()));
+            .map(|it| ("help", help::split(it).advice.to_owned()));
         for (label, note) in problem.notes().into_iter().chain(help) {
             writeln!(out, "{}", self.wrap(2, &format!("{label}: {note}")))?;
         }
@@ -162,11 +162,21 @@ impl<'r> TerminalView<'r> {
             .members()
             .take(MAX_LISTED)
             .filter_map(|it| it.finding.help.as_deref());
-        let mut commands: Vec<_> = helps.filter_map(|it| help::split(it).1).collect();
-        commands.dedup();
-        for command in commands {
-            // A command is never wrapped, so that it can be copied.
-            writeln!(out, "  run: {}", plain(command))?;
+        let mut steps: Vec<_> = helps
+            .map(help::split)
+            .map(|it| (it.command, it.effect))
+            .collect();
+        steps.dedup();
+        // An effect without a command would seem to belong to the command before it.
+        steps.sort_by_key(|(command, _)| command.is_some());
+        for (command, effect) in steps {
+            if let Some(command) = command {
+                // A command is never wrapped, so that it can be copied.
+                writeln!(out, "  run: {}", plain(command))?;
+            }
+            if let Some(effect) = effect {
+                writeln!(out, "{}", self.wrap(2, &format!("this: {effect}")))?;
+            }
         }
         if let Some(ReportedFix { title, safety, .. }) = &finding.fix {
             writeln!(out, "{}", self.wrap(2, &format!("fix: {title} ({safety})")))?;

@@ -11,6 +11,7 @@ use serde::{Serialize, Serializer};
 
 use super::common::problems::entries;
 use crate::linter::suppress::review::{Origin, Review};
+use crate::report::effect::Effect;
 use crate::report::identity::Identity;
 use crate::report::not_checked::NotChecked;
 use crate::report::{Counts, FileReport, Location, Report, ReportedFinding, ReportedFix};
@@ -115,6 +116,8 @@ struct JsonFinding<'a> {
     severity: &'static str,
     message: &'a str,
     help: Option<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    effect: Option<&'a Effect>,
     subject: JsonSubject<'a>,
     #[serde(skip_serializing_if = "Option::is_none")]
     fingerprint: Option<String>,
@@ -188,6 +191,7 @@ fn findings<S: Serializer>(
             rule: entries[index].finding.rule.id,
             index,
         }),
+        effect: entry.effect,
         ..JsonFinding::new(entry.file_name, entry.finding, origins.get(entry.file))
     }))
 }
@@ -245,6 +249,7 @@ impl<'a> JsonFinding<'a> {
             severity: finding.severity.name(),
             message: &finding.message,
             help: finding.help.as_deref(),
+            effect: None,
             subject: JsonSubject {
                 kind: finding.subject.kind,
                 id: &finding.subject.id,

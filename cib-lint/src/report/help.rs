@@ -1,25 +1,33 @@
-//! Adds commands to the help of findings, in the syntax of the user's tool.
+//! The help of a finding: its advice, the effect of following it, and the command in the syntax of the user's tool.
 //!
-//! The command is on the last line of the help, in backticks, so that every format shows it and users can copy it.
+//! All three are one text, so that every format shows them. The command is on the last line, where users can copy it:
+//!
+//! ```text
+//! rename `netmask` to `cidr_netmask` (this restarts `vip` and `db`):
+//! `pcs resource update vip cidr_netmask=24 netmask=`
+//! ```
 
-use cib_model::change::{Change, Commands};
 use cib_model::text::Language;
 use cib_rules::finding::Finding;
 
-/// Appends the command that makes the suggested changes of a finding, or of its fix, to its help.
-pub(crate) fn with_command(mut finding: Finding, commands: &Commands<'_, '_>) -> Finding {
-    let changes = changes(&mut finding, commands);
-    let (Some(help), Some(command)) = (&mut finding.help, commands.of(&changes)) else {
-        return finding;
-    };
-    let colon = if help.ends_with('?') { "" } else { ":" };
-    let before = match commands.language() {
+const EFFECT_START: &str = " (this ";
+
+/// Appends an effect and a command to the advice.
+pub(crate) fn append(
+    help: &mut String,
+    effect: Option<&str>,
+    command: Option<&str>,
+    language: Language,
+) {
+    if let Some(effect) = effect {
+        help.extend([EFFECT_START, effect, ")"]);
+    }
+    if let Some(command) = command {
+        let colon = if help.ends_with('?') { "" } else { ":" };
         // An XML snippet is part of the sentence.
-        Language::Xml => " ",
-        Language::Crm | Language::Pcs => "\n",
-    };
-    *help = [help, colon, before, "`", &command, "`"].concat();
-    finding
+        let separator = if language == Language::Xml { " " } else { "\n" };
+        help.extend([colon, separator, "`", command, "`"]);
+    }
 }
 
 /// Removes the help, the fix and the related locations from a finding.
@@ -28,22 +36,30 @@ pub(crate) fn strip_details(mut finding: Finding) -> Finding {
     finding
 }
 
-fn changes(finding: &mut Finding, commands: &Commands<'_, '_>) -> Vec<Change> {
-    match &finding.fix {
-        Some(fix) if finding.changes.is_empty() && commands.language() != Language::Xml => {
-            commands.changes_by(&fix.edits)
-        }
-        _ => std::mem::take(&mut finding.changes),
-    }
+/// The parts of a help text.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Parts<'h> {
+    pub(crate) advice: &'h str,
+    /// The effect without its subject, such as "restarts `vip`".
+    pub(crate) effect: Option<&'h str>,
+    pub(crate) command: Option<&'h str>,
 }
 
-/// Splits a help text into its prose and its command.
-pub(crate) fn split(help: &str) -> (&str, Option<&str>) {
-    match help.split_once('\n') {
+/// Splits a help text into its parts.
+pub(crate) fn split(help: &str) -> Parts<'_> {
+    let (words, command) = match help.split_once('\n') {
         Some((words, command)) => (
             words.strip_suffix(':').unwrap_or(words),
             Some(command.trim_matches('`')),
         ),
         None => (help, None),
+    };
+    let parts = words
+        .strip_suffix(')')
+        .and_then(|it| it.rsplit_once(EFFECT_START));
+    Parts {
+        advice: parts.map_or(words, |(advice, _)| advice),
+        effect: parts.map(|(_, effect)| effect),
+        command,
     }
 }

@@ -38,6 +38,7 @@ mod one_loader;
 mod output;
 mod packaged;
 mod parsed_output;
+mod previews;
 mod quiet;
 mod real_cluster;
 mod repository;

@@ -93,6 +93,9 @@ impl<'v, 'c> Commands<'v, 'c> {
         if !removals.is_empty() && others.iter().copied().any(sets_secret) {
             return None;
         }
+        if changes.iter().any(|it| self.breaks_reference(it)) {
+            return None;
+        }
         let commands = others
             .into_iter()
             .chain(removals)
@@ -128,7 +131,7 @@ impl<'v, 'c> Commands<'v, 'c> {
         self.index().changes(edits).unwrap_or_default()
     }
 
-    fn index(&self) -> &ConfigIndex<'c> {
+    pub(super) fn index(&self) -> &ConfigIndex<'c> {
         self.index
             .get_or_init(|| ConfigIndex::new(self.cluster.cib))
     }
@@ -184,6 +187,29 @@ impl<'v, 'c> Commands<'v, 'c> {
         let of_primitive = lists.flat_map(|list| &list.operations);
         let same = of_primitive.filter(|other| other.action() == own.action());
         Some((holder.id(), same.collect()))
+    }
+
+    /// Returns the id of the group or clone that has no member left without these primitives.
+    pub(super) fn emptied_container(&self, primitives: &[String]) -> Option<&'c str> {
+        match self.container(primitives.first()?)? {
+            Container::Group(id, size) => (size <= primitives.len()).then_some(id),
+            Container::Clone(id) => Some(id),
+        }
+    }
+
+    /// Returns whether a change removes a group or clone that another element refers to. crm and pcs would silently
+    /// delete or rewrite that element.
+    fn breaks_reference(&self, change: &Change) -> bool {
+        let Change::Release { primitives } = change else {
+            return false;
+        };
+        self.emptied_container(primitives).is_some_and(|id| {
+            self.cluster
+                .parsed()
+                .mentions()
+                .iter()
+                .any(|it| it.id == id)
+        })
     }
 
     pub(super) fn container(&self, primitive: &str) -> Option<Container<'c>> {

@@ -151,12 +151,6 @@ fn value_command(
             return set_option_command(commands, among, ["op_defaults", "op-options"], name, value);
         }
         (ChangeTarget::ResourceDefaults | ChangeTarget::OperationDefaults, _, None) => return None,
-        (ChangeTarget::MetaAttributes(id), "target-role", None) => {
-            return Some(format!("crm {}", of_resource("start", id)?));
-        }
-        (ChangeTarget::MetaAttributes(id), "is-managed", None) => {
-            return Some(format!("crm {}", of_resource("manage", id)?));
-        }
         (ChangeTarget::MetaAttributes(id), ..) => of_resource("meta", id)?,
         (ChangeTarget::Parameters(id), ..) => of_resource("param", id)?,
         (ChangeTarget::Utilization(id), ..) => of_resource("utilization", id)?,

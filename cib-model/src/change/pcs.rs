@@ -122,16 +122,6 @@ fn value_command(
                 quote_word(name)?,
             ));
         }
-        // pcs 0.11 deprecates `resource enable` for fence devices.
-        (ChangeTarget::MetaAttributes(id), "target-role", None) if commands.is_fence_device(id) => {
-            return Some(format!("pcs stonith enable {}", quote_word(id)?).into());
-        }
-        (ChangeTarget::MetaAttributes(id), "target-role", None) => {
-            return Some(of_resource("enable", id)?.into());
-        }
-        (ChangeTarget::MetaAttributes(id), "is-managed", None) => {
-            return Some(of_resource("manage", id)?.into());
-        }
         (ChangeTarget::NodeAttributes(node), "standby", None) => {
             return Some(format!("pcs node unstandby {}", quote_word(node)?).into());
         }

@@ -285,7 +285,7 @@ fn is_only_start_tag(content: &str) -> bool {
     end.is_some_and(|(at, _)| at + 1 == content.len())
 }
 
-fn escape_value(value: &str, quote: char) -> String {
+pub(crate) fn escape_value(value: &str, quote: char) -> String {
     let mut text = String::with_capacity(value.len());
     for c in value.chars() {
         match c {

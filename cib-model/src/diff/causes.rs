@@ -371,12 +371,17 @@ fn spread_restarts(actions: &[PlannedAction<'_>], explanations: &mut [Option<Exp
 }
 
 /// Returns whether a property of a primitive is part of the digest that Pacemaker compares.
-pub(super) fn is_in_digest(property: &PropertyChange) -> bool {
+pub(crate) fn is_in_digest(property: &PropertyChange) -> bool {
     match property.property {
         PropertyKind::Parameter => true,
         PropertyKind::Definition => property.name == "agent",
         _ => false,
     }
+}
+
+/// Returns whether a meta-attribute or cluster option can start, stop or move resources.
+pub(crate) fn is_placement_setting(name: &str) -> bool {
+    SWITCHES.contains(&name) || PLACEMENT.contains(&name)
 }
 
 fn affects_placement(change: &Change, property: &PropertyChange) -> bool {

@@ -44,7 +44,7 @@ pub struct Change {
     /// The object's span in the new configuration; in the old one if it was removed.
     pub span: Span,
     /// The resources that the object names, before or after the change.
-    pub(super) references: Vec<String>,
+    pub(crate) references: Vec<String>,
 }
 
 /// A property of an object that differs.

@@ -17,6 +17,8 @@ pub struct Effects {
     pub actions: Vec<Action>,
     /// The nodes that are unfenced.
     pub unfenced: Vec<Unfencing>,
+    /// The nodes that are fenced. Fencing that the old configuration already requires is left out.
+    pub fenced: Vec<String>,
     /// The agents that are assumed not to reload, because neither the status section nor the catalogue describes them.
     pub unknown_agents: Vec<String>,
     /// The number of disruptive actions if a script were applied in one step, if that is fewer.
@@ -37,6 +39,8 @@ pub struct Action {
     pub from: Option<String>,
     /// The node on which the resource runs afterwards. `None` for a stop.
     pub to: Option<String>,
+    /// Whether this is a stop after which the resource runs on no node.
+    pub is_outage: bool,
     /// Whether a change concerns this resource itself. Otherwise the action is a side effect.
     pub is_direct: bool,
     /// The last link of the chain, such as `comes after fs-data in the group db`. Empty for a direct action, and if
@@ -82,6 +86,7 @@ impl Effects {
             is_from_status: old.node_statuses().iter().any(NodeStatus::is_member),
             actions: Vec::new(),
             unfenced: Vec::new(),
+            fenced: Vec::new(),
             unknown_agents: Vec::new(),
             disruptions_at_once: None,
         }
@@ -104,6 +109,8 @@ impl Effects {
                     kind: action.kind,
                     from: action.from.map(str::to_owned),
                     to: action.to.map(str::to_owned),
+                    is_outage: action.kind == ActionKind::Stop
+                        && !reconfiguration.is_running(action.resource),
                     is_direct: explanation.reason.is_empty() && !explanation.causes.is_empty(),
                     step: None,
                     reason: explanation.reason,
@@ -136,6 +143,11 @@ impl Effects {
             is_from_status: reconfiguration.is_from_status,
             actions,
             unfenced: unfenced.collect(),
+            fenced: reconfiguration
+                .fenced
+                .iter()
+                .map(|it| (*it).to_owned())
+                .collect(),
             unknown_agents: reconfiguration.unknown_agents.iter().cloned().collect(),
             disruptions_at_once: None,
         }

@@ -91,7 +91,7 @@ impl ObjectKind {
         )
     }
 
-    pub(super) fn is_constraint(self) -> bool {
+    pub(crate) fn is_constraint(self) -> bool {
         matches!(
             self,
             Self::Location | Self::Colocation | Self::Order | Self::Ticket

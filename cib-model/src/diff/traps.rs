@@ -21,6 +21,8 @@ pub enum TrapKind {
     UnfencingDevice,
     /// Fencing is enabled without a fence device, which freezes the cluster.
     FencingWithoutDevice,
+    /// A node is fenced because of its recorded state, for example when its maintenance ends while it is offline.
+    NodeFenced,
 }
 
 impl TrapKind {
@@ -33,6 +35,7 @@ impl TrapKind {
             Self::DuringMaintenance => "during-maintenance",
             Self::UnfencingDevice => "unfencing-device",
             Self::FencingWithoutDevice => "fencing-without-device",
+            Self::NodeFenced => "node-fenced",
         }
     }
 }
@@ -83,7 +86,36 @@ pub(super) fn find(
                 }),
         );
     }
+    let fenced = effects.iter().flat_map(|it| &it.fenced);
+    traps.extend(fenced.filter_map(|node| of_fenced_node(node, changes)));
     traps
+}
+
+/// Returns the trap for a node that is fenced. It belongs to the change of that node, else to the first that can cause it.
+fn of_fenced_node(node: &str, changes: &[Change]) -> Option<Trap> {
+    let find = |is_cause: &dyn Fn(&Change) -> bool| changes.iter().position(is_cause);
+    let change = find(&|it| it.object == ObjectKind::Node && it.id == node)
+        .or_else(|| {
+            find(&|it| {
+                it.touches(&[
+                    "maintenance-mode",
+                    "maintenance",
+                    "is-managed",
+                    "stonith-enabled",
+                ])
+            })
+        })
+        .or_else(|| find(&|_| true))?;
+    Some(Trap {
+        kind: TrapKind::NodeFenced,
+        change,
+        message: format!(
+            "Pacemaker fences `{node}`: the status section shows a state that only the old configuration tolerates"
+        ),
+        help: format!(
+            "first start the cluster on `{node}` if it is offline, and clean up its failures"
+        ),
+    })
 }
 
 /// Returns whether a change enables fencing or removes a fence device.

@@ -20,7 +20,7 @@ use super::events::explain_unsettled;
 use super::model::Model;
 use super::outcome::NotKnown;
 use super::scheduler::trace::selection::TracedResources;
-use super::state::{ClusterState, Condition, history};
+use super::state::{ClusterState, Condition, FencingCause, history};
 use super::transition::settle_observed;
 use super::{Clock, Drill};
 use crate::cluster::{Cluster, OnFail};
@@ -38,6 +38,8 @@ pub(crate) struct Reconfiguration<'v, 'c> {
     pub(crate) actions: Vec<PlannedAction<'v>>,
     /// The nodes that the latest change unfences, each with the device that causes it.
     pub(crate) unfenced: Vec<(&'v str, &'v str)>,
+    /// The nodes that the latest change fences.
+    pub(crate) fenced: Vec<&'v str>,
     /// The agents that are assumed not to reload, because neither the status section nor the catalogue describes them.
     pub(crate) unknown_agents: BTreeSet<String>,
     /// Whether the old state comes from the status section instead of a cold start.
@@ -47,6 +49,8 @@ pub(crate) struct Reconfiguration<'v, 'c> {
     deferred: HashMap<(&'v str, &'v str), &'v Cluster<'c>>,
     /// The pairs of resource and node whose recorded failures no longer count.
     cleared: BTreeSet<(&'v str, &'v str)>,
+    /// The nodes that an earlier configuration has fenced because of the status section.
+    already_fenced: BTreeSet<&'v str>,
 }
 
 impl<'v, 'c> Reconfiguration<'v, 'c> {
@@ -62,8 +66,12 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
             ))
             .of(id));
         }
+        let recorded = history::from_status(model, old)?;
+        let fenced = recorded.iter().flat_map(|it| it.to_fence.keys());
         Ok(Self {
-            is_from_status: history::from_status(model, old)?.is_some(),
+            already_fenced: fenced.map(|it| model.nodes[*it].name).collect(),
+            is_from_status: recorded.is_some(),
+            fenced: Vec::new(),
             before,
             after: None,
             actions: Vec::new(),
@@ -114,6 +122,7 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         }
         self.mark_redefined(model, &mut state, &mut definitions)?;
         self.unfenced.clear();
+        self.fenced = self.fence_by_status(model, new, &mut state);
         // With fencing enabled and no fence device, Pacemaker only stops orphans.
         if !model.starts_disabled {
             self.unfenced = unfencing::apply(model, &mut state, &mut definitions, &mut steps)?;
@@ -134,6 +143,39 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         self.actions = steps.into_actions();
         self.unknown_agents.append(&mut definitions.unknown_agents);
         Ok(())
+    }
+
+    /// Marks and returns the cluster nodes whose recorded state requires fencing only with the new configuration.
+    fn fence_by_status(
+        &mut self,
+        model: &Model<'v>,
+        cluster: &'v Cluster<'c>,
+        state: &mut ClusterState,
+    ) -> Vec<&'v str> {
+        let recorded = history::from_status(model, cluster).ok().flatten();
+        let mut fenced = Vec::new();
+        for (node, cause) in recorded.into_iter().flat_map(|it| it.to_fence) {
+            let name = model.nodes[node].name;
+            let is_cleared = matches!(cause, FencingCause::OperationFailed { .. })
+                && self.cleared.iter().any(|(_, at)| *at == name);
+            if model.nodes[node].connection.is_none()
+                && !is_cleared
+                && self.already_fenced.insert(name)
+            {
+                state.fence(model, node, cause);
+                // The resources were blocked as long as the node could not be fenced.
+                for running in state
+                    .running
+                    .iter_mut()
+                    .flatten()
+                    .filter(|it| it.node == node)
+                {
+                    running.condition = Condition::Healthy;
+                }
+                fenced.push(name);
+            }
+        }
+        fenced
     }
 
     /// Records the failures that a cleanup clears. Fails if what follows depends on the new probes.
@@ -212,6 +254,18 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         }
         definitions.old = old;
         Ok(())
+    }
+
+    /// Returns whether a primitive runs on any node with the latest configuration.
+    pub(crate) fn is_running(&self, id: &str) -> bool {
+        let drill = self.latest();
+        let (Ok(model), Ok(state)) = (&drill.model, drill.initial_state()) else {
+            return false;
+        };
+        model
+            .instances_of(id)
+            .iter()
+            .any(|it| state.running[*it].is_some())
     }
 
     /// Returns whether the scheduler moves a resource to another node.

@@ -1,6 +1,5 @@
 //! Compares cib-lint with crmsh, pcs and other tools.
 
-mod commands;
 mod coverage;
 mod crm_text;
 mod crmsh;

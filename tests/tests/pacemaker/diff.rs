@@ -14,7 +14,7 @@ mod known;
 mod mutations;
 
 use std::collections::BTreeMap;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 use cib_model::diff::{Diff, DiffOptions};
@@ -34,7 +34,7 @@ use crate::random::Random;
 /// The actions as sorted lines, such as `move web n1 n2`, or the reason why they are not known.
 type Answer = Result<Vec<String>, String>;
 
-fn predict(old: &str, new: &str, release: Version) -> Answer {
+pub(crate) fn predict(old: &str, new: &str, release: Version) -> Answer {
     let (old, new) = (
         SourceFile::new("old.xml", old),
         SourceFile::new("new.xml", new),
@@ -63,6 +63,7 @@ fn predict(old: &str, new: &str, release: Version) -> Answer {
             .iter()
             .map(|it| format!("unfence {}", it.node)),
     );
+    lines.extend(effects.fenced.iter().map(|it| format!("fence {it}")));
     lines.sort();
     Ok(lines)
 }
@@ -169,6 +170,26 @@ fn path_from(variable: &str, what: &str) -> Option<PathBuf> {
     path.map(PathBuf::from)
 }
 
+/// Returns the path of the oracle, or announces that `what` is not checked.
+pub(crate) fn oracle(what: &str) -> Option<PathBuf> {
+    let oracle = path_from("CIB_CHANGE_ORACLE", what)?;
+    skip::require(what, &[Tool::CrmSimulate]).then_some(())?;
+    if pacemaker_release() < Version::new(2, 1, 0) {
+        skip::announce(what, "the XML output of crm_simulate 2.1, for the oracle");
+        return None;
+    }
+    Some(oracle)
+}
+
+/// Returns the oracle's answer for a change, if it has one.
+pub(crate) fn simulate(oracle: &Path, old: &str, new: &str) -> Option<Vec<String>> {
+    let folder = tempfile::tempdir().unwrap();
+    let files = ["old.xml", "new.xml"].map(|name| folder.path().join(name));
+    fs::write(&files[0], old).unwrap();
+    fs::write(&files[1], new).unwrap();
+    expected(&Invocation::new(oracle).args(&files).run().ok()?.stdout)
+}
+
 #[test]
 fn agrees_with_recorded_changes() {
     let Some(folder) = path_from("CIB_CHANGES", "the diff of recorded changes") else {
@@ -202,22 +223,13 @@ fn compare_random_changes(
     different: &[Known],
     cluster: impl Fn(&mut Random) -> Option<(String, String)>,
 ) -> Option<()> {
-    let oracle = path_from("CIB_CHANGE_ORACLE", title)?;
-    skip::require(title, &[Tool::CrmSimulate]).then_some(())?;
-    if pacemaker_release() < Version::new(2, 1, 0) {
-        skip::announce(title, "the XML output of crm_simulate 2.1, for the oracle");
-        return None;
-    }
-    let folder = tempfile::tempdir().unwrap();
-    let files = ["old.xml", "new.xml"].map(|name| folder.path().join(name));
+    let oracle = oracle(title)?;
     let mut tally = Tally::default();
     let answers = (0..10 * wanted as u64).filter_map(|seed| {
         let mut random = Random::new(seed);
         let (name, old) = cluster(&mut random)?;
         let (description, new) = mutations::mutate(&old, &mut random)?;
-        fs::write(&files[0], &old).unwrap();
-        fs::write(&files[1], &new).unwrap();
-        let expected = expected(&Invocation::new(&oracle).args(&files).run().ok()?.stdout)?;
+        let expected = simulate(&oracle, &old, &new)?;
         Some((
             format!("{seed} {name}"),
             description,

@@ -3,6 +3,7 @@
 mod advice;
 mod agreement;
 mod colocation;
+mod commands;
 mod dates;
 mod diff;
 mod drill;

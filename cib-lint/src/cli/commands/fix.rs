@@ -13,6 +13,7 @@ use crate::cli::output::{self, OutputError, Stream};
 use crate::cli::settings::scope::{ClusterJob, SettingsScope};
 use crate::cli::{EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS};
 use crate::linter::fix::{Attempt, Fixed};
+use crate::report::effect::Effect;
 use crate::report::hints::{DIFF, FIX, UNSAFE_FIXES};
 use crate::report::not_checked::lines;
 use crate::system::atomic_write::{self, WriteError};
@@ -119,13 +120,19 @@ pub(in crate::cli) fn print_applied(fixed: &Fixed) {
 /// Lists the rejected fixes on stderr, each with its reason.
 pub(in crate::cli) fn print_rejected(fixed: &Fixed) {
     for (attempt, refusal) in &fixed.refused {
+        let reason = match &attempt.effect {
+            Some(effect) => format!("this {}; it needs --{UNSAFE_FIXES}", plain(effect)),
+            None => refusal.to_string(),
+        };
         let attempt = describe_attempt(fixed, attempt);
-        output::print_message(&format_args!("not fixed: {attempt}: {refusal}"));
+        output::print_message(&format_args!("not fixed: {attempt}: {reason}"));
     }
 }
 
 fn describe_attempt(fixed: &Fixed, attempt: &Attempt) -> String {
-    let Attempt { rule, title, line } = attempt;
+    let Attempt {
+        rule, title, line, ..
+    } = attempt;
     let name = plain(fixed.source.name());
     format!("{name}:{line}: {} ({})", plain(title), rule.id)
 }
@@ -139,7 +146,7 @@ pub(in crate::cli) fn diff(
     color: Color,
 ) -> Result<u8, OutputError> {
     let color = output::terminal_options(Stream::Stdout, color).color;
-    let mut differences = String::new();
+    let (mut differences, mut effects) = (String::new(), Vec::new());
     let (mut is_same, mut has_unsafe, mut cibs) = (true, false, 0);
     for job in jobs {
         let SettingsScope { linter, args, .. } = &scopes[job.scope];
@@ -159,6 +166,10 @@ pub(in crate::cli) fn diff(
             has_unsafe |= args.fixes.min_safety() == Safety::Safe
                 && left.any(|it| it.safety == Safety::Unsafe);
             cibs += usize::from(FileKind::is_read_as_cib(before));
+            if before.text() != fixed.source.text() && !is_quiet {
+                let effect = linter.effect_between(before, &fixed.source);
+                effects.extend(effect.map(|it| describe_effect(before, &it)));
+            }
             differences.push_str(&diff::unified(before, &fixed.source, color));
         }
     }
@@ -170,11 +181,25 @@ pub(in crate::cli) fn diff(
             output::print_message(&format_args!("add --{UNSAFE_FIXES} to see more fixes"));
         }
     }
+    output::print_messages(&effects);
     Ok(match (is_complete, is_same) {
         (false, _) => EXIT_ERROR,
         (true, false) => EXIT_FINDINGS,
         (true, true) => EXIT_CLEAN,
     })
+}
+
+/// Describes what all fixes of a file do to the running cluster.
+fn describe_effect(file: &SourceFile, effect: &Effect) -> String {
+    let text = match (&effect.summary, &effect.reason) {
+        (Some(summary), None) => format!("this {summary}"),
+        (None, None) => "this starts, stops and moves no service".to_owned(),
+        (Some(summary), Some(reason)) => {
+            format!("this {summary} (not simulated, because {reason})")
+        }
+        (None, Some(reason)) => format!("the effect was not simulated, because {reason}"),
+    };
+    plain(&format!("{}: {text}", file.name())).into_owned()
 }
 
 /// Explains an empty diff, which otherwise reads as "the files do not differ" or "there are no problems".

@@ -13,6 +13,7 @@ use crate::cli::args::{Format, LintArgs, SettingsArgs, Target};
 use crate::cli::input::InputFile;
 use crate::cli::output::{Stream, overwrite};
 use crate::cli::{agents, select, settings, system_time};
+use crate::linter::preview::Previews;
 use crate::linter::suppress::allow::Allow;
 use crate::linter::{Config, Linter};
 
@@ -177,12 +178,19 @@ fn linter(config: Config, args: &LintArgs, is_alone: bool) -> Linter {
     if is_alone {
         linter = linter.with_all_processors();
     }
+    let has_only =
+        |formats: &[Format]| args.formats(Stream::Stdout).all(|it| formats.contains(&it));
+    if has_only(&[Format::Concise, Format::Checkstyle]) && !args.statistics {
+        linter = linter.with_previews(Previews::None);
+    } else if has_only(&[Format::Concise, Format::Fancy]) && !args.verbose {
+        linter = linter.with_previews(Previews::Terminal);
+    }
     // Fixing lints the file repeatedly, and the statistics count the fixes.
     if args.fixes.fix || args.fixes.diff || args.statistics {
         return linter;
     }
     // A linter without details computes no fingerprints.
-    if args.baseline.is_none() && args.formats(Stream::Stdout).all(|it| it == Format::Concise) {
+    if args.baseline.is_none() && has_only(&[Format::Concise]) {
         linter = linter.without_details();
     }
     linter

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use cib_model::SourceFile;
 use cib_model::secrets::{Secrets, masked_text};
 use cib_rules::finding::Finding;
-use cib_rules::{Severity, reading};
+use cib_rules::{Rule, Severity, reading};
 use foldhash::HashSet;
 use index::{CommentSweep, SettingsIndex};
 pub(crate) use origin::Origin;
@@ -150,11 +150,15 @@ impl Linter {
 
     /// Applies the configured severity override to a finding.
     fn override_severity(&self, finding: &mut ReportedFinding) {
-        let mut changed = self.config().severities.iter().rev();
-        let changed = changed.find(|(choice, _)| choice.covers(finding.rule));
-        if let Some((_, severity)) = changed {
-            finding.severity = *severity;
-        }
+        finding.severity = self
+            .configured_severity(finding.rule)
+            .unwrap_or(finding.severity);
+    }
+
+    /// Returns the severity that the settings give to all findings of a rule.
+    pub(in crate::linter) fn configured_severity(&self, rule: &Rule) -> Option<Severity> {
+        let mut overrides = self.config().severities.iter().rev();
+        Some(overrides.find(|(choice, _)| choice.covers(rule))?.1)
     }
 }
 

@@ -53,7 +53,7 @@ pub(super) fn wording(
     finding: &ReportedFinding,
     is_left_out: impl Fn(&str) -> bool,
 ) -> String {
-    let help = help::split(finding.help.as_deref().unwrap_or_default()).0;
+    let help = help::split(finding.help.as_deref().unwrap_or_default()).advice;
     let parts = [message, help].map(|text| text.split('`').enumerate());
     let kept = parts
         .into_iter()

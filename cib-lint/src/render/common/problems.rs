@@ -10,6 +10,7 @@ use foldhash::HashMap;
 
 use super::group::{first_clause, merge_by_key, names, wording};
 use crate::linter::suppress::review::Origin;
+use crate::report::effect::Effect;
 use crate::report::links::FindingId;
 use crate::report::{Report, ReportedFinding};
 use crate::text::phrases::count;
@@ -29,6 +30,7 @@ pub(crate) struct Entry<'r> {
     /// The index of the entry that this one follows from, directly or not. That entry has no cause itself.
     pub(crate) cause: Option<usize>,
     plural: Option<&'r str>,
+    pub(crate) effect: Option<&'r Effect>,
 }
 
 /// Returns the findings of a report in order. A finding has no cause if that is not in the report, because it is accepted.
@@ -46,6 +48,7 @@ pub(crate) fn entries<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Entr
                 file_name: &file.name,
                 finding,
                 cause: None,
+                effect: links.and_then(|it| it.effects.get(finding.help.as_ref()?)),
                 plural: links.and_then(|it| Some(&**it.plurals.get(&id)?)),
             });
         }

@@ -20,9 +20,10 @@ pub(super) fn card(problem: &Problem<'_>, rank: usize, files: &Files<'_>) -> Mar
             (files.excerpt(file_index, finding))
             @for (label, note) in problem.notes() { p { b { (label) ":" } " " (inline_markup(&note)) } }
             @if let Some(help) = &finding.help {
-                @let (help, command) = help::split(help);
-                p { (inline_markup(help)) }
-                @if let Some(command) = command { pre { (command) } }
+                @let help = help::split(help);
+                p { (inline_markup(help.advice)) }
+                @if let Some(command) = help.command { pre { (command) } }
+                @if let Some(effect) = help.effect { p { b { "this:" } " " (inline_markup(effect)) } }
             }
             @if !finding.primary.text.is_empty() {
                 p.place { "line " (line) ": " (inline_markup(&finding.primary.text)) }

@@ -144,7 +144,7 @@ pub(super) fn priorities(problems: &[Problem<'_>]) -> Markup {
                             span class=(severity) { (severity) } " "
                             a href={ "#finding-" (rank) } { (inline_markup(&problem.message())) }
                             @if let Some(help) = &problem.first.finding.help {
-                                p.place { (inline_markup(help::split(help).0)) }
+                                p.place { (inline_markup(help::split(help).advice)) }
                             }
                         }
                     }

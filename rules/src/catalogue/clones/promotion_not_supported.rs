@@ -1,7 +1,7 @@
 //! `promotion-not-supported`: a promotable clone whose agent does not support promotion
 
 use cib_model::change::{Change, ChangeTarget};
-use cib_model::text::quote_value;
+use cib_model::text::{prose_list, quote_value};
 
 use crate::context::Context;
 use crate::finding::Finding;
@@ -69,12 +69,25 @@ fn check(cx: &mut Context<'_>) {
         );
         let setting = cluster.meta_of(clone, "promotable");
         let span = setting.map_or(clone.span(), |setting| setting.value.span());
-        let mut finding = Finding::for_resource(clone, span, message)
-            .help("remove `promotable`, or use an agent that can be promoted")
-            .change(Change::unset(
-                ChangeTarget::MetaAttributes(clone.id().to_owned()),
-                "promotable",
-            ));
+        let limits = [
+            "promoted-max",
+            "promoted-node-max",
+            "master-max",
+            "master-node-max",
+        ];
+        let limits = limits
+            .into_iter()
+            .filter(|name| cluster.own_meta_of(clone, name).is_some());
+        let names: Vec<_> = ["promotable"].into_iter().chain(limits).collect();
+        let mut finding = Finding::for_resource(clone, span, message).help(format!(
+            "remove {}, or use an agent that can be promoted",
+            prose_list(names.iter().map(|it| quote_value(it)), "and")
+        ));
+        let among = ChangeTarget::MetaAttributes(clone.id().to_owned());
+        // A `<master>` stays promotable without the meta-attribute.
+        for name in names.into_iter().filter(|_| clone.tag() != "master") {
+            finding = finding.change(Change::unset(among.clone(), name));
+        }
         if let Some(member) = cluster.primitives_within(clone).first() {
             finding = finding.related(member.span(), "has this agent");
         }

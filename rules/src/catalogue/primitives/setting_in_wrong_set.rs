@@ -104,7 +104,10 @@ fn finding(held: ScopedSet<'_>, pair: &NvPair<'_>, release: Version) -> Option<F
     );
     let finding = Finding::for_pair_name(held, pair, message)
         .severity(severity)
-        .help(format!("move {} {target}", quote_value(name)));
+        .help(format!(
+            "move {} {target}, or remove it if it should not apply",
+            quote_value(name)
+        ));
     let (Some(ChangeTarget::Parameters(id)), Some(value)) = (ChangeTarget::of(held), &pair.value)
     else {
         return Some(finding);

@@ -1,0 +1,240 @@
+//! Adds the command of each suggestion to its help, with what it does to the running cluster.
+//!
+//! A preview applies the suggestion to a copy of the document. The engine of `cib-lint diff` predicts the actions, and the
+//! rules check the copy. A harmful command is withheld, and a safe fix that acts on a service becomes unsafe.
+
+use std::cmp::Reverse;
+
+use cib_model::change::{Change, Commands};
+use cib_model::diff::{Diff, DiffOptions};
+use cib_model::secrets::Secrets;
+use cib_model::text::{Edit, Language, apply_edits, quote_value};
+use cib_model::{Cluster, Parsed, SourceFile, parse};
+use cib_rules::finding::Finding;
+use cib_rules::{Rule, Safety, Severity};
+
+use super::causes::severity;
+use super::related::RelatedFiles;
+use super::{Linter, RuleFindings};
+use crate::report::effect::{Effect, clause};
+use crate::report::help;
+use crate::report::links::{FindingId, Links};
+
+/// The maximum number of simulated previews for one document.
+const MAX_PREVIEWS: usize = 32;
+/// The maximum size of all previews of one document, in bytes.
+const MAX_PREVIEW_BYTES: usize = 2 << 20;
+/// The number of bytes that cost as much time as one pair of a node and a primitive in the scheduler.
+const BYTES_PER_PAIR: usize = 100;
+
+/// The suggestions that an output shows with their commands.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) enum Previews {
+    /// The help gets no commands, and safe fixes are not verified.
+    None,
+    /// The terminal abbreviates infos and consequences, so their commands are not simulated.
+    #[cfg(feature = "cli")]
+    Terminal,
+    #[default]
+    All,
+}
+
+/// Previews the suggestions for one document.
+pub(super) struct Previewer<'p, 'c> {
+    linter: &'p Linter,
+    cluster: &'p Cluster<'c>,
+    related: &'p RelatedFiles<'p>,
+    commands: Commands<'p, 'c>,
+    previews_left: usize,
+}
+
+impl<'p, 'c> Previewer<'p, 'c> {
+    pub(super) fn new(
+        linter: &'p Linter,
+        cluster: &'p Cluster<'c>,
+        related: &'p RelatedFiles<'p>,
+        language: Language,
+    ) -> Self {
+        let pairs = cluster
+            .nodes()
+            .map_or(0, <[_]>::len)
+            .saturating_mul(cluster.primitives().len());
+        let size = cluster
+            .parsed()
+            .source
+            .text()
+            .len()
+            .max(pairs.saturating_mul(BYTES_PER_PAIR));
+        Self {
+            linter,
+            cluster,
+            related,
+            commands: Commands::new(cluster, language),
+            previews_left: MAX_PREVIEWS.min(MAX_PREVIEW_BYTES / size.max(1)),
+        }
+    }
+
+    /// Completes the help of all findings, and records the effects in `links`.
+    pub(super) fn add_all(mut self, found: &mut [RuleFindings], mut links: Option<&mut Links>) {
+        let linter = self.linter;
+        if linter.previews == Previews::None {
+            return;
+        }
+        let shown_severity = |it: &(&'static Rule, Finding)| {
+            linter.configured_severity(it.0).unwrap_or(severity(it))
+        };
+        let all = found.iter_mut().flat_map(|own| own.iter_mut().enumerate());
+        let mut all: Vec<_> = all
+            .filter(|(_, (_, it))| it.fix.is_some() || !it.changes.is_empty())
+            .collect();
+        // The worst come first, and the rules take turns, so that one rule cannot use up the budget.
+        all.sort_by_cached_key(|(at, it)| (Reverse(shown_severity(it)), *at));
+        for (_, found) in all {
+            let (rule, finding) = &*found;
+            let is_consequence = |links: &&mut Links| {
+                links
+                    .causes
+                    .contains_key(&FindingId::new(rule, &finding.subject, &finding.message))
+            };
+            let is_shown = linter.previews == Previews::All
+                || shown_severity(found) > Severity::Info
+                    && !links.as_ref().is_some_and(is_consequence);
+            let own_severity = severity(found);
+            let finding = &mut found.1;
+            if let Some(effect) = self.add(finding, own_severity, is_shown)
+                && let (Some(links), Some(help)) = (&mut links, &finding.help)
+            {
+                links.effects.insert(help.clone(), effect);
+            }
+        }
+    }
+
+    /// Completes the help of one finding. Returns the effect that it describes.
+    fn add(&mut self, finding: &mut Finding, severity: Severity, is_shown: bool) -> Option<Effect> {
+        let language = self.commands.language();
+        let safe_fix = finding.fix.as_ref().filter(|it| it.safety == Safety::Safe);
+        let changes = match &finding.fix {
+            Some(fix)
+                if finding.changes.is_empty()
+                    && (language != Language::Xml || safe_fix.is_some()) =>
+            {
+                self.commands.changes_by(&fix.edits)
+            }
+            _ => std::mem::take(&mut finding.changes),
+        };
+        let mut command = self.commands.of(&changes);
+        let is_runnable = command.is_some() && language != Language::Xml;
+        let mut effect = match safe_fix {
+            _ if is_runnable && is_shown => Some(self.preview(&changes, None, Some(severity))),
+            // The summary counts the safe fixes, even of findings that are not shown.
+            Some(fix) => Some(self.preview(&changes, Some(&fix.edits), None)),
+            None => is_runnable.then(|| self.implied(&changes, "the finding is abbreviated")),
+        };
+        if let Some(fix) = finding.fix.as_mut().filter(|it| it.safety == Safety::Safe) {
+            match &mut effect {
+                Some(effect) if effect.is_disruptive => fix.safety = Safety::Unsafe,
+                // Without a simulation, the rule knows better than the kind of edit whether anything moves.
+                Some(effect) if is_runnable && !effect.is_withheld => effect.summary = None,
+                Some(_) if is_runnable => {}
+                _ => effect = None,
+            }
+        }
+        command.take_if(|_| effect.as_ref().is_some_and(|it| it.is_withheld));
+        let summary = effect.as_ref().and_then(|it| it.summary.as_deref());
+        help::append(
+            finding.help.as_mut()?,
+            summary,
+            command.as_deref(),
+            language,
+        );
+        effect
+    }
+
+    /// Returns the effect of changes, or of the `edits` that make them. A command for a finding of this `severity` is
+    /// withheld if it does harm.
+    fn preview(
+        &mut self,
+        changes: &[Change],
+        edits: Option<&[Edit]>,
+        severity: Option<Severity>,
+    ) -> Effect {
+        let Some(left) = self.previews_left.checked_sub(1) else {
+            return self.implied(changes, "the limit of previews for one file was reached");
+        };
+        self.previews_left = left;
+        let simulated = || {
+            let edits = edits
+                .map(<[_]>::to_vec)
+                .or_else(|| self.commands.edits_for(changes))?;
+            let source = self.cluster.parsed().source;
+            let copy = source.with_text(apply_edits(source.text(), &edits));
+            let copy = self.cluster.parsed().parse_copy(&copy).ok()?;
+            let mut effect = self.linter.effect_of(self.cluster, &copy)?;
+            if let Some(harm) = severity.and_then(|it| self.harm(&effect, &copy, it)) {
+                effect.withhold(&harm);
+            }
+            Some(effect)
+        };
+        simulated().unwrap_or_else(|| self.implied(changes, "the configuration is not complete"))
+    }
+
+    fn implied(&self, changes: &[Change], reason: &str) -> Effect {
+        Effect::implied(
+            changes.iter().filter_map(|it| self.commands.impact(it)),
+            reason,
+        )
+    }
+
+    /// Describes how a change does more harm than its finding of severity `own`.
+    fn harm(&self, effect: &Effect, copy: &Parsed<'_>, own: Severity) -> Option<String> {
+        let outage = clause(
+            "would leave",
+            &effect.unintended_outages,
+            " running nowhere",
+        );
+        if outage.is_some() || own == Severity::Error {
+            return outage;
+        }
+        let worse = |parsed, rules: &[&'static Rule]| {
+            let mut found = self.linter.rerun(parsed, self.related, rules);
+            found.retain(|it| severity(it) > own);
+            found
+        };
+        // A disabled rule reports harm just as well.
+        let after = worse(copy, cib_rules::ALL);
+        let mut rules: Vec<_> = after.iter().map(|(rule, _)| *rule).collect();
+        rules.dedup_by_key(|rule| rule.id);
+        rules.first()?;
+        let before = worse(self.cluster.parsed(), &rules);
+        let count = |found: &RuleFindings, rule: &Rule| {
+            found.iter().filter(|it| it.0.id == rule.id).count()
+        };
+        let rule = rules
+            .into_iter()
+            .find(|rule| count(&after, rule) > count(&before, rule))?;
+        Some(format!(
+            "would cause a more severe finding, {}",
+            quote_value(rule.id)
+        ))
+    }
+}
+
+impl Linter {
+    /// Returns the effect of replacing one XML text with another, with secrets redacted. `None` if one is malformed.
+    pub(crate) fn effect_between(&self, old: &SourceFile, new: &SourceFile) -> Option<Effect> {
+        let parsed = parse(old).ok()?;
+        let cluster = Cluster::with_agents(&parsed, self.config.pacemaker, &self.config.agents);
+        let effect = self.effect_of(&cluster, &parse(new).ok()?)?;
+        Some(effect.redacted(&Secrets::of([old, new])))
+    }
+
+    fn effect_of(&self, old: &Cluster<'_>, new: &Parsed<'_>) -> Option<Effect> {
+        let mut options = DiffOptions::default();
+        (options.pacemaker, options.now) = (self.config.pacemaker, self.config.now);
+        options.agents.clone_from(&self.config.agents);
+        options.skips_failures = true;
+        let diff = Diff::new(old.parsed(), new, &options).ok()?;
+        let new = Cluster::with_agents(new, Some(old.version), &options.agents);
+        Some(Effect::of(&diff, [old, &new]))
+    }
+}

@@ -1,0 +1,193 @@
+//! The effect of a suggestion on the running cluster, as data and as a phrase. The data is part of the JSON report.
+
+use std::collections::BTreeMap;
+
+use cib_model::Cluster;
+use cib_model::change::Impact;
+use cib_model::diff::{ActionKind, Diff, TrapKind};
+use cib_model::secrets::Secrets;
+use cib_model::text::{prose_list, quote_value, truncated_list};
+use foldhash::HashSet;
+use serde::Serialize;
+
+/// The maximum number of names after one verb.
+const MAX_NAMED: usize = 5;
+
+/// What the cluster does when a command or a fix is applied. Fence devices do not count as services.
+#[derive(Debug, Clone, Default, Serialize)]
+pub(crate) struct Effect {
+    /// A phrase that can follow "this", such as "restarts `vip` and `db`". `None` if nothing happens.
+    pub(crate) summary: Option<String>,
+    /// Why the effect was not simulated, as a clause that can follow "because".
+    pub(crate) reason: Option<String>,
+    actions: Vec<ServiceAction>,
+    fenced: Vec<String>,
+    unfenced: Vec<String>,
+    /// Whether the finding has no command because of this effect.
+    #[serde(rename = "withheld")]
+    pub(crate) is_withheld: bool,
+    /// Whether a fix with this effect is not safe.
+    #[serde(skip)]
+    pub(crate) is_disruptive: bool,
+    /// The services that then run nowhere, unless the change asks to stop one of them.
+    #[serde(skip)]
+    pub(crate) unintended_outages: Vec<String>,
+}
+
+#[derive(Debug, Clone, Serialize)]
+struct ServiceAction {
+    action: &'static str,
+    resource: String,
+    from: Option<String>,
+    to: Option<String>,
+}
+
+impl Effect {
+    /// Returns the effect that a comparison predicts or, if it predicts none, that its differences imply.
+    pub(crate) fn of(diff: &Diff, [old, new]: [&Cluster<'_>; 2]) -> Self {
+        let effects = match &diff.effects {
+            Ok(effects) => effects,
+            Err(unknown) => {
+                let impacts = diff
+                    .changes
+                    .iter()
+                    .flat_map(|it| Impact::of_difference(old, it));
+                return Self::implied(impacts, &unknown.reason);
+            }
+        };
+        let is_service =
+            |id: &str| old.fence_device(id).is_none() && new.fence_device(id).is_none();
+        let actions: Vec<_> = effects
+            .actions
+            .iter()
+            .filter(|it| is_service(&it.resource))
+            .collect();
+        let unfenced: Vec<_> = effects.unfenced.iter().map(|it| it.node.clone()).collect();
+        let mut by_kind: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for action in &actions {
+            by_kind
+                .entry((action.kind, !action.is_outage))
+                .or_default()
+                .push(action.resource.clone());
+        }
+        let deferred = diff
+            .traps
+            .iter()
+            .filter(|it| it.kind == TrapKind::DuringMaintenance);
+        let deferred =
+            deferred.filter_map(|it| diff.changes.get(it.change).map(|it| it.id.clone()));
+        let deferred: Vec<_> = deferred.filter(|id| is_service(id)).collect();
+
+        let mut clauses = Vec::from_iter(clause("fences", &effects.fenced, ""));
+        clauses.extend(by_kind.iter().filter_map(|(key, ids)| match key {
+            (ActionKind::Stop, true) => clause("stops some instances of", ids, ""),
+            (kind, _) => clause(&format!("{}s", kind.name()), ids, ""),
+        }));
+        clauses.extend(clause(
+            "restarts or reloads",
+            &deferred,
+            " once the cluster manages it again",
+        ));
+        clauses.extend(clause("unfences", &unfenced, ""));
+
+        let outages = by_kind
+            .remove(&(ActionKind::Stop, false))
+            .unwrap_or_default();
+        let is_intended = outages.iter().any(|id| is_disabled(new, id));
+        let actions = actions.into_iter().map(|it| ServiceAction {
+            action: it.kind.name(),
+            resource: it.resource.clone(),
+            from: it.from.clone(),
+            to: it.to.clone(),
+        });
+        Self {
+            is_disruptive: !clauses.is_empty(),
+            summary: join(&clauses),
+            actions: actions.collect(),
+            fenced: effects.fenced.clone(),
+            unfenced,
+            unintended_outages: if is_intended { Vec::new() } else { outages },
+            ..Self::default()
+        }
+    }
+
+    /// Returns the effect that the kinds of changes imply. `reason` says why it was not simulated.
+    pub(crate) fn implied(impacts: impl Iterator<Item = Impact>, reason: &str) -> Self {
+        let impacts: Vec<_> = impacts.collect();
+        let (mut stops, mut restarts) = (Vec::new(), Vec::new());
+        for impact in &impacts {
+            match impact {
+                Impact::Stop(id) => stops.push(id.clone()),
+                Impact::Restart(id) => restarts.push(id.clone()),
+                _ => {}
+            }
+        }
+        let mut clauses = Vec::from_iter(clause("stops", &stops, ", and what depends on it"));
+        clauses.extend(clause("restarts", &restarts, ", and what depends on it"));
+        if impacts.contains(&Impact::Unfencing) {
+            clauses.push("restarts all resources that need unfencing".to_owned());
+        }
+        let is_disruptive = !clauses.is_empty();
+        if impacts.contains(&Impact::Placement) {
+            clauses.push("can start, stop or move resources".to_owned());
+        }
+        Self {
+            summary: join(&clauses),
+            reason: Some(reason.to_owned()),
+            is_disruptive,
+            ..Self::default()
+        }
+    }
+
+    /// Records that there is no command, because it would do this harm.
+    pub(crate) fn withhold(&mut self, harm: &str) {
+        self.summary = Some(format!("{harm}, so there is no command"));
+        self.is_withheld = true;
+    }
+
+    pub(crate) fn redacted(mut self, secrets: &Secrets<'_>) -> Self {
+        for text in self.summary.iter_mut().chain(&mut self.reason) {
+            secrets.hide_in_message(text);
+        }
+        let actions = self.actions.iter_mut();
+        let names =
+            actions.flat_map(|it| [Some(&mut it.resource), it.from.as_mut(), it.to.as_mut()]);
+        for name in names
+            .flatten()
+            .chain(&mut self.fenced)
+            .chain(&mut self.unfenced)
+        {
+            secrets.hide_in_value(name);
+        }
+        self
+    }
+}
+
+/// Returns whether the configuration asks for a primitive to be stopped.
+fn is_disabled(cluster: &Cluster<'_>, id: &str) -> bool {
+    let primitive = cluster.resource(id).and_then(|it| cluster.resolved(it));
+    cluster.switched_on("stop-all-resources").is_some()
+        || primitive.is_some_and(|it| cluster.is_stopped(it).is_some())
+}
+
+/// Returns a verb with its objects, each named once. `None` if there are none.
+pub(crate) fn clause(verb: &str, names: &[String], rest: &str) -> Option<String> {
+    let mut seen = HashSet::default();
+    let names = names.iter().filter(|it| seen.insert(*it));
+    let names: Vec<_> = names.map(|it| quote_value(it)).collect();
+    let rest = if names.len() > 1 {
+        rest.replace(" it", " them")
+    } else {
+        rest.to_owned()
+    };
+    let names = match names.len() {
+        0 => return None,
+        1..=MAX_NAMED => prose_list(names.into_iter(), "and"),
+        _ => truncated_list(names.into_iter(), MAX_NAMED - 1),
+    };
+    Some(format!("{verb} {names}{rest}"))
+}
+
+fn join(clauses: &[String]) -> Option<String> {
+    (!clauses.is_empty()).then(|| clauses.join("; "))
+}
