@@ -87,8 +87,8 @@ impl<'p, 'c> Previewer<'p, 'c> {
         let mut all: Vec<_> = all
             .filter(|(_, (_, it))| it.fix.is_some() || !it.changes.is_empty())
             .collect();
-        // The worst come first, and the rules take turns, so that one rule cannot use up the budget.
-        all.sort_by_cached_key(|(at, it)| (Reverse(shown_severity(it)), *at));
+        // The rules take turns, the worst finding first, so that one rule cannot use up the budget.
+        all.sort_by_cached_key(|(at, it)| (*at, Reverse(shown_severity(it))));
         for (_, found) in all {
             let (rule, finding) = &*found;
             let is_consequence = |links: &&mut Links| {
@@ -158,6 +158,17 @@ impl<'p, 'c> Previewer<'p, 'c> {
         edits: Option<&[Edit]>,
         severity: Option<Severity>,
     ) -> Effect {
+        // Most suggestions only add or adjust operations. Without recorded failures, that acts on no service.
+        let is_operation = |it: &Change| {
+            matches!(it, Change::Monitor { .. } | Change::Operation { .. })
+                && self.commands.impact(it).is_none()
+        };
+        if edits.is_none()
+            && changes.iter().all(is_operation)
+            && self.cluster.node_statuses().is_empty()
+        {
+            return self.implied(changes, "only operations change");
+        }
         let Some(left) = self.previews_left.checked_sub(1) else {
             return self.implied(changes, "the limit of previews for one file was reached");
         };

@@ -76,7 +76,8 @@ fn fix_preserves_other_bytes_in_every_encoding() {
         let [before, after] = [BEFORE, AFTER].map(|hosts| encode(&device(declaration, hosts)));
         let sandbox = Sandbox::new(&[("cib.xml", &before)]);
         let result = sandbox.run(&["--diff", "cib.xml"]);
-        assert_eq!((result.code, &*result.stderr), (1, ""));
+        let effect = "cib-lint: cib.xml: the effect was not simulated, because the configuration lists no nodes\n";
+        assert_eq!((result.code, &*result.stderr), (1, effect));
         assert!(
             result.stdout.contains("salle de r\u{e9}union"),
             "{}",

@@ -122,7 +122,8 @@ fn diff_redacts_secrets_and_writes_nothing() {
     let sandbox = sandbox_with_cib(&text);
     let before = fs::metadata(sandbox.path("cib.xml")).unwrap();
     let result = sandbox.run(&["--diff", "cib.xml"]);
-    assert_eq!((result.code, &*result.stderr), (1, ""));
+    let effect = "cib-lint: cib.xml: the effect was not simulated, because the configuration lists no nodes\n";
+    assert_eq!((result.code, &*result.stderr), (1, effect));
     let expected = "--- cib.xml
 +++ cib.xml
 @@ -1,7 +1,7 @@
@@ -228,7 +229,8 @@ fn diff_works_on_live_cluster() {
         format!("{}:/bin:/usr/bin", sandbox.0.path().display()),
     );
     let result: RunResult = command.output().unwrap().into();
-    assert_eq!((result.code, &*result.stderr), (1, ""));
+    let effect = "cib-lint: <live>: the effect was not simulated, because the configuration lists no nodes\n";
+    assert_eq!((result.code, &*result.stderr), (1, effect));
     assert!(
         result.stdout.starts_with("--- <live>\n+++ <live>\n"),
         "{}",

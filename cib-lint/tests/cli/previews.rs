@@ -193,7 +193,7 @@ fn command_that_stops_a_service_is_withheld() {
 fn command_that_causes_an_error_is_withheld() {
     let misspelt = (
         "<!--option-->",
-        r#"<nvpair id="s" name="stonith_enabled" value="false"/>"#,
+        r#"<nvpair id="s" name="stonith-enabeld" value="false"/>"#,
     );
     let expected = "would cause a more severe finding, `fencing-disabled`, so there is no command";
     assert_eq!(

@@ -256,8 +256,8 @@ fn commands_change_the_effective_setting() {
     for (cib, crm, pcs) in [
         (
             stopped,
-            "crm resource start fs-data",
-            "pcs resource enable fs-data",
+            "crm resource meta fs-data delete target-role",
+            "pcs resource meta fs-data target-role=",
         ),
         (
             by_default,

@@ -5,10 +5,11 @@ use std::cell::OnceCell;
 use super::edited::ConfigIndex;
 use super::{Change, ChangeTarget, crm, pacemaker, pcs};
 use crate::cib::{Attr, Operation, Primitive, Resource, Scope, ScopedSet};
-use crate::cluster::Cluster;
+use crate::cluster::{Cluster, ClusterResource};
 use crate::secrets::has_secret;
 use crate::text::hash::HashMap;
 use crate::text::{Edit, Language, is_printable, shell_word};
+use crate::value::{Duration, Scalar as _};
 
 /// Generates the crm or pcs commands that apply changes to one configuration.
 #[derive(Debug)]
@@ -93,7 +94,7 @@ impl<'v, 'c> Commands<'v, 'c> {
         if !removals.is_empty() && others.iter().copied().any(sets_secret) {
             return None;
         }
-        if changes.iter().any(|it| self.breaks_reference(it)) {
+        if self.language != Language::Xml && changes.iter().any(|it| self.has_conflict(it)) {
             return None;
         }
         let commands = others
@@ -197,19 +198,47 @@ impl<'v, 'c> Commands<'v, 'c> {
         }
     }
 
-    /// Returns whether a change removes a group or clone that another element refers to. crm and pcs would silently
-    /// delete or rewrite that element.
-    fn breaks_reference(&self, change: &Change) -> bool {
-        let Change::Release { primitives } = change else {
-            return false;
-        };
-        self.emptied_container(primitives).is_some_and(|id| {
-            self.cluster
-                .parsed()
-                .mentions()
-                .iter()
-                .any(|it| it.id == id)
-        })
+    /// Returns whether crm and pcs would refuse a change, or do more: they accept no second monitor with the same
+    /// interval, and silently delete or rewrite what refers to a removed group or clone.
+    fn has_conflict(&self, change: &Change) -> bool {
+        let cluster = self.cluster;
+        match change {
+            Change::Release { primitives } => self
+                .emptied_container(primitives)
+                .is_some_and(|id| cluster.parsed().mentions().iter().any(|it| it.id == id)),
+            Change::Monitor {
+                resource, interval, ..
+            } => {
+                let primitive = cluster
+                    .resource(resource)
+                    .and_then(|it| cluster.resolved(it));
+                let operations = primitive
+                    .into_iter()
+                    .flat_map(|it| it.primitive.own_operations());
+                let monitors = operations.filter(|it| it.action() == "monitor");
+                let mut intervals = monitors.filter_map(|it| it.interval.as_ref());
+                intervals
+                    .any(|it| Duration::read(it.as_str()).ok() == Duration::read(interval).ok())
+            }
+            _ => false,
+        }
+    }
+
+    /// Returns the kind of a resource, such as `bundle`.
+    pub(super) fn kind(&self, id: &str) -> Option<&'static str> {
+        Some(self.cluster.resource(id)?.tag())
+    }
+
+    /// Returns whether a primitive inside a group, clone or bundle has this meta-attribute itself.
+    pub(super) fn is_set_inside(&self, id: &str, name: &str) -> bool {
+        let inner = self
+            .cluster
+            .resource(id)
+            .map(|it| self.cluster.primitives_within(it));
+        let inner = inner.into_iter().flatten().filter(|it| it.id() != id);
+        inner
+            .flat_map(ClusterResource::meta_attributes)
+            .any(|set| set.pair(name).is_some())
     }
 
     pub(super) fn container(&self, primitive: &str) -> Option<Container<'c>> {

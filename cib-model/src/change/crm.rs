@@ -151,6 +151,8 @@ fn value_command(
             return set_option_command(commands, among, ["op_defaults", "op-options"], name, value);
         }
         (ChangeTarget::ResourceDefaults | ChangeTarget::OperationDefaults, _, None) => return None,
+        // crmsh calls `crm_resource`, which would change the inner resource instead.
+        (ChangeTarget::MetaAttributes(id), ..) if commands.is_set_inside(id, name) => return None,
         (ChangeTarget::MetaAttributes(id), ..) => of_resource("meta", id)?,
         (ChangeTarget::Parameters(id), ..) => of_resource("param", id)?,
         (ChangeTarget::Utilization(id), ..) => of_resource("utilization", id)?,

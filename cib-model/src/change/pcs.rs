@@ -134,7 +134,18 @@ fn value_command(
         (ChangeTarget::MetaAttributes(id), ..) if commands.is_fence_device(id) => {
             format!("{} meta", update_command(commands, id)?)
         }
+        // pcs manages guest nodes with commands of their own.
+        (ChangeTarget::MetaAttributes(_), "remote-node" | "remote-addr" | "remote-port", _) => {
+            return None;
+        }
+        (ChangeTarget::MetaAttributes(id), ..) if commands.kind(id) == Some("bundle") => {
+            format!("{} meta", of_resource("bundle update", id)?)
+        }
         (ChangeTarget::MetaAttributes(id), ..) => of_resource("meta", id)?,
+        // For a clone, `resource update` changes the meta-attributes.
+        (ChangeTarget::Parameters(id), ..) if commands.kind(id) != Some("primitive") => {
+            return None;
+        }
         (ChangeTarget::Parameters(id), ..) => update_command(commands, id)?,
         (ChangeTarget::Utilization(id), ..) => of_resource("utilization", id)?,
         (ChangeTarget::NodeAttributes(node), ..) => {

@@ -106,7 +106,7 @@ pub(super) fn instance_name<'v>(unit: &Unit<'v>) -> InstanceName<'v> {
 }
 
 impl<'v> Steps<'v> {
-    fn add(
+    pub(super) fn add(
         &mut self,
         name: InstanceName<'v>,
         kind: ActionKind,

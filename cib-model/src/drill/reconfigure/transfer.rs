@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use super::steps::{Steps, Trigger, instance_name};
+use super::steps::{ActionKind, Steps, Trigger, instance_name};
 use crate::cluster::Cluster;
 use crate::drill::model::{Model, Unit};
 use crate::drill::outcome::InstanceRole;
-use crate::drill::state::{ClusterState, Running, history};
+use crate::drill::state::{ClusterState, Condition, Running, history};
 
 /// Returns the state for the new model. Records the stops of orphans, that is, of instances that the new configuration lacks.
 pub(super) fn carry_over<'v>(
@@ -54,6 +54,19 @@ pub(super) fn carry_over<'v>(
                 Some((new, node)) => {
                     let role = model.role_of(new, old.role);
                     state.running[new] = Some(Running { node, role, ..*old });
+                    // To Pacemaker, a promoted instance of a clone that is not promotable has failed.
+                    if role != old.role
+                        && old.role == InstanceRole::Promoted
+                        && state.is_managed(model, new)
+                    {
+                        steps.add(
+                            instance_name(unit),
+                            ActionKind::Demote,
+                            node_name,
+                            Trigger::Placement,
+                        );
+                        state.set_condition(new, Condition::Redefined);
+                    }
                 }
                 None => orphans.push((*unit, node_name, old.role)),
             }

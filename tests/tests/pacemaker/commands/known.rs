@@ -2,4 +2,30 @@
 
 use cib_tests::differences::Known;
 
-pub(super) const ALL: &[Known] = &[];
+pub(super) const ALL: &[Known] = &[
+    Known {
+        reason: "the command corrects its object, and the rule then reports the next one, or a transient attribute",
+        release: "",
+        cases: &[
+            "failure-timeout-too-short: Shorter than the operations of another",
+            "failure-timeout-too-short: clone-anon-dup",
+            "node-in-standby: bug-cl-5170",
+        ],
+    },
+    Known {
+        reason: "the tools refuse the CIB: its schema is too new, or its agent is not installed",
+        release: "2.",
+        cases: &[
+            "location-left-by-move: coloc-optional-promoted-dependent-moves-1",
+            "clone-without-notify: clone-anon-probe-2",
+        ],
+    },
+    Known {
+        reason: "the drill assumes that the resource already runs, so its start is not announced",
+        release: "2.1.",
+        cases: &[
+            "isolation-removed: The upgrade stops the resource",
+            "meta-attribute-value-invalid: An invalid boolean",
+        ],
+    },
+];
