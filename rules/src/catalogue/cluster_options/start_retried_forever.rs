@@ -86,13 +86,19 @@ fn check(cx: &mut Context<'_>) {
         quote_value(first.id())
     );
     let place = first.primitive.id.as_ref().map(cib_model::cib::Attr::span);
-    let mut finding = Finding::for_option(&setting, message)
-        .help("set `migration-threshold` in the resource defaults, for example to 3")
-        .change(Change::set(
-            ChangeTarget::ResourceDefaults,
-            "migration-threshold",
-            "3",
-        ));
+    let mut finding = Finding::for_option(&setting, message);
+    // A threshold that is already set may override the defaults.
+    finding = if cluster.meta(first, "migration-threshold").is_some() {
+        finding.help("set `migration-threshold` to a finite number above 0, for example to 3")
+    } else {
+        finding
+            .help("set `migration-threshold` in the resource defaults, for example to 3")
+            .change(Change::set(
+                ChangeTarget::ResourceDefaults,
+                "migration-threshold",
+                "3",
+            ))
+    };
     if let Some(place) = place {
         finding = finding.related(place, "no `migration-threshold`");
     }
