@@ -39,7 +39,7 @@ impl<'c> Editor<'_, '_, 'c> {
         let cib = self.commands.cluster.cib;
         match change {
             Change::Value { among, name, value } => {
-                self.set_value(among, name, value.as_deref())?
+                self.set_value(among, name, value.as_deref())?;
             }
             Change::Operation { id, name, value } => self.set_attribute("op", id, name, value)?,
             Change::Attributes {
@@ -96,7 +96,7 @@ impl<'c> Editor<'_, '_, 'c> {
             (Some(pair), None) => self.edits.remove(pair.place),
             (Some(pair), Some(value)) => {
                 self.edits
-                    .set_or_add(pair.place, pair.value.as_ref(), "value", value)
+                    .set_or_add(pair.place, pair.value.as_ref(), "value", value);
             }
             (None, _) => {
                 let pair = self.element("nvpair", &[("name", name), ("value", value?)], "");
