@@ -271,7 +271,7 @@ impl<'c> History<'_, 'c> {
         let blocks = on_fail.is_some_and(|it| it.as_str() == "block");
         failed.time().is_some_and(|time| time <= limit)
             && failed.execution() != execution::NO_AGENT
-            && failed.exit_status() != failed.expected()
+            && Some(failed.exit_status()) != failed.expected()
             && self.last_counted.is_none_or(|last| last < limit && !blocks)
     }
 
