@@ -53,7 +53,7 @@ impl Commands<'_, '_> {
             (Action::GrantTicket, Xml | Pcs) => {
                 format!("crm_ticket --ticket {name} --grant --force")
             }
-            (Action::GrantTicket, Crm) => format!("crm site ticket grant {name}"),
+            (Action::GrantTicket, Crm) => format!("crm --force site ticket grant {name}"),
             (Action::ActivateTicket, Xml | Pcs) => format!("crm_ticket --ticket {name} --activate"),
             (Action::ActivateTicket, Crm) => format!("crm site ticket activate {name}"),
         }
