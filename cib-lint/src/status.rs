@@ -6,6 +6,7 @@
 //! |---|---|
 //! | `snapshot` | sorts the instances and failures of the status section by service |
 //! | `forecast` | gets Pacemaker's next actions from the [drill](cib_model::drill) |
+//! | `fencing` | finds why the fencing of a node cannot succeed |
 //! | `diagnosis` | finds the state of each service and node, and its direct cause (`causes`) |
 //! | `remedy`, `effect` | give the command that removes a cause, and simulate it |
 //! | `risks` | finds what the cluster could not survive in its present state |
@@ -36,6 +37,7 @@ mod build;
 mod causes;
 mod diagnosis;
 mod effect;
+mod fencing;
 mod forecast;
 mod history;
 #[cfg(feature = "html")]
@@ -240,6 +242,8 @@ pub enum State {
     Unpromoted,
     /// The resource is active on several nodes, but is not a clone.
     ActiveTwice,
+    /// The resource still runs, but Pacemaker is about to stop it on all nodes.
+    Stopping,
     /// The clone runs, but a failure keeps one of its instances stopped.
     Degraded,
     /// The resource is stopped on purpose.
@@ -343,6 +347,7 @@ impl State {
             Self::Starting => "starting",
             Self::Unpromoted => "unpromoted",
             Self::ActiveTwice => "active twice",
+            Self::Stopping => "stopping",
             Self::Degraded => "degraded",
             Self::Stopped => "stopped",
             Self::Unmanaged => "unmanaged",

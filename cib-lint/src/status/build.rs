@@ -58,7 +58,12 @@ impl StatusReport {
             .first()
             .map(|it| summary::placement(&investigator, *it));
         let filter = selected.map(|_| &services[..]);
-        let groups = groups::by_root_cause(investigator.diagnose(&services), filter);
+        let mut groups = groups::by_root_cause(investigator.diagnose(&services), filter);
+        // A fence device alone takes no service down, so it must not be named as the first cause of an outage.
+        groups.sort_by_key(|group| {
+            let is_device = |it: &Diagnosis<'_>| matches!(it.subject, Subject::Service(index) if snapshot.services[index].is_fence_device());
+            (!group[0].is_alarm, group.iter().all(is_device))
+        });
         let builder = Builder {
             snapshot: &snapshot,
             forecast: &forecast,

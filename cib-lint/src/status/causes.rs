@@ -159,6 +159,10 @@ impl<'s, 'v> Investigator<'s, 'v> {
             .or_else(|| self.missing_ticket(service, false))
             .or_else(|| self.excluded_everywhere(service))
             .or_else(dependency)
+            .or_else(|| {
+                self.dependencies
+                    .stopping(self.snapshot, self.forecast, service)
+            })
             .unwrap_or_else(|| self.with_last_failure(service, self.excluded_by_scheduler(service)))
     }
 

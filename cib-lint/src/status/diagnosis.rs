@@ -10,7 +10,7 @@ use super::causes::{Explanation, Investigator, Subject};
 use super::remedy::Remedy;
 use super::snapshot::Service;
 use super::wording::{self, names, names_are};
-use super::{Cause, State};
+use super::{Cause, State, fencing};
 
 /// A subject that is not in its normal state.
 #[derive(Debug, Clone)]
@@ -57,8 +57,17 @@ impl<'v> Investigator<'_, 'v> {
         &self,
         index: usize,
         state: State,
-        explanation: Explanation<'v>,
+        mut explanation: Explanation<'v>,
     ) -> Diagnosis<'v> {
+        // The history of an unmanaged resource that was found stopped has no failure, but its fail count rises.
+        let is_left_down = explanation.cause == Cause::Maintenance && state == State::Down;
+        if explanation.cause == Cause::Failure || is_left_down {
+            failures::add_counts(
+                &self.snapshot.services[index],
+                is_left_down,
+                &mut explanation,
+            );
+        }
         // It is normal for a fence device to stop with the only node that may run it.
         let is_idle_device = self.snapshot.services[index].is_fence_device()
             && matches!(explanation.cause, Cause::Standby | Cause::Offline);
@@ -121,6 +130,10 @@ impl<'v> Investigator<'_, 'v> {
             };
             let message = format!("it must be fenced, because {reason}");
             let mut explanation = Explanation::new(Cause::Fencing, summary, message);
+            if let Some(obstacle) = fencing::obstacle(self.snapshot, &node.name) {
+                explanation.summary = format!("{}: {obstacle}", explanation.summary);
+                explanation.message = format!("{}, but {obstacle}", explanation.message);
+            }
             if fencing.is_none() && self.snapshot.lacks_quorum() {
                 explanation.origin = Some(Subject::Cluster);
             } else {
@@ -164,6 +177,13 @@ impl<'v> Investigator<'_, 'v> {
             }];
         }
         let mut states = Vec::from_iter(self.active_twice(service));
+        let is_stopping = self.forecast.unknown.is_none()
+            && !service.is_fence_device()
+            && self.forecast.nodes_of(index, false).is_empty();
+        if is_stopping {
+            states.push((State::Stopping, self.why_stopped(index)));
+            return states;
+        }
         if needs_promotion {
             states.push((State::Unpromoted, self.why_unpromoted(index)));
         } else {

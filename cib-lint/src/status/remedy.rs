@@ -243,7 +243,7 @@ impl<'v> Remedies<'_, 'v> {
         }
         let fence = self.commands.action(Action::Fence, name);
         let advice = format!(
-            "if fencing does not finish, find out why with `stonith_admin --history {}`, fix that, then run",
+            "if fencing does not finish, find out why with `stonith_admin --history {} --verbose`, fix that, then run",
             shell_word(name)
         );
         let effect = format!(

@@ -5,6 +5,7 @@ use cib_model::cluster::{FailureBan, NodeCondition, NodeKind};
 use cib_model::drill::{Drill, Event};
 use cib_model::text::quote_value;
 
+use super::fencing;
 use super::forecast::{Forecast, by_service};
 use super::remedy::is_manual;
 use super::snapshot::Snapshot;
@@ -26,7 +27,7 @@ pub(super) fn find<'v>(
         .filter(|(it, _)| it.kind == NodeKind::Member)
     {
         let state = match condition {
-            _ if forecast.fenced.iter().any(|it| node.is_named(it.node)) => "about to be fenced",
+            _ if forecast.fenced.iter().any(|it| node.is_named(it.node)) => "waiting for fencing",
             NodeCondition::Standby(_) => "in standby",
             NodeCondition::Maintenance(_) => "in maintenance mode",
             NodeCondition::ShuttingDown => "shutting down",
@@ -52,6 +53,14 @@ pub(super) fn find<'v>(
             ""
         };
         risks.push(clauses.collect::<Vec<_>>().join(" and ") + consequence);
+    }
+    if !snapshot.cluster.has_one_node() && !snapshot.cluster.lacks_fencing() {
+        risks.extend(available.iter().filter_map(|node| {
+            let obstacle = fencing::obstacle(snapshot, node)?;
+            Some(format!(
+                "{obstacle}, so a failure of that node can block the recovery"
+            ))
+        }));
     }
     let moves = leftover_moves(snapshot);
     let mut failures = snapshot.failures.iter();

@@ -5,7 +5,7 @@ use cib_model::cluster::{
     ActiveInstance, ClusterNode, ClusterResource, FailureBan, NoQuorumPolicy, NodeCondition,
     NodeKind, RecordedFailure, Replica, ResolvedPrimitive, UncleanReason,
 };
-use cib_model::value::{DateTime, Role};
+use cib_model::value::{DateTime, Role, Score};
 use cib_model::{Cluster, Span};
 use foldhash::HashMap;
 
@@ -38,6 +38,8 @@ pub(super) struct Service<'v> {
     pub(super) failures: Vec<RecordedFailure<'v>>,
     /// The nodes on which the fail count has reached the `migration-threshold`.
     pub(super) at_threshold: Vec<&'v str>,
+    /// The fail count on each node, with the `migration-threshold` if it is reached.
+    pub(super) fail_counts: Vec<(&'v str, Score, Option<Score>)>,
 }
 
 impl<'v> Service<'v> {
@@ -142,8 +144,10 @@ impl<'v> Snapshot<'v> {
         }
         for count in self.cluster.fail_counts() {
             let threshold = self.cluster.reached_threshold(&count, Some(self.now));
-            if let Some(index) = threshold.and_then(|_| self.service_of(count.resource)) {
-                self.services[index].at_threshold.push(count.node.name);
+            if let Some(index) = self.service_of(count.resource) {
+                let (service, node) = (&mut self.services[index], count.node.name);
+                service.at_threshold.extend(threshold.map(|_| node));
+                service.fail_counts.push((node, count.total, threshold));
             }
         }
     }
@@ -276,6 +280,7 @@ fn services<'v>(cluster: &'v Cluster<'v>) -> Vec<Service<'v>> {
         parts: Vec::new(),
         failures: Vec::new(),
         at_threshold: Vec::new(),
+        fail_counts: Vec::new(),
     });
     services.collect()
 }

@@ -8,7 +8,7 @@ use super::causes::{Investigator, Subject};
 use super::diagnosis::Diagnosis;
 use super::forecast::describe_actions;
 use super::wording::names;
-use super::{Cause, State};
+use super::{Cause, State, fencing};
 use crate::text::phrases::count;
 
 /// Returns whether a state means that the service is not available.
@@ -58,6 +58,15 @@ pub(super) fn of_cluster(
     if let Some(cause) = cause.as_ref().filter(|_| down > 0) {
         return format!("{down} of {all} {} down: {cause}", verb(down, "is", "are"));
     }
+    let mut all_states = groups.iter().flatten();
+    let is_stopping = all_states.any(|it| it.is_alarm && it.state == State::Stopping);
+    let cause = cause.map(|it| {
+        if is_stopping {
+            format!("some are about to stop: {it}")
+        } else {
+            it
+        }
+    });
     let running = total - stopped.min(total);
     let state = match (total, stopped) {
         (0, _) => "The cluster has no services".to_owned(),
@@ -143,11 +152,13 @@ pub(super) fn next(
     let fenced = forecast.fenced.iter();
     let mut lines: Vec<_> = fenced
         .map(|it| {
-            format!(
-                "{} will be fenced, because {}",
-                quote_value(it.node),
-                it.reason
-            )
+            let (node, reason) = (quote_value(it.node), &it.reason);
+            match fencing::obstacle(snapshot, it.node) {
+                Some(obstacle) => {
+                    format!("{node} must be fenced, because {reason}, but {obstacle}")
+                }
+                None => format!("{node} will be fenced, because {reason}"),
+            }
         })
         .collect();
     let is_fenced = !lines.is_empty();
@@ -162,7 +173,12 @@ pub(super) fn next(
     }
     let actions: Vec<_> = forecast.actions.iter().collect();
     let actions = describe_actions(snapshot, &actions).into_iter();
-    lines.extend(actions.map(|it| format!("Pacemaker {it}")));
+    let condition = if forecast.fenced.iter().any(|it| !it.is_guest) {
+        "if fencing succeeds, "
+    } else {
+        ""
+    };
+    lines.extend(actions.map(|it| format!("{condition}Pacemaker {it}")));
     let abandoned = groups
         .iter()
         .map(|it| &it[0])

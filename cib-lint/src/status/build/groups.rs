@@ -100,7 +100,7 @@ fn spread_intention(group: &mut [Diagnosis<'_>]) {
     if group[0].explanation.is_intended {
         for diagnosis in group
             .iter_mut()
-            .filter(|it| matches!(it.state, State::Down | State::Unpromoted))
+            .filter(|it| matches!(it.state, State::Down | State::Stopping | State::Unpromoted))
         {
             diagnosis.is_alarm = false;
             if diagnosis.state == State::Down {

@@ -9,6 +9,7 @@ use foldhash::HashMap;
 
 use super::{Explanation, Subject};
 use crate::status::Cause;
+use crate::status::forecast::Forecast;
 use crate::status::snapshot::{Service, Snapshot};
 use crate::status::wording::source;
 
@@ -79,7 +80,33 @@ impl<'v> Dependencies<'v> {
         service: &Service<'v>,
         is_for_promotion: bool,
     ) -> Option<Explanation<'v>> {
-        if let Some(explanation) = unmet_in_group(snapshot, service, is_for_promotion) {
+        let is_ready = |index, is_promoted| is_ready(snapshot, index, is_promoted);
+        self.first_unmet(snapshot, service, is_for_promotion, &is_ready)
+    }
+
+    /// Explains a service that runs by the first of its dependencies that is about to stop, if there is one.
+    pub(super) fn stopping(
+        &self,
+        snapshot: &Snapshot<'v>,
+        forecast: &Forecast<'v>,
+        service: &Service<'v>,
+    ) -> Option<Explanation<'v>> {
+        let stays = |index, is_promoted| !forecast.nodes_of(index, is_promoted).is_empty();
+        snapshot
+            .runs(service)
+            .then(|| self.first_unmet(snapshot, service, false, &stays))?
+    }
+
+    fn first_unmet(
+        &self,
+        snapshot: &Snapshot<'v>,
+        service: &Service<'v>,
+        is_for_promotion: bool,
+        is_ready: &dyn Fn(usize, bool) -> bool,
+    ) -> Option<Explanation<'v>> {
+        if let Some(explanation) =
+            unmet_in_group(snapshot, service, |it| is_ready(it, is_for_promotion))
+        {
             return Some(explanation);
         }
         let ancestry = snapshot.ancestry(service.resource);
@@ -90,7 +117,7 @@ impl<'v> Dependencies<'v> {
             }
             let missing = dependency.any_of.iter().map(|(resource, is_promoted)| {
                 let mut services = snapshot.services_in(resource).into_iter();
-                let missing = services.find(|it| !is_ready(snapshot, *it, *is_promoted))?;
+                let missing = services.find(|it| !is_ready(*it, *is_promoted))?;
                 Some((missing, *is_promoted))
             });
             let (missing, is_promoted) = *missing.collect::<Option<Vec<_>>>()?.first()?;
@@ -129,12 +156,12 @@ fn is_ready(snapshot: &Snapshot<'_>, index: usize, is_promoted: bool) -> bool {
 fn unmet_in_group<'v>(
     snapshot: &Snapshot<'v>,
     service: &Service<'v>,
-    is_for_promotion: bool,
+    is_ready: impl Fn(usize) -> bool,
 ) -> Option<Explanation<'v>> {
     let index = snapshot.service_of(service.id())?.checked_sub(1)?;
     let previous = snapshot.services[index].resource;
     let group = snapshot.cluster.group_order(previous, service.resource)?;
-    (!is_ready(snapshot, index, is_for_promotion)).then(|| {
+    (!is_ready(index)).then(|| {
         let (previous, group) = (quote_value(previous.id()), quote_value(group.id()));
         let message = format!("it comes after {previous} in the group {group}");
         follows(snapshot, service, index, message)

@@ -2,12 +2,40 @@
 
 use cib_model::cluster::{ActiveInstance, FailureBan, NodeCondition, OnFail};
 use cib_model::text::quote_value;
+use cib_model::value::Score;
 
-use crate::status::State;
 use crate::status::causes::{Explanation, Investigator};
 use crate::status::remedy::Remedy;
 use crate::status::snapshot::Service;
 use crate::status::wording::names;
+use crate::status::{State, fencing};
+
+/// Adds the fail counts of a service to an explanation. A single failure is added only if `is_unreported`.
+pub(super) fn add_counts(
+    service: &Service<'_>,
+    is_unreported: bool,
+    explanation: &mut Explanation<'_>,
+) {
+    const MAX_NODES: usize = 3;
+    // A failed start or stop sets the count to `INFINITY`, which is not a number of failures.
+    let counts = service.fail_counts.iter().filter(|(_, count, threshold)| {
+        let known = Score::new((!is_unreported && threshold.is_none()).into());
+        *count > known && *count < Score::INFINITY
+    });
+    let clauses = counts.take(MAX_NODES).map(|(node, count, threshold)| {
+        let limit = threshold.map(|it| format!(", and its `migration-threshold` is {it}"));
+        format!(
+            "its fail count on {} is {count}{}",
+            quote_value(node),
+            limit.unwrap_or_default()
+        )
+    });
+    let clauses: Vec<_> = clauses.collect();
+    if let Some(first) = clauses.first() {
+        explanation.summary = format!("{}; {first}", explanation.summary);
+        explanation.message = format!("{}; {}", explanation.message, clauses.join("; "));
+    }
+}
 
 impl<'v> Investigator<'_, 'v> {
     /// Explains an instance with a failure that the cluster has not recovered from.
@@ -31,6 +59,9 @@ impl<'v> Investigator<'_, 'v> {
             !it.is_guest && failed == self.snapshot.service_of(service.id())
         });
         if let Some(fencing) = fencing {
+            if let Some(obstacle) = fencing::obstacle(self.snapshot, fencing.node) {
+                explanation.summary = format!("{}, and {obstacle}", explanation.summary);
+            }
             return (
                 State::Failed,
                 explanation.with_remedy(self.remedies.fence(fencing.node)),
@@ -43,6 +74,9 @@ impl<'v> Investigator<'_, 'v> {
         });
         if !instance.is_blocked && !is_unmanaged {
             let advice = match open.and_then(|it| it.reaction) {
+                _ if self.snapshot.cluster.lacks_fencing() => {
+                    "without a fence device, Pacemaker recovers nothing; add one, fix the cause, then run"
+                }
                 None => "fix the cause, then clear the failure with",
                 Some(OnFail::Stop) => {
                     "Pacemaker stops it; fix the cause, then clear the failure with"

@@ -58,7 +58,7 @@ fn lost_quorum_is_one_root_cause() {
     assert_eq!(problems(&lost), ["no-quorum quorum"]);
     assert_eq!(
         fields(&lost["problems"][0]["consequences"], &["resource"]),
-        ["fs-data", "postgres", "vip"]
+        ["fs-data", "postgres", "vip", "backup", "cache"]
     );
     let ignored = report(&with_option(&cib, "no-quorum-policy", "ignore"), &[]);
     assert_eq!(problems(&ignored), ["fs-data down pending"]);
@@ -176,4 +176,44 @@ fn missing_score_prevents_promotion() {
     );
     assert_eq!(problems(&report), ["cache unpromoted promotion-score"]);
     assert_eq!(report["next"]["actions"], json!([]));
+}
+
+#[test]
+fn missing_device_is_in_first_line_and_a_risk() {
+    let uncovered = |name| edited(&fixture(name), "value=\"pg1 pg2\"", "value=\"pg1\"");
+    let summary = &report(&uncovered("fencing-failed"), &[])["summary"];
+    assert!(
+        summary
+            .as_str()
+            .unwrap()
+            .contains("no device can fence `pg2`")
+    );
+    assert_eq!(
+        report(&uncovered("healthy"), &[])["risks"][0],
+        "no device can fence `pg2`, so a failure of that node can block the recovery"
+    );
+}
+
+#[test]
+fn pending_stop_is_an_alarm_with_its_cause() {
+    let ticket = r#"<rsc_ticket id="t" rsc="db" ticket="east" loss-policy="stop"/>"#;
+    let cib = with_constraints(&fixture("healthy"), ticket);
+    assert_eq!(problems(&report(&cib, &[])), ["fs-data stopping ticket"]);
+    assert_eq!(run(&cib, &[]).code, 1);
+}
+
+#[test]
+fn repeated_failure_shows_its_count() {
+    let counter = r#"name="fail-count-postgres#monitor_1000" value="250""#;
+    let cib = edited(
+        &fixture("slow"),
+        r#"name="master-cache""#,
+        &format!(r#"{counter}/><nvpair id="m" name="master-cache""#),
+    );
+    let report = report(&cib, &[]);
+    let message = report["problems"][0]["message"].as_str().unwrap();
+    assert!(
+        message.contains("its fail count on `pg1` is 25"),
+        "{message}"
+    );
 }
