@@ -35,6 +35,7 @@ pub(super) fn play<'v>(
                 }
             }));
         all.unfenced.extend(effects.unfenced);
+        all.fenced.extend(effects.fenced);
         (all.is_from_status, all.unknown_agents) = (effects.is_from_status, effects.unknown_agents);
         previous = cluster;
     }
@@ -80,7 +81,10 @@ pub(super) fn simplest(mut stepwise: Effects, at_once: Option<Effects>) -> Effec
         actions.sort();
         actions
     };
-    if sorted(&stepwise) == sorted(&at_once) && stepwise.unfenced == at_once.unfenced {
+    if sorted(&stepwise) == sorted(&at_once)
+        && stepwise.unfenced == at_once.unfenced
+        && stepwise.fenced == at_once.fenced
+    {
         return at_once;
     }
     let disruptions = |effects: &Effects| {
