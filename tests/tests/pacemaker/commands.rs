@@ -65,8 +65,9 @@ impl Trials {
         *self.figures.entry(figure).or_default() += 1;
     }
 
-    fn record(&mut self, case: &Case, rule: &'static str, difference: Option<String>) {
-        let name = format!("{rule}: {}", case.name);
+    /// Records a result. Effects have their own names, because a sample does not simulate every case.
+    fn record(&mut self, name: &str, rule: &'static str, difference: Option<String>) {
+        let name = format!("{rule}: {name}");
         if let Some(difference) = &difference {
             println!("{name}: {difference}");
         }
@@ -83,21 +84,24 @@ impl Trials {
             } else {
                 "pcs commands"
             });
-            let difference = run(&case.cib, &suggestion.command).and_then(|after| {
-                check_result(case, suggestion, &after)?;
-                let is_known = simulated
-                    .as_ref()
-                    .is_some_and(|it| differences(it, &after).is_empty());
-                if with_effects && !is_known {
-                    self.check_effect(case, suggestion, &after)?;
-                    simulated = Some(after);
-                }
-                Ok(())
-            });
-            let difference = difference
-                .err()
-                .map(|it| format!("`{}` {it}", suggestion.command));
-            self.record(case, suggestion.rule, difference);
+            let describe = |it: &String| format!("`{}` {it}", suggestion.command);
+            let result = run(&case.cib, &suggestion.command)
+                .and_then(|after| check_result(case, suggestion, &after).map(|()| after));
+            self.record(
+                &case.name,
+                suggestion.rule,
+                result.as_ref().err().map(describe),
+            );
+            let Ok(after) = result else { continue };
+            let is_known = simulated
+                .as_ref()
+                .is_some_and(|it| differences(it, &after).is_empty());
+            if with_effects && !is_known && self.oracle.is_some() {
+                let difference = self.check_effect(case, suggestion, &after).err();
+                let name = format!("{} (effect)", case.name);
+                self.record(&name, suggestion.rule, difference.as_ref().map(describe));
+                simulated = Some(after);
+            }
         }
     }
 
@@ -174,7 +178,7 @@ impl Trials {
         let predicted = on_services(&predicted, new);
         let difference = (!real.is_subset(&predicted))
             .then(|| format!("the fix announces {predicted:?}, and does {real:?}"));
-        self.record(case, rule, difference);
+        self.record(&format!("{} (effect)", case.name), rule, difference);
     }
 
     fn finish(self, least_commands: usize) {

@@ -24,8 +24,8 @@ pub(super) const ALL: &[Known] = &[
         reason: "the drill assumes that the resource already runs, so its start is not announced",
         release: "2.1.",
         cases: &[
-            "isolation-removed: The upgrade stops the resource",
-            "meta-attribute-value-invalid: An invalid boolean",
+            "isolation-removed: The upgrade stops the resource (effect)",
+            "meta-attribute-value-invalid: An invalid boolean (effect)",
         ],
     },
 ];
