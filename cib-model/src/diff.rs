@@ -32,6 +32,7 @@ mod objects;
 mod resilience;
 mod script;
 mod sections;
+mod status;
 mod traps;
 
 pub use causes::Cause;
@@ -40,6 +41,7 @@ pub use changes::{Change, ChangeKind, PropertyChange};
 pub use effects::{Action, Effects, NotPredicted, Unfencing};
 pub use objects::{ObjectKind, PropertyKind};
 pub use resilience::{EventChange, Harm, Scenario};
+pub use script::apply_script;
 pub use sections::Fragment;
 pub use traps::{Trap, TrapKind};
 
@@ -48,7 +50,7 @@ use crate::cluster::Cluster;
 pub use crate::drill::reconfigure::ActionKind;
 use crate::drill::reconfigure::Reconfiguration;
 use crate::facts::Agent;
-use crate::input::Translation;
+use crate::input::{Operation, Translation};
 use crate::value::{DateTime, Version};
 
 /// The settings of a comparison.
@@ -105,7 +107,7 @@ impl Diff {
         Self::with_steps(old, new, None, options)
     }
 
-    /// Like [`new`](Self::new). If `new` was parsed from a script that [`Translation::applied`] has applied to `old`, each
+    /// Like [`new`](Self::new). If `new` was parsed from a script that [`apply_script`] has applied to `old`, each
     /// change that reaches the running cluster is a step of its own.
     ///
     /// # Errors
@@ -130,14 +132,23 @@ impl Diff {
             not_compared: comparison.not_compared,
             assumptions: script.map(|it| it.assumptions.clone()).unwrap_or_default(),
         };
-        diff.assumptions.dedup();
         let steps = script.map_or(&[][..], |it| &it.steps);
-        let has_cleanup = steps.iter().any(|it| it.cleanup.is_some());
-        let is_stepwise = steps.len() > 1 || has_cleanup;
-        if has_cleanup && old_cluster.node_statuses().is_empty() {
-            diff.assumptions
-                .push("without a status section, a cleanup is assumed to find no failure");
-        }
+        let operations: Vec<_> = steps
+            .iter()
+            .filter_map(|it| it.operation.as_ref())
+            .collect();
+        let has_status = !old_cluster.node_statuses().is_empty();
+        diff.assumptions.extend(
+            operations
+                .iter()
+                .filter_map(|it| script::assumption(it, has_status)),
+        );
+        diff.assumptions.sort_unstable();
+        diff.assumptions.dedup();
+        let has_attributes = steps
+            .last()
+            .is_some_and(|it| it.cib.source().text().contains("<node_state"));
+        let is_stepwise = steps.len() > 1 || !operations.is_empty() || has_attributes && has_status;
         if diff.changes.is_empty() && !comparison.is_reordered && !is_stepwise {
             return Ok(diff);
         }
@@ -154,15 +165,16 @@ impl Diff {
             (it, effects)
         });
         let steps = if is_stepwise { steps } else { &[] };
-        // The generated XML is always well-formed.
-        let parsed = steps.iter().filter_map(|it| it.configuration.parse().ok());
-        let parsed: Vec<_> = parsed.map(|it| sections::apply(old, &it)).collect();
-        let clusters = parsed
-            .iter()
-            .map(|it| Cluster::with_agents(it, version, &options.agents));
-        let clusters: Vec<_> = clusters.collect();
+        let parsed = script::parse_steps(old, steps);
+        let clusters = script::interpret(&parsed, &old_cluster, options);
         let result = if is_stepwise {
-            let at_once = result.ok().map(|(_, effects)| effects);
+            let needs_steps = operations
+                .iter()
+                .any(|it| !matches!(it, Operation::Cleanup(_)));
+            let at_once = result
+                .ok()
+                .map(|(_, effects)| effects)
+                .filter(|_| !needs_steps);
             let played = script::play(&old_cluster, steps, &clusters, &diff.changes, options.now);
             played.map(|(it, effects)| (it, script::simplest(effects, at_once)))
         } else {

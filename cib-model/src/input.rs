@@ -38,7 +38,9 @@ mod pcs;
 mod script;
 mod shell;
 mod skipped;
+mod store;
 pub(crate) mod translation;
+mod yaml;
 
 pub use comments::comments_with;
 pub use companions::{Companions, FileId, InFile};
@@ -46,6 +48,6 @@ pub use decode::{EncodingError, SourceError, read_limited};
 pub use detect::FileKind;
 pub use detect::other_formats::OtherFormat;
 pub use host_files::{DrbdResource, HostFiles, OnHost, Unit};
-pub(crate) use script::{Cleanup, MAX_STEPS, Step};
+pub(crate) use script::{Cleanup, MAX_STEPS, Operation, Places, Step};
 pub use translation::Translation;
 pub use translation::role::RoleVariables;

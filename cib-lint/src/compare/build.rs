@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use cib_model::diff::{self, ActionKind, Diff, DiffOptions, PropertyKind};
+use cib_model::diff::{self, ActionKind, Diff, DiffOptions, PropertyKind, apply_script};
 use cib_model::input::Translation;
 use cib_model::{SourceFile, Span};
 
@@ -33,7 +33,7 @@ impl DiffReport {
         let report = loader(old, new).load(Translation::of, |old_project| {
             let is_script = std::cell::Cell::new(false);
             let translate = |source: &SourceFile| {
-                let applied = Translation::applied(source, old_project.cluster.parsed());
+                let applied = apply_script(source, old_project.cluster.parsed(), &options(linter));
                 is_script.set(applied.is_some());
                 applied.or_else(|| Translation::of(source))
             };
@@ -51,15 +51,11 @@ impl DiffReport {
         new: &Side<'_, '_>,
         linter: &Linter,
     ) -> Result<Self, CompareError> {
-        let mut options = DiffOptions::default();
-        options.pacemaker = linter.config().pacemaker;
-        options.now = linter.config().now;
-        options.agents.clone_from(&linter.config().agents);
         let diff = Diff::with_steps(
             old.project.cluster.parsed(),
             new.project.cluster.parsed(),
             new.project.translation,
-            &options,
+            &options(linter),
         )?;
         let (mut worse, mut better) = regressions::find(old, new, &diff, linter);
         let files = changed_files(old, new);
@@ -279,4 +275,12 @@ fn change_kind(kind: diff::ChangeKind) -> ChangeKind {
         diff::ChangeKind::Renamed => ChangeKind::Renamed,
         _ => ChangeKind::Modified,
     }
+}
+
+fn options(linter: &Linter) -> DiffOptions {
+    let mut options = DiffOptions::default();
+    options.pacemaker = linter.config().pacemaker;
+    options.now = linter.config().now;
+    options.agents.clone_from(&linter.config().agents);
+    options
 }

@@ -137,11 +137,7 @@ fn limits_give_a_clear_refusal() {
             format!("{}shell: {call}", "- ".repeat(100)),
             "nested more than 64",
         ),
-        (
-            "a.yml",
-            format!("- shell: '{call}\n"),
-            "cannot parse the YAML",
-        ),
+        ("a.yml", format!("- shell: '{call}\n"), "invalid YAML"),
     ] {
         let errors = unread(name, &text);
         assert!(

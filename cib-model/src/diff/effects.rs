@@ -19,6 +19,8 @@ pub struct Effects {
     pub unfenced: Vec<Unfencing>,
     /// The nodes that are fenced. Fencing that the old configuration already requires is left out.
     pub fenced: Vec<String>,
+    /// The nodes that a script stops, and does not start again.
+    pub stopped: Vec<String>,
     /// The agents that are assumed not to reload, because neither the status section nor the catalogue describes them.
     pub unknown_agents: Vec<String>,
     /// The number of disruptive actions if a script were applied in one step, if that is fewer.
@@ -87,6 +89,7 @@ impl Effects {
             actions: Vec::new(),
             unfenced: Vec::new(),
             fenced: Vec::new(),
+            stopped: Vec::new(),
             unknown_agents: Vec::new(),
             disruptions_at_once: None,
         }
@@ -148,6 +151,7 @@ impl Effects {
                 .iter()
                 .map(|it| (*it).to_owned())
                 .collect(),
+            stopped: Vec::new(),
             unknown_agents: reconfiguration.unknown_agents.iter().cloned().collect(),
             disruptions_at_once: None,
         }

@@ -1,11 +1,75 @@
-//! Simulates the steps of a script one after another.
+//! Applies a script, and simulates its steps one after another.
 
 use super::changes::{self, Change};
-use super::{Action, Cause, Effects, NotPredicted};
+use super::{Action, Cause, DiffOptions, Effects, NotPredicted, sections, status};
+use crate::cib::Parsed;
 use crate::cluster::Cluster;
+use crate::drill::InstanceRole;
 use crate::drill::reconfigure::Reconfiguration;
-use crate::input::{MAX_STEPS, Step, Translation};
+use crate::input::{MAX_STEPS, Operation, Places, Step, Translation};
+use crate::text::SourceFile;
 use crate::value::DateTime;
+
+/// Like [`Translation::applied`], and also applies the commands that depend on where a resource runs at that point, such
+/// as a move without a node.
+pub fn apply_script(
+    script: &SourceFile,
+    old: &Parsed<'_>,
+    options: &DiffOptions,
+) -> Option<Translation> {
+    Translation::applied_with(script, old, &|steps, id| {
+        let first = Cluster::with_agents(old, options.pacemaker, &options.agents);
+        let parsed = parse_steps(old, steps);
+        let clusters = interpret(&parsed, &first, options);
+        let mut reconfiguration = Reconfiguration::start(&first, options.now).ok()?;
+        for (step, cluster) in steps.iter().zip(&clusters) {
+            reconfiguration
+                .apply(cluster, step.operation.as_ref())
+                .ok()?;
+        }
+        let latest = clusters.last().unwrap_or(&first);
+        let primitive = latest.first_primitive(latest.resource(id)?)?.id();
+        let mut instances = reconfiguration.latest().initial_placement().instances;
+        instances.retain(|it| it.resource == primitive && it.node.is_some());
+        let has_promoted = instances.iter().any(|it| it.role == InstanceRole::Promoted);
+        instances.retain(|it| !has_promoted || it.role == InstanceRole::Promoted);
+        let nodes = instances
+            .iter()
+            .filter_map(|it| Some(it.host.or(it.node)?.to_owned()));
+        let mut nodes: Vec<_> = nodes.collect();
+        nodes.sort();
+        Some(Places {
+            nodes,
+            is_from_status: reconfiguration.is_from_status,
+        })
+    })
+}
+
+/// Returns the CIB right after each step.
+pub(super) fn parse_steps<'a>(old: &Parsed<'a>, steps: &'a [Step<Translation>]) -> Vec<Parsed<'a>> {
+    // The generated XML is always well-formed.
+    let parsed = steps.iter().filter_map(|it| it.cib.parse().ok());
+    let applied = parsed.map(|step| {
+        let mut applied = sections::apply(old, &step);
+        step.cib
+            .status
+            .iter()
+            .for_each(|it| status::update(&mut applied.cib, it));
+        applied
+    });
+    applied.collect()
+}
+
+pub(super) fn interpret<'a>(
+    parsed: &'a [Parsed<'a>],
+    old: &Cluster<'_>,
+    options: &'a DiffOptions,
+) -> Vec<Cluster<'a>> {
+    let clusters = parsed
+        .iter()
+        .map(|it| Cluster::with_agents(it, Some(old.version), &options.agents));
+    clusters.collect()
+}
 
 /// Applies each step, whose configuration is in `clusters`. `total` has the changes of the whole script.
 pub(super) fn play<'v>(
@@ -22,7 +86,14 @@ pub(super) fn play<'v>(
     let mut reconfiguration = Reconfiguration::start(old, now)?;
     let (mut all, mut previous) = (Effects::none(old), old);
     for (step, cluster) in steps.iter().zip(clusters) {
-        reconfiguration.apply(cluster, step.cleanup.as_ref())?;
+        reconfiguration.apply(cluster, step.operation.as_ref())?;
+        match &step.operation {
+            Some(Operation::Stop(nodes)) => all.stopped.extend(nodes.iter().cloned()),
+            Some(Operation::Start(nodes)) => all
+                .stopped
+                .retain(|it| !nodes.is_empty() && !nodes.contains(it)),
+            _ => {}
+        }
         let own = changes::compare(previous, cluster).changes;
         let effects = Effects::new(&reconfiguration, [previous, cluster], &own);
         all.actions
@@ -40,6 +111,28 @@ pub(super) fn play<'v>(
         previous = cluster;
     }
     Ok((reconfiguration, all))
+}
+
+/// Returns what the prediction assumes about an operation.
+pub(super) fn assumption(operation: &Operation, has_status: bool) -> Option<&'static str> {
+    match operation {
+        Operation::Cleanup(_) if !has_status => {
+            Some("without a status section, a cleanup is assumed to find no failure")
+        }
+        Operation::SetTicket if !has_status => {
+            Some("without a status section, no ticket is granted at first")
+        }
+        Operation::SetTicket | Operation::SetAttribute => Some(
+            "the script changes tickets or transient attributes, which are not part of the configuration",
+        ),
+        Operation::Fence(_) => {
+            Some("a node that the script fences stays offline until the script starts it")
+        }
+        Operation::Start(_) => Some(
+            "a node that starts has no active resources, and gets the same attributes as before",
+        ),
+        _ => None,
+    }
 }
 
 /// Finds a change of one step among those of the whole script. Returns `None` if a later step reverts it.

@@ -5,6 +5,7 @@
 
 pub(super) mod definitions;
 mod implicit;
+mod nodes;
 pub(super) mod steps;
 mod transfer;
 pub(super) mod unfencing;
@@ -24,7 +25,7 @@ use super::state::{ClusterState, Condition, FencingCause, history};
 use super::transition::settle_observed;
 use super::{Clock, Drill};
 use crate::cluster::{Cluster, OnFail};
-use crate::input::Cleanup;
+use crate::input::{Cleanup, Operation};
 use crate::text::hash::HashMap;
 use crate::value::{Boolean, DateTime, Scalar as _};
 
@@ -88,11 +89,11 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         self.after.as_ref().unwrap_or(&self.before)
     }
 
-    /// Replaces the configuration with `new`, which must have the same status section, and clears failures.
+    /// Replaces the configuration with `new`, which must have the same history, and runs an operation.
     pub(crate) fn apply(
         &mut self,
         new: &'v Cluster<'c>,
-        cleanup: Option<&Cleanup>,
+        operation: Option<&Operation>,
     ) -> Result<(), NotKnown<'v>> {
         let (previous, mut after) = (self.latest(), drill(new, self.now)?);
         let old_model = previous.model.as_ref().map_err(Clone::clone)?;
@@ -104,8 +105,33 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         if self.is_from_status {
             history::read_lasting_failures(model, new, &mut state)?;
         }
-        if let Some(cleanup) = cleanup {
-            self.clean_up(cleanup, new, model, &mut state)?;
+        match operation {
+            Some(Operation::Cleanup(cleanup)) => self.clean_up(cleanup, new, model, &mut state)?,
+            Some(Operation::Start(names)) => nodes::start(names, model, &mut state)?,
+            Some(Operation::Fence(name)) => nodes::fence(name, model, &mut state)?,
+            Some(Operation::SetTicket) => history::apply_lost_tickets(model, new, &mut state),
+            Some(Operation::Confirm) => {
+                return Err(NotKnown::new(
+                    "confirming that a node is off is safe only if it really is",
+                ));
+            }
+            Some(Operation::Stop(_) | Operation::SetAttribute) | None => {}
+        }
+        let requested: Vec<_> = state
+            .to_fence
+            .keys()
+            .map(|it| model.nodes[*it].name)
+            .collect();
+        self.already_fenced.extend(&requested);
+        // A node that leaves the cluster loses its fail counts.
+        for (unit, node) in state
+            .failed
+            .iter()
+            .chain(&state.stopped)
+            .filter(|it| !state.is_online(it.1))
+        {
+            self.cleared
+                .insert((model.units[*unit].id, model.nodes[*node].name));
         }
         for bans in [&mut state.failed, &mut state.stopped] {
             // Pacemaker forgets the failures of a primitive whose definition has changed.
@@ -122,7 +148,7 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         }
         self.mark_redefined(model, &mut state, &mut definitions)?;
         self.unfenced.clear();
-        self.fenced = self.fence_by_status(model, new, &mut state);
+        self.fenced = [requested, self.fence_by_status(model, new, &mut state)].concat();
         // With fencing enabled and no fence device, Pacemaker only stops orphans.
         if !model.starts_disabled {
             self.unfenced = unfencing::apply(model, &mut state, &mut definitions, &mut steps)?;
@@ -137,6 +163,9 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
             state = settled
                 .map_err(|error| explain_unsettled(model, error))?
                 .state;
+        }
+        if let Some(Operation::Stop(names)) = operation {
+            nodes::stop(names, new, model, &mut state)?;
         }
         after.initial_state = Ok(state).into();
         self.after = Some(after);

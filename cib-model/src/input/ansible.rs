@@ -11,13 +11,13 @@ mod corosync;
 mod diagnostics;
 mod nodes;
 mod resources;
-mod scalar;
 mod scopes;
 mod settings;
 mod shape;
 mod tasks;
 mod variables;
-mod yaml;
+
+use std::rc::Rc;
 
 pub(crate) use comments::comments;
 use diagnostics::Diagnostics;
@@ -27,8 +27,8 @@ use scopes::Scope;
 
 use crate::cib::gap::Gap;
 use crate::input::draft::{Draft, SpannedText};
-use crate::input::pcs;
-use crate::text::{SourceFile, Span};
+use crate::input::{pcs, yaml};
+use crate::text::{SourceFile, Span, SyntaxError};
 
 /// The result of reading the variables of the role.
 pub(super) struct RoleDraft {
@@ -43,7 +43,7 @@ pub(crate) fn is_role_file(source: &SourceFile) -> bool {
     if source.content().starts_with('<') || !source.text().contains("ha_cluster") {
         return false;
     }
-    match yaml::parse(source.text()) {
+    match parse(source) {
         Ok(documents) => !scopes::find(&documents, &mut Diagnostics::new(source.text())).is_empty(),
         Err(_) => is_malformed_role_file(source),
     }
@@ -64,7 +64,7 @@ fn is_malformed_role_file(source: &SourceFile) -> bool {
 /// Reads the cluster that a file configures. If there are several, reads the one with the most variables.
 pub(super) fn read(source: &SourceFile) -> RoleDraft {
     let mut diagnostics = Diagnostics::new(source.text());
-    let scopes = match yaml::parse(source.text()) {
+    let scopes = match parse(source) {
         Ok(documents) => scopes::find(&documents, &mut diagnostics),
         Err(error) => {
             diagnostics.errors.push(error);
@@ -115,4 +115,11 @@ fn build_cib(scope: &Scope, nodes: &Nodes<'_>, diagnostics: &mut Diagnostics) ->
             .extend([Gap::Options, Gap::Resources, Gap::Constraints]);
     }
     draft
+}
+
+fn parse(source: &SourceFile) -> Result<Vec<Rc<yaml::Node>>, SyntaxError> {
+    yaml::parse(&SpannedText::verbatim(source.text(), 0)).map_err(|mut error| {
+        error.message.push_str(": the file is not checked");
+        error
+    })
 }

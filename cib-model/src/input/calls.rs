@@ -3,7 +3,7 @@
 mod effect;
 mod prose;
 
-pub(crate) use effect::{Effect, is_configure, operands};
+pub(crate) use effect::{Effect, is_configure, is_edit, is_reset, operands};
 pub(crate) use prose::is_sentence;
 
 use super::draft::{SpannedText, values};

@@ -1,26 +1,24 @@
 //! Translates crmsh syntax into a CIB: both the output of `crm configure show` and hand-written commands.
 //!
 //! [`lex`] splits the text into lines and commands, [`parse`] turns each command into a CIB element, and
-//! [`builder`] puts the elements into their sections. The behavior was tested with crmsh 1.2.6 to 5.1.
+//! [`builder`] puts the elements into their sections. [`edit`] applies the commands that change them. The behavior was tested with crmsh 1.2.6 to 5.1.
 
 mod builder;
 mod detect;
+pub(super) mod edit;
 mod lex;
-mod objects;
 mod parse;
 mod reader;
 mod references;
-mod resume;
 mod section;
 
 pub(crate) use detect::{is_container, is_crm_text, is_definition, starts_with_keyword};
-pub(super) use lex::cursor::Cursor;
+use lex::cursor::Cursor;
 pub(crate) use lex::keywords::subcommand_effect;
-pub(super) use parse::acls::AclSyntax;
-pub(super) use parse::definitions::{Context, Definition, parse as parse_definition};
-pub(super) use parse::resources::operations::parse_monitor;
+use parse::acls::AclSyntax;
+use parse::definitions::{Context, Definition, parse as parse_definition};
+use parse::resources::operations::parse_monitor;
 pub(super) use reader::read;
-pub(super) use resume::Resume;
 pub(super) use section::Section;
 
 use crate::input::draft::SpannedText;

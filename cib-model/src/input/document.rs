@@ -15,7 +15,6 @@ mod markdown;
 mod playbook;
 mod session;
 mod template;
-mod yaml;
 
 pub(super) use format::Format;
 
@@ -72,8 +71,6 @@ pub(super) enum Part {
 pub(super) struct Contents {
     /// The parts, in the order in which they take effect.
     pub(super) parts: Vec<Part>,
-    /// The crm calls that end a state in which an earlier part has defined a resource.
-    pub(super) resumes: Vec<super::crmsh::Resume>,
     /// The lines of each `corosync.conf`.
     pub(super) corosync: Vec<Vec<Span>>,
     /// The fragments of CIB XML.

@@ -10,14 +10,14 @@ mod config;
 mod detect;
 mod json;
 mod lex;
+mod merged;
 mod nvsets;
 mod pairs;
-mod state;
 
 use builder::DraftBuilder;
-pub(super) use commands::apply_to;
 pub(super) use commands::batch::{apply_all, is_rule};
 pub(super) use commands::call::Arguments;
+pub(super) use commands::{apply_to, parse_move};
 pub(super) use config::operations::ATTRIBUTES as OPERATION_ATTRIBUTES;
 pub(crate) use detect::{is_level, is_output_line};
 pub(crate) use json::is_json;
@@ -25,7 +25,6 @@ pub(super) use json::translate as translate_json;
 use lex::headings::Section;
 use lex::lines::Line;
 use lex::outline::Entry;
-pub(super) use state::{replace_pairs, update_nvset};
 
 use crate::cib::gap::Gap;
 use crate::input::document::{Contents, Part};
@@ -62,7 +61,7 @@ pub(super) fn read(parts: &[&Part], contents: &Contents, repairs: &mut Repairs) 
             builder.remove_repeated();
         }
         if let Some(state) = states.next() {
-            state.merge_into(&mut builder);
+            merged::merge(state, &mut builder);
         }
         let mut draft = builder.finish();
         draft
@@ -71,7 +70,7 @@ pub(super) fn read(parts: &[&Part], contents: &Contents, repairs: &mut Repairs) 
         drafts.push(draft);
     }
     for state in states {
-        let mut draft = state.finish().finish();
+        let mut draft = state.finish();
         draft.gaps.extend(Gap::OF_EXCERPT);
         drafts.push(draft);
     }
@@ -118,7 +117,7 @@ fn read_output(outputs: Vec<Vec<Line>>, repairs: &mut Repairs) -> DraftBuilder {
     // With both the first and the last heading, the output is complete, so a missing section is known to be empty.
     if has("Cluster Name:") && has("Cluster Properties:") && !is_flat && !is_cut {
         for section in ["resources", "constraints", "fencing-topology"] {
-            builder.section(section, start);
+            builder.store.section(section, start);
         }
     } else {
         builder.add_gap(Gap::Resources);
@@ -172,25 +171,25 @@ fn read_section(
         Section::Nodes => builder.nodes.add(entries),
         Section::NodeSets(of) => config::nodes::read(of, entries, builder),
         Section::Resources => {
-            builder.section("resources", span);
+            builder.store.section("resources", span);
             for entry in entries {
                 read_resource(entry, builder);
             }
         }
         Section::Levels => {
-            builder.section("fencing-topology", span);
+            builder.store.section("fencing-topology", span);
             for entry in entries {
                 config::levels::read(entry, builder);
             }
         }
         Section::Locations => {
-            builder.section("constraints", span);
+            builder.store.section("constraints", span);
             for entry in entries {
                 config::locations::read(entry, builder);
             }
         }
         Section::Relations(relation) => {
-            builder.section("constraints", span);
+            builder.store.section("constraints", span);
             for entry in entries {
                 config::relations::read(entry, relation, builder);
             }
@@ -223,7 +222,7 @@ fn read_resource(entry: &Entry, builder: &mut DraftBuilder) {
         return builder.report_unreadable_entry(entry, "`Resource: ID (class=CLASS type=TYPE)`");
     }
     if let Some(resource) = config::resources::read(entry, builder) {
-        builder.add_to_section("resources", resource);
+        builder.store.add_to_section("resources", resource);
     }
 }
 
@@ -236,7 +235,7 @@ fn read_tag(entry: &Entry, builder: &mut DraftBuilder) {
         let id = member.text.clone();
         tag.push(Element::new("obj_ref", id.span()).with("id", id));
     }
-    builder.add_to_section("tags", tag);
+    builder.store.add_to_section("tags", tag);
 }
 
 /// Reads entries without a heading, as `pcs resource config` and `pcs stonith level` print them. Skips all other text.

@@ -6,26 +6,28 @@
 
 mod base;
 mod crm;
-mod edits;
 mod files;
 mod integrity;
+mod moves;
+mod operations;
 mod pcs;
-mod refusal;
 mod statements;
 mod steps;
 #[cfg(test)]
 mod tests;
 mod tools;
-mod tree;
 
 use files::Files;
-use refusal::{Outcome, refuse};
+pub(super) use moves::Locate;
+pub(crate) use moves::Places;
 use statements::{Kind, Statement};
-pub(crate) use steps::{Cleanup, MAX_STEPS, Step};
+pub(crate) use steps::{Cleanup, MAX_STEPS, Operation, Step};
 
 use super::calls::Program;
 use super::detect::FileKind;
 use super::draft::{Element, SpannedText, values, writer};
+use super::store::Store;
+use super::store::refusal::{self, Outcome, refuse};
 use super::{paste, shell};
 use crate::cib::Parsed;
 use crate::text::{Language, SourceFile, Span, SyntaxError};
@@ -34,7 +36,6 @@ use crate::text::{Language, SourceFile, Span, SyntaxError};
 pub(super) struct Applied {
     /// The `<cib>` or `<configuration>` element.
     pub(super) root: Element,
-    /// The steps, each with such a root.
     pub(super) steps: Vec<Step<Element>>,
     pub(super) assumptions: Vec<&'static str>,
     pub(super) unread: Vec<SyntaxError>,
@@ -43,7 +44,11 @@ pub(super) struct Applied {
 }
 
 /// Applies a script. Returns `None` if the text is not a script.
-pub(super) fn apply(script: &SourceFile, base: &Parsed<'_>) -> Option<Applied> {
+pub(super) fn apply(
+    script: &SourceFile,
+    base: &Parsed<'_>,
+    locate: Locate<'_, Element>,
+) -> Option<Applied> {
     let all = script_text(script)?;
     let statements = statements::statements(&all);
     let first = statements.iter().find_map(|it| match it.kind {
@@ -60,6 +65,11 @@ pub(super) fn apply(script: &SourceFile, base: &Parsed<'_>) -> Option<Applied> {
         configuration: configuration
             .clone()
             .unwrap_or_else(|| Element::new("configuration", Span::NONE)),
+        root,
+        status: Element::new("status", Span::NONE),
+        locate,
+        is_conditional: false,
+        host: None,
         is_changed: false,
         steps: Vec::new(),
         assumptions: Vec::new(),
@@ -82,17 +92,15 @@ pub(super) fn apply(script: &SourceFile, base: &Parsed<'_>) -> Option<Applied> {
         }
     }
     run.commit(statements.last().map_or(Span::NONE, |it| it.span));
-    let steps = std::mem::take(&mut run.steps).into_iter().map(|step| Step {
-        configuration: base::assemble(root.clone(), step.configuration),
-        ..step
-    });
-    let steps = steps.collect();
     let outcome = run.files.finish();
     run.report(outcome);
     run.unread.sort_by_key(|error| error.span);
     Some(Applied {
-        root: base::assemble(root, run.configuration),
-        steps,
+        root: match run.root {
+            Some(cib) => base::assemble(cib, run.configuration, Element::new("status", Span::NONE)),
+            None => run.configuration,
+        },
+        steps: run.steps,
         assumptions: run.assumptions,
         unread: run.unread,
         statements: statements.iter().map(|it| it.span).collect(),
@@ -128,8 +136,17 @@ fn is_shell(text: &SpannedText, statements: &[Statement]) -> bool {
 }
 
 /// The state of a script between two commands.
-struct Run {
+struct Run<'l> {
+    /// The `<cib>` element without its children, if the base has one.
+    root: Option<Element>,
     configuration: Element,
+    /// The changes to the status so far.
+    status: Element,
+    locate: Locate<'l, Element>,
+    /// Whether the current command may not run.
+    is_conditional: bool,
+    /// The node on which the current command runs, if that is known.
+    host: Option<SpannedText>,
     /// Whether the configuration has changes that have not reached the cluster.
     is_changed: bool,
     steps: Vec<Step<Element>>,
@@ -138,8 +155,9 @@ struct Run {
     unread: Vec<SyntaxError>,
 }
 
-impl Run {
+impl Run<'_> {
     fn statement(&mut self, statement: &Statement) {
+        (self.is_conditional, self.host) = (statement.is_conditional, statement.host.clone());
         let outcome = match &statement.kind {
             Kind::Harmless => match &statement.words[..] {
                 [name, .., from, to] if matches!(name.text(), "cp" | "mv") => {
@@ -148,8 +166,14 @@ impl Run {
                 _ => Ok(()),
             },
             Kind::Invalid(error) => Err(error.clone()),
-            Kind::Unknown => match tools::as_crm(&statement.words) {
-                Some(words) => crm::run_command(&words, statement, self),
+            Kind::Unknown => match tools::rewrite(&statement.words) {
+                Some(words) => {
+                    let mut call = statement.clone();
+                    call.kind =
+                        Kind::Call(Program::from_name(words[0].text()).unwrap_or(Program::Crm));
+                    call.words = words;
+                    return self.statement(&call);
+                }
                 None => refuse(
                     statement.name_span(),
                     "it may change the configuration, and is not a plain call of `pcs` or `crm`",
@@ -169,34 +193,38 @@ impl Run {
         self.unread.extend(outcome.err());
     }
 
+    /// Returns a copy of the configuration, in which objects can be looked up.
+    fn store(&self) -> Store {
+        Store::of(self.configuration.clone())
+    }
+
     /// Applies the edit of the command that has these words, or leaves the configuration unchanged.
     fn change(
         &mut self,
         words: &[SpannedText],
-        is_conditional: bool,
-        edit: impl FnOnce(&mut Element) -> Outcome,
+        edit: impl FnOnce(&mut Store) -> Outcome,
     ) -> Outcome {
-        let span = refusal::command_span(words);
-        check_certain(words, is_conditional)?;
-        let mut new = self.configuration.clone();
-        edit(&mut new)?;
+        self.check_certain(words)?;
+        let mut store = self.store();
+        edit(&mut store)?;
+        let mut new = store.into_configuration(Span::NONE);
         writer::assign_ids(&mut new);
-        integrity::check(&self.configuration, &new, span)?;
+        integrity::check(&self.configuration, &new, refusal::command_span(words))?;
         (self.configuration, self.is_changed) = (new, true);
         Ok(())
     }
-}
 
-/// Refuses a command that may not run, or whose values are not known.
-fn check_certain(words: &[SpannedText], is_conditional: bool) -> Outcome {
-    if is_conditional {
-        return refusal::conditional(refusal::command_span(words));
+    /// Refuses a command that may not run, or whose values are not known.
+    fn check_certain(&self, words: &[SpannedText]) -> Outcome {
+        if self.is_conditional {
+            return refusal::conditional(refusal::command_span(words));
+        }
+        let problem = "it contains a variable or placeholder";
+        let word = words.iter().find(|word| is_placeholder(word));
+        word.map_or(Ok(()), |it| {
+            refuse(it.span(), problem, "write the value itself")
+        })
     }
-    let problem = "it contains a variable or placeholder";
-    let word = words.iter().find(|word| is_placeholder(word));
-    word.map_or(Ok(()), |it| {
-        refuse(it.span(), problem, "write the value itself")
-    })
 }
 
 fn is_placeholder(word: &SpannedText) -> bool {

@@ -113,8 +113,16 @@ impl Translation {
     /// # Ok::<(), cib_model::XmlError>(())
     /// ```
     pub fn applied(script: &SourceFile, base: &Parsed<'_>) -> Option<Self> {
-        let applied = script::apply(script, base)?;
-        let of = |root| {
+        Self::applied_with(script, base, &|_, _| None)
+    }
+
+    /// Like [`applied`](Self::applied), and also applies the moves that depend on where a resource runs.
+    pub(crate) fn applied_with(
+        script: &SourceFile,
+        base: &Parsed<'_>,
+        locate: script::Locate<'_, Self>,
+    ) -> Option<Self> {
+        let of = |root: &Element| {
             let written = super::draft::writer::write(root);
             Self {
                 source: SourceFile::new(script.name(), written.text),
@@ -123,7 +131,7 @@ impl Translation {
                 unread: Vec::new(),
                 ignored: Vec::new(),
                 damage: None,
-                language: applied.language,
+                language: Language::Pcs,
                 statements: Vec::new(),
                 role: None,
                 steps: Vec::new(),
@@ -135,13 +143,18 @@ impl Translation {
                 has_commands: true,
             }
         };
-        let steps = applied.steps.iter().map(|step| script::Step {
-            span: step.span,
-            configuration: of(&step.configuration),
-            cleanup: step.cleanup.clone(),
-        });
+        let written = |steps: &[script::Step<Element>]| {
+            let steps = steps.iter().map(|step| script::Step {
+                span: step.span,
+                cib: of(&step.cib),
+                operation: step.operation.clone(),
+            });
+            steps.collect::<Vec<_>>()
+        };
+        let applied = script::apply(script, base, &|steps, id| locate(&written(steps), id))?;
         Some(Self {
-            steps: steps.collect(),
+            steps: written(&applied.steps),
+            language: applied.language,
             unread: applied.unread,
             statements: applied.statements,
             assumptions: applied.assumptions,

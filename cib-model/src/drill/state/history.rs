@@ -56,7 +56,11 @@ pub(in crate::drill) fn read<'v>(
 }
 
 /// Applies `loss-policy` `freeze` and `fence` to the resources that run without their ticket.
-fn apply_lost_tickets(model: &Model<'_>, cluster: &Cluster<'_>, state: &mut ClusterState) {
+pub(in crate::drill) fn apply_lost_tickets(
+    model: &Model<'_>,
+    cluster: &Cluster<'_>,
+    state: &mut ClusterState,
+) {
     for (unit, ticket, only_promotion) in &model.tickets {
         if is_granted(cluster, ticket) {
             continue;

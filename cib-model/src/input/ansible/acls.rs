@@ -1,8 +1,8 @@
 //! Builds the `<acls>` section from `ha_cluster_acls`.
 
 use super::scopes::Scope;
-use super::yaml::Node;
 use crate::input::draft::{Element, values};
+use crate::input::yaml::Node;
 
 pub(super) fn section(scope: &Scope) -> Option<Element> {
     let acls = scope.get("acls").filter(|it| it.is_truthy())?;

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use super::diagnostics::Diagnostics;
-use super::yaml::Node;
 use crate::input::draft::SpannedText;
 use crate::input::pcs::{self, Arguments};
+use crate::input::yaml::Node;
 use crate::text::Span;
 
 #[derive(Debug)]

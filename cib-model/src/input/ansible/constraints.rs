@@ -3,9 +3,9 @@
 use super::command::{Command, name_and_value, name_of, value_named};
 use super::diagnostics::Diagnostics;
 use super::scopes::Scope;
-use super::yaml::Node;
 use crate::cib::gap::Gap;
 use crate::input::draft::SpannedText;
+use crate::input::yaml::Node;
 
 /// The kinds of constraints that can have resource sets, with the keys that name the resources otherwise.
 const RELATIONS: [(&str, &[&str]); 3] = [

@@ -7,8 +7,8 @@ use std::rc::Rc;
 use super::command::{name_and_value, name_of, value_named};
 use super::nodes::Nodes;
 use super::scopes::Scope;
-use super::yaml::Node;
 use crate::input::draft::SpannedText;
+use crate::input::yaml::Node;
 use crate::text::Span;
 use crate::value::placeholder::HIDDEN;
 

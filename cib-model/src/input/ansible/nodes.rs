@@ -3,9 +3,9 @@
 use super::command::{first_set, name_and_value};
 use super::diagnostics::Diagnostics;
 use super::scopes::Scope;
-use super::yaml::Node;
 use crate::input::draft::{Element, SpannedText};
-use crate::input::pcs;
+use crate::input::store::nvsets::update_nvset;
+use crate::input::yaml::Node;
 use crate::text::hash::{HashMap, HashSet};
 use crate::text::quote_value;
 
@@ -109,7 +109,7 @@ impl<'s> Nodes<'s> {
                 let pairs: Vec<_> = pairs
                     .map(|(name, value)| (name.text(), value.text()))
                     .collect();
-                pcs::update_nvset(&mut node, tag, span, &pairs);
+                update_nvset(&mut node, tag, span, &pairs);
             }
             section.push(node);
         }

@@ -3,10 +3,10 @@
 use super::command::{Command, first_set, name_and_value, name_of, value_named};
 use super::diagnostics::Diagnostics;
 use super::scopes::Scope;
-use super::yaml::Node;
 use crate::cib::gap::Gap;
 use crate::facts;
 use crate::input::draft::SpannedText;
+use crate::input::yaml::Node;
 use crate::text::hash::{HashMap, HashSet};
 use crate::text::quote_value;
 

@@ -7,7 +7,7 @@ use super::diagnostics::Diagnostics;
 use super::shape::CLUSTER_VARIABLES;
 use super::tasks::{calls_role, module, report_command};
 use super::variables::{self, Variable};
-use super::yaml::{Node, Value};
+use crate::input::yaml::{Node, Value};
 use crate::text::Span;
 
 /// The variables of one cluster. A later definition replaces an earlier one as a whole.

@@ -3,8 +3,8 @@
 use super::command::{Command, first_set, name_of};
 use super::diagnostics::Diagnostics;
 use super::scopes::Scope;
-use super::yaml::Node;
 use crate::input::draft::SpannedText;
+use crate::input::yaml::Node;
 use crate::text::quote_value;
 use crate::value::placeholder::HIDDEN;
 

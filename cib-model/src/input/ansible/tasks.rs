@@ -1,7 +1,7 @@
 //! Recognizes the tasks of a playbook that call the role, or change the cluster without it.
 
 use super::diagnostics::Diagnostics;
-use super::yaml::Node;
+use crate::input::yaml::Node;
 
 /// Returns the arguments of a task that uses a built-in module.
 pub(super) fn module<'n>(task: &'n Node, name: &str) -> Option<&'n Node> {

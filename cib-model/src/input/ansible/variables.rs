@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use super::diagnostics::{Diagnostics, NamedValue};
 use super::shape::{self, CLUSTER_VARIABLES, Key, OTHER_VARIABLES, Shape};
-use super::yaml::{Entry, Node, Value};
 use crate::facts;
+use crate::input::yaml::{Entry, Node, Value};
 use crate::text::{Span, quote_value, suggest};
 
 /// One definition of a variable of the role.

@@ -5,6 +5,7 @@
 
 use super::Program;
 use crate::input::crmsh;
+use crate::input::draft::SpannedText;
 use crate::text::suggest;
 
 /// The effect of a crm or pcs call on the configuration.
@@ -149,6 +150,45 @@ pub(crate) fn operands(program: Program, arguments: &str) -> impl Iterator<Item 
         is_value = in_placeholder || contains_word(with_value, word);
         is_operand
     })
+}
+
+/// Returns whether a call hands a resource or node back to the cluster. Guides often define a resource as stopped or in
+/// maintenance, and end that state a few steps later.
+pub(crate) fn is_reset(program: Program, arguments: &[SpannedText]) -> bool {
+    match (program, &positional(arguments)[..]) {
+        (
+            Program::Crm,
+            [
+                "resource",
+                "start" | "manage" | "clear" | "unmove" | "unmigrate" | "unban",
+                _,
+                ..,
+            ]
+            | ["resource", "maintenance", _, "off" | "false"]
+            | ["node", "online" | "ready", _, ..],
+        )
+        | (Program::Pcs, ["node", "unstandby" | "unmaintenance", _, ..]) => true,
+        _ => false,
+    }
+}
+
+/// Returns whether the readers apply a call that is otherwise [`Effect::Unsupported`], if it certainly runs.
+pub(crate) fn is_edit(program: Program, arguments: &[SpannedText]) -> bool {
+    match (program, &positional(arguments)[..]) {
+        (Program::Crm, ["resource", verb, _, ..]) => contains_word(
+            "stop unmanage move migrate ban maintenance param meta utilization",
+            verb,
+        ),
+        (_, ["node", verb, _, ..]) => {
+            contains_word("standby maintenance attribute utilization", verb)
+        }
+        _ => false,
+    }
+}
+
+fn positional(arguments: &[SpannedText]) -> Vec<&str> {
+    let words = arguments.iter().map(SpannedText::text);
+    words.filter(|it| !it.starts_with('-')).collect()
 }
 
 /// Returns whether a word names the level `configure`. crm accepts abbreviations, such as `conf`.

@@ -1,31 +1,46 @@
-//! Assembles the objects that crm commands define into a `<configuration>` element.
+//! Puts crm definitions into a [`Store`] as tolerantly as a file needs it: a later definition replaces an earlier one,
+//! and a group or clone can come before its members.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use super::objects::{Content, Object, Objects};
+use super::edit::{self, Level};
 use super::parse::definitions::Definition;
 use super::parse::raw::RawXml;
-use super::references;
-use super::resume::Resume;
 use super::section::Section;
 use crate::input::draft::{Element, SpannedText};
+use crate::input::store::refusal::Outcome;
+use crate::input::store::{Store, tree};
 use crate::text::{Span, SyntaxError, quote_value};
+
+/// The limit for the definitions of one id.
+const MAX_ALTERNATIVES: usize = 100;
 
 /// Collects the objects that crm commands define, and builds the configuration from them.
 #[derive(Debug, Default)]
-pub(in crate::input) struct ConfigBuilder {
-    objects: Objects,
+pub(super) struct ConfigBuilder {
+    pub(super) store: Store,
+    /// The command that defines each object.
+    written: HashMap<(Section, String), SpannedText>,
+    /// The members that are not in their group, clone or bundle yet, with the position of its definition.
+    members: HashMap<String, (Span, Vec<SpannedText>)>,
+    /// The ids of the resources inside raw XML, which crm also prints as separate commands.
+    inside_xml: Vec<String>,
+    /// The sections that are given as raw XML.
+    raw_sections: BTreeMap<Section, SpannedText>,
     /// The nvsets that more than one command has added to.
     merged: BTreeSet<(Section, String)>,
     /// Whether the text is a sequence of calls, in which a later command may redefine an earlier object.
     is_call_sequence: bool,
     /// The definitions that later ones have replaced in such a sequence.
-    replaced: Vec<Object>,
+    pub(super) alternatives: Option<Box<Self>>,
+    depth: usize,
     unread: Vec<SyntaxError>,
+    /// The errors for members that may be defined outside this text.
+    undefined: Vec<SyntaxError>,
 }
 
 impl ConfigBuilder {
-    pub(in crate::input) fn new(is_call_sequence: bool) -> Self {
+    pub(super) fn new(is_call_sequence: bool) -> Self {
         Self {
             is_call_sequence,
             ..Self::default()
@@ -34,288 +49,251 @@ impl ConfigBuilder {
 
     /// Adds a parsed definition. It replaces an earlier one with the same id, except that options and defaults are
     /// merged.
-    pub(in crate::input) fn add(&mut self, definition: Definition, written: &SpannedText) {
+    pub(super) fn add(&mut self, definition: Definition, written: &SpannedText) {
         let Definition {
             section,
             element,
             members,
             ..
         } = definition;
-        let id = element.value("id").map_or("", SpannedText::text).to_owned();
+        let key = (section, element.effective_id().to_owned());
         if section.has_nvsets()
-            && let Some(known) = self.objects.element_mut(section, &id)
+            && self.written.contains_key(&key)
+            && let Some(known) = self.nvset(&key)
         {
             known.merge(element);
-            self.merged.insert((section, id));
+            self.merged.insert(key);
             return;
         }
-        self.push(Object {
-            section,
-            id,
-            content: Content::Element(element),
-            members,
-            written: written.clone(),
-        });
-    }
-
-    pub(in crate::input) fn add_raw(&mut self, raw: RawXml, written: &SpannedText) {
-        self.push(Object {
-            section: raw.section,
-            id: raw.id.clone(),
-            content: Content::RawXml(raw),
-            members: Vec::new(),
-            written: written.clone(),
-        });
-    }
-
-    fn push(&mut self, object: Object) {
-        let text = object.written.text().to_owned();
-        let replaced = self.objects.push(object);
+        let (id, span) = (key.1.clone(), first_word_span(written));
+        let earlier = self.written.insert(key, written.clone());
+        let (mut new, mut old) = (Some(element), None);
+        if earlier.is_some() {
+            old = self.take(section, &id, &mut new);
+        }
+        if let Some(new) = new {
+            let whole = self.store.section(section.tag(), span);
+            if new.tag() == section.tag() {
+                *whole = new;
+            } else {
+                self.store.add_to_section(section.tag(), new);
+            }
+        }
+        if !members.is_empty() {
+            self.members.insert(id.clone(), (span, members));
+        }
         // An identical definition is only a repeated printout, not a conflict.
-        let differs = |known: &Object| !known.id.is_empty() && known.written.text() != text;
-        let replaced = replaced.filter(differs);
+        let earlier = earlier.filter(|it| !id.is_empty() && it.text() != written.text());
+        let Some((old, earlier)) = old.zip(earlier) else {
+            return;
+        };
         if self.is_call_sequence {
-            self.replaced.extend(replaced);
-        } else if let Some(known) = replaced {
-            let name = quote_value(&known.id);
-            self.unread.push(SyntaxError {
-                message: format!("{name} is defined again below: crm ignores this definition"),
-                help: "remove one of the two definitions, or give one of them another name"
-                    .to_owned(),
-                span: first_word_span(&known.written),
-            });
+            return self.add_alternative(old, &earlier);
         }
-    }
-
-    /// Returns a builder with the replaced definitions, which are alternatives to the remaining ones.
-    pub(in crate::input) fn take_alternatives(&mut self) -> Option<Self> {
-        let mut alternatives = Self::new(true);
-        for object in std::mem::take(&mut self.replaced) {
-            alternatives.push(object);
-        }
-        let is_empty = alternatives.objects.iter().next().is_none();
-        (!is_empty).then_some(alternatives)
-    }
-
-    /// Returns the names of the nodes defined so far.
-    pub(in crate::input) fn node_names(&self) -> Vec<String> {
-        let nodes = self.objects.iter();
-        let nodes = nodes.filter(|it| it.section == Section::Nodes);
-        let names = nodes.filter_map(|object| match &object.content {
-            Content::Element(node) => node.value("uname").map(|name| name.text().to_owned()),
-            Content::RawXml(_) => None,
+        self.unread.push(SyntaxError {
+            message: format!(
+                "{} is defined again below: crm ignores this definition",
+                quote_value(&id)
+            ),
+            help: "remove one of the two definitions, or give one of them another name".to_owned(),
+            span: first_word_span(&earlier),
         });
-        names.collect()
     }
 
-    /// Adds an operation to a resource that an earlier command defined.
-    pub(in crate::input) fn add_operation(&mut self, resource: &SpannedText, operation: Element) {
-        let resource = self
-            .objects
-            .element_mut(Section::Resources, resource.text());
-        if let Some(element) = resource {
-            element.push_into("operations", operation);
-        }
-    }
-
-    /// Removes the objects with these ids from all sections. With `keeps`, they remain as alternatives.
-    pub(in crate::input) fn remove(&mut self, names: &[SpannedText], keeps: bool) {
-        for name in names {
-            for section in Section::ALL {
-                let removed = self.objects.take(section, name.text()).filter(|_| keeps);
-                self.replaced.extend(removed.map(|(_, object)| object));
-            }
-        }
-    }
-
-    /// Removes the meta-attributes that later commands reset, also from replaced definitions.
-    pub(in crate::input) fn resume(&mut self, commands: &[Resume]) {
-        if commands.is_empty() {
+    pub(super) fn add_raw(&mut self, raw: RawXml, written: &SpannedText) {
+        if raw.is_section {
+            self.raw_sections.insert(raw.section, raw.xml);
             return;
         }
-        let members: HashMap<_, _> = (self.objects.iter().chain(&self.replaced))
-            .filter(|it| !it.members.is_empty())
-            .map(|it| (it.id.clone(), it.members.clone()))
-            .collect();
-        // The position of the last reset of each resource and setting.
-        let mut resets: HashMap<&str, HashMap<&str, Span>> = HashMap::new();
-        for command in commands.iter().rev() {
-            let mut ids: Vec<_> = command.resources.iter().map(String::as_str).collect();
-            while let Some(id) = ids.pop() {
-                let settings = resets.entry(id).or_default();
-                if !settings.contains_key(command.setting) {
-                    settings.insert(command.setting, command.span);
-                    ids.extend(members.get(id).into_iter().flatten().map(SpannedText::text));
-                }
+        self.inside_xml.extend(raw.inner);
+        let definition = Definition {
+            section: raw.section,
+            element: tree::raw(raw.xml, first_word_span(written)).with_default_id(raw.id),
+            members: Vec::new(),
+            is_complete: false,
+        };
+        self.add(definition, written);
+    }
+
+    fn nvset(&mut self, (section, id): &(Section, String)) -> Option<&mut Element> {
+        let mut sets = self.store.existing_section(section.tag())?.elements_mut();
+        sets.find(|it| it.tag() != tree::RAW && it.effective_id() == id)
+    }
+
+    /// Removes and returns the definition of an object. If it is a member, `new` takes its place.
+    fn take(
+        &mut self,
+        section: Section,
+        id: &str,
+        new: &mut Option<Element>,
+    ) -> Option<Definition> {
+        let has_id = |it: &Element| it.effective_id() == id;
+        let mut element = match section {
+            Section::Resources if new.is_some() && self.store.parent(id).is_some() => {
+                std::mem::replace(self.store.resource(id)?, new.take()?)
+            }
+            Section::Resources => self.store.take_anywhere(id)?,
+            Section::Constraints => self.store.take_constraint(id)?,
+            _ => self
+                .store
+                .existing_section(section.tag())?
+                .extract_if(has_id)
+                .pop()?,
+        };
+        let mut members = Vec::new();
+        if section == Section::Resources {
+            members = self.members.remove(id).unwrap_or((Span::NONE, members)).1;
+            for member in element.extract_if(tree::is_resource) {
+                members.extend(member.value("id").cloned());
+                self.store.add(member);
             }
         }
-        for object in self.objects.iter_mut().chain(&mut self.replaced) {
-            let (Content::Element(resource), Some(settings)) =
-                (&mut object.content, resets.get(&*object.id))
-            else {
-                continue;
+        Some(Definition {
+            section,
+            element,
+            members,
+            is_complete: false,
+        })
+    }
+
+    fn add_alternative(&mut self, definition: Definition, written: &SpannedText) {
+        if self.depth < MAX_ALTERNATIVES {
+            let new = || {
+                Box::new(Self {
+                    depth: self.depth + 1,
+                    ..Self::new(true)
+                })
             };
-            let is_reset = |pair: &Element| {
-                let reset = pair.text("name").and_then(|it| settings.get(it));
-                reset.is_some_and(|it| object.written.span() < *it)
-            };
-            for set in resource.elements_mut() {
-                if set.tag() == "meta_attributes" {
-                    set.extract_if(is_reset);
-                }
+            self.alternatives
+                .get_or_insert_with(new)
+                .add(definition, written);
+        }
+    }
+
+    /// Applies a deletion that may not run: the objects remain as alternatives.
+    pub(super) fn set_aside(&mut self, ids: &[SpannedText]) {
+        for (id, section) in ids
+            .iter()
+            .flat_map(|id| Section::ALL.map(|it| (id.text(), it)))
+        {
+            if let Some(written) = self.written.remove(&(section, id.to_owned()))
+                && let Some(definition) = self.take(section, id, &mut None)
+            {
+                self.add_alternative(definition, &written);
             }
         }
+    }
+
+    /// Applies a command that changes existing objects.
+    pub(super) fn edit(&mut self, level: Level, words: &[SpannedText]) -> Outcome {
+        self.nest_members();
+        if let Some(alternatives) = self
+            .alternatives
+            .as_mut()
+            .filter(|_| level == Level::Resource)
+        {
+            // An alternative need not have the resource.
+            alternatives.edit(level, words).ok();
+        }
+        edit::apply(&mut self.store, level, words, true)
     }
 
     /// Removes all objects.
-    pub(in crate::input) fn clear(&mut self) {
+    pub(super) fn clear(&mut self) {
         *self = Self::new(self.is_call_sequence);
     }
 
-    pub(in crate::input) fn has(&self, section: Section) -> bool {
-        self.objects.iter().any(|object| object.section == section)
+    pub(super) fn has(&self, section: Section) -> bool {
+        self.raw_sections.contains_key(&section)
+            || self.store.elements(section.tag()).next().is_some()
     }
 
-    /// Resolves `id-ref` references. Returns whether any primitive has a reference that cannot be resolved.
-    pub(in crate::input) fn resolve(&mut self) -> bool {
-        references::resolve(&mut self.objects)
-    }
-
-    /// Returns the `<configuration>` element and the errors in its objects. Sections in `known` are included even if
-    /// empty.
-    pub(in crate::input) fn finish(
-        mut self,
-        known: &[Section],
-        is_whole: bool,
-    ) -> (Element, Vec<SyntaxError>) {
-        for (section, id) in &self.merged {
-            if let Some(set) = self.objects.element_mut(*section, id) {
-                set.keep_last_pairs();
+    /// Returns the `<configuration>` element, the errors in its objects, and those that count only if the text is a
+    /// whole configuration.
+    pub(super) fn finish(mut self) -> (Element, [Vec<SyntaxError>; 2]) {
+        for key in std::mem::take(&mut self.merged) {
+            self.nvset(&key).map(Element::keep_last_pairs);
+        }
+        self.nest_members();
+        let start = self.written.values().map(first_word_span).min();
+        let mut sections = self.store.into_sections();
+        let mut configuration = Element::new("configuration", start.unwrap_or(Span::new(0, 0)));
+        for section in Section::ALL {
+            let known = sections
+                .iter()
+                .position(|it| it.tag() == section.tag() && !it.is_empty());
+            match (self.raw_sections.remove(&section), known) {
+                (Some(xml), _) => configuration.push_xml(xml),
+                (None, Some(at)) => configuration.push(sections.swap_remove(at)),
+                (None, None) => {}
             }
         }
-        self.drop_duplicate_members();
-        self.nest_members(is_whole);
-        let mut sections: BTreeMap<Section, Vec<Object>> = BTreeMap::new();
-        for section in known {
-            sections.entry(*section).or_default();
-        }
-        for object in self.objects.into_all() {
-            sections.entry(object.section).or_default().push(object);
-        }
-        let objects = sections.values().flatten();
-        let start = objects.map(|object| first_word_span(&object.written)).min();
-        let start = start.unwrap_or(Span::new(0, 0));
-        let mut configuration = Element::new("configuration", start);
-        for (section, objects) in sections {
-            push_section(section, objects, start, &mut configuration);
-        }
-        (configuration, self.unread)
-    }
-
-    /// Removes duplicate members: crm prints the members of a raw XML resource both inside it and as separate commands.
-    fn drop_duplicate_members(&mut self) {
-        let raws = self
-            .objects
-            .iter()
-            .filter_map(|object| match &object.content {
-                Content::RawXml(raw) => Some(&raw.inner),
-                Content::Element(_) => None,
-            });
-        let inner: Vec<String> = raws.flatten().cloned().collect();
-        for id in inner {
-            self.objects.take(Section::Resources, &id);
-        }
+        tree::unwrap(&mut configuration);
+        (configuration, [self.unread, self.undefined])
     }
 
     /// Moves resources into the groups, clones and bundles that list them as members.
-    fn nest_members(&mut self, is_whole: bool) {
-        let parents = self
-            .objects
-            .iter()
-            .filter_map(|object| match &object.content {
-                Content::Element(element) if !object.members.is_empty() => {
-                    Some((element.tag() != "group", object.id.clone()))
-                }
-                _ => None,
-            });
-        let mut parents: Vec<_> = parents.collect();
+    fn nest_members(&mut self) {
+        for id in std::mem::take(&mut self.inside_xml) {
+            self.store.take_top_level(&id);
+        }
+        let mut parents: Vec<_> = std::mem::take(&mut self.members).into_iter().collect();
         // Fill groups first, because a group can itself be moved into a clone.
-        parents.sort_by_key(|(is_outer, _)| *is_outer);
-        let mut taken = HashSet::new();
-        for (_, parent) in parents {
-            self.move_members_into(&parent, &mut taken, is_whole);
-        }
-    }
-
-    /// Moves the members of a group, clone or bundle into it.
-    fn move_members_into(&mut self, parent: &str, taken: &mut HashSet<String>, is_whole: bool) {
-        let Some((at, mut object)) = self.objects.take(Section::Resources, parent) else {
-            return;
-        };
-        let mut is_empty = true;
-        for member in std::mem::take(&mut object.members) {
-            let found = self.objects.take(Section::Resources, member.text());
-            let (Some((_, found)), Content::Element(element)) = (found, &mut object.content) else {
-                let is_taken = taken.contains(member.text());
-                self.unread
-                    .extend(missing_member_error(parent, &member, is_taken, is_whole));
-                continue;
-            };
-            taken.insert(found.id);
-            match found.content {
-                Content::Element(found) => element.push(found),
-                Content::RawXml(raw) => element.push_xml(raw.xml),
+        parents.sort_by_cached_key(|(id, (span, _))| {
+            (
+                self.store
+                    .resource(id)
+                    .is_some_and(|it| it.tag() != "group"),
+                *span,
+                id.clone(),
+            )
+        });
+        for (parent, (_, members)) in parents {
+            let mut is_empty = true;
+            for member in members {
+                let is_outside = self
+                    .store
+                    .top_level(&parent)
+                    .is_some_and(|it| it.effective_id() != member.text());
+                match is_outside
+                    .then(|| self.store.take_top_level(member.text()))
+                    .flatten()
+                {
+                    Some(found) => {
+                        self.store.add_member(&parent, found);
+                        is_empty = false;
+                    }
+                    None => self.report_missing(&parent, &member),
+                }
             }
-            is_empty = false;
-        }
-        // Drop a container without members, because its contents are unknown.
-        if !is_empty {
-            self.objects.put_back(at, object);
-        }
-    }
-}
-
-/// Returns the error for a missing member, or `None` if the member may be defined outside this text.
-fn missing_member_error(
-    parent: &str,
-    member: &SpannedText,
-    is_taken: bool,
-    is_whole: bool,
-) -> Option<SyntaxError> {
-    let (parent, name) = (quote_value(parent), quote_value(member.text()));
-    let (message, help) = if is_taken {
-        (
-            format!("{name} is already in another resource: crm rejects {parent}"),
-            format!("remove {name} from one of the two"),
-        )
-    } else if is_whole {
-        (
-            format!("{parent} contains {name}, which is not defined: crm leaves it out"),
-            format!("define {name}, or correct its name"),
-        )
-    } else {
-        return None;
-    };
-    Some(SyntaxError {
-        message,
-        help,
-        span: member.span(),
-    })
-}
-
-fn push_section(section: Section, objects: Vec<Object>, start: Span, configuration: &mut Element) {
-    let first = objects.first();
-    let span = first.map_or(start, |first| first_word_span(&first.written));
-    let mut whole = Element::new(section.tag(), span);
-    for object in objects {
-        match object.content {
-            Content::Element(element) if element.tag() == section.tag() => whole = element,
-            Content::Element(element) => whole.push(element),
-            Content::RawXml(raw) if raw.is_section => return configuration.push_xml(raw.xml),
-            Content::RawXml(raw) => whole.push_xml(raw.xml),
+            // Drop a container without members, because its contents are unknown.
+            if is_empty {
+                self.store.take_anywhere(&parent);
+            }
         }
     }
-    configuration.push(whole);
+
+    fn report_missing(&mut self, parent: &str, member: &SpannedText) {
+        let (parent, name) = (quote_value(parent), quote_value(member.text()));
+        let (errors, message, help) = if self.store.parent(member.text()).is_some() {
+            (
+                &mut self.unread,
+                format!("{name} is already in another resource: crm rejects {parent}"),
+                format!("remove {name} from one of the two"),
+            )
+        } else {
+            (
+                &mut self.undefined,
+                format!("{parent} contains {name}, which is not defined: crm leaves it out"),
+                format!("define {name}, or correct its name"),
+            )
+        };
+        errors.push(SyntaxError {
+            message,
+            help,
+            span: member.span(),
+        });
+    }
 }
 
 fn first_word_span(command: &SpannedText) -> Span {

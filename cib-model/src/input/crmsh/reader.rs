@@ -1,17 +1,16 @@
 //! Applies the crm commands of a file in order.
 
 use super::builder::ConfigBuilder;
+use super::edit::Level;
 use super::lex::commands::split_commands;
+use super::references;
 use super::{AclSyntax, Context, CrmText, Cursor, Section, Trust, is_prose, parse, parse_monitor};
 use crate::cib::gap::Gap;
-use crate::input::calls::{Call, is_configure};
+use crate::input::calls::{Call, Program, is_configure, is_reset};
 use crate::input::document::{Contents, Part};
 use crate::input::draft::{Draft, Repair, Repairs, SpannedText, values};
 use crate::input::shell::words;
 use crate::text::{Span, SyntaxError, quote_value};
-
-/// The limit for the definitions of one id.
-const MAX_ALTERNATIVES: usize = 100;
 
 /// Reads the crm parts of a file. The first draft has the last definition of each object, and the others have the
 /// definitions that it replaces.
@@ -46,6 +45,7 @@ pub(in crate::input) fn read(
         is_guide: contents.is_guide && (has_calls || contents.is_structured),
         has_complete_options: false,
         is_partial: false,
+        is_optional: false,
     };
     for part in parts {
         match part {
@@ -54,19 +54,19 @@ pub(in crate::input) fn read(
             Part::PcsOutput(_) => {}
         }
     }
-    reader.builder.resume(&contents.resumes);
     let is_excerpt = if contents.is_structured {
         !is_output || parts.len() > 1
     } else {
         has_calls && !is_output
     };
-    let mut alternatives = reader.builder.take_alternatives();
+    let mut alternatives = reader.builder.alternatives.take();
     let mut drafts = vec![reader.finish(is_excerpt)];
-    while let Some(mut builder) = alternatives.filter(|_| drafts.len() <= MAX_ALTERNATIVES) {
-        alternatives = builder.take_alternatives();
-        builder.resolve();
+    while let Some(mut builder) = alternatives {
+        alternatives = builder.alternatives.take();
+        let mut configuration = builder.finish().0;
+        references::resolve(&mut configuration);
         drafts.push(Draft {
-            configuration: builder.finish(&[], false).0,
+            configuration,
             ..Draft::empty()
         });
     }
@@ -85,10 +85,13 @@ struct Reader<'r> {
     has_complete_options: bool,
     /// Whether part of the text could not be read, so that the configuration may be incomplete.
     is_partial: bool,
+    /// Whether the current command may not run.
+    is_optional: bool,
 }
 
 impl Reader<'_> {
     fn read_text(&mut self, text: &CrmText) {
+        self.is_optional = false;
         let commands = split_commands(text, self.repairs);
         self.is_partial |= !commands.unread.is_empty();
         self.draft.commands.extend(commands.rejected);
@@ -130,8 +133,12 @@ impl Reader<'_> {
         if let [] | [_] | [_, _] = &arguments[..] {
             arguments = words::split(&SpannedText::join(&arguments)).unwrap_or(arguments);
         }
-        let level = arguments.iter().position(|it| is_configure(it.text()));
-        let words = &arguments[level.map_or(0, |at| at + 1)..];
+        self.is_optional = call.is_optional;
+        let level = arguments
+            .iter()
+            .position(|it| Level::named(it.text()).is_some());
+        let start = level.map_or(0, |at| at + usize::from(is_configure(arguments[at].text())));
+        let words = &arguments[start..];
         let command = SpannedText::join(words);
         self.note_typography(&command);
         if let Err(error) = self.apply_command(&command, Some(words)) {
@@ -197,7 +204,10 @@ impl Reader<'_> {
         let context = Context {
             syntax: self.syntax,
             nodes: match &*keyword {
-                "fencing_topology" | "fencing-topology" => self.builder.node_names(),
+                "fencing_topology" | "fencing-topology" => {
+                    let nodes = self.builder.store.node_names(first);
+                    nodes.iter().map(|it| it.text().to_owned()).collect()
+                }
                 _ => Vec::new(),
             },
         };
@@ -217,25 +227,48 @@ impl Reader<'_> {
         match &*keyword {
             "monitor" => {
                 let (resource, operation) = parse_monitor(&mut cursor, span)?;
-                self.builder.add_operation(&resource, operation);
+                if let Ok(resource) = self.builder.store.find_mut(&resource) {
+                    resource.push_into("operations", operation);
+                }
             }
             "erase" if self.is_guide => {}
             "erase" => self.builder.clear(),
-            "delete" | "rm" => self.builder.remove(words, self.is_guide),
-            other => {
-                self.is_partial = true;
-                self.draft.ignored.push(SyntaxError {
-                    message: format!(
-                        "cib-lint ignores the command `{other}`: it checks the configuration without this \
-                         change"
-                    ),
-                    help: "run the command, then check the output of `crm configure show`"
-                        .to_owned(),
-                    span,
-                });
+            "delete" | "rm" if self.is_guide || self.is_optional => {
+                self.builder.set_aside(&words[1..])
             }
+            // Scripts first delete what an earlier run has left, which need not be defined here.
+            "delete" | "rm" => {
+                for id in &words[1..] {
+                    self.builder
+                        .edit(Level::Configure, &[first.clone(), id.clone()])
+                        .ok();
+                }
+            }
+            _ => self.edit(words),
         }
         Ok(())
+    }
+
+    /// Applies a command that changes an object. Notes one that may not run, or whose object is defined elsewhere.
+    fn edit(&mut self, words: &[SpannedText]) {
+        let (level, command) = match Level::named(words[0].text()) {
+            Some(level) => (level, &words[1..]),
+            None => (Level::Configure, words),
+        };
+        let is_reset = is_reset(Program::Crm, words);
+        let is_certain = !self.is_guide && !self.is_optional;
+        if (is_reset || is_certain) && self.builder.edit(level, command).is_ok() || is_reset {
+            return;
+        }
+        self.is_partial = true;
+        self.draft.ignored.push(SyntaxError {
+            message: format!(
+                "cib-lint ignores the command `{}`: it checks the configuration without this change",
+                words[0].text().to_ascii_lowercase()
+            ),
+            help: "run the command, then check the output of `crm configure show`".to_owned(),
+            span: words[0].span(),
+        });
     }
 
     /// Records the typographic quotes, dashes and no-break spaces that word processors and web pages introduce.
@@ -272,16 +305,21 @@ impl Reader<'_> {
 
     fn finish(mut self, is_excerpt: bool) -> Draft {
         self.has_complete_options &= !is_excerpt;
-        self.is_partial |= self.builder.resolve();
-        let has = |section| self.builder.has(section);
-        // crm prints nodes first and options after resources and constraints, so a text with both is a complete dump.
-        let is_full_dump = has(Section::Nodes) && self.has_complete_options && !self.is_partial;
+        let has_nodes = self.builder.has(Section::Nodes);
+        let absent: Vec<_> = [Section::Resources, Section::Constraints]
+            .into_iter()
+            .filter(|it| !self.builder.has(*it))
+            .collect();
+        let (mut configuration, [mut errors, undefined]) = self.builder.finish();
+        self.is_partial |= references::resolve(&mut configuration);
         let is_whole = self.has_complete_options && !self.is_partial;
-        let known: &[Section] = if is_full_dump {
-            &[Section::Resources, Section::Constraints]
-        } else {
-            &[]
-        };
+        // crm prints nodes first and options after resources and constraints, so a text with both is a complete dump.
+        if is_whole && has_nodes {
+            for section in absent {
+                configuration.child_or_new(section.tag(), configuration.span());
+            }
+        }
+        errors.extend(undefined.into_iter().filter(|_| is_whole));
         let mut gaps = vec![Gap::Ids, Gap::Schema];
         if !is_whole {
             gaps.extend([Gap::Resources, Gap::Constraints]);
@@ -292,7 +330,6 @@ impl Reader<'_> {
         if is_excerpt {
             gaps.push(Gap::Nodes);
         }
-        let (configuration, errors) = self.builder.finish(known, is_whole);
         // In a guide, a resource can be in one group here and in another one there.
         self.draft
             .unread
@@ -353,7 +390,7 @@ fn is_at_open_word(command: &SpannedText, error: Span) -> bool {
 
 /// Returns whether a command belongs to the level `resource` or `node`, whose names are also those of definitions.
 fn is_other_level(words: &[SpannedText]) -> bool {
-    const VERBS: &str = "start stop restart status cleanup manage unmanage move migrate clear standby online maintenance ready attribute";
+    const VERBS: &str = "start stop restart status cleanup manage unmanage move migrate ban clear unmove unmigrate unban param meta standby online maintenance ready attribute utilization";
     match words {
         [level] => matches!(level.text(), "resource" | "node"),
         [level, verb, rest @ ..] => {

@@ -2,32 +2,15 @@
 
 use std::collections::{HashMap, HashSet};
 
-use super::objects::{Content, Objects};
-use crate::input::draft::{Element, SpannedText};
+use crate::input::draft::element::Child;
+use crate::input::draft::{Element, SpannedText, writer};
+use crate::input::store::tree;
 
 /// Resolves the references of all objects, and returns whether a primitive has one that cannot be resolved.
 ///
 /// Such a primitive gets an undefined template instead of its agent, so that rules treat its settings as unknown.
-pub(in crate::input) fn resolve(objects: &mut Objects) -> bool {
-    let known = KnownIds::collect_from(objects);
-    let mut is_any_unknown = false;
-    for object in objects.iter_mut() {
-        let Content::Element(resource) = &mut object.content else {
-            continue;
-        };
-        let mut is_unknown = false;
-        for set in resource.elements_mut() {
-            is_unknown |= !known.try_resolve(set);
-            for pair in set.elements_mut() {
-                is_unknown |= !known.try_resolve(pair);
-            }
-        }
-        if is_unknown && resource.tag() == "primitive" {
-            resource.mark_settings_unknown();
-            is_any_unknown = true;
-        }
-    }
-    is_any_unknown
+pub(super) fn resolve(configuration: &mut Element) -> bool {
+    KnownIds::collect_from(configuration).resolve_below(configuration)
 }
 
 /// The ids that an `id-ref` can point to.
@@ -39,24 +22,43 @@ struct KnownIds {
 }
 
 impl KnownIds {
-    fn collect_from(objects: &Objects) -> Self {
+    fn collect_from(configuration: &Element) -> Self {
         let mut known = Self::default();
-        for object in objects.iter() {
-            match &object.content {
-                Content::RawXml(raw) => known.ids.extend(raw.ids.iter().cloned()),
-                Content::Element(resource) => {
-                    for set in resource.elements() {
+        for owner in tree::walk(configuration) {
+            for child in &owner.children {
+                match child {
+                    Child::Xml(xml) => known.ids.extend(writer::ids_in(xml.text())),
+                    Child::Element(object)
+                        if tree::is_resource(object) || object.tag() == "template" => {}
+                    Child::Element(set) => {
                         let id = set.effective_id().to_owned();
-                        let pairs = set.elements().map(|pair| pair.effective_id().to_owned());
-                        known.ids.extend(pairs);
                         known.ids.insert(id.clone());
-                        let key = (object.id.clone(), set.tag());
+                        let key = (owner.effective_id().to_owned(), set.tag());
                         known.sets_by_resource.entry(key).or_insert(id);
                     }
                 }
             }
         }
         known
+    }
+
+    /// Resolves the references inside an element. Returns whether any primitive has one that cannot be resolved.
+    fn resolve_below(&self, owner: &mut Element) -> bool {
+        let mut is_unknown = false;
+        let is_primitive = owner.tag() == "primitive";
+        for set in owner.elements_mut() {
+            is_unknown |= !self.try_resolve(set) && is_primitive;
+            if is_primitive {
+                set.elements_mut()
+                    .for_each(|pair| is_unknown |= !self.try_resolve(pair));
+            } else {
+                is_unknown |= self.resolve_below(set);
+            }
+        }
+        if is_unknown {
+            owner.mark_settings_unknown();
+        }
+        is_unknown
     }
 
     /// Returns whether the element has no `id-ref` or a valid one. A resource id is replaced with the id of its nvset.

@@ -222,12 +222,27 @@ impl Reader<'_> {
             self.handled.push(call.span);
         }
         self.contents.has_calls = true;
-        if call.program == Program::Crm
-            && let Some(resume) = crmsh::Resume::parse(&call.arguments)
+        let mut effect = call.program.effect(&call.arguments);
+        // An edit matters only for what earlier commands have defined.
+        let follows_own = self.contents.parts.last().is_some_and(|part| match part {
+            Part::Call(earlier) => earlier.program == call.program,
+            Part::Crm(_) => call.program == Program::Crm,
+            Part::PcsOutput(_) => false,
+        });
+        let is_certain = !call.is_optional && !self.contents.is_guide;
+        if calls::is_reset(call.program, &call.arguments) {
+            effect = if follows_own {
+                Effect::Changes
+            } else {
+                Effect::Nothing
+            };
+        } else if effect == Effect::Unsupported
+            && follows_own
+            && is_certain
+            && calls::is_edit(call.program, &call.arguments)
         {
-            return self.contents.resumes.push(resume);
+            effect = Effect::Changes;
         }
-        let effect = call.program.effect(&call.arguments);
         let reads_input =
             call.program == Program::Crm && matches!(effect, Effect::ReadsInput | Effect::Loads);
         let reason = match command.input {

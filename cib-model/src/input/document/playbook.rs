@@ -1,10 +1,13 @@
 //! Extracts the commands and embedded files of Ansible playbooks, Salt states and other YAML.
 
-use super::yaml::{Node, Yaml};
+use std::rc::Rc;
+
 use super::{Block, BlockKind};
 use crate::input::calls::{Program, mentions_program};
 use crate::input::draft::{SpannedText, values};
 use crate::input::shell::may_be_secret;
+use crate::input::yaml::{self, Node, Value};
+use crate::text::hash::HashSet;
 use crate::text::{Span, SyntaxError};
 
 /// The limit for the text that all loops of a file expand to, in bytes.
@@ -40,37 +43,40 @@ enum Usage {
 /// The literal items of a loop, and the name of its variable.
 #[derive(Clone, Copy)]
 struct Loop<'y> {
-    items: &'y [usize],
+    items: &'y [Rc<Node>],
     variable: &'y str,
 }
 
 /// Returns the blocks of a YAML file, or `None` if it is not valid YAML.
 pub(super) fn blocks(text: &SpannedText, errors: &mut Vec<SyntaxError>) -> Option<Vec<Block>> {
-    let yaml = match Yaml::parse(text) {
-        Ok(yaml) => yaml,
+    let roots = match yaml::parse_template(text) {
+        Ok(roots) => roots,
         Err(error) => {
             errors.extend(mentions_program(text.text()).then_some(error));
             return None;
         }
     };
     // Any plain text is a valid YAML scalar.
-    if yaml.roots.iter().all(|it| yaml.scalar(*it).is_some()) {
+    if roots
+        .iter()
+        .all(|it| matches!(it.value, Value::Null | Value::Scalar(_)))
+    {
         return None;
     }
     let mut walker = Walker {
-        yaml: &yaml,
+        visited: HashSet::default(),
         blocks: Vec::new(),
         loop_bytes: 0,
         errors,
     };
-    for root in &yaml.roots {
-        walker.walk(*root, Usage::Other, None);
+    for root in &roots {
+        walker.walk(root, Usage::Other, None);
     }
     Some(walker.blocks)
 }
 
 struct Walker<'y> {
-    yaml: &'y Yaml,
+    visited: HashSet<*const Node>,
     blocks: Vec<Block>,
     loop_bytes: usize,
     errors: &'y mut Vec<SyntaxError>,
@@ -78,42 +84,39 @@ struct Walker<'y> {
 
 impl<'y> Walker<'y> {
     /// Collects the blocks below a node. Returns whether they use the variable of the loop.
-    fn walk(&mut self, index: usize, usage: Usage, repeated: Option<Loop<'y>>) -> bool {
-        match self.yaml.nodes.get(index) {
-            Some(Node::Scalar(text)) => self.push(text, usage, repeated),
-            Some(Node::Sequence(items)) => match self.argument_list(items) {
+    fn walk(&mut self, node: &'y Node, usage: Usage, repeated: Option<Loop<'y>>) -> bool {
+        // An alias repeats what was read at its anchor.
+        if !self.visited.insert(node) {
+            return false;
+        }
+        if let Some(text) = node.literal() {
+            return self.push(text, usage, repeated);
+        }
+        match &node.value {
+            Value::List(items) => match argument_list(items) {
                 Some(command) => self.push(&command, Usage::Command, repeated),
                 None => items
                     .iter()
-                    .fold(false, |used, it| self.walk(*it, usage, repeated) | used),
+                    .fold(false, |used, it| self.walk(it, usage, repeated) | used),
             },
-            Some(Node::Mapping(_)) => self.walk_mapping(index, usage, repeated),
-            // An alias repeats what was read at its anchor.
-            Some(Node::Alias(_)) | None => false,
+            _ => self.walk_mapping(node, usage, repeated),
         }
     }
 
-    fn walk_mapping(&mut self, index: usize, outer: Usage, repeated: Option<Loop<'y>>) -> bool {
-        let yaml = self.yaml;
-        let list = LOOP_KEYS.iter().find_map(|key| yaml.get(index, key));
-        let repeated = match list.map(|it| yaml.resolve(it)) {
-            Some(Some(Node::Sequence(items))) => {
-                let name = yaml
-                    .get(index, "loop_control")
-                    .and_then(|it| yaml.get(it, "loop_var"));
-                let variable = name
-                    .and_then(|it| yaml.scalar(it))
-                    .map_or("item", SpannedText::text);
+    fn walk_mapping(&mut self, node: &'y Node, outer: Usage, repeated: Option<Loop<'y>>) -> bool {
+        let list = LOOP_KEYS.iter().find_map(|key| node.get(key));
+        let repeated = match list.map(|it| &it.value) {
+            Some(Value::List(items)) => {
+                let name = node.get("loop_control").and_then(|it| it.get("loop_var"));
+                let variable = name.map_or("item", Node::as_str);
                 Some(Loop { items, variable })
             }
             Some(_) => None,
             None => repeated,
         };
         let (mut is_used, first) = (false, self.blocks.len());
-        for (key, value) in yaml
-            .entries(index)
-            .filter(|(key, _)| !LOOP_KEYS.contains(key))
-        {
+        let entries = node.entries().iter().map(|it| (it.key.as_str(), &it.value));
+        for (key, value) in entries.filter(|(key, _)| !LOOP_KEYS.contains(key)) {
             let usage = match key.rsplit('.').next().unwrap_or_default() {
                 "command" | "argv" => Usage::Command,
                 "cmd" | "name" | "names" if outer != Usage::Other => outer,
@@ -124,7 +127,7 @@ impl<'y> Walker<'y> {
             };
             is_used |= self.walk(value, usage, repeated);
         }
-        if yaml.get(index, "when").is_some() {
+        if node.get("when").is_some() {
             self.blocks[first..]
                 .iter_mut()
                 .for_each(|it| it.is_conditional = true);
@@ -133,29 +136,6 @@ impl<'y> Walker<'y> {
             Some(list) if !is_used => self.walk(list, Usage::Other, None),
             _ => is_used,
         }
-    }
-
-    /// Joins a list such as `[pcs, property, set, a=b]` into a command.
-    fn argument_list(&self, items: &[usize]) -> Option<SpannedText> {
-        let program = self.yaml.scalar(*items.first()?)?;
-        Program::from_name(program.text()).filter(|_| !program.text().contains(' '))?;
-        let mut command = SpannedText::default();
-        for item in items {
-            // Aliases are not followed here, because each could repeat a long string.
-            let Some(Node::Scalar(word)) = self.yaml.nodes.get(*item) else {
-                return None;
-            };
-            let quote = if word.text().contains('\'') {
-                "\""
-            } else {
-                "'"
-            };
-            let end = word.slice(word.text().len()..word.text().len()).span();
-            command.push(&SpannedText::replaced(quote, word.slice(0..0).span()));
-            command.push(word);
-            command.push(&SpannedText::replaced(format!("{quote} "), end));
-        }
-        Some(command)
     }
 
     /// Adds the block for a string, once for each item if it uses the variable of the loop.
@@ -169,7 +149,7 @@ impl<'y> Walker<'y> {
         };
         let mut is_used = false;
         for item in items {
-            let expanded = substitute(text, |expression| self.look_up(expression, variable, *item));
+            let expanded = substitute(text, |expression| look_up(expression, variable, item));
             is_used |= expanded.text() != text.text();
             self.loop_bytes += expanded.text().len().max(text.text().len());
             if self.loop_bytes > MAX_LOOP_BYTES {
@@ -184,22 +164,41 @@ impl<'y> Walker<'y> {
         }
         is_used
     }
+}
 
-    /// Evaluates `item`, `item.key` or `item['key']`.
-    fn look_up(&self, expression: &str, variable: &str, item: usize) -> Option<&'y SpannedText> {
-        const MAX_VALUE_LENGTH: usize = 4096;
-        let path = expression.strip_prefix(variable)?;
-        let key = path
-            .strip_prefix('.')
-            .or_else(|| path.strip_prefix('[')?.strip_suffix(']'));
-        let node = match key {
-            Some(key) => self.yaml.get(item, key.trim_matches(['"', '\'']))?,
-            None => path.is_empty().then_some(item)?,
+/// Joins a list such as `[pcs, property, set, a=b]` into a command.
+fn argument_list(items: &[Rc<Node>]) -> Option<SpannedText> {
+    let program = items.first()?.literal()?;
+    Program::from_name(program.text()).filter(|_| !program.text().contains(' '))?;
+    let mut command = SpannedText::default();
+    for item in items {
+        let word = item.literal()?;
+        let quote = if word.text().contains('\'') {
+            "\""
+        } else {
+            "'"
         };
-        self.yaml
-            .scalar(node)
-            .filter(|it| it.text().len() <= MAX_VALUE_LENGTH)
+        let end = word.slice(word.text().len()..word.text().len()).span();
+        command.push(&SpannedText::replaced(quote, word.slice(0..0).span()));
+        command.push(word);
+        command.push(&SpannedText::replaced(format!("{quote} "), end));
     }
+    Some(command)
+}
+
+/// Evaluates `item`, `item.key` or `item['key']`.
+fn look_up<'y>(expression: &str, variable: &str, item: &'y Node) -> Option<&'y SpannedText> {
+    const MAX_VALUE_LENGTH: usize = 4096;
+    let path = expression.strip_prefix(variable)?;
+    let key = path
+        .strip_prefix('.')
+        .or_else(|| path.strip_prefix('[')?.strip_suffix(']'));
+    let node = match key {
+        Some(key) => item.get(key.trim_matches(['"', '\'']))?,
+        None => path.is_empty().then_some(item)?,
+    };
+    node.literal()
+        .filter(|it| it.text().len() <= MAX_VALUE_LENGTH)
 }
 
 /// Replaces the expressions that `look_up` can evaluate. A value gets the span of its expression, unless it is most of

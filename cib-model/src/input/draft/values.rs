@@ -72,3 +72,15 @@ pub(crate) fn attribute_value(written: &SpannedText) -> SpannedText {
 pub(in crate::input) fn implied(word: &str, span: Span) -> SpannedText {
     SpannedText::replaced(word, span)
 }
+
+/// Joins device names with commas, as in the `devices` attribute.
+pub(crate) fn join_devices(devices: &[SpannedText]) -> SpannedText {
+    let mut all = SpannedText::default();
+    for device in devices {
+        if !all.is_empty() && !all.text().ends_with(',') {
+            all.push(&SpannedText::replaced(",", device.span()));
+        }
+        all.push(device);
+    }
+    all
+}

@@ -5,8 +5,11 @@ use std::collections::HashSet;
 use super::config::nodes::Nodes;
 use super::config::operations;
 use super::lex::outline::Entry;
+use super::pairs;
 use crate::cib::gap::Gap;
 use crate::input::draft::{Draft, Element, SpannedText};
+use crate::input::store::Store;
+use crate::input::store::nvsets::{Pair, update_nvset};
 use crate::text::{Span, SyntaxError};
 
 /// Builds a [`Draft`] from pcs output or commands.
@@ -18,7 +21,7 @@ pub(super) struct DraftBuilder {
     shared: HashSet<String>,
     /// The ids of the resources seen so far. pcs can show a resource more than once.
     resources: HashSet<String>,
-    sections: Vec<Element>,
+    pub(super) store: Store,
     gaps: Vec<Gap>,
     pub(super) unread: Vec<SyntaxError>,
     pub(super) ignored: Vec<SyntaxError>,
@@ -28,6 +31,12 @@ pub(super) struct DraftBuilder {
     pub(super) output: Vec<Span>,
 }
 
+impl Default for DraftBuilder {
+    fn default() -> Self {
+        Self::new(Span::new(0, 0), HashSet::new())
+    }
+}
+
 impl DraftBuilder {
     pub(super) fn new(start: Span, shared: HashSet<String>) -> Self {
         Self {
@@ -35,38 +44,13 @@ impl DraftBuilder {
             nodes: Nodes::default(),
             shared,
             resources: HashSet::new(),
-            sections: Vec::new(),
+            store: Store::default(),
             gaps: vec![Gap::Ids, Gap::Schema],
             unread: Vec::new(),
             ignored: Vec::new(),
             commands: Vec::new(),
             output: Vec::new(),
         }
-    }
-
-    /// Appends an element to a section, and creates the section if needed.
-    pub(super) fn add_to_section(&mut self, section: &'static str, element: Element) {
-        let span = element.span();
-        self.section(section, span).push(element);
-    }
-
-    /// Returns a section, and creates it at `span` if needed. The section then counts as known, even if it stays empty.
-    pub(super) fn section(&mut self, name: &'static str, span: Span) -> &mut Element {
-        let known = self
-            .sections
-            .iter()
-            .position(|section| section.tag() == name);
-        let at = known.unwrap_or_else(|| {
-            self.sections.push(Element::new(name, span));
-            self.sections.len() - 1
-        });
-        &mut self.sections[at]
-    }
-
-    /// Returns a section if it already exists.
-    pub(super) fn existing_section(&mut self, name: &str) -> Option<&mut Element> {
-        let mut sections = self.sections.iter_mut();
-        sections.find(|section| section.tag() == name)
     }
 
     /// Returns whether a resource that is shown without operations may refer to those of another resource.
@@ -110,40 +94,65 @@ impl DraftBuilder {
         self.output.extend(lines.map(|line| line.text.span()));
     }
 
+    /// Applies `NAME=VALUE` words to an nvset of an existing resource.
+    pub(super) fn update_nvset(
+        &mut self,
+        id: &SpannedText,
+        tag: &'static str,
+        span: &SpannedText,
+        words: &[SpannedText],
+    ) {
+        let pairs = self.parse_pairs(words);
+        if let Some(resource) = self.store.resource(id.text()) {
+            update_nvset(resource, tag, span.span(), &pairs);
+        }
+    }
+
+    /// Parses `NAME=VALUE` words, and reports all other words as errors.
+    pub(super) fn parse_pairs(&mut self, words: &[SpannedText]) -> Vec<Pair> {
+        let mut pairs = Vec::new();
+        for word in words {
+            match word.split_once('=') {
+                Some((name, value)) => pairs.push((name, value)),
+                None => self.report_unreadable(word, "`NAME=VALUE`"),
+            }
+        }
+        pairs
+    }
+
+    /// Sets `NAME=VALUE` words as attributes of `element`.
+    pub(super) fn set_attributes(&mut self, element: &mut Element, words: &[SpannedText]) {
+        for (name, value) in self.parse_pairs(words) {
+            let name = (name.text(), name.span());
+            pairs::set_attribute(element, name, &value, self);
+        }
+    }
+
     /// Keeps only the last element with each id, because a guide can show a section several times.
     pub(super) fn remove_repeated(&mut self) {
-        for section in &mut self.sections {
+        for mut section in std::mem::take(&mut self.store).into_sections() {
             let mut known = HashSet::new();
             let mut all = section.extract_if(|_| true);
             all.reverse();
             all.retain(|it| {
                 it.effective_id().is_empty() || known.insert(it.effective_id().to_owned())
             });
-            all.into_iter().rev().for_each(|it| section.push(it));
+            self.store.section(section.tag(), section.span());
+            for element in all.into_iter().rev() {
+                self.store.add_to_section(section.tag(), element);
+            }
         }
-    }
-
-    /// Takes over the command spans and errors of another builder, and returns its sections.
-    pub(super) fn absorb(&mut self, other: Self) -> Vec<Element> {
-        self.unread.extend(other.unread);
-        self.ignored.extend(other.ignored);
-        self.commands.extend(other.commands);
-        other.sections
     }
 
     pub(super) fn finish(mut self) -> Draft {
         for node in std::mem::take(&mut self.nodes).finish() {
-            self.add_to_section("nodes", node);
-        }
-        let mut configuration = Element::new("configuration", self.start);
-        for section in self.sections {
-            configuration.push(section);
+            self.store.add_to_section("nodes", node);
         }
         Draft {
             ignored: self.ignored,
             commands: self.commands,
             output: self.output,
-            configuration,
+            configuration: self.store.into_configuration(self.start),
             gaps: self.gaps,
             unread: self.unread,
             damage: None,

@@ -1,6 +1,6 @@
 //! Applies the pcs commands in scripts, playbooks, guides and the output of `pcs ... config --output-format=cmd`.
 //!
-//! The commands are replayed in order on a [`State`], so a later command can change what an earlier one created. The
+//! The commands are replayed in order on a [`DraftBuilder`], so a later command can change what an earlier one created. The
 //! rest of the cluster's configuration is unknown.
 
 pub(super) mod batch;
@@ -9,28 +9,30 @@ mod constraints;
 mod containers;
 mod defaults;
 mod expressions;
+mod moves;
+mod nodes;
 mod primitives;
 mod replay;
 mod roles;
 mod settings;
 
 use call::Arguments;
+pub(in crate::input) use moves::parse as parse_move;
 pub(super) use replay::replay;
 
-use super::state::State;
-use crate::input::draft::{Element, SpannedText};
+use super::builder::DraftBuilder;
+use crate::input::draft::SpannedText;
+use crate::input::store::Store;
+use crate::input::store::refusal::Outcome;
 use crate::text::{SyntaxError, quote_value};
 
-/// Applies one command to an existing `<configuration>`. Returns false if the command has an unknown form.
-pub(in crate::input) fn apply_to(
-    configuration: &mut Element,
-    call: &Arguments,
-) -> Result<bool, SyntaxError> {
-    let mut state = State::take_from(configuration);
+/// Applies one command to a complete configuration. Returns false if the command has an unknown form.
+pub(in crate::input) fn apply_to(store: &mut Store, call: &Arguments) -> Outcome<bool> {
+    let mut state = DraftBuilder::default();
+    std::mem::swap(store, &mut state.store);
     let is_known = apply_command(call, &mut state);
-    let builder = &mut state.builder;
-    let error = builder.unread.drain(..).chain(builder.ignored.pop()).next();
-    state.put_into(configuration);
+    *store = state.store;
+    let error = state.unread.into_iter().chain(state.ignored.pop()).next();
     error.map_or(Ok(is_known), Err)
 }
 
@@ -46,7 +48,7 @@ fn not_created_error(id: &SpannedText) -> SyntaxError {
 }
 
 /// Applies a command. Returns false if it has an unknown form.
-fn apply_command(call: &Arguments, state: &mut State) -> bool {
+fn apply_command(call: &Arguments, state: &mut DraftBuilder) -> bool {
     let words = call.words.as_slice();
     let [subject, verb, rest @ ..] = words else {
         return false;
@@ -55,6 +57,7 @@ fn apply_command(call: &Arguments, state: &mut State) -> bool {
         ("property", _) if verb.text().contains('=') => {
             settings::set_options(subject, &words[1..], state);
         }
+        ("node" | "cluster", _) => return nodes::apply(call, state),
         _ if rest.is_empty() => return false,
         ("resource" | "stonith", _) => {
             return apply_resource_command(call, subject.text(), verb, rest, state);
@@ -79,7 +82,7 @@ fn apply_resource_command(
     subject: &str,
     verb: &SpannedText,
     rest: &[SpannedText],
-    state: &mut State,
+    state: &mut DraftBuilder,
 ) -> bool {
     match (verb.text(), rest) {
         ("create", [id, agent, rest @ ..]) if !agent.text().contains('=') => {
@@ -105,28 +108,41 @@ fn apply_resource_command(
             containers::add_group_members(call, verb, id, rest, state);
         }
         ("group", [remove, id, members @ ..]) if matches!(remove.text(), "delete" | "remove") => {
-            state.ungroup(id.text(), members);
+            state.store.ungroup(id.text(), members);
         }
-        ("ungroup", [id, members @ ..]) => state.ungroup(id.text(), members),
-        ("unclone", [id, ..]) => state.unclone(id.text()),
+        ("ungroup", [id, members @ ..]) => state.store.ungroup(id.text(), members),
+        ("unclone", [id, ..]) => state.store.unclone(id.text()),
         ("bundle", [create, id, rest @ ..]) if create.text() == "create" => {
             containers::create_bundle(verb, id, rest, state);
         }
         ("bundle", [update, id, rest @ ..]) if update.text() == "update" => {
             containers::update_bundle(id, rest, state);
         }
-        ("disable", ids) => ids.iter().for_each(|id| state.disable(verb, id.text())),
-        ("enable", ids) => ids.iter().for_each(|id| state.enable(id.text())),
-        ("unmanage", ids) => ids.iter().for_each(|id| state.unmanage(verb, id.text())),
-        ("manage", ids) => ids.iter().for_each(|id| state.manage(id.text())),
-        ("delete" | "remove", ids) => ids.iter().for_each(|id| state.remove(id.text())),
-        ("ban", [id, node]) => constraints::add_move_constraint(verb, id, ("ban", node), state),
-        ("move-with-constraint", [id, node]) => {
-            constraints::add_move_constraint(verb, id, ("prefer", node), state);
-        }
-        ("clear", [id, node @ ..]) => {
-            constraints::removed::clear_move_constraints(id, node.first(), state);
-        }
+        ("disable", ids) => state
+            .store
+            .without_tags(ids)
+            .iter()
+            .for_each(|id| state.store.disable(verb, id.text())),
+        ("enable", ids) => state
+            .store
+            .without_tags(ids)
+            .iter()
+            .for_each(|id| state.store.enable(id.text())),
+        ("unmanage", ids) => state
+            .store
+            .without_tags(ids)
+            .iter()
+            .for_each(|id| state.store.unmanage(verb, id.text())),
+        ("manage", ids) => state
+            .store
+            .without_tags(ids)
+            .iter()
+            .for_each(|id| state.store.manage(id.text())),
+        ("delete" | "remove", ids) => ids.iter().for_each(|id| state.store.remove(id.text())),
+        ("ban" | "move-with-constraint", _) => return moves::apply(call, state),
+        ("clear", [id, node @ ..]) => state
+            .store
+            .clear_moves(id.text(), node.first().map(SpannedText::text)),
         ("level", [add, index, target, devices @ ..]) if add.text() == "add" => {
             settings::add_level(add, index, target, devices, state);
         }

@@ -10,8 +10,7 @@ mod values;
 
 use values::Object;
 
-use super::config::levels;
-use super::state::State;
+use super::builder::DraftBuilder;
 use crate::cib::gap::Gap;
 use crate::input::draft::{Element, SpannedText};
 use crate::input::translation::Translation;
@@ -33,11 +32,10 @@ pub(crate) fn is_json(text: &str) -> bool {
 
 /// Translates all JSON documents in a text.
 pub(in crate::input) fn translate(source: &SourceFile) -> Translation {
-    let mut state = State::new();
+    let mut state = DraftBuilder::default();
     let (mut has_resources, mut has_devices) = (false, false);
     for (start, text) in documents::split(source.text()) {
         state
-            .builder
             .output
             .push(Span::from_range(&(start..start + text.len())));
         let read = values::with_object(text, start, |document| {
@@ -57,12 +55,10 @@ pub(in crate::input) fn translate(source: &SourceFile) -> Translation {
         });
         if let Err(span) = read {
             let document = SpannedText::replaced(text.lines().next().unwrap_or_default(), span);
-            state
-                .builder
-                .report_unreadable(&document, "a whole document in JSON");
+            state.report_unreadable(&document, "a whole document in JSON");
         }
     }
-    let mut builder = state.finish();
+    let mut builder = state;
     // Each command shows only part of the configuration, so record what may be missing.
     builder.add_gap(Gap::Nodes);
     if !(has_resources && has_devices) {
@@ -74,10 +70,10 @@ pub(in crate::input) fn translate(source: &SourceFile) -> Translation {
     Translation::new(source, Language::Pcs, builder.finish())
 }
 
-fn read_other_sections(document: &Object<'_, '_>, state: &mut State) {
+fn read_other_sections(document: &Object<'_, '_>, state: &mut DraftBuilder) {
     for set in document.objects("nvsets") {
         let set = sets::read(&set, "cluster_property_set", "cib-bootstrap-options");
-        state.builder.add_to_section("crm_config", set);
+        state.store.add_to_section("crm_config", set);
     }
     // The JSON does not label defaults as resource or operation defaults, so guess from their content.
     if !document.has("id") && !document.has("primitives") {
@@ -88,7 +84,7 @@ fn read_other_sections(document: &Object<'_, '_>, state: &mut State) {
                 "rsc_defaults"
             };
             state
-                .builder
+                .store
                 .add_to_section(section, sets::read(&set, "meta_attributes", section));
         }
     }
@@ -96,9 +92,9 @@ fn read_other_sections(document: &Object<'_, '_>, state: &mut State) {
         for level in document.objects(kind) {
             let mut element = Element::new("fencing-level", level.span());
             level.set_attributes(&mut element, &[]);
-            let devices = levels::join_devices(&level.texts("devices"));
+            let devices = crate::input::draft::values::join_devices(&level.texts("devices"));
             element.set("devices", devices.span(), devices);
-            state.builder.add_to_section("fencing-topology", element);
+            state.store.add_to_section("fencing-topology", element);
         }
     }
     for tag in document.objects("tags") {
@@ -107,6 +103,6 @@ fn read_other_sections(document: &Object<'_, '_>, state: &mut State) {
         for id in tag.texts("idref_list") {
             element.push(Element::new("obj_ref", id.span()).with("id", id));
         }
-        state.builder.add_to_section("tags", element);
+        state.store.add_to_section("tags", element);
     }
 }

@@ -8,8 +8,7 @@ use crate::input::draft::{Element, SpannedText, values};
 use crate::text::Span;
 use crate::value::is_ncname;
 
-/// A name and its value.
-pub(super) type Pair = (SpannedText, SpannedText);
+pub(super) use crate::input::store::nvsets::{Pair, new_nvpair};
 
 /// Parses the pairs on a line. Also returns any remaining text that is not a pair.
 pub(super) fn parse(line: &SpannedText) -> (Vec<Pair>, Option<SpannedText>) {
@@ -64,25 +63,6 @@ fn unquoted(written: &SpannedText) -> SpannedText {
     }
     plain.push(&inner.slice(at..inner.text().len()));
     plain
-}
-
-/// Creates an `<nvpair>` for the nvset with the id `set`.
-pub(super) fn new_nvpair((name, value): &Pair, set: &str) -> Element {
-    let id = format!("{set}-{}", name.text());
-    Element::new("nvpair", name.span())
-        .with_default_id(id)
-        .with("name", name.clone())
-        .with("value", value_unless_masked(value))
-}
-
-/// Returns the value, or an unknown value if it is masked. A value that starts with `****` counts as masked, even if
-/// its end is visible.
-fn value_unless_masked(value: &SpannedText) -> SpannedText {
-    if value.text().starts_with("****") {
-        SpannedText::synthetic(crate::value::placeholder::HIDDEN)
-    } else {
-        values::nvpair_value(value)
-    }
 }
 
 /// Sets an attribute, or reports an error if the name is not a valid XML name.

@@ -32,12 +32,9 @@ pub(super) fn read(base: &Parsed<'_>) -> (Option<Element>, Option<Element>) {
 }
 
 /// Returns the root of the new document.
-pub(super) fn assemble(cib: Option<Element>, configuration: Element) -> Element {
-    let Some(mut cib) = cib else {
-        return configuration;
-    };
+pub(super) fn assemble(mut cib: Element, configuration: Element, status: Element) -> Element {
     cib.push(configuration);
-    cib.push(Element::new("status", Span::NONE));
+    cib.push(status);
     cib
 }
 

@@ -1,43 +1,22 @@
 //! Runs a call of crm, or the lines that crm reads from a here-document or file.
 
-mod configure;
-mod resource;
-
-use super::refusal::{self, Outcome, acts_on_cluster, refuse, unsupported};
+use super::Run;
 use super::statements::{Statement, contains};
-use super::{Run, edits, tree};
-use crate::input::draft::{Element, SpannedText};
+use crate::input::crmsh::edit::{self, Level};
+use crate::input::draft::SpannedText;
 use crate::input::shell;
+use crate::input::store::nvsets::implied;
+use crate::input::store::refusal::{self, Outcome, acts_on_cluster, refuse, unsupported};
 
-/// A level of crm's command tree.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Level {
-    Top,
-    Configure,
-    Resource,
-    Node,
-}
-
-impl Level {
-    fn named(word: &str) -> Option<Self> {
-        match word {
-            "resource" | "res" => Some(Self::Resource),
-            "node" => Some(Self::Node),
-            _ => (word.len() >= "conf".len() && "configure".starts_with(word))
-                .then_some(Self::Configure),
+/// Returns the commands of a level that leave the configuration as it is.
+fn queries(level: Level) -> &'static str {
+    match level {
+        Level::Top => "status verify ra history report",
+        Level::Configure => {
+            "show commit verify save graph ptest simulate get-property get_property validate-all validate_all ra"
         }
-    }
-
-    /// Returns the commands of this level that leave the configuration as it is.
-    fn queries(self) -> &'static str {
-        match self {
-            Self::Top => "status verify ra history report",
-            Self::Configure => {
-                "show commit verify save graph ptest simulate get-property get_property validate-all validate_all ra"
-            }
-            Self::Resource => "status show list locate scores constraints operations",
-            Self::Node => "status show list server",
-        }
+        Level::Resource => "status show list locate scores constraints operations",
+        Level::Node => "status show list server",
     }
 }
 
@@ -45,7 +24,6 @@ impl Level {
 struct Session {
     level: Level,
     is_forced: bool,
-    is_conditional: bool,
 }
 
 /// Returns the level at which a file of crm commands starts, or `None` if the file has only definitions, as the output
@@ -74,22 +52,19 @@ pub(super) fn level_of_file(text: &SpannedText) -> Option<Level> {
     }
 }
 
-pub(super) fn run_input(text: &SpannedText, level: Level, run: &mut Run) {
+pub(super) fn run_input(text: &SpannedText, level: Level, run: &mut Run<'_>) {
     let mut session = Session {
         level,
         is_forced: false,
-        is_conditional: false,
     };
     session.read(text, run);
 }
 
-/// Runs the arguments of one call.
-pub(super) fn run_command(words: &[SpannedText], statement: &Statement, run: &mut Run) -> Outcome {
-    Session::of(statement).command(words, run)
-}
-
-pub(super) fn run(statement: &Statement, run: &mut Run) -> Outcome {
-    let mut session = Session::of(statement);
+pub(super) fn run(statement: &Statement, run: &mut Run<'_>) -> Outcome {
+    let mut session = Session {
+        level: Level::Top,
+        is_forced: false,
+    };
     let mut words = statement.arguments();
     while let [option, rest @ ..] = words
         && option.text().starts_with('-')
@@ -142,15 +117,7 @@ fn lines(text: &SpannedText) -> Vec<SpannedText> {
 }
 
 impl Session {
-    fn of(statement: &Statement) -> Self {
-        Self {
-            level: Level::Top,
-            is_forced: false,
-            is_conditional: statement.is_conditional,
-        }
-    }
-
-    fn read(&mut self, text: &SpannedText, run: &mut Run) {
+    fn read(&mut self, text: &SpannedText, run: &mut Run<'_>) {
         for line in lines(text) {
             if matches!(line.text().trim(), "quit" | "exit" | "bye") {
                 return;
@@ -164,7 +131,7 @@ impl Session {
         }
     }
 
-    fn command(&mut self, mut words: &[SpannedText], run: &mut Run) -> Outcome {
+    fn command(&mut self, mut words: &[SpannedText], run: &mut Run<'_>) -> Outcome {
         let mut level = self.level;
         if let [first, rest @ ..] = words
             && level == Level::Top
@@ -176,7 +143,6 @@ impl Session {
             }
         }
         let texts: Vec<_> = words.iter().map(SpannedText::text).collect();
-        let span = refusal::command_span(words);
         match (level, &texts[..]) {
             (_, ["up" | "end" | "back" | "cd"] | ["cd", ".."]) => self.level = Level::Top,
             (_, [] | ["help" | "ls", ..])
@@ -191,97 +157,97 @@ impl Session {
             | (
                 Level::Resource | Level::Node,
                 [
-                    "param" | "meta" | "utilization" | "attribute",
+                    "param" | "meta" | "utilization" | "attribute" | "status-attr",
                     _,
                     "show" | "get",
                     _,
                 ],
             )
             | (Level::Resource, ["failcount", _, "show", ..]) => {}
-            (_, [verb, ..]) if contains(level.queries(), verb) => {}
+            (_, [verb, ..]) if contains(queries(level), verb) => {}
+            (Level::Top, ["site", "ticket", "show" | "time", _]) => {}
+            _ => return self.change(level, words, &texts, run),
+        }
+        Ok(())
+    }
+
+    fn change(
+        &self,
+        level: Level,
+        words: &[SpannedText],
+        texts: &[&str],
+        run: &mut Run<'_>,
+    ) -> Outcome {
+        let span = refusal::command_span(words);
+        run.files.change(None, span)?;
+        match (level, texts) {
             (Level::Resource, ["cleanup" | "refresh" | "reprobe", rest @ ..])
                 if rest.len() <= 2 =>
             {
-                return run.clean_up(words, [words.get(1), words.get(2)], self.is_conditional);
+                return run.clean_up(words, [words.get(1), words.get(2)]);
+            }
+            (Level::Resource, ["failcount", _, "delete", _] | ["failcount", _, "set", _, "0"]) => {
+                return run.clean_up(words, [words.get(1), words.get(3)]);
+            }
+            (Level::Resource, ["failcount", ..]) => return acts_on_cluster(span),
+            (Level::Resource, ["move" | "migrate" | "ban", ..]) => {
+                return run.move_resource(
+                    words,
+                    &edit::parse_move(&run.store(), words, self.is_forced)?,
+                );
             }
             (Level::Resource, ["restart", _, ..]) => {
                 for verb in ["stop", "start"] {
                     let words =
                         [&[SpannedText::replaced(verb, words[0].span())], &words[1..]].concat();
-                    run.files.change(None, span)?;
-                    run.change(&words, self.is_conditional, |root| {
-                        resource::apply(root, &words, self.is_forced)
+                    run.change(&words, |store| {
+                        edit::apply(store, level, &words, self.is_forced)
                     })?;
                     run.commit(span);
                 }
+                return Ok(());
             }
-            (Level::Resource, ["failcount", ..])
-            | (Level::Node, ["fence" | "clearstate", ..])
-            | (Level::Top, ["cluster", "start" | "stop" | "restart", ..]) => {
-                return acts_on_cluster(span);
+            (Level::Node, ["fence" | "clearstate", ..]) => return run.fence(words),
+            (Level::Node, _) => return change_node(words, run),
+            (Level::Top, ["cluster", "start" | "stop" | "restart", ..]) => {
+                return run.switch_nodes(&words[1..], &words[2..]);
             }
-            _ => {
-                run.files.change(None, span)?;
-                let is_forced =
-                    self.is_forced || texts.iter().any(|it| matches!(*it, "-f" | "--force"));
-                if let (Level::Configure, ["delete" | "rm", ..], true) =
-                    (level, &texts[..], is_forced)
-                {
-                    let is_resource =
-                        |id: &&SpannedText| tree::resource(&run.configuration, id).is_ok();
-                    let ids: Vec<_> = words[1..].iter().filter(is_resource).cloned().collect();
-                    run.pass_through(words, self.is_conditional, |root| edits::stop(root, &ids))?;
-                }
-                return run.change(words, self.is_conditional, |root| {
-                    match (level, &texts[..]) {
-                        (Level::Configure, _) => configure::apply(root, words),
-                        (Level::Resource, _) => resource::apply(root, words, self.is_forced),
-                        (Level::Node, _) => edit_node(root, words, &texts),
-                        (Level::Top, ["maintenance", state @ ("on" | "off")]) => {
-                            let pair = format!("maintenance-mode={}", *state == "on");
-                            let command = ["property", pair.as_str()]
-                                .map(|it| SpannedText::replaced(it, span));
-                            configure::apply(root, &command)
-                        }
-                        (Level::Top, _) => unsupported(span),
-                    }
-                });
+            (Level::Top, ["site", "ticket", ..]) => return run.set_ticket(&words[2..]),
+            (Level::Configure, ["delete" | "rm", rest @ ..])
+                if self.is_forced || rest.iter().any(|it| matches!(*it, "-f" | "--force")) =>
+            {
+                let store = run.store();
+                let ids = words[1..].iter().filter(|id| store.find(id).is_ok());
+                run.stop_first(words, &ids.cloned().collect::<Vec<_>>())?;
             }
+            _ => {}
         }
-        Ok(())
+        run.change(words, |store| {
+            edit::apply(store, level, words, self.is_forced)
+        })
     }
 }
 
-fn edit_node(root: &mut Element, words: &[SpannedText], texts: &[&str]) -> Outcome {
-    const ATTRIBUTES: &str = "instance_attributes";
-    let span = refusal::command_span(words);
-    let (name, value) = match *texts {
-        [kind @ ("attribute" | "utilization"), _, "set", _, _]
-        | [kind @ ("attribute" | "utilization"), _, "delete", _] => {
-            let tag = if kind == "attribute" {
-                ATTRIBUTES
-            } else {
-                "utilization"
-            };
-            let pair = (words[3].clone(), words.get(4).cloned().unwrap_or_default());
-            return edits::update_node(root, &words[1], tag, &[pair]);
-        }
-        // This lifetime puts the attribute into the status.
-        [.., "reboot"] => return acts_on_cluster(span),
-        ["standby", ..] => ("standby", "on"),
-        ["online", ..] => ("standby", "off"),
-        ["maintenance", ..] => ("maintenance", "true"),
-        ["ready", ..] => ("maintenance", "off"),
-        _ => return unsupported(span),
+fn change_node(words: &[SpannedText], run: &mut Run<'_>) -> Outcome {
+    let change = edit::parse_node_change(&run.store(), words)?;
+    let nodes = run.or_local_node(words, &change.nodes)?;
+    let update = |run: &mut Run<'_>, pair| {
+        let pairs = [pair];
+        run.change(words, |store| {
+            nodes
+                .iter()
+                .try_for_each(|it| store.update_node(it, change.tag, &pairs))
+        })
     };
-    let nodes = match texts[1..] {
-        [] | ["forever"] => return refuse(span, "it names no node", "add the name of the node"),
-        ["--all"] => edits::node_names(root, &words[1]),
-        [.., "forever"] => words[1..words.len() - 1].to_vec(),
-        _ => words[1..].to_vec(),
-    };
-    let pairs = [edits::implied(&words[0], name, value)];
-    nodes
-        .iter()
-        .try_for_each(|node| edits::update_node(root, node, ATTRIBUTES, &pairs))
+    // These two commands also remove the attribute that has the other lifetime.
+    let other =
+        matches!(words[0].text(), "standby" | "online").then(|| implied(&words[0], "standby", ""));
+    if change.is_transient {
+        other.map_or(Ok(()), |pair| update(run, pair))?;
+        run.is_changed = false;
+        return run.set_transient(words, &nodes, &change.pair);
+    }
+    update(run, change.pair.clone())?;
+    other.inspect(|pair| run.record_attribute(&nodes, pair));
+    Ok(())
 }

@@ -3,8 +3,8 @@
 //! Changes to the file are applied at once, so this only has to report a script in which they do not reach the cluster,
 //! or overwrite other changes.
 
-use super::refusal::{Outcome, refuse};
 use crate::input::draft::SpannedText;
+use crate::input::store::refusal::{Outcome, refuse};
 use crate::text::Span;
 
 const HELP: &str = "save one file with `pcs cluster cib FILE`, change it with `pcs -f FILE`, then run `pcs cluster cib-push FILE`";

@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use super::refusal::{Outcome, USE_A_COPY, refuse};
-use super::tree::{self, REFERENCES};
 use crate::cib::parse::REFERENCE_ELEMENTS;
 use crate::input::draft::element::Child;
 use crate::input::draft::{Element, writer};
+use crate::input::store::refusal::{Outcome, USE_A_COPY, refuse};
+use crate::input::store::tree::{self, REFERENCES};
 use crate::text::{Span, quote_value};
 use crate::value::is_ncname;
 

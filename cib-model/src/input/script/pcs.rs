@@ -2,17 +2,21 @@
 
 mod preconditions;
 
-use super::refusal::{self, Outcome, USE_A_COPY, acts_on_cluster, missing, refuse, unsupported};
+use super::Run;
 use super::statements::{Statement, contains};
-use super::{Run, edits, tree};
 use crate::facts;
 use crate::input::calls::{Effect, Program};
-use crate::input::draft::element::Child;
 use crate::input::draft::{Element, SpannedText};
-use crate::input::pcs::{Arguments, apply_to};
+use crate::input::pcs::{Arguments, apply_to, parse_move};
+use crate::input::store::refusal::{
+    self, Outcome, USE_A_COPY, acts_on_cluster, missing, refuse, unsupported,
+};
+use crate::input::store::{Store, tree};
 use crate::text::{Span, quote_value};
 
-pub(super) fn run(statement: &Statement, run: &mut Run) -> Outcome {
+const SAFE: &str = "with `--safe`, pcs refuses to disable a resource if that affects another one; the actions show what would happen";
+
+pub(super) fn run(statement: &Statement, run: &mut Run<'_>) -> Outcome {
     let mut call = Arguments::new(statement.arguments());
     let span = match refusal::command_span(&call.words) {
         span if span.is_none() => statement.name_span(),
@@ -41,15 +45,16 @@ pub(super) fn run(statement: &Statement, run: &mut Run) -> Outcome {
                 unsupported(span)
             };
         }
+        _ if call.has("--help") || call.has("--simulate") => return Ok(()),
         ["resource" | "stonith", "cleanup" | "refresh", ..]
-        | ["resource", "restart" | "move", ..]
-            if !call.has("-f") && !call.has("--help") =>
+        | ["resource" | "stonith", "failcount", "reset", ..]
+        | ["resource", "restart", ..]
+        | ["stonith", "fence" | "confirm", ..]
+        | ["cluster", "start" | "stop", ..]
+            if !call.has("-f") =>
         {
-            if matches!(words[1], "restart" | "move") {
-                run.files.change(None, span)?;
-            }
             check_options(&call, &words, span)?;
-            return run_action(&all, &words, statement.is_conditional, run);
+            return operate(&call, &words, run);
         }
         ["resource" | "stonith", "failcount", "reset", ..]
         | [
@@ -91,41 +96,53 @@ pub(super) fn run(statement: &Statement, run: &mut Run) -> Outcome {
             .filter_map(|it| call.value(it))
             .cloned(),
     );
-    if let ["resource" | "stonith", "delete" | "remove", ..] = words[..]
-        && !call.has("-f")
-        && !call.has("--force")
-    {
-        run.pass_through(&all, statement.is_conditional, |root| {
-            edits::stop(root, &all[2..])
-        })?;
-    }
-    run.change(&checked, statement.is_conditional, |root| {
-        check_options(&call, &words, span)?;
-        if let (["resource", "create", ..], Some(agent)) = (&words[..], call.words.get_mut(3)) {
-            *agent = full_agent_name(agent)?;
+    check_options(&call, &words, span)?;
+    match words[..] {
+        [
+            "resource",
+            verb @ ("move" | "move-with-constraint" | "ban"),
+            ..,
+        ] => {
+            let command = parse_move(&call).map_or_else(|| unsupported(span), Ok)?;
+            // Only the releases that keep the constraint have these arguments.
+            let is_old = command.has_lifetime || call.has("--master") || call.has("-f");
+            return if verb == "move" && !is_old {
+                run.move_temporarily(&all, &command)
+            } else {
+                run.move_resource(&all, &command)
+            };
         }
-        edit(root, &call, &words, span)
-    })
+        ["resource" | "stonith", "delete" | "remove", ..]
+            if !call.has("-f") && !call.has("--force") =>
+        {
+            run.stop_first(&all, &all[2..])?;
+        }
+        ["resource", "create", _, _, ..] => {
+            run.check_certain(&checked)?;
+            call.words[3] = full_agent_name(&all[3])?;
+        }
+        ["node" | "cluster", _] if !call.has("--all") => call.words.extend(run.host.clone()),
+        _ => run.assumptions.extend(call.has("--safe").then_some(SAFE)),
+    }
+    run.change(&checked, |store| edit(store, &call, &words, span))
 }
 
 /// Runs a command that needs the running cluster, and leaves its configuration as it was.
-fn run_action(all: &[SpannedText], words: &[&str], is_conditional: bool, run: &mut Run) -> Outcome {
-    const MOVE: &str = "`pcs resource move` is played as in pcs 0.11 and later, which remove the constraint afterwards, and refuse \
-        a move if the resource would return. Older releases keep it, as `move-with-constraint` does";
+fn operate(call: &Arguments, words: &[&str], run: &mut Run<'_>) -> Outcome {
+    let (all, span) = (&call.words, refusal::command_span(&call.words));
     match *words {
         [_, "restart", _] => {
-            run.pass_through(all, is_conditional, |root| edits::stop(root, &all[2..]))
+            run.files.change(None, span)?;
+            run.stop_first(all, &all[2..])
         }
-        [_, "move", _, node] if !node.contains('=') => {
-            run.assumptions.push(MOVE);
-            run.pass_through(all, is_conditional, |root| {
-                edits::prefer(root, &all[2], &all[3])
-            })?;
-            run.change(all, is_conditional, |root| {
-                edits::clear(root, &all[2], Some(&all[3]))
-            })
+        ["cluster", ..] if call.has("--all") => {
+            run.switch_nodes(&all[1..], &[SpannedText::replaced("--all", span)])
         }
-        [_, "move", ..] => depends_on_placement(refusal::command_span(all)),
+        ["cluster", ..] => run.switch_nodes(&all[1..], &all[2..]),
+        [_, "fence" | "confirm", ..] => run.fence(&all[1..]),
+        [_, "failcount", _] | [_, "failcount", _, _] | [_, "failcount", _, _, _] => {
+            run.clean_up(&all[1..], [all.get(3), all.get(4)])
+        }
         [_, "cleanup" | "refresh", ref rest @ ..] => {
             let resource = all.get(2).filter(|it| !it.text().contains('='));
             let node = all.last().and_then(|it| it.split_once('='));
@@ -133,20 +150,12 @@ fn run_action(all: &[SpannedText], words: &[&str], is_conditional: bool, run: &m
                 .filter(|(name, _)| name.text() == "node")
                 .map(|it| it.1);
             if rest.len() != resource.iter().len() + node.iter().len() {
-                return unsupported(refusal::command_span(all));
+                return unsupported(span);
             }
-            run.clean_up(&all[1..], [resource, node.as_ref()], is_conditional)
+            run.clean_up(&all[1..], [resource, node.as_ref()])
         }
-        _ => unsupported(refusal::command_span(all)),
+        _ => unsupported(span),
     }
-}
-
-fn depends_on_placement(span: Span) -> Outcome {
-    refuse(
-        span,
-        "its result depends on the time, or on where the resource runs",
-        "name the node, and remove `lifetime`",
-    )
 }
 
 fn check_options(call: &Arguments, words: &[&str], span: Span) -> Outcome {
@@ -156,6 +165,13 @@ fn check_options(call: &Arguments, words: &[&str], span: Span) -> Outcome {
             "--group --before --after --disabled --no-default-ops --clone --master"
         }
         ["resource", "group", "add", ..] => "--before --after",
+        [
+            "resource",
+            "move" | "move-with-constraint" | "ban" | "clear",
+            ..,
+        ] => "--master --promoted",
+        ["resource", "disable", ..] => "--safe --brief",
+        ["stonith", "fence", ..] => "--off",
         ["node" | "cluster", ..] => "--all",
         _ => "",
     };
@@ -189,66 +205,26 @@ fn full_agent_name(agent: &SpannedText) -> Outcome<SpannedText> {
     }
 }
 
-fn edit(root: &mut Element, call: &Arguments, words: &[&str], span: Span) -> Outcome {
-    let all = &call.words;
-    match *words {
-        [
-            "node" | "cluster",
-            "standby" | "unstandby" | "maintenance" | "unmaintenance",
-            ..,
-        ] => {
-            let pair = match words[1].strip_prefix("un") {
-                Some(name) => edits::implied(&all[1], name, ""),
-                None => edits::implied(&all[1], words[1], "on"),
-            };
-            let nodes = if call.has("--all") {
-                edits::node_names(root, &all[1])
-            } else {
-                all[2..].to_vec()
-            };
-            if nodes.is_empty() {
-                return refuse(span, "it names no node", "add the name of the node");
-            }
-            let pairs = [pair];
-            nodes
-                .iter()
-                .try_for_each(|it| edits::update_node(root, it, "instance_attributes", &pairs))
-        }
-        ["node", kind @ ("attribute" | "utilization"), _, _, ..] => {
-            let tag = if kind == "attribute" {
-                "instance_attributes"
-            } else {
-                "utilization"
-            };
-            let pairs: Option<Vec<_>> = all[3..].iter().map(|it| it.split_once('=')).collect();
-            pairs.map_or_else(
-                || unsupported(span),
-                |it| edits::update_node(root, &all[2], tag, &it),
-            )
-        }
-        ["resource", "ban", _, node] if !node.contains('=') => edits::ban(root, &all[2], &all[3]),
-        ["resource", "move-with-constraint", _, node] if !node.contains('=') => {
-            edits::prefer(root, &all[2], &all[3])
-        }
-        ["resource", "clear", _] | ["resource", "clear", _, _] => {
-            edits::clear(root, &all[2], all.get(3))
-        }
-        ["resource", "ban" | "move-with-constraint", ..] => depends_on_placement(span),
-        ["resource" | "stonith", "op", "delete" | "remove", id] => {
-            let operation = tree::take(root, &|it| it.tag() == "op" && it.effective_id() == id);
-            operation.map_or_else(|| missing("operation", &all[3]), |_| Ok(()))
-        }
-        _ => apply_with_reader(root, call, words, span),
+fn edit(store: &mut Store, call: &Arguments, words: &[&str], span: Span) -> Outcome {
+    if let ["resource" | "stonith", "op", "delete" | "remove", id] = *words {
+        let has_operation =
+            |it: &&Element| tree::section(it, "operations").any(|it| it.effective_id() == id);
+        let owner = store
+            .elements("resources")
+            .flat_map(tree::walk)
+            .find(has_operation);
+        let owner = owner.map(|it| it.effective_id().to_owned());
+        let owner = owner.and_then(|it| store.resource(&it));
+        let operation = owner.and_then(|it| tree::take(it, &|it| it.effective_id() == id));
+        return operation.map_or_else(|| missing("operation", &call.words[3]), |_| Ok(()));
     }
-}
-
-fn apply_with_reader(root: &mut Element, call: &Arguments, words: &[&str], span: Span) -> Outcome {
-    let must_change = preconditions::check(root, call, words, span)?;
-    let old = root.clone();
-    if !apply_to(root, call)? {
+    let must_change = preconditions::check(store, call, words, span)?;
+    let old = store.clone().into_sections();
+    if !apply_to(store, call)? {
         return unsupported(span);
     }
-    if must_change && *root == old {
+    let new = store.clone().into_sections();
+    if must_change && new == old {
         let problem =
             "pcs refuses it, because it does not fit the configuration or is already done";
         return refuse(
@@ -258,30 +234,10 @@ fn apply_with_reader(root: &mut Element, call: &Arguments, words: &[&str], span:
         );
     }
     // The reader replaces a rule that it cannot parse with a placeholder.
-    if tree::walk(root)
-        .iter()
-        .any(|it| it.tag() == "rule" && it.span().is_none() && it.default_id.is_some())
-    {
+    let is_placeholder =
+        |it: &Element| it.tag() == "rule" && it.span().is_none() && it.default_id.is_some();
+    if new.iter().flat_map(tree::walk).any(is_placeholder) {
         return refuse(span, "its rule is invalid or not supported", USE_A_COPY);
     }
-    match words {
-        ["resource", "bundle", "update", ..] => restore_order(root, &old, "resources"),
-        ["alert", "update", ..] => restore_order(root, &old, "alerts"),
-        _ => {}
-    }
     Ok(())
-}
-
-/// Moves the last element of a section back to its old position: the reader appends a bundle or alert that it updates.
-fn restore_order(root: &mut Element, old: &Element, tag: &str) {
-    let old = old.elements().find(|it| it.tag() == tag);
-    if let (Some(old), Some(section)) = (old, tree::section_mut(root, tag))
-        && let Some(Child::Element(last)) = section.children.last()
-        && let Some(at) = old.children.iter().position(
-            |it| matches!(it, Child::Element(it) if it.effective_id() == last.effective_id()),
-        )
-        && let Some(moved) = section.children.get_mut(at..).filter(|it| !it.is_empty())
-    {
-        moved.rotate_right(1);
-    }
 }

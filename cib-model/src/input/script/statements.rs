@@ -1,9 +1,9 @@
 //! Classifies the commands of a shell script, and finds out which of them always run.
 
-use super::refusal::command_span;
 use crate::input::calls::{Effect, Program};
 use crate::input::draft::SpannedText;
 use crate::input::shell::{self, Command, Separator};
+use crate::input::store::refusal::command_span;
 use crate::input::{crmsh, pcs};
 use crate::text::{Span, SyntaxError};
 
@@ -12,9 +12,9 @@ const HARMLESS: &str = ": true echo printf sleep set cd pwd date export readonly
     mkdir mktemp touch chmod chown ls head tail wc sort cut tr less more exit return break continue";
 /// Programs that cannot change the configuration, and whose result can decide what runs next.
 const TESTS: &str = "[ [[ test false grep egrep diff cmp ping hostname uname id which crm_mon crm_verify crm_simulate \
-    crm_diff cib-lint";
+    crm_diff cib-lint cs_clusterstate cs_wait_for_idle SAPHanaSR-showAttr journalctl";
 /// Pacemaker's own tools, with the options that make a call read-only.
-const QUERIES: [(&str, &str); 4] = [
+const QUERIES: [(&str, &str); 7] = [
     ("cibadmin", "-Q --query -Ql"),
     (
         "crm_resource",
@@ -22,9 +22,18 @@ const QUERIES: [(&str, &str); 4] = [
     ),
     ("crm_attribute", "-G --query"),
     ("crm_standby", "-G --query"),
+    (
+        "crm_ticket",
+        "-l --info -L --details -q --query-xml -G --get-attr",
+    ),
+    (
+        "stonith_admin",
+        "-H --history -l --list -L --list-registered",
+    ),
+    ("systemctl", "status is-active is-enabled"),
 ];
 
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(super) enum Kind {
     Call(Program),
     Harmless,
@@ -33,13 +42,15 @@ pub(super) enum Kind {
 }
 
 /// A simple command.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(super) struct Statement {
     pub(super) kind: Kind,
     /// The program and its arguments, without keywords, wrappers and redirections.
     pub(super) words: Vec<SpannedText>,
     pub(super) span: Span,
     pub(super) is_conditional: bool,
+    /// The node after `ssh`.
+    pub(super) host: Option<SpannedText>,
     /// The file after `>`.
     pub(super) output: Option<SpannedText>,
     /// The here-document.
@@ -72,7 +83,9 @@ impl Statement {
             .take(3)
             .filter_map(|it| it.text().split(' ').next());
         words.any(|it| {
-            Program::from_name(it).is_some() || QUERIES.iter().any(|(name, _)| *name == it)
+            Program::from_name(it).is_some()
+                || QUERIES.iter().any(|(name, _)| *name == it)
+                    && (it != "systemctl" || self.text.contains(" pacemaker"))
         })
     }
 
@@ -91,7 +104,15 @@ pub(super) fn statements(all: &SpannedText) -> Vec<Statement> {
     let (mut is_guarded, mut may_fail) = (false, false);
     for mut command in shell::commands(all) {
         let text = SpannedText::join(&command.words).text().to_owned();
-        command.words.drain(..skip_wrappers(&command.words));
+        let wrappers: Vec<_> = command
+            .words
+            .drain(..skip_wrappers(&command.words))
+            .collect();
+        let host = wrappers.iter().skip_while(|it| it.text() != "ssh").nth(1);
+        let host = host.map(|it| {
+            it.split_once('@')
+                .map_or_else(|| it.clone(), |(_, host)| host)
+        });
         let kind = command
             .error
             .take()
@@ -119,6 +140,7 @@ pub(super) fn statements(all: &SpannedText) -> Vec<Statement> {
             words,
             span: command.span.unwrap_or(Span::NONE),
             is_conditional,
+            host,
             output: command.output,
             input: command.input,
             text,

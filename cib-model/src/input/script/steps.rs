@@ -1,20 +1,38 @@
 //! The steps of a script: each change that reaches the running cluster starts a transition of its own.
 
-use super::refusal::{self, Outcome};
-use super::{Run, check_certain, tree};
+use super::{Run, base};
 use crate::input::draft::{Element, SpannedText};
+use crate::input::store::refusal::{self, Outcome};
+use crate::input::store::{Store, nvsets};
 use crate::text::Span;
 
 /// The maximum number of steps that are simulated.
 pub(crate) const MAX_STEPS: usize = 100;
 
-/// One step of a script, and the configuration after it.
+/// One step of a script.
 #[derive(Debug, Clone)]
 pub(crate) struct Step<T> {
     /// The span of the command.
     pub(crate) span: Span,
-    pub(crate) configuration: T,
-    pub(crate) cleanup: Option<Cleanup>,
+    /// The CIB after the step. Its status has the transient attributes and tickets that the script has changed so far.
+    /// An attribute without a value is deleted.
+    pub(crate) cib: T,
+    pub(crate) operation: Option<Operation>,
+}
+
+/// What a step does to the running cluster, apart from changing its configuration.
+#[derive(Debug, Clone)]
+pub(crate) enum Operation {
+    Cleanup(Cleanup),
+    SetAttribute,
+    SetTicket,
+    /// Stops these nodes, which the status has in standby.
+    Stop(Vec<String>),
+    /// Starts these nodes. Without a name, it is the one that is offline.
+    Start(Vec<String>),
+    Fence(String),
+    /// Declares that a lost node is off.
+    Confirm,
 }
 
 /// A command that makes the cluster forget failures.
@@ -27,7 +45,7 @@ pub(crate) struct Cleanup {
     pub(crate) is_refresh: bool,
 }
 
-impl Run {
+impl Run<'_> {
     /// Ends a step, if the configuration has changed since the last one.
     pub(super) fn commit(&mut self, span: Span) {
         if std::mem::take(&mut self.is_changed) {
@@ -35,53 +53,33 @@ impl Run {
         }
     }
 
-    fn add_step(&mut self, span: Span, cleanup: Option<Cleanup>) {
+    pub(super) fn add_step(&mut self, span: Span, operation: Option<Operation>) {
         if self.steps.len() <= MAX_STEPS {
+            let root = self
+                .root
+                .clone()
+                .unwrap_or_else(|| Element::new("cib", Span::NONE));
+            let cib = base::assemble(root, self.configuration.clone(), self.status.clone());
             self.steps.push(Step {
                 span,
-                configuration: self.configuration.clone(),
-                cleanup,
+                cib,
+                operation,
             });
         }
     }
 
-    /// Makes a step of an edit that the command then reverts, such as the stop before a deletion.
-    pub(super) fn pass_through(
-        &mut self,
-        words: &[SpannedText],
-        is_conditional: bool,
-        edit: impl FnOnce(&mut Element) -> Outcome,
-    ) -> Outcome {
+    /// Makes a step in which resources are stopped, as before a restart or deletion.
+    pub(super) fn stop_first(&mut self, words: &[SpannedText], ids: &[SpannedText]) -> Outcome {
         let old = self.configuration.clone();
-        self.change(words, is_conditional, edit)?;
+        self.change(words, |store| ids.iter().try_for_each(|id| stop(store, id)))?;
         self.commit(refusal::command_span(words));
         (self.configuration, self.is_changed) = (old, true);
         Ok(())
     }
+}
 
-    /// Adds the step of a cleanup or refresh. `words` starts with that verb.
-    pub(super) fn clean_up(
-        &mut self,
-        words: &[SpannedText],
-        [resource, node]: [Option<&SpannedText>; 2],
-        is_conditional: bool,
-    ) -> Outcome {
-        let span = refusal::command_span(words);
-        if self.files.is_edited() {
-            self.files.change(None, span)?;
-        }
-        check_certain(words, is_conditional)?;
-        resource
-            .map(|id| tree::resource(&self.configuration, id))
-            .transpose()?;
-        node.map(|name| tree::check_node(&self.configuration, name))
-            .transpose()?;
-        let cleanup = Cleanup {
-            resource: resource.map(|it| it.text().to_owned()),
-            node: node.map(|it| it.text().to_owned()),
-            is_refresh: words.first().is_some_and(|it| it.text() != "cleanup"),
-        };
-        self.add_step(span, Some(cleanup));
-        Ok(())
-    }
+fn stop(store: &mut Store, id: &SpannedText) -> Outcome {
+    let pair = nvsets::implied(id, "target-role", "Stopped");
+    nvsets::update_nvset(store.find_mut(id)?, "meta_attributes", id.span(), &[pair]);
+    Ok(())
 }

@@ -16,8 +16,6 @@ pub(in crate::input) struct RawXml {
     pub(in crate::input) id: String,
     /// The ids of the nested resources, which crm also prints as separate commands.
     pub(in crate::input) inner: HashSet<String>,
-    /// The ids of all elements in the XML.
-    pub(in crate::input) ids: Vec<String>,
     /// Whether the element is a whole section, such as `<acls>`.
     pub(in crate::input) is_section: bool,
 }
@@ -56,7 +54,6 @@ pub(in crate::input) fn parse(xml: SpannedText) -> Result<RawXml, SyntaxError> {
         section,
         id: id(root).unwrap_or_default(),
         inner: inner.collect(),
-        ids: root.walk().filter_map(|(_, node)| id(node)).collect(),
         is_section,
         xml,
     })

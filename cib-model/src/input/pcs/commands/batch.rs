@@ -3,8 +3,8 @@
 use super::call::Arguments;
 use super::{apply_command, expressions};
 use crate::input::draft::{Draft, SpannedText};
+use crate::input::pcs::builder::DraftBuilder;
 use crate::input::pcs::config::rules;
-use crate::input::pcs::state::State;
 
 /// Returns whether an argument is a rule expression that can be read.
 pub(in crate::input) fn is_rule(argument: &SpannedText) -> bool {
@@ -14,13 +14,13 @@ pub(in crate::input) fn is_rule(argument: &SpannedText) -> bool {
 
 /// Applies commands in order to an empty configuration.
 pub(in crate::input) fn apply_all(calls: impl IntoIterator<Item = Arguments>) -> Draft {
-    let mut state = State::new();
+    let mut state = DraftBuilder::default();
     for call in calls {
         if !apply_command(&call, &mut state)
             && let Some(first) = call.words.first()
         {
-            state.builder.report_unreadable(first, "a pcs command");
+            state.report_unreadable(first, "a pcs command");
         }
     }
-    state.finish().finish()
+    state.finish()
 }

@@ -5,9 +5,9 @@ pub(super) mod removed;
 use super::call::{Arguments, split_at_keywords};
 use super::{expressions, roles};
 use crate::input::draft::{Element, SpannedText};
+use crate::input::pcs::builder::DraftBuilder;
 use crate::input::pcs::config::operand::Operand;
 use crate::input::pcs::pairs::implied;
-use crate::input::pcs::state::State;
 use crate::text::Span;
 
 /// Applies a `pcs constraint` command. Returns false if it has an unknown form.
@@ -15,7 +15,7 @@ pub(super) fn apply(
     call: &Arguments,
     kind: &SpannedText,
     rest: &[SpannedText],
-    state: &mut State,
+    state: &mut DraftBuilder,
 ) -> bool {
     match (kind.text(), rest) {
         ("location", [add, id, resource, node, score @ ..]) if add.text() == "add" => {
@@ -29,7 +29,7 @@ pub(super) fn apply(
                     element.set("score", word.span(), word.clone());
                 }
             }
-            state.add_constraint(element);
+            state.store.add_constraint(element);
         }
         ("location" | "colocation" | "order" | "ticket", [remove, rest @ ..])
             if matches!(remove.text(), "delete" | "remove") =>
@@ -61,7 +61,7 @@ pub(super) fn apply(
             resource.set(&mut element, "rsc", "rsc-role");
             state.set_attributes(&mut element, options);
             let id = format!("ticket-{}-{}", ticket.text(), resource.id.text());
-            state.add_constraint(element.with_default_id(id));
+            state.store.add_constraint(element.with_default_id(id));
         }
         ("rule", [remove, ids @ ..]) if matches!(remove.text(), "delete" | "remove") => {
             removed::remove_by_id(ids, state);
@@ -73,11 +73,11 @@ pub(super) fn apply(
 }
 
 /// Adds an order or colocation constraint. Without `--force`, a duplicate is dropped.
-fn add_relation(call: &Arguments, constraint: Element, state: &mut State) {
+fn add_relation(call: &Arguments, constraint: Element, state: &mut DraftBuilder) {
     if call.has("--force") {
-        state.add_constraint(constraint);
+        state.store.add_constraint(constraint);
     } else {
-        state.add_unique_constraint(constraint);
+        add_unique_constraint(constraint, state);
     }
 }
 
@@ -103,7 +103,7 @@ fn add_node_preferences(
     resource: &SpannedText,
     verb: &SpannedText,
     nodes: &[SpannedText],
-    state: &mut State,
+    state: &mut DraftBuilder,
 ) {
     let is_ban = verb.text() == "avoids";
     for word in nodes {
@@ -128,7 +128,7 @@ fn add_node_preferences(
             .with("node", node)
             .with("score", score);
         removed::remove_replaced_locations(&element, state);
-        state.add_constraint(element.with_default_id(id));
+        state.store.add_constraint(element.with_default_id(id));
     }
 }
 
@@ -138,7 +138,7 @@ fn add_location_with_rule(
     resource: &SpannedText,
     verb: &SpannedText,
     words: &[SpannedText],
-    state: &mut State,
+    state: &mut DraftBuilder,
 ) {
     const OPTIONS: [&str; 6] = [
         "id",
@@ -177,11 +177,16 @@ fn add_location_with_rule(
     }
     element.push(rule);
     let id = format!("location-{}", resource.text());
-    state.add_constraint(element.with_default_id(id));
+    state.store.add_constraint(element.with_default_id(id));
 }
 
 /// Applies `colocation add [ROLE] ID with [ROLE] ID [SCORE] [NAME=VALUE]...`. Old guides omit `with`.
-fn add_colocation(call: &Arguments, kind: &SpannedText, words: &[SpannedText], state: &mut State) {
+fn add_colocation(
+    call: &Arguments,
+    kind: &SpannedText,
+    words: &[SpannedText],
+    state: &mut DraftBuilder,
+) {
     let (words, options) = split_options(words);
     let is_score = |word: &SpannedText| {
         let number = word.text().trim_start_matches(['-', '+']);
@@ -224,7 +229,12 @@ fn add_colocation(call: &Arguments, kind: &SpannedText, words: &[SpannedText], s
 }
 
 /// Applies `order [ACTION] ID then [ACTION] ID [NAME=VALUE]...`.
-fn add_order(call: &Arguments, kind: &SpannedText, words: &[SpannedText], state: &mut State) {
+fn add_order(
+    call: &Arguments,
+    kind: &SpannedText,
+    words: &[SpannedText],
+    state: &mut DraftBuilder,
+) {
     let (words, options) = split_options(words);
     let Some((first, then)) = Operand::parse_pair(words, "then") else {
         return report_unreadable(kind, words, "`ID then ID`", state);
@@ -242,7 +252,7 @@ fn add_order(call: &Arguments, kind: &SpannedText, words: &[SpannedText], state:
 
 /// Applies a constraint with resource sets: `colocation set ID ... [NAME=VALUE]... [set ...]... [setoptions NAME=VALUE
 /// ...]`.
-fn add_set_constraint(kind: &SpannedText, words: &[SpannedText], state: &mut State) {
+fn add_set_constraint(kind: &SpannedText, words: &[SpannedText], state: &mut DraftBuilder) {
     let tag = match kind.text() {
         "colocation" => "rsc_colocation",
         "order" => "rsc_order",
@@ -265,26 +275,32 @@ fn add_set_constraint(kind: &SpannedText, words: &[SpannedText], state: &mut Sta
     if tag == "rsc_colocation" && element.value("score").is_none() {
         element.set("score", kind.span(), SpannedText::synthetic("INFINITY"));
     }
-    state.add_constraint(element.with_default_id(format!("{}_set", kind.text())));
+    state
+        .store
+        .add_constraint(element.with_default_id(format!("{}_set", kind.text())));
 }
 
-/// Adds the location constraint for `resource ban ID NODE` or `resource move-with-constraint ID NODE`.
-pub(super) fn add_move_constraint(
-    verb: &SpannedText,
-    resource: &SpannedText,
-    (kind, node): (&str, &SpannedText),
-    state: &mut State,
-) {
-    let id = resource.text();
-    let (id, score) = match kind {
-        "ban" => (format!("cli-ban-{id}-on-{}", node.text()), "-INFINITY"),
-        _ => (format!("cli-prefer-{id}"), "INFINITY"),
+/// Adds an order or colocation of two resources unless it exists: pcs refuses duplicates without `--force`.
+fn add_unique_constraint(new: Element, state: &mut DraftBuilder) {
+    const KEY_ATTRIBUTES: [&str; 8] = [
+        "first",
+        "then",
+        "first-action",
+        "then-action",
+        "rsc",
+        "with-rsc",
+        "rsc-role",
+        "with-rsc-role",
+    ];
+    let is_repeated = |other: &Element| {
+        let is_same = |name: &&str| {
+            other.value(name).map(SpannedText::text) == new.value(name).map(SpannedText::text)
+        };
+        other.tag() == new.tag() && other.is_empty() && KEY_ATTRIBUTES.iter().all(is_same)
     };
-    let element = new_location(verb, resource)
-        .with("node", node.clone())
-        .with("role", SpannedText::synthetic("Started"))
-        .with("score", implied(score, verb.span()));
-    state.add_constraint(element.with_default_id(id));
+    if !state.store.has_constraint_like(&new, is_repeated) {
+        state.store.add_constraint(new);
+    }
 }
 
 /// Sets missing attributes to the default value that pcs writes.
@@ -296,8 +312,11 @@ fn fill_defaults(element: &mut Element, names: [&str; 2], value: &str) {
     }
 }
 
-fn report_unreadable(kind: &SpannedText, words: &[SpannedText], expected: &str, state: &mut State) {
-    state
-        .builder
-        .report_unreadable(words.first().unwrap_or(kind), expected);
+fn report_unreadable(
+    kind: &SpannedText,
+    words: &[SpannedText],
+    expected: &str,
+    state: &mut DraftBuilder,
+) {
+    state.report_unreadable(words.first().unwrap_or(kind), expected);
 }

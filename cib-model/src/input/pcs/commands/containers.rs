@@ -2,15 +2,17 @@
 
 use super::call::{Arguments, split_at_keywords};
 use crate::input::draft::{Element, SpannedText};
+use crate::input::pcs::builder::DraftBuilder;
 use crate::input::pcs::pairs;
-use crate::input::pcs::state::{self, GroupPosition, State};
+use crate::input::store::GroupPosition;
+use crate::input::store::nvsets;
 
 /// Creates an empty clone for a resource from `clone [ID] NAME=VALUE ... [meta NAME=VALUE ...]`.
 pub(super) fn new_clone(
     keyword: &SpannedText,
     resource: &SpannedText,
     words: &[SpannedText],
-    state: &mut State,
+    state: &mut DraftBuilder,
 ) -> Element {
     let span = keyword.span();
     let is_old = keyword.text() == "master";
@@ -32,7 +34,7 @@ pub(super) fn new_clone(
         let pair = |text| pairs::implied(text, span);
         options.push((pair("promotable"), pair("true")));
     }
-    state::update_nvset(&mut clone, "meta_attributes", span, &options);
+    nvsets::update_nvset(&mut clone, "meta_attributes", span, &options);
     clone
 }
 
@@ -41,7 +43,7 @@ pub(super) fn create_clone(
     verb: &SpannedText,
     id: &SpannedText,
     rest: &[SpannedText],
-    state: &mut State,
+    state: &mut DraftBuilder,
 ) {
     let (own, parts) = split_at_keywords(rest, &["meta"]);
     let mut words = own.to_vec();
@@ -55,11 +57,15 @@ pub(super) fn create_clone(
         resource = first;
         words[0] = id.clone();
     }
-    if let Some(inner) = state.take_for_clone(resource.text()) {
+    if let Some(inner) = state.store.take_for_clone(resource.text()) {
         let mut clone = new_clone(verb, resource, &words, state);
-        state.redirect_constraints(resource.text(), clone.effective_id());
+        state
+            .store
+            .redirect_constraints(resource.text(), clone.effective_id(), |tag| {
+                !matches!(tag, "rsc_ticket" | "resource_ref")
+            });
         clone.push(inner);
-        state.add(clone);
+        state.store.add(clone);
     }
 }
 
@@ -69,10 +75,12 @@ pub(super) fn add_group_members(
     verb: &SpannedText,
     id: &SpannedText,
     members: &[SpannedText],
-    state: &mut State,
+    state: &mut DraftBuilder,
 ) {
-    let members = state.take_members(id.text(), members);
-    state.add_to_group(verb, id, members, group_position(call));
+    let members = state.store.take_members(id.text(), members);
+    state
+        .store
+        .add_to_group(verb, id, members, group_position(call));
 }
 
 /// Returns the position in a group that `--before` or `--after` specifies.
@@ -87,23 +95,25 @@ pub(super) fn create_bundle(
     verb: &SpannedText,
     id: &SpannedText,
     rest: &[SpannedText],
-    state: &mut State,
+    state: &mut DraftBuilder,
 ) {
     let bundle = Element::new("bundle", verb.span()).with("id", id.clone());
     let bundle = fill_bundle(bundle, rest, state);
-    state.add(bundle);
+    state.store.add(bundle);
 }
 
 /// Applies `resource bundle update ID`, which takes the arguments of `create`, `port-map add ...` and `port-map remove
 /// ID ...`.
-pub(super) fn update_bundle(id: &SpannedText, rest: &[SpannedText], state: &mut State) {
-    if let Some(bundle) = state.take_top_level(id.text()) {
+pub(super) fn update_bundle(id: &SpannedText, rest: &[SpannedText], state: &mut DraftBuilder) {
+    if let Some(bundle) = state.store.resource(id.text()).cloned() {
         let bundle = fill_bundle(bundle, rest, state);
-        state.add(bundle);
+        if let Some(known) = state.store.resource(id.text()) {
+            *known = bundle;
+        }
     }
 }
 
-fn fill_bundle(mut bundle: Element, rest: &[SpannedText], state: &mut State) -> Element {
+fn fill_bundle(mut bundle: Element, rest: &[SpannedText], state: &mut DraftBuilder) -> Element {
     const PARTS: [&str; 5] = ["container", "network", "port-map", "storage-map", "meta"];
     for (keyword, words) in split_at_keywords(rest, &PARTS).1 {
         match keyword.text() {
@@ -144,7 +154,7 @@ fn fill_bundle(mut bundle: Element, rest: &[SpannedText], state: &mut State) -> 
             ),
             _ => {
                 let pairs = state.parse_pairs(words);
-                state::update_nvset(&mut bundle, "meta_attributes", keyword.span(), &pairs);
+                nvsets::update_nvset(&mut bundle, "meta_attributes", keyword.span(), &pairs);
             }
         }
     }
@@ -157,7 +167,7 @@ fn update_mappings(
     (parent, tag): (&'static str, &'static str),
     keyword: &SpannedText,
     words: &[SpannedText],
-    state: &mut State,
+    state: &mut DraftBuilder,
 ) {
     let words = match words {
         [remove, ids @ ..] if matches!(remove.text(), "delete" | "remove") => {

@@ -3,14 +3,15 @@
 use super::call::split_at_keywords;
 use super::expressions;
 use crate::input::draft::{Element, SpannedText};
-use crate::input::pcs::state::{self, State};
+use crate::input::pcs::builder::DraftBuilder;
+use crate::input::store::nvsets;
 
 /// Applies `[update] NAME=VALUE ...` or `set ...`. Returns false for any other form.
 pub(super) fn apply(
     section: &'static str,
     verb: &SpannedText,
     words: &[SpannedText],
-    state: &mut State,
+    state: &mut DraftBuilder,
 ) -> bool {
     match words {
         [set, create, rest @ ..] if (set.text(), create.text()) == ("set", "create") => {
@@ -22,16 +23,16 @@ pub(super) fn apply(
                 rest => rest,
             };
             let pairs = state.parse_pairs(rest);
-            let sets = state.builder.existing_section(section).into_iter();
+            let sets = state.store.existing_section(section).into_iter();
             let mut sets = sets.flat_map(Element::elements_mut);
             if let Some(set) = sets.find(|set| set.effective_id() == id.text()) {
-                state::replace_pairs(set, &pairs);
+                nvsets::replace_pairs(set, &pairs);
             }
         }
         [set, remove, ids @ ..]
             if set.text() == "set" && matches!(remove.text(), "delete" | "remove") =>
         {
-            if let Some(section) = state.builder.existing_section(section) {
+            if let Some(section) = state.store.existing_section(section) {
                 section.extract_if(|set| ids.iter().any(|id| set.effective_id() == id.text()));
             }
         }
@@ -49,22 +50,27 @@ fn update_only_set(
     section: &'static str,
     verb: &SpannedText,
     words: &[SpannedText],
-    state: &mut State,
+    state: &mut DraftBuilder,
 ) {
     let pairs = state.parse_pairs(words);
-    let all = state.builder.section(section, verb.span());
+    let all = state.store.section(section, verb.span());
     if all.is_empty() {
         let set = Element::new("meta_attributes", verb.span());
         all.push(set.with_default_id(format!("{section}-meta_attributes")));
     }
     let mut sets = all.elements_mut();
     if let (Some(only), None) = (sets.next(), sets.next()) {
-        state::replace_pairs(only, &pairs);
+        nvsets::replace_pairs(only, &pairs);
     }
 }
 
 /// Applies `set create id=ID score=SCORE meta NAME=VALUE ... rule RULE`.
-fn create_set(section: &'static str, verb: &SpannedText, words: &[SpannedText], state: &mut State) {
+fn create_set(
+    section: &'static str,
+    verb: &SpannedText,
+    words: &[SpannedText],
+    state: &mut DraftBuilder,
+) {
     let set = Element::new("meta_attributes", verb.span());
     let mut set = set.with_default_id(format!("{section}-meta_attributes"));
     let (own, parts) = split_at_keywords(words, &["meta", "rule"]);
@@ -72,7 +78,7 @@ fn create_set(section: &'static str, verb: &SpannedText, words: &[SpannedText], 
     for (keyword, words) in parts {
         if keyword.text() == "meta" {
             let pairs = state.parse_pairs(words);
-            state::replace_pairs(&mut set, &pairs);
+            nvsets::replace_pairs(&mut set, &pairs);
         } else {
             let mut rule = expressions::parse_rule(keyword.span(), words);
             rule.set("score", keyword.span(), SpannedText::synthetic("INFINITY"));
@@ -82,5 +88,5 @@ fn create_set(section: &'static str, verb: &SpannedText, words: &[SpannedText], 
             set.push(rule);
         }
     }
-    state.builder.add_to_section(section, set);
+    state.store.add_to_section(section, set);
 }

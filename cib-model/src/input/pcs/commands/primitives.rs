@@ -4,9 +4,11 @@ use super::call::{Arguments, split_at_keywords};
 use super::{containers, roles};
 use crate::facts;
 use crate::input::draft::{Element, SpannedText};
+use crate::input::pcs::builder::DraftBuilder;
 use crate::input::pcs::config::operations;
 use crate::input::pcs::pairs::Pair;
-use crate::input::pcs::state::{self, GroupPosition, State};
+use crate::input::store::GroupPosition;
+use crate::input::store::nvsets;
 
 const KEYWORDS: [&str; 9] = [
     "op",
@@ -27,13 +29,13 @@ pub(super) fn create(
     is_device: bool,
     [verb, id, agent]: [&SpannedText; 3],
     rest: &[SpannedText],
-    state: &mut State,
+    state: &mut DraftBuilder,
 ) {
     let mut primitive = Element::new("primitive", verb.span()).with("id", id.clone());
     let agent = set_agent(&mut primitive, agent, is_device);
     let (parameters, parts) = split_at_keywords(rest, &KEYWORDS);
     let parameters = state.parse_pairs(parameters);
-    state::update_nvset(
+    nvsets::update_nvset(
         &mut primitive,
         "instance_attributes",
         id.span(),
@@ -53,7 +55,7 @@ pub(super) fn create(
             "meta" => {
                 let pairs = state.parse_pairs(words);
                 let inner: &mut Element = container.as_mut().unwrap_or(&mut primitive);
-                state::update_nvset(inner, "meta_attributes", keyword.span(), &pairs);
+                nvsets::update_nvset(inner, "meta_attributes", keyword.span(), &pairs);
             }
             "clone" | "promotable" | "master" => {
                 container = Some(containers::new_clone(keyword, id, words, state));
@@ -69,7 +71,7 @@ pub(super) fn create(
     if call.has("--disabled") {
         let pair = |text| SpannedText::replaced(text, id.span());
         let stopped = [(pair("target-role"), pair("Stopped"))];
-        state::update_nvset(&mut primitive, "meta_attributes", id.span(), &stopped);
+        nvsets::update_nvset(&mut primitive, "meta_attributes", id.span(), &stopped);
     }
     let named = |name: &str| {
         let part = parts.iter().find(|(keyword, _)| keyword.text() == name);
@@ -79,16 +81,18 @@ pub(super) fn create(
     match (container, parent, named("bundle")) {
         (Some(mut container), ..) => {
             container.push(primitive);
-            state.add(container);
+            state.store.add(container);
         }
         (None, Some(group), _) => {
             let before = named("before").map(GroupPosition::Before);
             let beside = before.or_else(|| named("after").map(GroupPosition::After));
             let beside = beside.or_else(|| containers::group_position(call));
-            state.add_to_group(verb, group, vec![primitive], beside);
+            state
+                .store
+                .add_to_group(verb, group, vec![primitive], beside);
         }
-        (None, None, Some(bundle)) => state.add_member(bundle.text(), primitive),
-        (None, None, None) => state.add(primitive),
+        (None, None, Some(bundle)) => state.store.add_member(bundle.text(), primitive),
+        (None, None, None) => state.store.add(primitive),
     }
 }
 
@@ -127,7 +131,7 @@ fn set_agent(primitive: &mut Element, agent: &SpannedText, is_device: bool) -> S
 }
 
 /// Adds the operations after `op`. There can be several: `op monitor interval=10s start timeout=60s`.
-fn add_operations(primitive: &mut Element, words: &[SpannedText], state: &mut State) {
+fn add_operations(primitive: &mut Element, words: &[SpannedText], state: &mut DraftBuilder) {
     let mut rest = words;
     while let [name, after @ ..] = rest {
         let is_name = |word: &SpannedText| !word.text().contains('=');
@@ -211,9 +215,12 @@ fn add_default_operations(primitive: &mut Element, agent: &str, only_monitor: bo
 }
 
 /// Applies `resource update ID NAME=VALUE ... op ... meta ...`. For a clone, the leading pairs are meta-attributes.
-pub(super) fn update(id: &SpannedText, rest: &[SpannedText], state: &mut State) {
+pub(super) fn update(id: &SpannedText, rest: &[SpannedText], state: &mut DraftBuilder) {
     let (values, parts) = split_at_keywords(rest, &["op", "meta"]);
-    let kind = state.resource(id.text()).map(|resource| resource.tag());
+    let kind = state
+        .store
+        .resource(id.text())
+        .map(|resource| resource.tag());
     let set = match kind {
         Some("primitive") => "instance_attributes",
         Some("clone" | "master") => "meta_attributes",
@@ -233,9 +240,18 @@ pub(super) fn update(id: &SpannedText, rest: &[SpannedText], state: &mut State) 
 }
 
 /// Replaces the operation with the same name and role completely, or adds it if there is none.
-fn update_operation(id: &SpannedText, name: &SpannedText, rest: &[SpannedText], state: &mut State) {
+fn update_operation(
+    id: &SpannedText,
+    name: &SpannedText,
+    rest: &[SpannedText],
+    state: &mut DraftBuilder,
+) {
     let pairs = state.parse_pairs(rest);
-    let Some(resource) = state.resource(id.text()).filter(|_| !pairs.is_empty()) else {
+    let Some(resource) = state
+        .store
+        .resource(id.text())
+        .filter(|_| !pairs.is_empty())
+    else {
         return;
     };
     let new = new_operation(resource, name, &pairs);
@@ -258,21 +274,21 @@ pub(super) fn add_operation(
     id: &SpannedText,
     name: &SpannedText,
     rest: &[SpannedText],
-    state: &mut State,
+    state: &mut DraftBuilder,
 ) {
     let pairs = state.parse_pairs(rest);
-    if let Some(resource) = state.resource(id.text()) {
+    if let Some(resource) = state.store.resource(id.text()) {
         push_operation(resource, name, &pairs);
     }
 }
 
 /// Applies `resource op remove ID ACTION NAME=VALUE ...`.
-pub(super) fn remove_operation(words: &[SpannedText], state: &mut State) {
+pub(super) fn remove_operation(words: &[SpannedText], state: &mut DraftBuilder) {
     let [id, name, rest @ ..] = words else {
         return;
     };
     let pairs = state.parse_pairs(rest);
-    let Some(resource) = state.resource(id.text()) else {
+    let Some(resource) = state.store.resource(id.text()) else {
         return;
     };
     let is_match = |operation: &Element| {

@@ -1,6 +1,6 @@
 //! Replays the calls of pcs in a file.
 //!
-//! Branches and guides can define a resource in several ways. Each further definition goes to another [`State`], and so
+//! Branches and guides can define a resource in several ways. Each further definition goes to another [`DraftBuilder`], and so
 //! do the commands that change it.
 
 use std::ops::Range;
@@ -9,7 +9,7 @@ use super::call::Arguments;
 use super::{apply_command, not_created_error, roles};
 use crate::input::calls::Call;
 use crate::input::draft::{SpannedText, values};
-use crate::input::pcs::state::State;
+use crate::input::pcs::builder::DraftBuilder;
 use crate::text::hash::{HashMap, HashSet};
 use crate::text::{Span, SyntaxError, quote_value};
 
@@ -17,7 +17,7 @@ use crate::text::{Span, SyntaxError, quote_value};
 const MAX_ALTERNATIVES: usize = 100;
 
 /// Applies the calls in order. Returns no state if there are none.
-pub(in crate::input::pcs) fn replay(calls: &[&Call], is_guide: bool) -> Vec<State> {
+pub(in crate::input::pcs) fn replay(calls: &[&Call], is_guide: bool) -> Vec<DraftBuilder> {
     let mut replay = Replay {
         is_guide,
         ..Replay::default()
@@ -30,7 +30,7 @@ pub(in crate::input::pcs) fn replay(calls: &[&Call], is_guide: bool) -> Vec<Stat
 
 #[derive(Default)]
 struct Replay {
-    states: Vec<State>,
+    states: Vec<DraftBuilder>,
     is_guide: bool,
     /// For each created resource: the state with its latest definition, and whether that call always runs.
     created: HashMap<String, (usize, bool)>,
@@ -79,22 +79,21 @@ impl Replay {
             _ => Some(self.state_for_change(&arguments)),
         };
         let state = state_at(&mut self.states, index.unwrap_or_default());
-        state.builder.commands.push(call.span);
+        state.commands.push(call.span);
         if index.is_none() {
             state
-                .builder
                 .ignored
                 .extend(synopsis.map(|it| values::open_word_note(it.span())));
             return;
         }
-        let known_errors = state.builder.unread.len();
+        let known_errors = state.unread.len();
         let is_known = apply_command(&arguments, state);
         // Further errors in a command follow from the first.
-        let error = state.builder.unread.drain(known_errors..).next();
+        let error = state.unread.drain(known_errors..).next();
         let error = error.or_else(|| (!is_known).then(|| call.unknown_form_error()));
         if let ["resource" | "stonith", "create" | "update", id, ..] = words[..]
             && (open.is_some() || error.is_some())
-            && let Some(resource) = state.resource(id)
+            && let Some(resource) = state.store.resource(id)
         {
             resource.mark_settings_unknown();
         }
@@ -109,9 +108,9 @@ impl Replay {
             .as_ref()
             .and_then(|error| unknown.find(|it| is_at(error, it)));
         match (open.or(cause.map(SpannedText::span)), error) {
-            (Some(span), _) => state.builder.ignored.push(values::open_word_note(span)),
-            (None, Some(error)) if call.is_in_prose => state.builder.ignored.push(error),
-            (None, error) => state.builder.unread.extend(error),
+            (Some(span), _) => state.ignored.push(values::open_word_note(span)),
+            (None, Some(error)) if call.is_in_prose => state.ignored.push(error),
+            (None, error) => state.unread.extend(error),
         }
     }
 
@@ -121,25 +120,22 @@ impl Replay {
         let index = self
             .states
             .iter()
-            .take_while(|it| it.has(id.text()))
+            .take_while(|it| it.store.has(id.text()))
             .count();
         let was_certain = self
             .created
             .get(id.text())
             .is_some_and(|(_, is_certain)| *is_certain);
         if index > 0 && is_certain && was_certain || index > MAX_ALTERNATIVES {
-            state_at(&mut self.states, 0)
-                .builder
-                .unread
-                .push(SyntaxError {
-                    message: format!(
-                        "an earlier command creates {}, too: this command is not checked",
-                        quote_value(id.text())
-                    ),
-                    help: "remove one of the two commands, or give one resource another name"
-                        .to_owned(),
-                    span: id.span(),
-                });
+            state_at(&mut self.states, 0).unread.push(SyntaxError {
+                message: format!(
+                    "an earlier command creates {}, too: this command is not checked",
+                    quote_value(id.text())
+                ),
+                help: "remove one of the two commands, or give one resource another name"
+                    .to_owned(),
+                span: id.span(),
+            });
             return None;
         }
         self.created
@@ -155,17 +151,16 @@ impl Replay {
         let index = latest.map_or(0, |(index, _)| *index);
         let unknown = ids
             .iter()
-            .find(|id| !self.states.iter().any(|it| it.has(id.text())));
+            .find(|id| !self.states.iter().any(|it| it.store.has(id.text())));
         state_at(&mut self.states, index)
-            .builder
             .ignored
             .extend(unknown.map(not_created_error));
         index
     }
 }
 
-fn state_at(states: &mut Vec<State>, index: usize) -> &mut State {
-    states.resize_with(states.len().max(index + 1), State::new);
+fn state_at(states: &mut Vec<DraftBuilder>, index: usize) -> &mut DraftBuilder {
+    states.resize_with(states.len().max(index + 1), DraftBuilder::default);
     &mut states[index]
 }
 

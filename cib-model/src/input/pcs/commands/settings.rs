@@ -1,19 +1,20 @@
 //! Applies the pcs commands for cluster options, fencing levels, tags and alerts.
 
 use super::call::split_at_keywords;
+use crate::input::draft::values;
 use crate::input::draft::{Element, SpannedText};
-use crate::input::pcs::config::levels;
+use crate::input::pcs::builder::DraftBuilder;
 use crate::input::pcs::pairs::{Pair, implied};
-use crate::input::pcs::state::{self, State};
+use crate::input::store::nvsets;
 
 /// Applies `property set NAME=VALUE ...`.
-pub(super) fn set_options(verb: &SpannedText, words: &[SpannedText], state: &mut State) {
+pub(super) fn set_options(verb: &SpannedText, words: &[SpannedText], state: &mut DraftBuilder) {
     let pairs = state.parse_pairs(words);
     apply_options(verb, &pairs, state);
 }
 
 /// Applies `property unset NAME ...`.
-pub(super) fn unset_options(verb: &SpannedText, names: &[SpannedText], state: &mut State) {
+pub(super) fn unset_options(verb: &SpannedText, names: &[SpannedText], state: &mut DraftBuilder) {
     let names = names.iter();
     let pairs: Vec<Pair> = names
         .map(|it| (it.clone(), SpannedText::default()))
@@ -21,15 +22,15 @@ pub(super) fn unset_options(verb: &SpannedText, names: &[SpannedText], state: &m
     apply_options(verb, &pairs, state);
 }
 
-fn apply_options(verb: &SpannedText, pairs: &[Pair], state: &mut State) {
-    let section = state.builder.section("crm_config", verb.span());
+fn apply_options(verb: &SpannedText, pairs: &[Pair], state: &mut DraftBuilder) {
+    let section = state.store.section("crm_config", verb.span());
     if section.is_empty() {
         let set = Element::new("cluster_property_set", verb.span());
         section.push(set.with_default_id("cib-bootstrap-options"));
     }
     let mut sets = section.elements_mut();
     if let Some(set) = sets.find(|it| it.tag() == "cluster_property_set") {
-        state::replace_pairs(set, pairs);
+        nvsets::replace_pairs(set, pairs);
     }
 }
 
@@ -39,7 +40,7 @@ pub(super) fn add_level(
     index: &SpannedText,
     target: &SpannedText,
     devices: &[SpannedText],
-    state: &mut State,
+    state: &mut DraftBuilder,
 ) {
     let mut level = Element::new("fencing-level", verb.span());
     let text = target.text();
@@ -59,29 +60,29 @@ pub(super) fn add_level(
         .iter()
         .cloned()
         .partition(|device| !device.text().contains('='));
-    let devices = levels::join_devices(&devices);
+    let devices = values::join_devices(&devices);
     level.set("devices", devices.span(), devices);
     state.set_attributes(&mut level, &others);
     let id = format!("fl-{text}-{}", index.text());
     state
-        .builder
+        .store
         .add_to_section("fencing-topology", level.with_default_id(id));
 }
 
 /// Applies `tag create ID MEMBER ...`.
-pub(super) fn create_tag(words: &[SpannedText], state: &mut State) {
+pub(super) fn create_tag(words: &[SpannedText], state: &mut DraftBuilder) {
     let [id, members @ ..] = words else { return };
     let mut tag = Element::new("tag", id.span()).with("id", id.clone());
     for member in members {
         tag.push(new_obj_ref(member));
     }
-    state.builder.add_to_section("tags", tag);
+    state.store.add_to_section("tags", tag);
 }
 
 /// Applies `tag update ID [add MEMBER ...] [remove MEMBER ...]`.
-pub(super) fn update_tag(words: &[SpannedText], state: &mut State) {
+pub(super) fn update_tag(words: &[SpannedText], state: &mut DraftBuilder) {
     let (own, parts) = split_at_keywords(words, &["add", "remove"]);
-    let ([id, ..], Some(tags)) = (own, state.builder.existing_section("tags")) else {
+    let ([id, ..], Some(tags)) = (own, state.store.existing_section("tags")) else {
         return;
     };
     let Some(tag) = tags
@@ -106,8 +107,8 @@ fn new_obj_ref(member: &SpannedText) -> Element {
 
 /// Applies `stonith level remove INDEX [target TARGET] [stonith DEVICE ...]` or `clear [TARGET]`. Removes every level
 /// that may match.
-pub(super) fn remove_levels(words: &[SpannedText], state: &mut State) {
-    let Some(topology) = state.builder.existing_section("fencing-topology") else {
+pub(super) fn remove_levels(words: &[SpannedText], state: &mut DraftBuilder) {
+    let Some(topology) = state.store.existing_section("fencing-topology") else {
         return;
     };
     let (index, rest) = match words {
@@ -130,45 +131,52 @@ pub(super) fn remove_levels(words: &[SpannedText], state: &mut State) {
 }
 
 /// Applies `alert create path=PATH id=ID options NAME=VALUE ... meta NAME=VALUE ...`.
-pub(super) fn create_alert(verb: &SpannedText, words: &[SpannedText], state: &mut State) {
+pub(super) fn create_alert(verb: &SpannedText, words: &[SpannedText], state: &mut DraftBuilder) {
     let alert = Element::new("alert", verb.span()).with_default_id("alert");
     let mut alert = apply_alert_arguments(alert, words, state);
     if alert.value("path").is_none() {
         alert.set("path", verb.span(), implied("", verb.span()));
     }
-    state.builder.add_to_section("alerts", alert);
+    state.store.add_to_section("alerts", alert);
 }
 
 /// Applies `alert update ID`, which takes the same arguments as `alert create`.
-pub(super) fn update_alert(words: &[SpannedText], state: &mut State) {
+pub(super) fn update_alert(words: &[SpannedText], state: &mut DraftBuilder) {
     let [id, rest @ ..] = words else { return };
-    let Some(alerts) = state.builder.existing_section("alerts") else {
-        return;
-    };
-    for alert in alerts.extract_if(|alert| alert.effective_id() == id.text()) {
+    let known = state
+        .store
+        .object(id.text())
+        .filter(|it| it.tag() == "alert");
+    if let Some(alert) = known.cloned() {
         let alert = apply_alert_arguments(alert, rest, state);
-        state.builder.add_to_section("alerts", alert);
+        if let Some(known) = state.store.object(id.text()) {
+            *known = alert;
+        }
     }
 }
 
 /// Applies `alert recipient add ALERT value=VALUE id=ID options ... meta ...`. Returns false for another form.
-pub(super) fn add_recipient(words: &[SpannedText], state: &mut State) -> bool {
+pub(super) fn add_recipient(words: &[SpannedText], state: &mut DraftBuilder) -> bool {
     let [add, id, rest @ ..] = words else {
         return false;
     };
     let recipient =
         Element::new("recipient", add.span()).with_default_id(format!("{}-recipient", id.text()));
     let recipient = apply_alert_arguments(recipient, rest, state);
-    let alerts = state.builder.existing_section("alerts");
+    let alerts = state.store.existing_section("alerts");
     let alert = alerts.and_then(|all| all.elements_mut().find(|it| it.effective_id() == id.text()));
     match alert {
         Some(alert) => alert.push(recipient),
-        None => state.builder.ignored.push(super::not_created_error(id)),
+        None => state.ignored.push(super::not_created_error(id)),
     }
     true
 }
 
-fn apply_alert_arguments(mut alert: Element, words: &[SpannedText], state: &mut State) -> Element {
+fn apply_alert_arguments(
+    mut alert: Element,
+    words: &[SpannedText],
+    state: &mut DraftBuilder,
+) -> Element {
     let (own, parts) = split_at_keywords(words, &["options", "meta"]);
     state.set_attributes(&mut alert, own);
     for (keyword, words) in parts {
@@ -177,14 +185,14 @@ fn apply_alert_arguments(mut alert: Element, words: &[SpannedText], state: &mut 
             _ => "instance_attributes",
         };
         let pairs = state.parse_pairs(words);
-        state::update_nvset(&mut alert, tag, keyword.span(), &pairs);
+        nvsets::update_nvset(&mut alert, tag, keyword.span(), &pairs);
     }
     alert
 }
 
 /// Removes the tags or alerts with these ids.
-pub(super) fn remove_by_id(state: &mut State, section: &str, ids: &[SpannedText]) {
-    if let Some(section) = state.builder.existing_section(section) {
+pub(super) fn remove_by_id(state: &mut DraftBuilder, section: &str, ids: &[SpannedText]) {
+    if let Some(section) = state.store.existing_section(section) {
         section.extract_if(|it| ids.iter().any(|id| it.effective_id() == id.text()));
     }
 }

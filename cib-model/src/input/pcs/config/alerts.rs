@@ -11,7 +11,7 @@ pub(in crate::input::pcs) fn read(entry: &Entry, builder: &mut DraftBuilder) {
     match entry.split_label() {
         Some(("Alert", rest)) if !rest.is_empty() => {
             let alert = parse_alert_or_recipient(entry, &rest, "alert", builder);
-            builder.add_to_section("alerts", alert);
+            builder.store.add_to_section("alerts", alert);
         }
         _ if entry.text.text().starts_with("No alerts") => {}
         _ => builder.report_unreadable_entry(entry, "`Alert: ID`"),

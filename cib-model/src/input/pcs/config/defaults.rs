@@ -49,7 +49,7 @@ pub(in crate::input::pcs) fn read_cluster_options(
             None => nvsets::push_pairs(&mut set, &entry.text, default_id, builder),
         }
     }
-    builder.add_to_section("crm_config", set);
+    builder.store.add_to_section("crm_config", set);
 }
 
 /// Parses `name: value`. pcs never quotes the value in this format.
@@ -68,14 +68,14 @@ pub(in crate::input::pcs) fn read_defaults(
     builder: &mut DraftBuilder,
 ) {
     let default_id = format!("{section}-meta_attributes");
-    builder.section(section, heading.span());
+    builder.store.section(section, heading.span());
     let mut unnamed =
         Element::new("meta_attributes", heading.span()).with_default_id(default_id.as_str());
     for entry in entries {
         if let Some(set) = nvsets::read(entry, section, builder) {
             // Instance attributes have no effect in defaults.
             if set.tag() == "meta_attributes" {
-                builder.add_to_section(section, set);
+                builder.store.add_to_section(section, set);
             }
             continue;
         }
@@ -86,6 +86,6 @@ pub(in crate::input::pcs) fn read_defaults(
         }
     }
     if !unnamed.is_empty() {
-        builder.add_to_section(section, unnamed);
+        builder.store.add_to_section(section, unnamed);
     }
 }

@@ -1,11 +1,11 @@
 //! Parses the fencing levels in `pcs config` output.
 
 use super::nodes::NodeSetKind;
+use crate::input::draft::values::join_devices;
 use crate::input::draft::{Element, SpannedText};
 use crate::input::pcs::builder::DraftBuilder;
 use crate::input::pcs::lex::outline::Entry;
 use crate::input::pcs::lex::split::{trimmed_from, words};
-use crate::input::pcs::pairs::implied;
 use crate::text::Span;
 use crate::value::placeholder::HIDDEN;
 
@@ -50,7 +50,7 @@ pub(in crate::input::pcs) fn read(entry: &Entry, builder: &mut DraftBuilder) {
         }
         element.set("index", index.span(), index);
         element.set("devices", devices.span(), devices);
-        builder.add_to_section("fencing-topology", element);
+        builder.store.add_to_section("fencing-topology", element);
     }
 }
 
@@ -73,37 +73,4 @@ fn parse_level_line(line: &SpannedText) -> Option<(SpannedText, SpannedText)> {
     let sign = written.find([':', '-'])?;
     let devices = trimmed_from(line, start + length + sign + 1);
     Some((index, join_devices(&words(&devices))))
-}
-
-/// Removes a device from a fencing level. Removing the last device also removes the `devices` attribute.
-pub(in crate::input::pcs) fn remove_device(level: &mut Element, device: &str) {
-    let Some(all) = level.value("devices").cloned() else {
-        return;
-    };
-    let mut others = Vec::new();
-    let mut start = 0;
-    for name in all.text().split(',') {
-        let end = start + name.len();
-        if name != device {
-            others.push(all.slice(start..end));
-        }
-        start = end + 1;
-    }
-    if others.is_empty() {
-        level.unset("devices");
-    } else {
-        level.set("devices", all.span(), join_devices(&others));
-    }
-}
-
-/// Joins device names with commas, as in the `devices` attribute.
-pub(in crate::input::pcs) fn join_devices(devices: &[SpannedText]) -> SpannedText {
-    let mut all = SpannedText::default();
-    for device in devices {
-        if !all.is_empty() && !all.text().ends_with(',') {
-            all.push(&implied(",", device.span()));
-        }
-        all.push(device);
-    }
-    all
 }

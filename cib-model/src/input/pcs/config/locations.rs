@@ -52,7 +52,7 @@ fn read_by_resource(
                 .with("id", id.clone())
                 .with(name, resource.clone());
             push_rules(&mut element, part, id.text(), builder);
-            builder.add_to_section("constraints", element);
+            builder.store.add_to_section("constraints", element);
         } else if kind.ends_with(" on") && kind.contains("abled") {
             // pcs 0.10.4 and later print each node on its own line.
             let of_nodes = part.children.iter().filter_map(Entry::split_label);
@@ -88,7 +88,9 @@ fn add_node_constraint(
         element.set("score", node.span(), SpannedText::synthetic(score));
     }
     let default_id = format!("location-{}-{}", id.text(), node.text());
-    builder.add_to_section("constraints", element.with_default_id(default_id));
+    builder
+        .store
+        .add_to_section("constraints", element.with_default_id(default_id));
 }
 
 /// Parses the output of `pcs constraint location config nodes`, which groups the constraints by node.
@@ -114,7 +116,9 @@ fn read_by_node(entry: &Entry, node: &SpannedText, builder: &mut DraftBuilder) {
             element.set("score", score.span(), score.clone());
         }
         let like = format!("location-{}-{}", resource.text(), node.text());
-        builder.add_to_section("constraints", element.with_default_id(like));
+        builder
+            .store
+            .add_to_section("constraints", element.with_default_id(like));
     }
 }
 
@@ -162,7 +166,9 @@ fn read_sentence(entry: &Entry, builder: &mut DraftBuilder) {
     if rest.is_empty() && element.is_empty() {
         return builder.report_unreadable_entry(entry, expected);
     }
-    builder.add_to_section("constraints", element.with_default_id(id));
+    builder
+        .store
+        .add_to_section("constraints", element.with_default_id(id));
 }
 
 /// Restores the minus sign that pcs omits from the score after `avoids`.

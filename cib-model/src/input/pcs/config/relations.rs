@@ -74,7 +74,9 @@ fn read_plain_constraint(entry: &Entry, relation: Relation, builder: &mut DraftB
     for line in &entry.children {
         pairs::set_attributes_from_line(&mut element, &line.text, builder);
     }
-    builder.add_to_section("constraints", element.with_default_id(default_id));
+    builder
+        .store
+        .add_to_section("constraints", element.with_default_id(default_id));
 }
 
 /// Parses `Started ip loss-policy=stop ticket=tkt` or `Started resource 'ip' depends on ticket 'tkt'`, and returns a

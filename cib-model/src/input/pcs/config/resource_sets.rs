@@ -54,7 +54,9 @@ pub(in crate::input::pcs) fn read_single_line(
         }
         constraint.push(element);
     }
-    builder.add_to_section("constraints", constraint.with_default_id(id_prefix(tag)));
+    builder
+        .store
+        .add_to_section("constraints", constraint.with_default_id(id_prefix(tag)));
 }
 
 /// Parses `Set Constraint: c3` with its nested options and sets.
@@ -76,7 +78,9 @@ pub(in crate::input::pcs) fn read(entry: &Entry, tag: &'static str, builder: &mu
         // pcs shows neither the node nor the score, so the constraint cannot be reconstructed.
         return builder.add_gap(Gap::Constraints);
     }
-    builder.add_to_section("constraints", constraint.with_default_id(id_prefix(tag)));
+    builder
+        .store
+        .add_to_section("constraints", constraint.with_default_id(id_prefix(tag)));
 }
 
 fn parse_resource_set(entry: &Entry, id: &SpannedText, builder: &mut DraftBuilder) -> Element {

@@ -3,7 +3,7 @@
 use super::sets;
 use super::values::Object;
 use crate::input::draft::Element;
-use crate::input::pcs::state::State;
+use crate::input::pcs::builder::DraftBuilder;
 
 /// The JSON keys that differ from their XML attribute names.
 const ATTRIBUTE_NAMES: [(&str, &str); 12] = [
@@ -21,7 +21,7 @@ const ATTRIBUTE_NAMES: [(&str, &str); 12] = [
     ("then_action", "then-action"),
 ];
 
-pub(super) fn read(document: &Object<'_, '_>, state: &mut State) {
+pub(super) fn read(document: &Object<'_, '_>, state: &mut DraftBuilder) {
     for (kind, tag) in [
         ("location", "rsc_location"),
         ("colocation", "rsc_colocation"),
@@ -33,7 +33,9 @@ pub(super) fn read(document: &Object<'_, '_>, state: &mut State) {
             .iter()
             .chain(&document.objects(&format!("{kind}_set")))
         {
-            state.add_constraint(parse_constraint(constraint, tag));
+            state
+                .store
+                .add_constraint(parse_constraint(constraint, tag));
         }
     }
 }

@@ -3,11 +3,11 @@
 use super::sets;
 use super::values::Object;
 use crate::input::draft::{Element, SpannedText};
-use crate::input::pcs::state::State;
+use crate::input::pcs::builder::DraftBuilder;
 
-pub(super) fn read(document: &Object<'_, '_>, state: &mut State) {
+pub(super) fn read(document: &Object<'_, '_>, state: &mut DraftBuilder) {
     for primitive in document.objects("primitives") {
-        state.add(parse_primitive(&primitive));
+        state.store.add(parse_primitive(&primitive));
     }
     for group in document.objects("groups") {
         add_parent("group", &group, &group.texts("member_ids"), state);
@@ -69,7 +69,7 @@ fn add_parent(
     tag: &'static str,
     parent: &Object<'_, '_>,
     members: &[SpannedText],
-    state: &mut State,
+    state: &mut DraftBuilder,
 ) {
     let mut element = new_resource(tag, parent);
     if tag == "bundle" {
@@ -77,7 +77,7 @@ fn add_parent(
     }
     let mut inner = members
         .iter()
-        .filter_map(|id| state.take_top_level(id.text()))
+        .filter_map(|id| state.store.take_top_level(id.text()))
         .peekable();
     // Drop a group or clone whose members are all missing.
     let is_empty = inner.peek().is_none() && tag != "bundle";
@@ -85,7 +85,7 @@ fn add_parent(
         element.push(member);
     }
     if !is_empty {
-        state.add(element);
+        state.store.add(element);
     }
 }
 

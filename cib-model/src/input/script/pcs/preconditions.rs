@@ -2,26 +2,27 @@
 
 use crate::input::draft::{Element, SpannedText};
 use crate::input::pcs::{Arguments, OPERATION_ATTRIBUTES};
-use crate::input::script::refusal::{Outcome, USE_A_COPY, missing, refuse, unsupported};
-use crate::input::script::tree;
+use crate::input::store::Store;
+use crate::input::store::refusal::{Outcome, USE_A_COPY, missing, refuse, unsupported};
+use crate::input::store::tree;
 use crate::text::{Span, quote_value};
 
 /// Checks a command. Returns whether pcs fails if the command changes nothing.
-pub(super) fn check(root: &Element, call: &Arguments, words: &[&str], span: Span) -> Outcome<bool> {
+pub(super) fn check(store: &Store, call: &Arguments, words: &[&str], span: Span) -> Outcome<bool> {
     let all = &call.words;
     match *words {
-        ["resource" | "stonith", ..] => return check_resource(root, call, &words[1..], span),
+        ["resource" | "stonith", ..] => return check_resource(store, call, &words[1..], span),
         ["constraint", "delete" | "remove", ..] => {
-            exist(root, "constraints", "constraint", &all[2..])?;
+            exist(store, "constraints", "constraint", &all[2..])?;
         }
         ["constraint", "location" | "rule", "delete" | "remove", ..] => {
-            exist(root, "constraints", "constraint", &all[3..])?;
+            exist(store, "constraints", "constraint", &all[3..])?;
         }
         ["constraint", _, "delete" | "remove", ..] => {}
         ["constraint", ..] if !call.has("--force") => {
             let is_cloned = |it: &&SpannedText| {
-                let parent = tree::parent(root, it.text());
-                let outer = parent.and_then(|it| tree::parent(root, it.effective_id()));
+                let parent = store.parent(it.text());
+                let outer = parent.and_then(|it| store.parent(it.effective_id()));
                 outer.or(parent).is_some_and(|it| it.tag() != "group")
             };
             if let Some(id) = all[2.min(all.len())..].iter().find(is_cloned) {
@@ -29,24 +30,21 @@ pub(super) fn check(root: &Element, call: &Arguments, words: &[&str], span: Span
                 return refuse(id.span(), &problem, "use the id of the clone or bundle");
             }
         }
-        ["tag", "delete" | "remove", ..] => exist(root, "tags", "tag", &all[2..])?,
-        ["tag", "update", _, ..] => exist(root, "tags", "tag", &all[2..3])?,
-        ["alert", "delete" | "remove", ..] => exist(root, "alerts", "alert", &all[2..])?,
-        ["alert", "update", _, ..] => exist(root, "alerts", "alert", &all[2..3])?,
+        ["tag", "delete" | "remove", ..] => exist(store, "tags", "tag", &all[2..])?,
+        ["tag", "update", _, ..] => exist(store, "tags", "tag", &all[2..3])?,
+        ["alert", "delete" | "remove", ..] => exist(store, "alerts", "alert", &all[2..])?,
+        ["alert", "update", _, ..] => exist(store, "alerts", "alert", &all[2..3])?,
         ["alert", "recipient", verb, ..] if verb != "add" => return unsupported(span),
-        ["property", ..] => return Ok(false),
+        ["property" | "node" | "cluster", ..] => return Ok(false),
         _ => {}
     }
     Ok(true)
 }
 
 /// Checks the words after `resource` or `stonith`.
-fn check_resource(root: &Element, call: &Arguments, words: &[&str], span: Span) -> Outcome<bool> {
+fn check_resource(store: &Store, call: &Arguments, words: &[&str], span: Span) -> Outcome<bool> {
     let all = &call.words[1..];
-    let resources = |ids: &[SpannedText]| {
-        ids.iter()
-            .try_for_each(|id| tree::resource(root, id).map(drop))
-    };
+    let resources = |ids: &[SpannedText]| ids.iter().try_for_each(|id| store.find(id).map(drop));
     match *words {
         ["create", _, _, ..] => {
             check_operations(&all[3..], false)?;
@@ -56,13 +54,15 @@ fn check_resource(root: &Element, call: &Arguments, words: &[&str], span: Span) 
                     .or_else(|| all.get(at? + 4))
             };
             check_group(
-                root,
+                store,
                 after("group"),
                 after("before").or(after("after")),
                 &[],
             )?;
             if let Some(id) = after("bundle")
-                && tree::members(of_kind(root, id, "bundle")?).next().is_some()
+                && tree::members(of_kind(store, id, "bundle")?)
+                    .next()
+                    .is_some()
             {
                 return refuse(
                     id.span(),
@@ -72,7 +72,7 @@ fn check_resource(root: &Element, call: &Arguments, words: &[&str], span: Span) 
             }
         }
         ["update", _, ..] => {
-            let resource = tree::resource(root, &all[1])?;
+            let resource = store.find(&all[1])?;
             if resource.tag() != "primitive" && (!tree::is_clone(resource) || words.contains(&"op"))
             {
                 return missing("primitive", &all[1]);
@@ -80,13 +80,13 @@ fn check_resource(root: &Element, call: &Arguments, words: &[&str], span: Span) 
             check_role_names(resource, &all[2..])?;
             return check_operations(&all[2..], false).map(|()| false);
         }
-        ["meta" | "utilization", _, ..] => return resources(&all[1..2]).map(|()| false),
+        ["meta" | "utilization" | "clear", _, ..] => return resources(&all[1..2]).map(|()| false),
         ["enable" | "disable" | "manage" | "unmanage", ..] => {
-            return resources(&all[1..]).map(|()| false);
+            return resources(&store.without_tags(&all[1..])).map(|()| false);
         }
         ["delete" | "remove", ..] => {
             for id in &all[1..] {
-                let resource = tree::resource(root, id)?;
+                let resource = store.find(id)?;
                 if resource.text("type") == Some("remote")
                     || tree::has_pair(resource, "meta_attributes", "remote-node")
                 {
@@ -98,32 +98,34 @@ fn check_resource(root: &Element, call: &Arguments, words: &[&str], span: Span) 
                 }
             }
         }
-        ["op", "add" | "delete" | "remove", ..] => check_operation_change(root, call, words)?,
-        ["defaults", ..] => return check_defaults(root, "rsc_defaults", &all[1..], span),
-        ["op", "defaults", ..] => return check_defaults(root, "op_defaults", &all[2..], span),
+        ["op", "add" | "delete" | "remove", ..] => check_operation_change(store, call, words)?,
+        ["defaults", ..] => return check_defaults(store, "rsc_defaults", &all[1..], span),
+        ["op", "defaults", ..] => return check_defaults(store, "op_defaults", &all[2..], span),
         ["clone" | "promotable" | "unclone", _, ..] => resources(&all[1..2])?,
         ["group", "add", _, ..] => {
             all[3..]
                 .iter()
-                .try_for_each(|id| of_kind(root, id, "primitive").map(drop))?;
+                .try_for_each(|id| of_kind(store, id, "primitive").map(drop))?;
             check_group(
-                root,
+                store,
                 all.get(2),
                 call.value("--before").or(call.value("--after")),
                 &all[3..],
             )?;
         }
-        ["group", "delete" | "remove", _, ..] => check_members(root, &all[2], &all[3..])?,
-        ["ungroup", _, ..] => check_members(root, &all[1], &all[2..])?,
+        ["group", "delete" | "remove", _, ..] => check_members(store, &all[2], &all[3..])?,
+        ["ungroup", _, ..] => check_members(store, &all[1], &all[2..])?,
         ["bundle", "update", _, ..] => {
-            of_kind(root, &all[2], "bundle")?;
+            of_kind(store, &all[2], "bundle")?;
             if words.iter().any(|it| it.ends_with('=')) {
                 return unsupported(span);
             }
         }
         ["level", "add", _, target, ..] if target.starts_with("node%") => return unsupported(span),
         ["level", "delete" | "remove", _, _, ..] | ["level", "clear", _, ..]
-            if tree::section(root, "fencing-topology").any(|it| it.text("target").is_none()) =>
+            if store
+                .elements("fencing-topology")
+                .any(|it| it.text("target").is_none()) =>
         {
             return refuse(
                 span,
@@ -138,14 +140,14 @@ fn check_resource(root: &Element, call: &Arguments, words: &[&str], span: Span) 
 }
 
 /// Checks `resource op add` and `resource op remove`.
-fn check_operation_change(root: &Element, call: &Arguments, words: &[&str]) -> Outcome<()> {
+fn check_operation_change(store: &Store, call: &Arguments, words: &[&str]) -> Outcome<()> {
     let all = &call.words[1..];
     match *words {
         ["op", "add", _, name, ref options @ ..] => {
             check_operations(&all[3..], true)?;
             let role = options.iter().find_map(|it| it.strip_prefix("role="));
             let has_level = options.iter().any(|it| it.starts_with("OCF_CHECK_LEVEL="));
-            let mut known = tree::section(of_kind(root, &all[2], "primitive")?, "operations");
+            let mut known = tree::section(of_kind(store, &all[2], "primitive")?, "operations");
             if !call.has("--force")
                 && !has_level
                 && known.any(|it| it.text("name") == Some(name) && it.text("role") == role)
@@ -168,7 +170,7 @@ fn check_operation_change(root: &Element, call: &Arguments, words: &[&str]) -> O
                 it.text("name") == Some(name)
                     && (options.is_empty() || own.all(|it| options.contains(&&*it)))
             };
-            if !tree::section(of_kind(root, &all[2], "primitive")?, "operations").any(is_match) {
+            if !tree::section(of_kind(store, &all[2], "primitive")?, "operations").any(is_match) {
                 return missing("operation with exactly these attributes named", &all[3]);
             }
         }
@@ -177,21 +179,21 @@ fn check_operation_change(root: &Element, call: &Arguments, words: &[&str]) -> O
     Ok(())
 }
 
-fn of_kind<'e>(root: &'e Element, id: &SpannedText, tag: &str) -> Outcome<&'e Element> {
-    match tree::resource(root, id) {
+fn of_kind<'e>(store: &'e Store, id: &SpannedText, tag: &str) -> Outcome<&'e Element> {
+    match store.find(id) {
         Ok(resource) if resource.tag() == tag => Ok(resource),
         _ => missing(tag, id),
     }
 }
 
 /// Checks that a section has elements with these ids. The id of a rule counts if its constraint has no other rule.
-fn exist(root: &Element, section: &'static str, kind: &str, ids: &[SpannedText]) -> Outcome {
+fn exist(store: &Store, section: &'static str, kind: &str, ids: &[SpannedText]) -> Outcome {
     for id in ids {
         let has_id = |it: &Element| it.effective_id() == id.text();
         let has_rule = |it: &Element| {
             it.children.len() == 1 && it.elements().any(|it| it.tag() == "rule" && has_id(it))
         };
-        if !tree::section(root, section).any(|it| has_id(it) || has_rule(it)) {
+        if !store.elements(section).any(|it| has_id(it) || has_rule(it)) {
             return missing(kind, id);
         }
     }
@@ -200,25 +202,23 @@ fn exist(root: &Element, section: &'static str, kind: &str, ids: &[SpannedText])
 
 /// Checks the group that resources join, and the member next to which they go.
 fn check_group(
-    root: &Element,
+    store: &Store,
     group: Option<&SpannedText>,
     neighbor: Option<&SpannedText>,
     new: &[SpannedText],
 ) -> Outcome {
     match (group, neighbor) {
         (Some(group), Some(neighbor)) if new.iter().all(|it| it.text() != neighbor.text()) => {
-            check_members(root, group, std::slice::from_ref(neighbor))
+            check_members(store, group, std::slice::from_ref(neighbor))
         }
         (_, Some(neighbor)) => unsupported(neighbor.span()),
-        (Some(group), None) if tree::resource(root, group).is_ok() => {
-            check_members(root, group, &[])
-        }
+        (Some(group), None) if store.find(group).is_ok() => check_members(store, group, &[]),
         _ => Ok(()),
     }
 }
 
-fn check_members(root: &Element, group: &SpannedText, ids: &[SpannedText]) -> Outcome {
-    let group = of_kind(root, group, "group")?;
+fn check_members(store: &Store, group: &SpannedText, ids: &[SpannedText]) -> Outcome {
+    let group = of_kind(store, group, "group")?;
     let stranger = ids
         .iter()
         .find(|id| tree::members(group).all(|it| it.effective_id() != id.text()));
@@ -267,17 +267,17 @@ fn check_role_names(resource: &Element, words: &[SpannedText]) -> Outcome {
 }
 
 fn check_defaults(
-    root: &Element,
+    store: &Store,
     section: &'static str,
     all: &[SpannedText],
     span: Span,
 ) -> Outcome<bool> {
     let words: Vec<_> = all.iter().map(SpannedText::text).collect();
     match words[..] {
-        ["set", "update", _, ..] => exist(root, section, "set of defaults", &all[2..3])?,
-        ["set", "delete" | "remove", ..] => exist(root, section, "set of defaults", &all[2..])?,
+        ["set", "update", _, ..] => exist(store, section, "set of defaults", &all[2..3])?,
+        ["set", "delete" | "remove", ..] => exist(store, section, "set of defaults", &all[2..])?,
         ["set", ..] => {}
-        _ if tree::section(root, section).count() > 1 => {
+        _ if store.elements(section).count() > 1 => {
             return refuse(
                 span,
                 "there are several sets of defaults",

@@ -1,16 +1,16 @@
 //! Applies the pcs commands that remove constraints.
 
 use crate::input::draft::{Element, SpannedText};
-use crate::input::pcs::state::State;
+use crate::input::pcs::builder::DraftBuilder;
 
 /// Removes the constraints that have one of these ids, or contain a rule that has one.
-pub(super) fn remove_by_id(ids: &[SpannedText], state: &mut State) {
+pub(super) fn remove_by_id(ids: &[SpannedText], state: &mut DraftBuilder) {
     let is_named = |element: &Element| {
         let id = element.effective_id();
         ids.iter().any(|known| known.text() == id)
     };
     for id in ids {
-        state.remove_constraints(id.text(), |it| {
+        state.store.remove_constraints(id.text(), |it| {
             is_named(it)
                 || it
                     .elements()
@@ -20,7 +20,7 @@ pub(super) fn remove_by_id(ids: &[SpannedText], state: &mut State) {
 }
 
 /// Applies `location remove ID`, `colocation remove ID ID`, `order remove ID ...` or `ticket remove TICKET ID`.
-pub(super) fn remove_by_type(kind: &SpannedText, words: &[SpannedText], state: &mut State) {
+pub(super) fn remove_by_type(kind: &SpannedText, words: &[SpannedText], state: &mut DraftBuilder) {
     let is_listed = |value: Option<&SpannedText>| {
         value.is_some_and(|value| words.iter().any(|word| word.text() == value.text()))
     };
@@ -36,41 +36,27 @@ pub(super) fn remove_by_type(kind: &SpannedText, words: &[SpannedText], state: &
         return remove_by_id(words, state);
     }
     for word in words {
-        state.remove_constraints(word.text(), is_target);
+        state.store.remove_constraints(word.text(), is_target);
         // pcs removes the resource from the sets of all kinds of constraints.
         if kind.text() == "order" {
-            state.remove_from_sets(word.text());
+            state.store.remove_from_sets(word.text());
         }
     }
 }
 
 /// Removes the location constraints that `new` replaces: pcs keeps only the last one for each resource and node.
-pub(super) fn remove_replaced_locations(new: &Element, state: &mut State) {
+pub(super) fn remove_replaced_locations(new: &Element, state: &mut DraftBuilder) {
     let resource = new.value("rsc").or_else(|| new.value("rsc-pattern"));
-    state.remove_constraints(resource.map_or("", SpannedText::text), |it| {
-        let is_same = |name: &&str| {
-            let [known, new] = [it, new].map(|element| element.value(name).map(SpannedText::text));
-            known == new
-        };
-        it.tag() == "rsc_location"
-            && it.value("node").is_some()
-            && ["node", "rsc", "rsc-pattern"].iter().all(is_same)
-    });
-}
-
-/// Applies `resource clear ID [NODE]`, which removes the constraints that `ban` and `move` created.
-pub(in crate::input::pcs::commands) fn clear_move_constraints(
-    resource: &SpannedText,
-    node: Option<&SpannedText>,
-    state: &mut State,
-) {
-    state.remove_constraints(resource.text(), |it| {
-        let has = |name, value: &SpannedText| {
-            let known: Option<&SpannedText> = it.value(name);
-            known.is_some_and(|known| known.text() == value.text())
-        };
-        it.effective_id().starts_with("cli-")
-            && has("rsc", resource)
-            && node.is_none_or(|node| has("node", node))
-    });
+    state
+        .store
+        .remove_constraints(resource.map_or("", SpannedText::text), |it| {
+            let is_same = |name: &&str| {
+                let [known, new] =
+                    [it, new].map(|element| element.value(name).map(SpannedText::text));
+                known == new
+            };
+            it.tag() == "rsc_location"
+                && it.value("node").is_some()
+                && ["node", "rsc", "rsc-pattern"].iter().all(is_same)
+        });
 }

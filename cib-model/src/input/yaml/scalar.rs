@@ -2,35 +2,40 @@
 //!
 //! Ansible reads YAML 1.1, and prints values as Python does: `yes` becomes `True`, `010` becomes `8`, `1.10` becomes `1.1`.
 
-use std::ops::Range;
-
 use saphyr_parser::{ScalarStyle, Tag};
 
-use super::yaml::{Node, Value};
+use super::align::align;
+use super::{EXPRESSION_START, Node, Value};
 use crate::input::draft::SpannedText;
-use crate::text::Span;
 
 #[derive(Debug)]
-pub(super) struct Scalar {
+pub(in crate::input) struct Scalar {
+    /// The text before Ansible converts or evaluates it.
+    pub(super) literal: SpannedText,
     /// The text. For an unknown value, a placeholder.
     pub(super) text: SpannedText,
     /// Whether a Jinja condition treats the value as true. The text `"false"` in quotes is true.
     pub(super) is_truthy: bool,
     /// Whether the value is a Jinja expression, or encrypted.
     pub(super) is_unknown: bool,
-    pub(super) is_encrypted: bool,
+    pub(in crate::input) is_encrypted: bool,
 }
 
 impl Scalar {
-    /// Creates the node for a scalar that the parser found at `range` of `source`.
+    /// Creates the node for a scalar. `written` has its quotes, escapes and indentation.
     pub(super) fn node(
         value: &str,
         style: ScalarStyle,
         tag: Option<&Tag>,
-        source: &str,
-        range: Range<usize>,
+        written: &SpannedText,
     ) -> Node {
-        let (span, verbatim) = locate(value, style, source, range);
+        let inner = written.slice(match style {
+            ScalarStyle::SingleQuoted | ScalarStyle::DoubleQuoted if !written.is_empty() => {
+                1..1 + unquote(written.text()).len()
+            }
+            _ => 0..written.text().trim_end().len(),
+        });
+        let span = inner.span();
         let tag = tag.map_or("", |tag| tag.suffix.as_str());
         let is_typed = style == ScalarStyle::Plain && !matches!(tag, "str" | "unsafe");
         if is_typed && matches!(value, "" | "~" | "null" | "Null" | "NULL") {
@@ -47,11 +52,12 @@ impl Scalar {
         let typed = is_typed.then(|| python_text(value)).flatten();
         let is_truthy =
             !value.is_empty() && !matches!(typed.as_deref(), Some("False" | "0" | "0.0"));
-        let text = match (placeholder.or(typed).filter(|it| it != value), verbatim) {
-            (None, Some(start)) => SpannedText::verbatim(value, start),
-            (text, _) => SpannedText::replaced(text.unwrap_or_else(|| value.to_owned()), span),
+        let text = match placeholder.or(typed).filter(|it| it != value) {
+            None if inner.text() == value => inner,
+            text => SpannedText::replaced(text.unwrap_or_else(|| value.to_owned()), span),
         };
         let value = Value::Scalar(Self {
+            literal: align(value, written, style).replace(EXPRESSION_START, "{{"),
             text,
             is_truthy,
             is_unknown,
@@ -59,24 +65,6 @@ impl Scalar {
         });
         Node { span, value }
     }
-}
-
-/// Returns the span of a scalar without its quotes, and its offset if the source has exactly this text.
-fn locate(
-    value: &str,
-    style: ScalarStyle,
-    source: &str,
-    range: Range<usize>,
-) -> (Span, Option<usize>) {
-    let written = source.get(range.clone()).unwrap_or_default();
-    let (start, inner) = match style {
-        ScalarStyle::SingleQuoted | ScalarStyle::DoubleQuoted => {
-            (range.start + 1, unquote(written))
-        }
-        _ => (range.start, written.trim_end()),
-    };
-    let span = Span::from_range(&(start..start + inner.len()));
-    (span, (inner == value).then_some(start))
 }
 
 /// Returns the text between the quotes. The range that the parser reports also includes a comment after them.

@@ -1,11 +1,11 @@
-//! The resources that commands have created, indexed by id.
+//! The resources of a configuration, indexed by id.
 
-use super::{has_id, is_resource};
+use super::tree::{has_id, is_resource};
 use crate::input::draft::Element;
 use crate::text::hash::HashMap;
 
 /// Top-level resources in the order of their creation. A slot stays empty after its resource is taken out.
-#[derive(Debug, Default)]
+#[derive(Debug, Default, Clone)]
 pub(super) struct Resources {
     slots: Vec<Option<Element>>,
     /// The slot in which each resource was last put, at any depth. Entries of removed resources remain.
@@ -20,11 +20,14 @@ impl Resources {
 
     /// Records that a resource and its members are in this slot.
     pub(super) fn index(&mut self, resource: &Element, slot: usize) {
-        self.slot_by_id
-            .insert(resource.effective_id().to_owned(), slot);
+        self.index_id(resource.effective_id(), slot);
         for inner in resource.elements().filter(|it| is_resource(it)) {
             self.index(inner, slot);
         }
+    }
+
+    pub(super) fn index_id(&mut self, id: &str, slot: usize) {
+        self.slot_by_id.insert(id.to_owned(), slot);
     }
 
     /// Returns the slot of the top-level resource that is or contains `id`.
@@ -45,6 +48,10 @@ impl Resources {
 
     pub(super) fn take(&mut self, slot: usize) -> Option<Element> {
         self.slots.get_mut(slot)?.take()
+    }
+
+    pub(super) fn iter(&self) -> impl Iterator<Item = &Element> {
+        self.slots.iter().flatten()
     }
 
     pub(super) fn into_all(self) -> impl Iterator<Item = Element> {

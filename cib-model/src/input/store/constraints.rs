@@ -1,11 +1,11 @@
-//! The constraints that commands have created, indexed by the names in them.
+//! The constraints of a configuration, indexed by the names in them.
 
-use super::removed::REFERENCES;
+use super::tree::REFERENCES;
 use crate::input::draft::{Element, SpannedText};
 use crate::text::hash::HashMap;
 
 /// Constraints in the order of their creation. A slot stays empty after its constraint is removed.
-#[derive(Debug, Default)]
+#[derive(Debug, Default, Clone)]
 pub(super) struct Constraints {
     slots: Vec<Option<Element>>,
     /// The slots of the constraints, by constraint id, rule id, resource id and resource pattern.
@@ -54,13 +54,27 @@ impl Constraints {
             .extend(slots);
     }
 
+    pub(super) fn get_mut(&mut self, id: &str) -> Option<&mut Element> {
+        let has_id = |slot: &&usize| {
+            self.slots[**slot]
+                .as_ref()
+                .is_some_and(|it| it.effective_id() == id)
+        };
+        let slot = *self.by_name.get(id)?.iter().find(has_id)?;
+        self.slots[slot].as_mut()
+    }
+
+    pub(super) fn iter(&self) -> impl Iterator<Item = &Element> {
+        self.slots.iter().flatten()
+    }
+
     pub(super) fn into_all(self) -> impl Iterator<Item = Element> {
         self.slots.into_iter().flatten()
     }
 }
 
 /// Returns the resources and patterns that a constraint names, also in its sets.
-pub(super) fn resources(constraint: &Element) -> impl Iterator<Item = &str> {
+pub(in crate::input) fn resources(constraint: &Element) -> impl Iterator<Item = &str> {
     let attributes = REFERENCES.into_iter().chain(["rsc-pattern"]);
     let named = attributes.filter_map(|name| constraint.value(name).map(SpannedText::text));
     let members = constraint.elements().flat_map(Element::elements);

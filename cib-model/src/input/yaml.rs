@@ -1,13 +1,16 @@
 //! Parses YAML into a tree with source spans, and resolves aliases and merge keys within limits.
 
+mod align;
+mod scalar;
+
 use std::rc::Rc;
 
 use saphyr_parser::{Event, Marker, Parser, ScanError};
 
-use super::scalar::Scalar;
 use crate::input::draft::SpannedText;
 use crate::text::hash::HashMap;
 use crate::text::{Span, SyntaxError};
+use scalar::Scalar;
 
 /// The maximum depth of lists and mappings, also through aliases. A playbook for the role needs about 15 levels.
 const MAX_DEPTH: usize = 64;
@@ -15,6 +18,9 @@ const MAX_DEPTH: usize = 64;
 const MAX_REPEATED_WEIGHT: usize = 100_000;
 /// A value weighs 1, and 1 more for each run of this many bytes.
 const BYTES_PER_WEIGHT: usize = 40;
+
+/// Replaces `{{` while a template is parsed. It is a private-use character.
+const EXPRESSION_START: &str = "\u{e000}";
 
 /// A YAML value.
 #[derive(Debug)]
@@ -108,6 +114,14 @@ impl Node {
         }
     }
 
+    /// Returns the text of a scalar before Ansible converts or evaluates it.
+    pub(super) fn literal(&self) -> Option<&SpannedText> {
+        match &self.value {
+            Value::Scalar(scalar) => Some(&scalar.literal),
+            _ => None,
+        }
+    }
+
     /// Returns the text of a scalar with its spans. It is empty for other values.
     pub(super) fn text(&self) -> SpannedText {
         match &self.value {
@@ -127,29 +141,38 @@ struct Measured {
 
 /// A list or mapping whose end has not been reached.
 struct Collection {
-    start: usize,
+    start: Span,
     anchor: usize,
     children: Vec<Measured>,
 }
 
+/// Like [`parse`], but `{{` can start a key or value, as in a Salt state. YAML would read a mapping there.
+pub(super) fn parse_template(source: &SpannedText) -> Result<Vec<Rc<Node>>, SyntaxError> {
+    parse(source).or_else(|error| parse(&source.replace("{{", EXPRESSION_START)).map_err(|_| error))
+}
+
 /// Parses all documents of a text.
-pub(super) fn parse(text: &str) -> Result<Vec<Rc<Node>>, SyntaxError> {
+pub(super) fn parse(source: &SpannedText) -> Result<Vec<Rc<Node>>, SyntaxError> {
+    let text = source.text();
+    let empty_at = |at| source.slice(at..at).span();
     let content = text.trim_start_matches('\u{feff}');
     let offsets = Offsets::new(text, content);
     let (mut documents, mut open) = (Vec::new(), Vec::<Collection>::new());
     let mut anchors = HashMap::<usize, Measured>::default();
     let mut repeated = 0;
     for event in Parser::new_from_str(content) {
-        let (event, marks) = event.map_err(|error| syntax_error(&error, &offsets))?;
-        let range = offsets.of(marks.start)..offsets.of(marks.end);
-        let span = Span::from_range(&range);
+        let (event, marks) =
+            event.map_err(|error| syntax_error(&error, empty_at(offsets.of(*error.marker()))))?;
+        let start = offsets.of(marks.start);
+        let written = source.slice(start..offsets.of(marks.end).max(start));
+        let span = written.span();
         let (anchor, measured) = match event {
             Event::SequenceStart(anchor, _) | Event::MappingStart(anchor, _) => {
                 if open.len() == MAX_DEPTH {
                     return Err(too_deep(span));
                 }
                 open.push(Collection {
-                    start: range.start,
+                    start: empty_at(start),
                     anchor,
                     children: Vec::new(),
                 });
@@ -161,7 +184,7 @@ pub(super) fn parse(text: &str) -> Result<Vec<Rc<Node>>, SyntaxError> {
             },
             Event::Scalar(value, style, anchor, tag) => {
                 let measured = Measured {
-                    node: Rc::new(Scalar::node(&value, style, tag.as_deref(), text, range)),
+                    node: Rc::new(Scalar::node(&value, style, tag.as_deref(), &written)),
                     weight: 1 + value.len() / BYTES_PER_WEIGHT,
                     depth: 0,
                 };
@@ -197,8 +220,7 @@ impl Collection {
         let weight = 1 + self.children.iter().map(|it| it.weight).sum::<usize>();
         let depth = 1 + self.children.iter().map(|it| it.depth).max().unwrap_or(0);
         let children: Vec<_> = self.children.into_iter().map(|it| it.node).collect();
-        let bracket = Span::from_range(&(self.start..self.start));
-        let span = children.first().map_or(bracket, |first| first.span);
+        let span = children.first().map_or(self.start, |first| first.span);
         let value = if is_map {
             Value::Map(merge_entries(&children))
         } else {
@@ -274,13 +296,12 @@ impl Offsets {
     }
 }
 
-fn syntax_error(error: &ScanError, offsets: &Offsets) -> SyntaxError {
-    let at = offsets.of(*error.marker());
+fn syntax_error(error: &ScanError, span: Span) -> SyntaxError {
     // After a backtick, the parser quotes the text, which can be part of a password.
     let reason = error.info().split('`').next().unwrap_or_default();
     let problem = format!("invalid YAML ({})", reason.trim_end_matches([' ', ':']));
     let help = "correct the indentation or the quotes here or in the line before";
-    refusal(&problem, help, Span::from_range(&(at..at)))
+    refusal(&problem, help, span)
 }
 
 fn too_deep(span: Span) -> SyntaxError {
@@ -291,7 +312,7 @@ fn too_deep(span: Span) -> SyntaxError {
 
 fn refusal(problem: &str, help: &str, span: Span) -> SyntaxError {
     SyntaxError {
-        message: format!("{problem}: the file is not checked"),
+        message: problem.to_owned(),
         help: help.to_owned(),
         span,
     }

@@ -3,12 +3,12 @@
 use crate::input::draft::SpannedText;
 use crate::text::{Span, SyntaxError, quote_value};
 
-pub(super) type Outcome<T = ()> = Result<T, SyntaxError>;
+pub(in crate::input) type Outcome<T = ()> = Result<T, SyntaxError>;
 
 /// The help for a command whose result only the real tool can compute.
-pub(super) const USE_A_COPY: &str = "run the commands on a copy of the CIB (`pcs -f FILE`, `CIB_file=FILE crm`), and compare that file";
+pub(in crate::input) const USE_A_COPY: &str = "run the commands on a copy of the CIB (`pcs -f FILE`, `CIB_file=FILE crm`), and compare that file";
 
-pub(super) fn refuse<T>(span: Span, problem: &str, help: &str) -> Outcome<T> {
+pub(in crate::input) fn refuse<T>(span: Span, problem: &str, help: &str) -> Outcome<T> {
     Err(SyntaxError {
         message: format!("cannot apply this command: {problem}"),
         help: help.to_owned(),
@@ -17,13 +17,13 @@ pub(super) fn refuse<T>(span: Span, problem: &str, help: &str) -> Outcome<T> {
 }
 
 /// Returns the span of the first two words of a command.
-pub(super) fn command_span(words: &[SpannedText]) -> Span {
+pub(in crate::input) fn command_span(words: &[SpannedText]) -> Span {
     let mut start = SpannedText::default();
     words.iter().take(2).for_each(|word| start.push(word));
     start.span()
 }
 
-pub(super) fn unsupported<T>(span: Span) -> Outcome<T> {
+pub(in crate::input) fn unsupported<T>(span: Span) -> Outcome<T> {
     refuse(
         span,
         "it is unknown or not supported in this form",
@@ -31,7 +31,7 @@ pub(super) fn unsupported<T>(span: Span) -> Outcome<T> {
     )
 }
 
-pub(super) fn conditional<T>(span: Span) -> Outcome<T> {
+pub(in crate::input) fn conditional<T>(span: Span) -> Outcome<T> {
     let problem = "it runs in a condition, loop or function";
     refuse(
         span,
@@ -40,7 +40,7 @@ pub(super) fn conditional<T>(span: Span) -> Outcome<T> {
     )
 }
 
-pub(super) fn acts_on_cluster<T>(span: Span) -> Outcome<T> {
+pub(in crate::input) fn acts_on_cluster<T>(span: Span) -> Outcome<T> {
     let problem = "it acts on the running cluster, not on the configuration";
     refuse(
         span,
@@ -49,8 +49,16 @@ pub(super) fn acts_on_cluster<T>(span: Span) -> Outcome<T> {
     )
 }
 
+pub(in crate::input) fn no_node<T>(span: Span) -> Outcome<T> {
+    refuse(
+        span,
+        "it names no node",
+        "add the name of the node, or write `ssh NODE` before the command",
+    )
+}
+
 /// Reports an id that names no object of this kind: "resource", "member of the group".
-pub(super) fn missing<T>(kind: &str, id: &SpannedText) -> Outcome<T> {
+pub(in crate::input) fn missing<T>(kind: &str, id: &SpannedText) -> Outcome<T> {
     let name = id.text().split('=').next().unwrap_or_default();
     refuse(
         id.span(),

@@ -1,37 +1,62 @@
-//! Moves resources into groups and clones.
+//! Moves resources into groups and clones, and renames them.
 
-use super::removed::{REFERENCES, take_from};
-use super::{State, has_id, is_resource};
+use super::Store;
+use super::removed::take_from;
+use super::tree::{REFERENCES, has_id, is_resource};
 use crate::input::draft::{Element, SpannedText};
 use crate::text::hash::HashSet;
 
 /// The position of new members in a group, relative to an existing member.
 #[derive(Debug, Clone, Copy)]
-pub(in crate::input::pcs) enum GroupPosition<'w> {
+pub(in crate::input) enum GroupPosition<'w> {
     Before(&'w SpannedText),
     After(&'w SpannedText),
 }
 
-impl State {
-    /// Redirects the constraints on a resource to its new clone. Resource sets and ticket constraints keep the old id.
-    pub(in crate::input::pcs) fn redirect_constraints(&mut self, id: &str, clone: &str) {
-        self.constraints.alias(id, clone);
-        self.constraints.retain(id, |constraint| {
-            for name in REFERENCES {
-                let known = constraint.value(name).filter(|known| known.text() == id);
-                if let Some(span) = known.map(SpannedText::span)
-                    && constraint.tag() != "rsc_ticket"
-                {
-                    constraint.set(name, span, SpannedText::replaced(clone, span));
-                }
+impl Store {
+    /// Makes the constraints on a resource refer to another one. `includes` selects constraints and members of sets by
+    /// their tag.
+    pub(in crate::input) fn redirect_constraints(
+        &mut self,
+        old: &str,
+        new: &str,
+        includes: fn(&str) -> bool,
+    ) {
+        let redirect = |element: &mut Element, name| {
+            let known = element
+                .value(name)
+                .filter(|it| it.text() == old && includes(element.tag()));
+            if let Some(span) = known.map(SpannedText::span) {
+                element.set(name, span, SpannedText::replaced(new, span));
             }
+        };
+        self.constraints.alias(old, new);
+        self.constraints.retain(old, |constraint| {
+            REFERENCES
+                .into_iter()
+                .for_each(|name| redirect(constraint, name));
+            let members = constraint.elements_mut().flat_map(Element::elements_mut);
+            members
+                .filter(|it| it.tag() == "resource_ref")
+                .for_each(|it| redirect(it, "id"));
             true
         });
     }
 
+    /// Gives an object another id, also in the constraints on it. Returns `None` if it does not exist.
+    pub(in crate::input) fn rename(&mut self, old: &str, new: &SpannedText) -> Option<()> {
+        let slot = self.resources.slot_of(old);
+        self.object(old)?.set("id", new.span(), new.clone());
+        if let Some(slot) = slot {
+            self.resources.index_id(new.text(), slot);
+        }
+        self.redirect_constraints(old, new.text(), |_| true);
+        Some(())
+    }
+
     /// Removes and returns resources so that they can join `group`. Returns nothing if pcs would refuse to move any of
     /// them.
-    pub(in crate::input::pcs) fn take_members(
+    pub(in crate::input) fn take_members(
         &mut self,
         group: &str,
         ids: &[SpannedText],
@@ -58,7 +83,7 @@ impl State {
     }
 
     /// Removes and returns a resource so that it can be cloned. Returns `None` if it is already in a clone or bundle.
-    pub(in crate::input::pcs) fn take_for_clone(&mut self, id: &str) -> Option<Element> {
+    pub(in crate::input) fn take_for_clone(&mut self, id: &str) -> Option<Element> {
         self.take_top_level(id).or_else(|| {
             let slot = self.resources.slot_of(id)?;
             let group = self
@@ -72,7 +97,7 @@ impl State {
     }
 
     /// Inserts resources into a group, and creates the group if needed.
-    pub(in crate::input::pcs) fn add_to_group(
+    pub(in crate::input) fn add_to_group(
         &mut self,
         verb: &SpannedText,
         group: &SpannedText,

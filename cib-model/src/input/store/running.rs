@@ -1,31 +1,33 @@
 //! Applies `pcs resource enable`, `disable`, `manage` and `unmanage`, which can also affect parents and members.
 
-use super::{State, has_id, is_resource, update_nvset};
+use super::Store;
+use super::nvsets::{implied, update_nvset};
+use super::tree::{has_id, is_resource};
 use crate::input::draft::{Element, SpannedText};
 
-impl State {
-    pub(in crate::input::pcs) fn disable(&mut self, verb: &SpannedText, id: &str) {
+impl Store {
+    pub(in crate::input) fn disable(&mut self, verb: &SpannedText, id: &str) {
         if let Some(resource) = self.resource(id) {
             set_meta(resource, verb, "target-role", "Stopped");
         }
     }
 
     /// Clears `target-role` on a resource, and on the clone or bundle that is linked to it.
-    pub(in crate::input::pcs) fn enable(&mut self, id: &str) {
+    pub(in crate::input) fn enable(&mut self, id: &str) {
         if let Some(resource) = self.resources.top_level_mut(id) {
             unset_along_path(resource, "target-role", id, false);
         }
     }
 
     /// Sets `is-managed=false`. For a group or clone, it is set on the members instead.
-    pub(in crate::input::pcs) fn unmanage(&mut self, verb: &SpannedText, id: &str) {
+    pub(in crate::input) fn unmanage(&mut self, verb: &SpannedText, id: &str) {
         if let Some(resource) = self.resource(id) {
             unmanage(resource, verb);
         }
     }
 
     /// Clears `is-managed` on a resource, its ancestors and its descendants.
-    pub(in crate::input::pcs) fn manage(&mut self, id: &str) {
+    pub(in crate::input) fn manage(&mut self, id: &str) {
         if let Some(resource) = self.resources.top_level_mut(id) {
             unset_along_path(resource, "is-managed", id, true);
         }
@@ -33,8 +35,12 @@ impl State {
 }
 
 fn set_meta(resource: &mut Element, verb: &SpannedText, name: &str, value: &str) {
-    let pair = [name, value].map(|text| SpannedText::replaced(text, verb.span()));
-    update_nvset(resource, "meta_attributes", verb.span(), &[pair.into()]);
+    update_nvset(
+        resource,
+        "meta_attributes",
+        verb.span(),
+        &[implied(verb, name, value)],
+    );
 }
 
 fn unmanage(resource: &mut Element, verb: &SpannedText) {

@@ -1,15 +1,12 @@
 //! Removes resources and constraints, together with all references to them.
 
-use super::{State, has_id, is_resource};
-use crate::input::draft::{Element, SpannedText};
-use crate::input::pcs::config::levels;
+use super::Store;
+use super::tree::{REFERENCES, has_id, is_resource};
+use crate::input::draft::{Element, SpannedText, values};
 
-/// The constraint attributes that refer to a resource.
-pub(super) const REFERENCES: [&str; 4] = ["rsc", "with-rsc", "first", "then"];
-
-impl State {
+impl Store {
     /// Removes a resource with its members, and its parent if that becomes empty.
-    pub(in crate::input::pcs) fn remove(&mut self, id: &str) {
+    pub(in crate::input) fn remove(&mut self, id: &str) {
         if let Some(slot) = self.resources.slot_of(id)
             && let Some(resource) = self.take_anywhere(id)
         {
@@ -19,7 +16,7 @@ impl State {
     }
 
     /// Removes the constraints that match a predicate, among those that have the id `name` or refer to that resource.
-    pub(in crate::input::pcs) fn remove_constraints(
+    pub(in crate::input) fn remove_constraints(
         &mut self,
         name: &str,
         predicate: impl Fn(&Element) -> bool,
@@ -28,9 +25,28 @@ impl State {
             .retain(name, |constraint| !predicate(constraint));
     }
 
+    /// Removes an object that is no resource. crm calls the fencing levels `fencing_topology`.
+    pub(in crate::input) fn remove_object(&mut self, id: &str) {
+        self.remove_constraints(id, |it| {
+            it.text("id") == Some(id) || super::resources_in(it).any(|name| name == id)
+        });
+        self.sections
+            .retain(|it| it.tag() != "fencing-topology" || id != "fencing_topology");
+        for section in self.sections.iter_mut().filter(|it| it.tag() != "nodes") {
+            section.extract_if(|it| has_id(it, id));
+        }
+    }
+
+    /// Removes and returns the constraint with this id.
+    pub(in crate::input) fn take_constraint(&mut self, id: &str) -> Option<Element> {
+        let taken = self.constraints.get_mut(id).cloned();
+        self.remove_constraints(id, |it| has_id(it, id));
+        taken
+    }
+
     /// Applies `resource unclone` to a clone or its child. A member of a cloned group leaves both the group and the
     /// clone.
-    pub(in crate::input::pcs) fn unclone(&mut self, id: &str) {
+    pub(in crate::input) fn unclone(&mut self, id: &str) {
         let is_clone = |it: &Element| {
             let mut inner = it.elements().filter(|inner| is_resource(inner));
             matches!(it.tag(), "clone" | "master")
@@ -59,7 +75,7 @@ impl State {
     }
 
     /// Moves `members` out of a group, or all of its members if the list is empty.
-    pub(in crate::input::pcs) fn ungroup(&mut self, group: &str, members: &[SpannedText]) {
+    pub(in crate::input) fn ungroup(&mut self, group: &str, members: &[SpannedText]) {
         let is_named = |it: &Element| members.iter().any(|member| has_id(it, member.text()));
         let is_left = |it: &Element| is_resource(it) && !members.is_empty() && !is_named(it);
         let Some(slot) = self.resources.slot_of(group) else {
@@ -80,7 +96,7 @@ impl State {
     }
 
     /// Removes and returns a resource at any depth.
-    pub(super) fn take_anywhere(&mut self, id: &str) -> Option<Element> {
+    pub(in crate::input) fn take_anywhere(&mut self, id: &str) -> Option<Element> {
         self.take_top_level(id)
             .or_else(|| take_from(self.resources.top_level_mut(id)?, id))
     }
@@ -95,7 +111,7 @@ impl State {
     }
 
     /// Removes a resource from all resource sets, and then the sets and constraints that become empty.
-    pub(in crate::input::pcs) fn remove_from_sets(&mut self, id: &str) {
+    pub(in crate::input) fn remove_from_sets(&mut self, id: &str) {
         self.constraints.retain(id, |constraint| {
             let has_sets = !constraint.is_empty();
             for set in constraint.elements_mut() {
@@ -118,16 +134,16 @@ impl State {
                 .any(|name| is_target(constraint.value(name)))
         });
         self.remove_from_sets(id);
-        if let Some(tags) = self.builder.existing_section("tags") {
+        if let Some(tags) = self.existing_section("tags") {
             for tag in tags.elements_mut() {
                 tag.extract_if(|member| has_id(member, id));
             }
             tags.extract_if(Element::is_empty);
         }
-        if let Some(topology) = self.builder.existing_section("fencing-topology") {
+        if let Some(topology) = self.existing_section("fencing-topology") {
             topology
                 .elements_mut()
-                .for_each(|level| levels::remove_device(level, id));
+                .for_each(|level| remove_device(level, id));
             topology.extract_if(|level| level.value("devices").is_none());
         }
     }
@@ -146,4 +162,25 @@ pub(super) fn take_from(parent: &mut Element, id: &str) -> Option<Element> {
 fn is_empty(resource: &Element) -> bool {
     let mut inner = resource.elements().filter(|inner| is_resource(inner));
     matches!(resource.tag(), "group" | "clone" | "master") && inner.all(is_empty)
+}
+
+/// Removes a device from a fencing level. Removing the last device also removes the `devices` attribute.
+fn remove_device(level: &mut Element, device: &str) {
+    let Some(all) = level.value("devices").cloned() else {
+        return;
+    };
+    let mut others = Vec::new();
+    let mut start = 0;
+    for name in all.text().split(',') {
+        let end = start + name.len();
+        if name != device {
+            others.push(all.slice(start..end));
+        }
+        start = end + 1;
+    }
+    if others.is_empty() {
+        level.unset("devices");
+    } else {
+        level.set("devices", all.span(), values::join_devices(&others));
+    }
 }
