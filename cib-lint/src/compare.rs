@@ -62,6 +62,9 @@ pub struct DiffReport {
     pub notes: Vec<String>,
     /// The parts of the input that were skipped.
     pub not_checked: Vec<NotChecked>,
+    /// Whether a script may do more than the changes and actions show.
+    #[serde(skip)]
+    has_assumptions: bool,
 }
 
 /// An object that differs.
@@ -166,9 +169,9 @@ pub struct Cause {
 pub struct NodeAction {
     /// The node.
     pub node: String,
-    /// The action: `unfence`.
+    /// The action: `fence`, `unfence` or `stop`.
     pub action: &'static str,
-    /// The changed fence device that causes it.
+    /// The changed fence device that causes an unfencing. Otherwise empty.
     pub device: String,
 }
 
@@ -190,7 +193,7 @@ pub struct Trap {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Consequence {
-    /// One of `finding`, `fencing` and `failure`.
+    /// One of `finding`, `fencing`, `fenced-node` and `failure`.
     pub kind: &'static str,
     /// The description.
     pub message: String,
@@ -203,7 +206,11 @@ pub struct Consequence {
 impl DiffReport {
     /// Returns whether there is anything to apply. The steps of a script can cause actions without a lasting change.
     fn has_effect(&self) -> bool {
-        !self.changes.is_empty() || !self.actions.is_empty() || !self.known
+        !self.changes.is_empty()
+            || !self.actions.is_empty()
+            || !self.fencing.is_empty()
+            || !self.known
+            || self.has_assumptions
     }
 
     /// Returns whether applying the change stops, moves or demotes something that runs, now or through a trap.

@@ -36,6 +36,7 @@ mod status;
 mod traps;
 
 pub use causes::Cause;
+use causes::relations::Relations;
 pub(crate) use causes::{is_in_digest, is_placement_setting};
 pub use changes::{Change, ChangeKind, PropertyChange};
 pub use effects::{Action, Effects, NotPredicted, Unfencing};
@@ -183,8 +184,15 @@ impl Diff {
         match result {
             Ok((reconfiguration, effects)) => {
                 if !options.skips_failures {
-                    diff.events =
-                        resilience::compare(&reconfiguration, &old_cluster, &diff.changes);
+                    let relations = operations
+                        .is_empty()
+                        .then(|| Relations::new([&old_cluster, &applied], &diff.changes));
+                    diff.events = resilience::compare(
+                        &reconfiguration,
+                        &old_cluster,
+                        &diff.changes,
+                        relations.as_ref(),
+                    );
                 }
                 diff.effects = Ok(effects);
             }

@@ -9,11 +9,12 @@ use cib_model::{SourceFile, Span};
 use super::CompareError;
 use super::regressions::Side;
 use super::{
-    Action, Cause, Change, ChangeKind, DiffReport, NodeAction, Property, Trap, regressions,
+    Action, Cause, Change, ChangeKind, Consequence, DiffReport, NodeAction, Property, Trap,
+    regressions,
 };
 use crate::linter::Linter;
 use crate::linter::project::{Loader, Project};
-use crate::text::phrases::{count, short_list};
+use crate::text::phrases::{count, name, short_list};
 
 impl DiffReport {
     /// Compares two configurations. Each is a CIB in any supported form, optionally with related files such as `corosync.conf`.
@@ -66,10 +67,32 @@ impl DiffReport {
             }));
         let (old, new) = (old.project, new.project);
         let builder = Builder { old, new };
+        let effects = diff.effects.as_ref().ok();
+        let fenced = effects.iter().flat_map(|it| &it.fenced);
+        worse.splice(
+            ..0,
+            fenced.clone().map(|node| Consequence {
+                kind: "fenced-node",
+                message: format!("{} is fenced", name(&builder.redact(node))),
+                rule: None,
+                severity: None,
+            }),
+        );
+        let stopped = effects
+            .iter()
+            .flat_map(|it| &it.stopped)
+            .map(|it| (it, "stop"));
+        let on_nodes = fenced
+            .map(|it| (it, "fence"))
+            .chain(stopped)
+            .map(|(node, action)| NodeAction {
+                node: builder.redact(node),
+                action,
+                device: String::new(),
+            });
         for consequence in worse.iter_mut().chain(&mut better) {
             new.secrets.hide_in_message(&mut consequence.message);
         }
-        let effects = diff.effects.as_ref().ok();
         let unfenced = effects
             .iter()
             .flat_map(|it| &it.unfenced)
@@ -111,11 +134,12 @@ impl DiffReport {
                 .flat_map(|it| &it.actions)
                 .map(|it| builder.action(it))
                 .collect(),
-            fencing: unfenced.collect(),
+            fencing: on_nodes.chain(unfenced).collect(),
             traps: traps.collect(),
             worse,
             better,
             notes: notes.iter().map(|it| builder.redact(it)).collect(),
+            has_assumptions: !diff.assumptions.is_empty(),
             not_checked: [&old.unread[..], &new.unread].concat(),
         })
     }

@@ -135,6 +135,7 @@ fn describe_effect(actions: &[&Action]) -> String {
 }
 
 /// The actions of one step, or of the whole change.
+#[derive(Default)]
 pub(super) struct ActionGroup {
     /// The line of the command, if the steps are shown.
     pub(super) step: Option<u32>,
@@ -142,7 +143,7 @@ pub(super) struct ActionGroup {
     pub(super) side_effects: Vec<ActionRow>,
 }
 
-/// Returns one group for each step that has actions. Unfencing is in the first.
+/// Returns one group for each step that has actions. Fencing and unfencing are in the first.
 pub(super) fn action_groups(report: &DiffReport) -> Vec<ActionGroup> {
     let steps = report.actions.chunk_by(|one, other| one.step == other.step);
     let mut groups: Vec<_> = steps
@@ -152,20 +153,31 @@ pub(super) fn action_groups(report: &DiffReport) -> Vec<ActionGroup> {
             side_effects: action_rows(report, actions, false),
         })
         .collect();
-    let unfenced = report.fencing.iter().map(|it| ActionRow {
-        verb: it.action,
-        is_disruptive: true,
-        subject: name(&it.node),
-        reason: format!("{} provides unfencing, and has changed", name(&it.device)),
-    });
-    match groups.first_mut() {
-        Some(first) => drop(first.side_effects.splice(..0, unfenced)),
-        None if report.fencing.is_empty() => {}
-        None => groups.push(ActionGroup {
-            step: None,
-            direct: Vec::new(),
-            side_effects: unfenced.collect(),
-        }),
+    if groups.is_empty() && !report.fencing.is_empty() {
+        groups.push(ActionGroup::default());
+    }
+    let rows = |verb| {
+        let actions = report.fencing.iter().filter(move |it| it.action == verb);
+        actions.map(move |it| ActionRow {
+            verb,
+            is_disruptive: true,
+            subject: if verb == "stop" {
+                format!("node {}", name(&it.node))
+            } else {
+                name(&it.node)
+            },
+            reason: match verb {
+                "unfence" => format!("{} provides unfencing, and has changed", name(&it.device)),
+                _ => String::new(),
+            },
+        })
+    };
+    if let Some(first) = groups.first_mut() {
+        first.direct.splice(..0, rows("fence"));
+        first.side_effects.splice(..0, rows("unfence"));
+    }
+    if let Some(last) = groups.last_mut() {
+        last.direct.extend(rows("stop"));
     }
     groups
 }
@@ -302,10 +314,20 @@ pub(super) fn summary(report: &DiffReport) -> String {
             noun,
         )
     });
-    let counts = counts.into_iter().chain([
-        (report.fencing.len(), "unfenced node"),
-        (report.traps.len(), "trap"),
-    ]);
+    let nodes = |verb, noun| {
+        (
+            report.fencing.iter().filter(|it| it.action == verb).count(),
+            noun,
+        )
+    };
+    let counts = [nodes("fence", "fenced node")]
+        .into_iter()
+        .chain(counts)
+        .chain([
+            nodes("stop", "stopped node"),
+            nodes("unfence", "unfenced node"),
+            (report.traps.len(), "trap"),
+        ]);
     let mut parts: Vec<_> = counts
         .filter(|(number, _)| *number > 0)
         .map(|(number, noun)| count(number, noun))

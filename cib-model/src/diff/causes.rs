@@ -3,7 +3,7 @@
 //! The cause of a restart or reload is exact. The scheduler adds up many scores to choose a node, so the causes of a move are the
 //! changes that can affect the placement, looked for in this order: of the resource, of related resources, of the whole cluster.
 
-mod relations;
+pub(super) mod relations;
 
 use std::collections::VecDeque;
 

@@ -19,6 +19,8 @@ pub struct Effects {
     pub unfenced: Vec<Unfencing>,
     /// The nodes that are fenced. Fencing that the old configuration already requires is left out.
     pub fenced: Vec<String>,
+    /// Those of them that a script fences itself, or by revoking a ticket.
+    pub(super) fenced_on_request: Vec<String>,
     /// The nodes that a script stops, and does not start again.
     pub stopped: Vec<String>,
     /// The agents that are assumed not to reload, because neither the status section nor the catalogue describes them.
@@ -89,6 +91,7 @@ impl Effects {
             actions: Vec::new(),
             unfenced: Vec::new(),
             fenced: Vec::new(),
+            fenced_on_request: Vec::new(),
             stopped: Vec::new(),
             unknown_agents: Vec::new(),
             disruptions_at_once: None,
@@ -148,6 +151,11 @@ impl Effects {
             unfenced: unfenced.collect(),
             fenced: reconfiguration
                 .fenced
+                .iter()
+                .map(|it| (*it).to_owned())
+                .collect(),
+            fenced_on_request: reconfiguration
+                .fenced_on_request
                 .iter()
                 .map(|it| (*it).to_owned())
                 .collect(),

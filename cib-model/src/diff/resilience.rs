@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::causes::relations::Relations;
 use super::{Change, ChangeKind};
 use crate::cluster::Cluster;
 use crate::drill::reconfigure::Reconfiguration;
@@ -76,10 +77,12 @@ struct Expected<'v> {
     pairs: Vec<(&'v str, &'v str, bool)>,
 }
 
+/// Without `relations`, the failures of all resources are simulated.
 pub(super) fn compare<'v>(
     reconfiguration: &Reconfiguration<'v, '_>,
     old: &'v Cluster<'_>,
     changes: &'v [Change],
+    relations: Option<&Relations<'v>>,
 ) -> Vec<EventChange> {
     let renamed = changes.iter().filter(|it| it.kind == ChangeKind::Renamed);
     let before = Side {
@@ -93,7 +96,21 @@ pub(super) fn compare<'v>(
         renames: HashMap::default(),
     };
     let expected = Expected::new(old, &before, &after);
-    let new_events = after.events();
+    // The failure of a resource can end differently only if the resource has moved, or is connected to a change.
+    let [was, is] = [&before, &after].map(|side| side.locations(&side.drill.initial_placement()));
+    let moved = was
+        .keys()
+        .chain(is.keys())
+        .filter(|id| was.get(*id) != is.get(*id));
+    let relations = relations.filter(|_| !reconfiguration.couples_resources());
+    let reach = relations.and_then(|it| it.reach(changes, moved.copied()));
+    let mut new_events = after.events();
+    new_events.retain(|scenario, _| match (scenario, &reach) {
+        (Scenario::ResourceFails { resource, .. }, Some(reach)) => {
+            reach.contains(resource.as_str())
+        }
+        _ => true,
+    });
     let mut found = Vec::new();
     for (scenario, old_event) in before.events() {
         let Some(new_event) = new_events.get(&scenario) else {

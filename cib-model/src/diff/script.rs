@@ -107,6 +107,7 @@ pub(super) fn play<'v>(
             }));
         all.unfenced.extend(effects.unfenced);
         all.fenced.extend(effects.fenced);
+        all.fenced_on_request.extend(effects.fenced_on_request);
         (all.is_from_status, all.unknown_agents) = (effects.is_from_status, effects.unknown_agents);
         previous = cluster;
     }

@@ -86,14 +86,28 @@ pub(super) fn find(
                 }),
         );
     }
-    let fenced = effects.iter().flat_map(|it| &it.fenced);
-    traps.extend(fenced.filter_map(|node| of_fenced_node(node, changes)));
+    let fenced = effects.iter().flat_map(|it| {
+        it.fenced
+            .iter()
+            .filter(|node| !it.fenced_on_request.contains(node))
+    });
+    traps.extend(fenced.filter_map(|node| of_fenced_node(node, new, changes)));
     traps
 }
 
 /// Returns the trap for a node that is fenced. It belongs to the change of that node, else to the first that can cause it.
-fn of_fenced_node(node: &str, changes: &[Change]) -> Option<Trap> {
+fn of_fenced_node(node: &str, new: &Cluster<'_>, changes: &[Change]) -> Option<Trap> {
     let find = |is_cause: &dyn Fn(&Change) -> bool| changes.iter().position(is_cause);
+    if primitive(new, node).is_some() && new.node_statuses().iter().all(|it| it.name != node) {
+        return Some(Trap {
+            kind: TrapKind::NodeFenced,
+            change: find(&|it| it.id == node).or_else(|| find(&|_| true))?,
+            message: format!(
+                "Pacemaker fences `{node}`: it has never seen this remote node, and the connection cannot start"
+            ),
+            help: "let the connection start once before you stop it".to_owned(),
+        });
+    }
     let change = find(&|it| it.object == ObjectKind::Node && it.id == node)
         .or_else(|| {
             find(&|it| {

@@ -18,7 +18,7 @@ use steps::Steps;
 pub(crate) use steps::{PlannedAction, Trigger};
 
 use super::events::explain_unsettled;
-use super::model::Model;
+use super::model::{Model, ModelNode};
 use super::outcome::NotKnown;
 use super::scheduler::trace::selection::TracedResources;
 use super::state::{ClusterState, Condition, FencingCause, history};
@@ -41,6 +41,8 @@ pub(crate) struct Reconfiguration<'v, 'c> {
     pub(crate) unfenced: Vec<(&'v str, &'v str)>,
     /// The nodes that the latest change fences.
     pub(crate) fenced: Vec<&'v str>,
+    /// Those of them that the operation fences.
+    pub(crate) fenced_on_request: Vec<&'v str>,
     /// The agents that are assumed not to reload, because neither the status section nor the catalogue describes them.
     pub(crate) unknown_agents: BTreeSet<String>,
     /// Whether the old state comes from the status section instead of a cold start.
@@ -50,7 +52,7 @@ pub(crate) struct Reconfiguration<'v, 'c> {
     deferred: HashMap<(&'v str, &'v str), &'v Cluster<'c>>,
     /// The pairs of resource and node whose recorded failures no longer count.
     cleared: BTreeSet<(&'v str, &'v str)>,
-    /// The nodes that an earlier configuration has fenced because of the status section.
+    /// The nodes that an earlier configuration has fenced because of the status section, or has connected to.
     already_fenced: BTreeSet<&'v str>,
 }
 
@@ -69,10 +71,16 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         }
         let recorded = history::from_status(model, old)?;
         let fenced = recorded.iter().flat_map(|it| it.to_fence.keys());
+        let mut remotes = nodes::unseen_remotes(model, old, state);
+        remotes.retain(|(_, is_connected)| !is_connected || recorded.is_none());
+        let known = fenced
+            .map(|it| model.nodes[*it].name)
+            .chain(remotes.into_iter().map(|it| it.0));
         Ok(Self {
-            already_fenced: fenced.map(|it| model.nodes[*it].name).collect(),
+            already_fenced: known.collect(),
             is_from_status: recorded.is_some(),
             fenced: Vec::new(),
+            fenced_on_request: Vec::new(),
             before,
             after: None,
             actions: Vec::new(),
@@ -101,6 +109,7 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         let model = after.model.as_ref().map_err(Clone::clone)?;
         let mut steps = Steps::default();
         let mut state = transfer::carry_over((old_model, old_state), model, new, &mut steps);
+        nodes::end_transient_standby([previous.cluster, new], model, &mut state);
         let mut definitions = Definitions::new(previous.cluster, new);
         if self.is_from_status {
             history::read_lasting_failures(model, new, &mut state)?;
@@ -117,12 +126,12 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
             }
             Some(Operation::Stop(_) | Operation::SetAttribute) | None => {}
         }
-        let requested: Vec<_> = state
+        self.fenced_on_request = state
             .to_fence
             .keys()
             .map(|it| model.nodes[*it].name)
             .collect();
-        self.already_fenced.extend(&requested);
+        self.already_fenced.extend(&self.fenced_on_request);
         // A node that leaves the cluster loses its fail counts.
         for (unit, node) in state
             .failed
@@ -148,7 +157,8 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         }
         self.mark_redefined(model, &mut state, &mut definitions)?;
         self.unfenced.clear();
-        self.fenced = [requested, self.fence_by_status(model, new, &mut state)].concat();
+        self.fenced = self.fence_by_status(model, new, &mut state);
+        self.fenced.extend(&self.fenced_on_request);
         // With fencing enabled and no fence device, Pacemaker only stops orphans.
         if !model.starts_disabled {
             self.unfenced = unfencing::apply(model, &mut state, &mut definitions, &mut steps)?;
@@ -163,6 +173,11 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
             state = settled
                 .map_err(|error| explain_unsettled(model, error))?
                 .state;
+        }
+        for (name, is_connected) in nodes::unseen_remotes(model, new, &state) {
+            let is_first = self.already_fenced.insert(name);
+            self.fenced
+                .extend((is_first && !is_connected).then_some(name));
         }
         if let Some(Operation::Stop(names)) = operation {
             nodes::stop(names, new, model, &mut state)?;
@@ -295,6 +310,18 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
             .instances_of(id)
             .iter()
             .any(|it| state.running[*it].is_some())
+    }
+
+    /// Returns whether resources can affect each other without a constraint between them.
+    pub(crate) fn couples_resources(&self) -> bool {
+        let models = [&self.before, self.latest()].map(|it| it.model.as_ref());
+        models.into_iter().flatten().any(|model| {
+            let has_setters =
+                !model.dynamic_locations.is_empty() || !model.dynamic_promotions.is_empty();
+            let is_special =
+                |node: &ModelNode<'_>| node.connection.is_some() || !node.capacity.is_empty();
+            has_setters || !model.health.is_empty() || model.nodes.iter().any(is_special)
+        })
     }
 
     /// Returns whether the scheduler moves a resource to another node.

@@ -47,7 +47,9 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
         DiffFormat::Json => compare::json(&report, out),
     })?;
     let fails = args.fail_on.iter().any(|result| match result {
-        DiffResult::Change => !report.changes.is_empty() || !report.actions.is_empty(),
+        DiffResult::Change => {
+            !(report.changes.is_empty() && report.actions.is_empty() && report.fencing.is_empty())
+        }
         DiffResult::Disruption => report.is_disruptive(),
         DiffResult::Regression => report.is_regression(),
         DiffResult::Unknown => !report.known,

@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use crate::cib::Attr;
 use crate::cluster::{Cluster, ClusterResource, OrderKind};
 use crate::diff::{Change, ObjectKind};
-use crate::text::hash::HashMap;
+use crate::text::hash::{HashMap, HashSet};
 use crate::value::Score;
 
-pub(super) struct Relations<'c> {
+pub(in crate::diff) struct Relations<'c> {
     /// The indexes of the changes of each primitive, of its group or clone, and of the constraints on these.
     changes: BTreeMap<&'c str, Vec<usize>>,
     /// For each primitive, the primitives that it can move or stop, each with the reason.
@@ -16,7 +16,7 @@ pub(super) struct Relations<'c> {
 }
 
 impl<'c> Relations<'c> {
-    pub(super) fn new(clusters: [&'c Cluster<'c>; 2], changes: &[Change]) -> Self {
+    pub(in crate::diff) fn new(clusters: [&'c Cluster<'c>; 2], changes: &[Change]) -> Self {
         let mut relations = Self {
             changes: BTreeMap::new(),
             neighbors: HashMap::default(),
@@ -109,6 +109,33 @@ impl<'c> Relations<'c> {
 
     pub(super) fn changed_resources(&self) -> impl Iterator<Item = &'c str> {
         self.changes.keys().copied()
+    }
+
+    /// Returns the changed primitives, these others, and all that are connected to them. Returns `None` if a change
+    /// concerns no particular primitive.
+    pub(in crate::diff) fn reach(
+        &self,
+        changes: &[Change],
+        others: impl Iterator<Item = &'c str>,
+    ) -> Option<HashSet<&'c str>> {
+        let located: HashSet<_> = self.changes.values().flatten().collect();
+        if located.len() < changes.len() {
+            return None;
+        }
+        let mut both_ways: HashMap<_, Vec<_>> = HashMap::default();
+        for (from, neighbors) in &self.neighbors {
+            for (to, _) in neighbors {
+                both_ways.entry(*from).or_default().push(*to);
+                both_ways.entry(*to).or_default().push(*from);
+            }
+        }
+        let mut open: Vec<_> = self.changed_resources().chain(others).collect();
+        let mut reached = HashSet::default();
+        while let Some(next) = open.pop() {
+            reached.insert(next);
+            open.extend(both_ways.remove(next).into_iter().flatten());
+        }
+        Some(reached)
     }
 
     pub(super) fn neighbors(&self, primitive: &str) -> &[(&'c str, String)] {

@@ -1,4 +1,4 @@
-//! Starts, stops and fences nodes on request.
+//! Changes the state of nodes while a configuration is replaced.
 
 use crate::cluster::{Cluster, UncleanReason};
 use crate::drill::events::failing_node;
@@ -68,6 +68,49 @@ pub(super) fn fence<'v>(
     state.fence(model, node, FencingCause::Unclean(UncleanReason::Gone));
     state.fence_broken_guests(model);
     check_quorum(model, state)
+}
+
+/// Ends the standby of the nodes whose transient attribute a script has replaced or deleted.
+pub(super) fn end_transient_standby(
+    [old, new]: [&Cluster<'_>; 2],
+    model: &Model<'_>,
+    state: &mut ClusterState,
+) {
+    let in_standby = |cluster: &Cluster<'_>| {
+        let statuses = cluster.node_statuses().into_iter();
+        let statuses = statuses.filter(|it| cluster.transient_attribute(it, "standby").is_some());
+        statuses
+            .filter_map(|it| model.node_index(it.name))
+            .collect::<Vec<_>>()
+    };
+    let remaining = in_standby(new);
+    for node in in_standby(old) {
+        if state.is_online(node) && !remaining.contains(&node) {
+            state.nodes[node] = model.nodes[node].online_state();
+        }
+    }
+}
+
+/// Returns the remote nodes that the status section does not know, each with whether its connection runs. Pacemaker
+/// fences the others.
+pub(super) fn unseen_remotes<'v>(
+    model: &Model<'v>,
+    cluster: &Cluster<'_>,
+    state: &ClusterState,
+) -> Vec<(&'v str, bool)> {
+    if !model.fencing_enabled || model.starts_disabled || !cluster.fences_unseen() {
+        return Vec::new();
+    }
+    let statuses = cluster.node_statuses();
+    let unseen = model
+        .nodes
+        .iter()
+        .filter(|node| node.container.is_none() && statuses.iter().all(|it| it.name != node.name));
+    let connections = unseen.filter_map(|it| Some((it.name, it.connection?)));
+    let managed = connections.filter(|(_, unit)| state.is_managed(model, *unit));
+    managed
+        .map(|(name, unit)| (name, state.running[unit].is_some()))
+        .collect()
 }
 
 fn members(model: &Model<'_>) -> impl Iterator<Item = usize> {

@@ -152,11 +152,11 @@ fn reports_commands_that_cannot_be_applied() {
         ("pcs resource debug-stop a", "running cluster"),
         ("pcs resource cleanup nosuch", "no resource"),
         ("pcs resource cleanup a operation=start", "not supported"),
-        ("crm resource failcount a delete n1", "running cluster"),
-        ("crm_resource --cleanup --node n1", "plain call"),
+        ("crm resource failcount a set n1 5", "running cluster"),
+        ("crm_resource --cleanup --node n1 -n monitor", "plain call"),
         (
-            "crm_attribute -N n1 -n standby -v on -l reboot",
-            "plain call",
+            "crm_attribute -N n1 -n terminate -v on -l reboot",
+            "running cluster",
         ),
         ("pcs resource frobnicate a", "unknown"),
         ("pcs node standby", "no node"),
@@ -181,7 +181,11 @@ fn reports_commands_that_cannot_be_applied() {
         ("crm configure load update f", "not supported"),
         ("crm configure modgroup g remove g1", "empty"),
         ("crm resource stop g", "crm asks"),
-        ("crm resource move a PT1H", "no node"),
+        ("crm resource move a PT1H", "requires a node"),
+        ("crm resource move a n9", "no node `n9`"),
+        ("crm_attribute -t nodes -n standby -v on", "plain call"),
+        ("pcs cluster stop", "names no node"),
+        ("pcs resource ban a n1 --promoted", "no promoted role"),
     ] {
         let applied = applied(script).expect(script);
         let [error] = applied.unread() else {
