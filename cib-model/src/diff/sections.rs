@@ -2,8 +2,9 @@
 
 use super::{Change, ChangeKind, ObjectKind};
 use crate::cib::gap::Gap;
-use crate::cib::{Node, Parsed};
+use crate::cib::{Attr, Node, Parsed};
 use crate::cluster::Cluster;
+use crate::text::hash::HashMap;
 
 /// The error for a configuration that lacks a part of what the other one has.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -71,8 +72,15 @@ pub(super) fn apply<'a>(old: &Parsed<'a>, new: &Parsed<'a>) -> Parsed<'a> {
     cib.dc_uuid.clone_from(&old.cib.dc_uuid);
     let configuration = cib.configuration.get_or_insert_default();
     let nodes = &mut configuration.nodes.get_or_insert_default().nodes;
+    let mut positions = HashMap::default();
+    for (at, node) in new.cib.nodes().enumerate() {
+        let name = node.uname.as_ref().map(Attr::as_str);
+        positions.entry(name).or_insert(at);
+    }
     for old_node in old.cib.nodes() {
-        match nodes.iter_mut().find(|node| node.uname == old_node.uname) {
+        let name = old_node.uname.as_ref().map(Attr::as_str);
+        let position = *positions.entry(name).or_insert(nodes.len());
+        match nodes.get_mut(position) {
             // The status section refers to the id, which crm and pcs output can omit.
             Some(node) => node.id.clone_from(&old_node.id),
             None if new.has_gap(Gap::Nodes) || new.cib.nodes().next().is_none() => {
@@ -123,7 +131,7 @@ fn keep_resource_order(old: &Parsed<'_>, cib: &mut crate::cib::Cib<'_>) {
         .cib
         .resources()
         .filter_map(|resource| Some(resource.id()?.as_str()));
-    let positions: crate::text::hash::HashMap<&str, usize> = ids.zip(0..).collect();
+    let positions: HashMap<&str, usize> = ids.zip(0..).collect();
     let Some(resources) = cib
         .configuration
         .as_mut()

@@ -40,6 +40,8 @@ const MAX_SCORES: usize = 40_000_000;
 pub(super) struct Model<'v> {
     /// The cluster nodes, remote nodes and guest nodes, in document order.
     pub(super) nodes: Vec<ModelNode<'v>>,
+    /// The index of each node, keyed by its name in lower case.
+    node_indexes: BTreeMap<String, usize>,
     /// All resources, including each clone instance.
     pub(super) units: Vec<Unit<'v>>,
     /// The primitives contained in each unit, indexed like `units`.
@@ -271,6 +273,7 @@ impl<'v> Model<'v> {
         unknown::check_supported(cluster)?;
         let mut model = Self {
             nodes: Vec::new(),
+            node_indexes: BTreeMap::new(),
             units: Vec::new(),
             leaves: Vec::new(),
             primitives: BTreeMap::new(),
@@ -329,8 +332,7 @@ impl<'v> Model<'v> {
 
     /// Returns the index of the node with this name, ignoring case.
     pub(super) fn node_index(&self, name: &str) -> Option<usize> {
-        let mut nodes = self.nodes.iter();
-        nodes.position(|node| node.name.eq_ignore_ascii_case(name))
+        self.node_indexes.get(&name.to_ascii_lowercase()).copied()
     }
 
     /// Returns all instances of the primitive with this id.

@@ -29,6 +29,8 @@ pub(super) fn add_nodes<'v>(model: &mut Model<'v>, cluster: &'v Cluster<'_>) {
         let position = statuses.iter().position(|it| node.is_named(it.name));
         let status = position.map(|it| &statuses[it]);
         let maintenance = status.and_then(|it| cluster.transient_attribute(it, "maintenance"));
+        let index = model.node_indexes.entry(node.name.to_ascii_lowercase());
+        index.or_insert(model.nodes.len());
         model.nodes.push(ModelNode {
             name: &node.name,
             rank: ranks.get(&*node.name).copied().unwrap_or_default(),
