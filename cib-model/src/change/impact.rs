@@ -3,6 +3,7 @@
 use super::{Change, ChangeTarget, Commands};
 use crate::cluster::Cluster;
 use crate::diff::{self, ObjectKind, PropertyKind, is_in_digest, is_placement_setting};
+use crate::facts;
 use crate::value::{Role, Scalar as _};
 
 /// The effect that a kind of change usually has on a running cluster, the worst first.
@@ -94,6 +95,6 @@ fn of_setting(cluster: &Cluster<'_>, id: &str, name: &str, value: Option<&str>) 
     {
         Some(Impact::Stop(id.to_owned()))
     } else {
-        is_placement_setting(name).then_some(Impact::Placement)
+        (is_placement_setting(name) || facts::was_isolation(name)).then_some(Impact::Placement)
     }
 }

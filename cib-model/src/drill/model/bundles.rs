@@ -9,7 +9,7 @@ use crate::cib::Bundle;
 use crate::cluster::{Cluster, ClusterResource, Replica};
 use crate::drill::NotKnown;
 use crate::drill::scheduler::scores::Scores;
-use crate::value::{Boolean, Integer, Score};
+use crate::value::{Integer, Score};
 
 /// The units of a bundle.
 #[derive(Debug)]
@@ -79,7 +79,7 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
         let max_per_node = count(per_host).filter(|_| !shares_port).unwrap_or(1);
         let interleave = self
             .meta(Some(resource))
-            .read::<Boolean>("interleave")?
+            .flag("interleave")?
             .unwrap_or(false);
 
         let primitive = cluster.members_of(resource).next();

@@ -6,7 +6,7 @@ use crate::cluster::effective::EffectiveValues;
 use crate::cluster::rules::evaluate::{Environment, Subject};
 use crate::cluster::{BOOTSTRAP_OPTIONS, Cluster, ClusterResource};
 use crate::drill::{Clock, NotKnown};
-use crate::value::Scalar;
+use crate::value::{Boolean, Scalar};
 
 /// The meta-attributes of a resource or, without one, the resource defaults.
 pub(super) struct Meta<'v, 'c> {
@@ -28,6 +28,13 @@ impl<'v, 'c> Meta<'v, 'c> {
 
     pub(super) fn read<T: Scalar>(&self, name: &str) -> Result<Option<T::Value>, NotKnown<'v>> {
         Ok(self.text(name)?.and_then(|text| T::read(text).ok()))
+    }
+
+    /// Returns a boolean meta-attribute. Pacemaker reads an invalid value as false, and `default` as unset.
+    pub(super) fn flag(&self, name: &str) -> Result<Option<bool>, NotKnown<'v>> {
+        let text = self.text(name)?;
+        let text = text.filter(|it| !it.eq_ignore_ascii_case("default"));
+        Ok(text.map(|it| Boolean::read(it) == Ok(true)))
     }
 
     /// Returns the value of a cluster option.

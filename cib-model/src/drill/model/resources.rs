@@ -126,9 +126,7 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
             Some(Ok(Role::Unpromoted)) => TargetRole::Unpromoted,
             _ => TargetRole::Promoted,
         };
-        let is_maintained = meta
-            .read::<Boolean>("maintenance")?
-            .unwrap_or(self.is_maintained);
+        let is_maintained = meta.flag("maintenance")?.unwrap_or(self.is_maintained);
         let is_cloned = position.in_clone || resource.is_some_and(ClusterResource::is_clone);
         let resolved = resource.and_then(|it| self.cluster.resolved(it));
         let is_connection =
@@ -155,12 +153,10 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
             stickiness: stickiness.unwrap_or(Score::new(i64::from(is_cloned))),
             bans_on_failure: recovery.threshold.is_some(),
             bans_on_first_failure: recovery.threshold == Some(Score::new(1)),
-            is_managed: !is_maintained && meta.read::<Boolean>("is-managed")?.unwrap_or(true),
-            allow_migrate: meta
-                .read::<Boolean>("allow-migrate")?
-                .unwrap_or(is_connection),
+            is_managed: !is_maintained && meta.flag("is-managed")?.unwrap_or(true),
+            allow_migrate: meta.flag("allow-migrate")?.unwrap_or(is_connection),
             target_role,
-            is_critical: meta.read::<Boolean>("critical")?.unwrap_or(true),
+            is_critical: meta.flag("critical")?.unwrap_or(true),
             base: Scores::uniform(self.model.nodes.len(), self.base),
             exclusive: None,
             promotion: Vec::new(),
@@ -301,7 +297,7 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
             max_per_node,
             interleave: self
                 .meta(Some(resource))
-                .read::<Boolean>("interleave")?
+                .flag("interleave")?
                 .unwrap_or(false),
             promoted,
         })

@@ -4,6 +4,7 @@ use super::Model;
 use crate::cib::{Rule, Setting};
 use crate::cluster::Cluster;
 use crate::drill::NotKnown;
+use crate::facts;
 
 /// Appends the id of a rule to the reason of a [`NotKnown`].
 pub(super) fn with_rule_id<'v>(why: NotKnown<'v>, rule: &Rule<'_>) -> NotKnown<'v> {
@@ -32,7 +33,7 @@ pub(super) fn unconditional_value(
     Ok(Some(setting.value.as_str()))
 }
 
-/// Fails if the configuration is incomplete.
+/// Fails if the configuration is incomplete, or uses the container isolation of Pacemaker 1.1.
 pub(super) fn check_supported<'v>(cluster: &'v Cluster<'_>) -> Result<(), NotKnown<'v>> {
     if cluster.nodes().is_none() || cluster.members().is_none_or(|it| it.is_empty()) {
         return Err(NotKnown::new("the configuration lists no nodes"));
@@ -40,7 +41,18 @@ pub(super) fn check_supported<'v>(cluster: &'v Cluster<'_>) -> Result<(), NotKno
     if !cluster.knows_resources() || !cluster.knows_constraints() || !cluster.knows_options() {
         return Err(NotKnown::new("the configuration is not complete"));
     }
-    Ok(())
+    // Later releases can stop such a resource when they convert the schema.
+    let resources = cluster.resources().iter();
+    let pairs = resources
+        .flat_map(|it| it.meta_attributes())
+        .flat_map(|it| &it.pairs);
+    let mut names = pairs.filter_map(|it| it.name.as_ref());
+    names
+        .find(|it| facts::was_isolation(it.as_str()))
+        .map_or(Ok(()), |name| {
+            let reason = format!("the drill does not cover `{}`", name.as_str());
+            Err(NotKnown::new(reason).at(name.span()))
+        })
 }
 
 /// Fails if a constraint names a resource that Pacemaker creates for a guest node or bundle.

@@ -20,12 +20,4 @@ pub(super) const ALL: &[Known] = &[
             "clone-without-notify: clone-anon-probe-2",
         ],
     },
-    Known {
-        reason: "the drill assumes that the resource already runs, so its start is not announced",
-        release: "2.1.",
-        cases: &[
-            "isolation-removed: The upgrade stops the resource (effect)",
-            "meta-attribute-value-invalid: An invalid boolean (effect)",
-        ],
-    },
 ];
