@@ -111,6 +111,8 @@ pub struct Linter {
     /// Whether only the location, severity and message of each finding are needed.
     is_brief: bool,
     previews: Previews,
+    /// The findings that get no preview, because they are accepted or known.
+    hidden: HashSet<FindingId>,
 }
 
 impl Linter {
@@ -118,9 +120,7 @@ impl Linter {
     pub fn new(config: Config) -> Self {
         Self {
             config,
-            processors: Processors::default(),
-            is_brief: false,
-            previews: Previews::All,
+            ..Self::default()
         }
     }
 
@@ -142,6 +142,11 @@ impl Linter {
     pub(crate) fn with_previews(mut self, previews: Previews) -> Self {
         self.previews = previews;
         self
+    }
+
+    /// Returns a linter with the same settings, for findings whose help is not shown.
+    pub(crate) fn without_previews(&self) -> Self {
+        Self::new(self.config.clone()).with_previews(Previews::None)
     }
 
     pub(crate) fn is_brief(&self) -> bool {

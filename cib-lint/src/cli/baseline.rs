@@ -166,7 +166,7 @@ fn from_configuration(
     let (cibs, related): (Vec<&SourceFile>, Vec<_>) =
         current.iter().partition(|it| FileKind::is_read_as_cib(it));
     let is_one_cluster = cibs.len() == 1 && inputs.clusters.len() == 1;
-    let mut all = Review::default();
+    let (mut all, linter) = (Review::default(), scope.linter.without_previews());
     for cluster in inputs.clusters {
         let mut sources: Vec<_> = cluster.into_iter().map(|read| read.source).collect();
         let own = sources.len();
@@ -175,7 +175,7 @@ fn from_configuration(
         if is_one_cluster && own == 1 {
             sources.extend(related.iter().map(|it| it.with_text(it.text())));
         }
-        let mut review = scope.linter.review(&sources);
+        let mut review = linter.review(&sources);
         review.report.files.truncate(own);
         review.origins.truncate(own);
         all.append(review);

@@ -161,8 +161,8 @@ fn findings(cib: &SourceFile, related: &[&SourceFile], linter: &Linter) -> Vec<R
     let sources = [&cib].into_iter().chain(related);
     let sources: Vec<_> = sources.map(|it| it.with_text(it.text())).collect();
     let findings = linter
-        .review(&sources)
-        .report
+        .without_previews()
+        .lint_cluster(&sources)
         .files
         .into_iter()
         .flat_map(|file| file.findings);

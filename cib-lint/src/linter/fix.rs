@@ -103,7 +103,7 @@ impl Linter {
     /// ```
     pub fn fix(&self, source: &SourceFile, least: Safety) -> Fixed {
         // Without previews, each fix has the safety that its rule claims. The verifier checks that claim.
-        let plain = Self::new(self.config().clone()).with_previews(Previews::None);
+        let plain = self.without_previews();
         let strict = self.with_all_rules().with_previews(Previews::None);
         let mut fixed = Fixed {
             source: source.with_text(source.text()),

@@ -3,6 +3,8 @@
 //! A preview applies the suggestion to a copy of the document. The engine of `cib-lint diff` predicts the actions, and the
 //! rules check the copy. A harmful command is withheld, and a safe fix that acts on a service becomes unsafe.
 
+mod repeat;
+
 use std::cmp::Reverse;
 
 use cib_model::change::{Change, Commands};
@@ -46,6 +48,8 @@ pub(super) struct Previewer<'p, 'c> {
     related: &'p RelatedFiles<'p>,
     commands: Commands<'p, 'c>,
     previews_left: usize,
+    /// Whether a preview was left out because of the budget.
+    is_exhausted: bool,
 }
 
 impl<'p, 'c> Previewer<'p, 'c> {
@@ -71,6 +75,7 @@ impl<'p, 'c> Previewer<'p, 'c> {
             related,
             commands: Commands::new(cluster, language),
             previews_left: MAX_PREVIEWS.min(MAX_PREVIEW_BYTES / size.max(1)),
+            is_exhausted: false,
         }
     }
 
@@ -89,23 +94,26 @@ impl<'p, 'c> Previewer<'p, 'c> {
             .collect();
         // The rules take turns, the worst finding first, so that one rule cannot use up the budget.
         all.sort_by_cached_key(|(at, it)| (*at, Reverse(shown_severity(it))));
+        let mut previewed = Vec::new();
         for (_, found) in all {
-            let (rule, finding) = &*found;
-            let is_consequence = |links: &&mut Links| {
-                links
-                    .causes
-                    .contains_key(&FindingId::new(rule, &finding.subject, &finding.message))
-            };
+            let id = FindingId::new(found.0, &found.1.subject, &found.1.message);
+            if linter.hidden.contains(&id) {
+                continue;
+            }
+            let is_consequence = links.as_ref().is_some_and(|it| it.causes.contains_key(&id));
             let is_shown = linter.previews == Previews::All
-                || shown_severity(found) > Severity::Info
-                    && !links.as_ref().is_some_and(is_consequence);
-            let own_severity = severity(found);
+                || shown_severity(found) > Severity::Info && !is_consequence;
+            let (own_severity, left) = (severity(found), self.previews_left);
             let finding = &mut found.1;
             if let Some(effect) = self.add(finding, own_severity, is_shown)
                 && let (Some(links), Some(help)) = (&mut links, &finding.help)
             {
                 links.effects.insert(help.clone(), effect);
             }
+            previewed.extend((self.previews_left < left).then_some(id));
+        }
+        if let Some(links) = links.filter(|_| self.is_exhausted) {
+            links.exhausted_by = previewed;
         }
     }
 
@@ -128,7 +136,10 @@ impl<'p, 'c> Previewer<'p, 'c> {
             _ if is_runnable && is_shown => Some(self.preview(&changes, None, Some(severity))),
             // The summary counts the safe fixes, even of findings that are not shown.
             Some(fix) => Some(self.preview(&changes, Some(&fix.edits), None)),
-            None => is_runnable.then(|| self.implied(&changes, "the finding is abbreviated")),
+            None => is_runnable.then(|| {
+                self.implied(&changes)
+                    .because("the finding is not shown in full")
+            }),
         };
         if let Some(fix) = finding.fix.as_mut().filter(|it| it.safety == Safety::Safe) {
             match &mut effect {
@@ -158,19 +169,19 @@ impl<'p, 'c> Previewer<'p, 'c> {
         edits: Option<&[Edit]>,
         severity: Option<Severity>,
     ) -> Effect {
+        let implied = self.implied(changes);
         // Most suggestions only add or adjust operations. Without recorded failures, that acts on no service.
-        let is_operation = |it: &Change| {
-            matches!(it, Change::Monitor { .. } | Change::Operation { .. })
-                && self.commands.impact(it).is_none()
-        };
+        let is_operation = |it| matches!(it, &Change::Monitor { .. } | &Change::Operation { .. });
         if edits.is_none()
+            && implied.summary.is_none()
             && changes.iter().all(is_operation)
             && self.cluster.node_statuses().is_empty()
         {
-            return self.implied(changes, "only operations change");
+            return implied.because("only operations change");
         }
         let Some(left) = self.previews_left.checked_sub(1) else {
-            return self.implied(changes, "the limit of previews for one file was reached");
+            self.is_exhausted = true;
+            return implied.because("the limit of previews for one file was reached");
         };
         self.previews_left = left;
         let simulated = || {
@@ -186,14 +197,11 @@ impl<'p, 'c> Previewer<'p, 'c> {
             }
             Some(effect)
         };
-        simulated().unwrap_or_else(|| self.implied(changes, "the configuration is not complete"))
+        simulated().unwrap_or_else(|| implied.because("the configuration is not complete"))
     }
 
-    fn implied(&self, changes: &[Change], reason: &str) -> Effect {
-        Effect::implied(
-            changes.iter().filter_map(|it| self.commands.impact(it)),
-            reason,
-        )
+    fn implied(&self, changes: &[Change]) -> Effect {
+        Effect::implied(changes.iter().filter_map(|it| self.commands.impact(it)))
     }
 
     /// Describes how a change does more harm than its finding of severity `own`.

@@ -52,7 +52,7 @@ impl Effect {
                     .changes
                     .iter()
                     .flat_map(|it| Impact::of_difference(old, it));
-                return Self::implied(impacts, &unknown.reason);
+                return Self::implied(impacts).because(&unknown.reason);
             }
         };
         let is_service =
@@ -111,8 +111,8 @@ impl Effect {
         }
     }
 
-    /// Returns the effect that the kinds of changes imply. `reason` says why it was not simulated.
-    pub(crate) fn implied(impacts: impl Iterator<Item = Impact>, reason: &str) -> Self {
+    /// Returns the effect that the kinds of changes imply.
+    pub(crate) fn implied(impacts: impl Iterator<Item = Impact>) -> Self {
         let impacts: Vec<_> = impacts.collect();
         let (mut stops, mut restarts) = (Vec::new(), Vec::new());
         for impact in &impacts {
@@ -133,10 +133,15 @@ impl Effect {
         }
         Self {
             summary: join(&clauses),
-            reason: Some(reason.to_owned()),
             is_disruptive,
             ..Self::default()
         }
+    }
+
+    /// Records why the effect was not simulated.
+    pub(crate) fn because(mut self, reason: &str) -> Self {
+        self.reason = Some(reason.to_owned());
+        self
     }
 
     /// Records that there is no command, because it would do this harm.

@@ -34,6 +34,8 @@ pub(crate) struct Links {
     pub(crate) plurals: HashMap<FindingId, Cow<'static, str>>,
     /// The effect of each suggestion, by its complete help text.
     pub(crate) effects: HashMap<String, Effect>,
+    /// The findings that got a preview, if the budget did not suffice for all.
+    pub(crate) exhausted_by: Vec<FindingId>,
 }
 
 impl Links {

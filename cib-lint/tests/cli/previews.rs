@@ -137,17 +137,60 @@ fn fragment_gets_the_effect_of_the_edit() {
     assert_eq!(suggestion(text, "resource-without-monitor", "crm")[0], "");
 }
 
-#[test]
-fn previews_beyond_the_budget_are_not_simulated() {
+/// Returns addresses with a deprecated parameter, each after `comment`.
+fn addresses(numbers: std::ops::Range<u8>, comment: &str) -> String {
     let address = |at| {
         format!(
-            r#"<primitive id="r{at}" class="ocf" provider="heartbeat" type="IPaddr2"><instance_attributes id="p{at}">
+            r#"{comment}<primitive id="r{at}" class="ocf" provider="heartbeat" type="IPaddr2"><instance_attributes id="p{at}">
 <nvpair id="i{at}" name="ip" value="192.0.2.{at}"/><nvpair id="n{at}" name="netmask" value="24"/></instance_attributes></primitive>"#
         )
     };
-    let addresses: Vec<_> = (100..140).map(address).collect();
+    numbers.map(address).collect::<Vec<_>>().concat()
+}
+
+#[test]
+fn hidden_findings_leave_the_budget_to_others() {
+    let with = |resources: String| cib(&[("<!--resource-->", &resources)]);
+    let allow = "<!-- cib-lint: allow(parameter-deprecated) later -->";
+    let files = [
+        ("old.xml", with(addresses(100..140, ""))),
+        ("new.xml", with(addresses(100..141, ""))),
+        (
+            "allowed.xml",
+            with(addresses(100..140, allow) + &addresses(140..141, "")),
+        ),
+    ];
+    let sandbox = Sandbox::new(
+        &files
+            .each_ref()
+            .map(|(name, text)| (*name, text.as_bytes())),
+    );
+    for args in [&["--baseline", "old.xml", "new.xml"][..], &["allowed.xml"]] {
+        let output = sandbox.run(&[&["--format", "json", "--commands", "pcs"], args].concat());
+        let report: Value = serde_json::from_str(&output.stdout).expect("JSON");
+        let mut found = report["findings"].as_array().into_iter().flatten();
+        let finding = found.find(|it| it["rule"] == "parameter-deprecated");
+        assert_eq!(
+            finding.expect("a finding")["effect"]["summary"],
+            "restarts `r140`"
+        );
+    }
+}
+
+#[test]
+fn invalid_boolean_counts_as_false() {
+    let invalid = (
+        "<!--shop-->",
+        r#"<nvpair id="m" name="is-managed" value="ture"/>"#,
+    );
+    let [effect, _] = suggestion(&cib(&[invalid]), "meta-attribute-value-invalid", "pcs");
+    assert_eq!(effect, "starts `vip` and `db`");
+}
+
+#[test]
+fn previews_beyond_the_budget_are_not_simulated() {
     let found = findings(
-        &cib(&[("<!--resource-->", &addresses.concat())]),
+        &cib(&[("<!--resource-->", &addresses(100..140, ""))]),
         "parameter-deprecated",
         "pcs",
     );

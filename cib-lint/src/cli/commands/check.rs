@@ -78,6 +78,8 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     let mut checked = lint_all(&scopes, jobs);
     checked.review.not_checked.splice(..0, not_checked);
     baseline::apply_all(&scopes, &mut checked)?;
+    let linter_of = |file: usize| &scopes[checked.scopes[file]].linter;
+    checked.review.repeat_previews(&checked.sources, linter_of);
     let status = exit_status(&scopes, &checked, args.exit_zero);
     let reported = ReportData {
         review: checked.review,

@@ -158,7 +158,9 @@ pub(in crate::cli) fn diff(
             }
             let fixed = linter.fix(before, args.fixes.min_safety());
             print_rejected(&fixed);
-            let review = linter.review(std::slice::from_ref(&fixed.source));
+            let review = linter
+                .without_previews()
+                .review(std::slice::from_ref(&fixed.source));
             output::print_messages(&lines::unread_lines(&review.not_checked));
             is_complete &= review.is_complete();
             is_same &= before.text() == fixed.source.text();

@@ -68,7 +68,8 @@ fn findings(
         rules: select::rules(&LintArgs::default()),
         now: Some(crate::cli::system_time()),
         ..Config::default()
-    });
+    })
+    .without_previews();
     let mut findings: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for cluster in clusters {
         let paths = settings_paths(&cluster);

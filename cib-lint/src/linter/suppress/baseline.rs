@@ -166,6 +166,9 @@ impl Baseline {
                 };
                 file.findings.retain(|finding| !is_implied(finding));
             }
+            if let Some(origin) = review.origins.get_mut(at) {
+                origin.hidden.extend(known);
+            }
             review.known += before - file.findings.len();
             if cluster.is_none() {
                 unpaired.push(at);

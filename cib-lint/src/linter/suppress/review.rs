@@ -15,6 +15,7 @@ pub(crate) use origin::Origin;
 
 use crate::linter::Linter;
 use crate::linter::suppress::allow::{Allow, Directives};
+use crate::report::links::FindingId;
 use crate::report::not_checked::NotChecked;
 use crate::report::{FileReport, Report, ReportedFinding};
 
@@ -124,7 +125,9 @@ impl Linter {
     /// Lints the files of one cluster like [`lint_cluster`](Self::lint_cluster), and also returns the findings accepted
     /// by [`Config::allows`](crate::linter::Config::allows) or by comments in the files.
     pub fn review(&self, sources: &[SourceFile]) -> Review {
-        self.filter(self.lint_unfiltered(sources, !self.is_brief()), sources)
+        let mut review = self.filter(self.lint_unfiltered(sources, !self.is_brief()), sources);
+        review.repeat_previews(sources, |_| self);
+        review
     }
 
     /// Applies the severity overrides and the allows to all findings for these sources.
@@ -138,7 +141,10 @@ impl Linter {
             if let Some(file) = report.files.get(at).filter(|_| !self.is_brief()) {
                 origin.hash_values(&file.findings, source, &filter.secrets);
             }
+            let before = filter.allowed.len();
             filter.filter_file(at, source, report, self);
+            let allowed = filter.allowed[before..].iter();
+            origin.hidden = allowed.map(|it| FindingId::of(&it.finding)).collect();
         }
         let runs = |allow: &Allow| self.is_enabled(allow.rule.id);
         let unused = self.config().allows.iter().zip(&filter.used).enumerate();

@@ -6,7 +6,7 @@ use cib_model::{SourceFile, Span};
 
 use crate::report::ReportedFinding;
 use crate::report::identity::Identity;
-use crate::report::links::Links;
+use crate::report::links::{FindingId, Links};
 use crate::text::stable_hash;
 
 /// The maximum number of bytes of a span that are hashed.
@@ -23,6 +23,8 @@ pub(crate) struct Origin {
     pub(crate) language: Option<Language>,
     /// The relations between the findings of its cluster. Empty unless it is the main file.
     pub(crate) links: Links,
+    /// The findings in this file that an allow or a baseline has removed.
+    pub(crate) hidden: Vec<FindingId>,
     /// The value of `cib-last-written`: the local time of a node, without a zone.
     pub(crate) last_written: Option<String>,
     /// The hash of the text at each span with a finding, sorted by span.
