@@ -170,18 +170,20 @@ impl<'p, 'c> Previewer<'p, 'c> {
         severity: Option<Severity>,
     ) -> Effect {
         let implied = self.implied(changes);
-        // Most suggestions only add or adjust operations. Without recorded failures, that acts on no service.
         let is_operation = |it| matches!(it, &Change::Monitor { .. } | &Change::Operation { .. });
-        if edits.is_none()
-            && implied.summary.is_none()
-            && changes.iter().all(is_operation)
-            && self.cluster.node_statuses().is_empty()
-        {
+        let only_operations = edits.is_none() && changes.iter().all(is_operation);
+        // Most suggestions only add or adjust operations. Without recorded failures, that acts on no service.
+        if only_operations && implied.summary.is_none() && self.cluster.node_statuses().is_empty() {
             return implied.because("only operations change");
         }
         let Some(left) = self.previews_left.checked_sub(1) else {
             self.is_exhausted = true;
-            return implied.because("the limit of previews for one file was reached");
+            let mut effect = implied.because("the limit of previews for one file was reached");
+            // Within the budget, this command might be withheld.
+            if severity.is_some() && !only_operations {
+                effect.mark_unchecked();
+            }
+            return effect;
         };
         self.previews_left = left;
         let simulated = || {

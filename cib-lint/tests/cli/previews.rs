@@ -198,7 +198,7 @@ fn previews_beyond_the_budget_are_not_simulated() {
     assert!((1..=32).contains(&simulated.count()));
     assert_eq!(
         found[39]["effect"]["summary"],
-        "restarts `r139`, and what depends on it"
+        "restarts `r139`, and what depends on it; was not checked for side effects"
     );
 }
 

@@ -291,6 +291,31 @@ fn suggested_commands_do_what_they_announce() {
 }
 
 #[test]
+fn harm_is_announced_beyond_the_budget() {
+    if !require("the effects without a simulation", &[Tool::Cibadmin]) {
+        return;
+    }
+    let mut silent = Vec::new();
+    for (rule, mut case) in cases::examples() {
+        let effects = case.effects(rule);
+        if effects.iter().all(Option::is_none) {
+            continue;
+        }
+        case.cib.extend(["<!--", &"x".repeat(2 << 20), "-->"]);
+        let pairs = effects.into_iter().zip(case.effects(rule));
+        let lost = pairs.filter_map(|(simulated, implied)| {
+            // Only a simulation finds more severe findings. An action must follow from the kind of edit.
+            let simulated = simulated?;
+            let is_action = !simulated.starts_with("would cause");
+            let is_silent = implied.is_none_or(|it| is_action && it.starts_with("was not checked"));
+            is_silent.then_some(simulated)
+        });
+        silent.extend(lost.map(|it| format!("{rule}: {}: {it}", case.name)));
+    }
+    assert!(silent.is_empty(), "{silent:#?}");
+}
+
+#[test]
 fn commands_for_real_clusters_do_what_they_announce() {
     const TITLE: &str = "the suggestions for real clusters";
     let (Some(mut trials), Some(cases)) = (Trials::new(TITLE), cases::real_clusters(TITLE)) else {

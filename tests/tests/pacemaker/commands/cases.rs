@@ -70,6 +70,15 @@ impl Case {
         fixable.map(|it| it.rule.id).collect()
     }
 
+    /// Returns the summary of the effect of each finding of a rule.
+    pub(super) fn effects(&self, rule: &str) -> Vec<Option<String>> {
+        let json = serde_json::to_value(self.review(&self.cib, Some(rule), Language::Pcs)).unwrap();
+        let findings = json["findings"].as_array().unwrap().iter();
+        findings
+            .map(|it| it["effect"]["summary"].as_str().map(str::to_owned))
+            .collect()
+    }
+
     /// Returns the suggestions of crm and pcs for each finding that has any.
     pub(super) fn suggestions(&self, rule: Option<&str>) -> Vec<Vec<Suggestion>> {
         let [by_crm, by_pcs] = [Language::Crm, Language::Pcs].map(|tool| {
