@@ -309,6 +309,15 @@ pub(crate) fn quote_masked(name: &str, value: &str) -> String {
     }
 }
 
+/// Returns the help for a setting that its fix only removes. `instead` is what the user must do first, if anything.
+pub(crate) fn removal_help(name: &str, instead: Option<&str>) -> String {
+    match instead {
+        Some(removal) if removal.starts_with("remove ") => removal.to_owned(),
+        Some(first) => format!("{first}; then remove {}", quote_value(name)),
+        None => format!("remove {}", quote_value(name)),
+    }
+}
+
 /// Describes the owner of an nvset for a message, such as "the resource defaults".
 pub(crate) fn describe_scope(holder: Scope<'_>) -> String {
     match holder {

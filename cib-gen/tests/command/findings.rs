@@ -52,7 +52,7 @@ fn refuses_device_with_error() {
     let reboot = pair("reset_method", "reboot");
     refused(
         &merge(&base("", &reboot, "", "", "")),
-        &["(reset-method-reboot)", "help: remove `reset_method`"],
+        &["(reset-method-reboot)", "help: set `reset_method`"],
     );
     let role = pair("target-role", "Stopped");
     let own = format!(r#"<meta_attributes id="d">{role}</meta_attributes></primitive>"#);

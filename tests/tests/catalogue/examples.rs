@@ -16,6 +16,10 @@ use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
 pub(crate) fn linter(rules: &[&'static Rule], example: &Example) -> Linter {
+    Linter::new(config(rules, example))
+}
+
+pub(crate) fn config(rules: &[&'static Rule], example: &Example) -> Config {
     let mut config = Config::default();
     config.rules = rules.to_vec();
     config.pacemaker = example.pacemaker;
@@ -24,7 +28,7 @@ pub(crate) fn linter(rules: &[&'static Rule], example: &Example) -> Linter {
     config.now = example.now;
     let profiles = example.profiles.iter();
     config.profiles = profiles.map(|name| facts::profile(name).unwrap()).collect();
-    Linter::new(config)
+    config
 }
 
 fn lint(rule: &'static Rule, example: &Example, sources: &[SourceFile]) -> Report {

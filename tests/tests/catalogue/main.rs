@@ -8,6 +8,7 @@ mod damaged;
 mod examples;
 mod guides;
 mod healthy;
+mod help;
 mod hypervisors;
 mod layers;
 mod mistakes;

@@ -5,7 +5,7 @@ use cib_model::cluster::UpgradeEffect;
 use cib_model::text::quote_value;
 
 use crate::context::Context;
-use crate::finding::{Finding, Subject};
+use crate::finding::{Finding, Subject, removal_help};
 use crate::fix::{Fix, Safety};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -76,15 +76,14 @@ fn check(cx: &mut Context<'_>) {
         } else {
             Severity::Warning
         };
-        let remove = format!("remove {old}");
         let mut edits = cx.cluster.edits();
         edits.remove(option.pair.place);
         let subject = Subject::new("option", option.name.as_str());
         cx.report(
             Finding::new(subject, option.name.span(), message)
                 .severity(severity)
-                .help(option.retired.instead.unwrap_or(&remove))
-                .fix(Fix::new(Safety::Unsafe, remove, edits)),
+                .help(removal_help(option.name.as_str(), option.retired.instead))
+                .fix(Fix::new(Safety::Unsafe, format!("remove {old}"), edits)),
         );
     }
 }

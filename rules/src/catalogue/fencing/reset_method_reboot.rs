@@ -74,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
         edits.set(setting.value, "power_cycle");
         cx.report(
             Finding::for_device(device, setting.value.span(), message)
-                .help("remove `reset_method`: the default, `power_cycle`, always stops the domain")
+                .help("set `reset_method` to `power_cycle`, the default, which always stops the domain")
                 .fix(Fix::new(Safety::Unsafe, "write `power_cycle`", edits)),
         );
     }

@@ -5,7 +5,7 @@ use cib_model::text::quote_value;
 use cib_model::{Version, facts};
 
 use crate::context::Context;
-use crate::finding::{Finding, describe_scope};
+use crate::finding::{Finding, describe_scope, removal_help};
 use crate::fix::{Fix, Safety};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -87,9 +87,9 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(name.as_str()),
                 describe_scope(held.holder)
             );
-            let mut finding = Finding::for_nvset(held, name.span(), message).help(
-                "set `migration-threshold` to the number of failures after which the resource moves",
-            );
+            let instead = "set `migration-threshold` to the number of failures after which the resource moves";
+            let mut finding = Finding::for_nvset(held, name.span(), message)
+                .help(removal_help(name.as_str(), Some(instead)));
             let threshold = held.set.pair("migration-threshold");
             let repeated = threshold.and_then(|pair| pair.name.as_ref());
             if let Some(repeated) = repeated.filter(|_| rewritten && first_failure) {

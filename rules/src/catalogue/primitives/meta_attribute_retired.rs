@@ -7,7 +7,7 @@ use cib_model::facts::{self, MetaOf, OldMeta};
 use cib_model::text::quote_value;
 
 use crate::context::Context;
-use crate::finding::{Finding, Subject, describe_scope};
+use crate::finding::{Finding, Subject, describe_scope, removal_help};
 use crate::fix::Safety;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -95,7 +95,7 @@ fn check(cx: &mut Context<'_>) {
             let (severity, message) = severity_and_message(old, &of, upgrade);
             let finding = Finding::for_pair_name(held, pair, message)
                 .severity(severity)
-                .help(help(old));
+                .help(removal_help(old.name, old.instead));
             cx.report(finding.fix_by_removing(cx.cluster, pair, Safety::Unsafe));
         }
     }
@@ -118,7 +118,7 @@ fn check(cx: &mut Context<'_>) {
         cx.report(
             Finding::new(Subject::new("op", id), attr.name_span(), message)
                 .severity(severity)
-                .help(help(old))
+                .help(removal_help(old.name, old.instead))
                 .fix_by_removing_attribute(cx.cluster, attr, Safety::Unsafe),
         );
     }
@@ -145,9 +145,4 @@ fn severity_and_message(old: &OldMeta, of: &str, upgrade: Upgrade) -> (Severity,
             (Severity::Info, message)
         }
     }
-}
-
-fn help(old: &OldMeta) -> String {
-    old.instead
-        .map_or_else(|| format!("remove `{}`", old.name), str::to_owned)
 }

@@ -105,7 +105,7 @@ fn check(cx: &mut Context<'_>) {
             cx.report(
                 Finding::for_nvset(held, value.span(), message)
                     .help(
-                        "write 1 if the first failure should move the resource, or else `INFINITY`",
+                        "write `1` if the first failure should move the resource, or else `INFINITY`",
                     )
                     .fix(Fix::new(safety, "set `migration-threshold` to 1", edits)),
             );

@@ -76,7 +76,7 @@ fn check(cx: &mut Context<'_>) {
             ),
             _ => (
                 format!("{name} stays stopped: its `target-role` is `Stopped`"),
-                format!("start {name}, or remove it if it is not needed"),
+                format!("remove `target-role` to start {name}, or remove the resource if it is not needed"),
             ),
         };
         let subject = Subject::new(holder.tag(), holder.id());

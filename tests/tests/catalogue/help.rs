@@ -1,0 +1,91 @@
+//! The help of a finding and its command agree, in all examples. crm gets its command from the same changes as pcs.
+
+use cib_lint::Linter;
+use cib_model::SourceFile;
+use cib_model::text::Language;
+use cib_rules::ALL;
+use cib_tests::cases::{self, unmark};
+
+use crate::examples::config;
+
+/// The starts of a help that asks for the name or value that follows.
+const REQUESTS: [&str; 5] = ["did you mean `", "write `", "set `", "add `", "rename `"];
+
+/// Returns what a single command removes, such as `notify` for `pcs resource meta db notify=`, and whether it does more.
+fn removals(command: &str) -> (Vec<&str>, bool) {
+    let words: Vec<_> = command.split(' ').collect();
+    match words[..] {
+        ["pcs", "property", "unset", ..] | ["pcs", "constraint", "remove", ..] => {
+            (words[3..].to_vec(), false)
+        }
+        ["crm_attribute", "--name", name, "--delete"] => (vec![name], false),
+        _ => {
+            let names: Vec<_> = words.iter().filter_map(|it| it.strip_suffix('=')).collect();
+            let does_more = names.is_empty() || command.matches('=').count() > names.len();
+            (names, does_more)
+        }
+    }
+}
+
+/// Returns how a command differs from the last step of its advice.
+fn disagreement(advice: &str, command: &str) -> Option<&'static str> {
+    let step = advice.rsplit("; then ").next()?;
+    let parts: Vec<_> = command.split(" && ").map(removals).collect();
+    let only_removes = parts.iter().all(|(_, does_more)| !does_more);
+    if only_removes && !step.contains("remove ") && !step.starts_with("keep only") {
+        return Some("the command only removes something");
+    }
+    let first_name = |start| step.strip_prefix(start)?.split('`').next();
+    // With several choices, the command may follow any of them.
+    if step.contains(" or ") && !only_removes {
+        let mut names = step
+            .split('`')
+            .skip(1)
+            .step_by(2)
+            .flat_map(|it| it.split('='));
+        let is_followed = !step.contains('`') || names.any(|it| command.contains(it));
+        return (!is_followed).then_some("the command follows none of the choices");
+    }
+    if let Some(name) = first_name("remove `") {
+        let is_removed = parts.iter().any(|(names, _)| names.contains(&name));
+        return (!is_removed).then_some("the command does not remove that name");
+    }
+    let requested = REQUESTS.into_iter().find_map(first_name)?;
+    (!only_removes && !command.contains(requested))
+        .then_some("the command lacks that name or value")
+}
+
+#[test]
+fn detects_commands_that_contradict_their_help() {
+    for (advice, command) in [
+        ("did you mean `node1`?", "pcs constraint remove ban"),
+        ("remove `is-managed` from `vip`", "pcs resource manage vip"),
+        ("remove `method`", "pcs stonith update f method=onoff"),
+        ("write `30`", "pcs stonith update f timeout=20"),
+        ("set `notify`, or set `ordered`", "pcs resource meta db x=1"),
+    ] {
+        assert!(disagreement(advice, command).is_some(), "{advice}");
+    }
+}
+
+#[test]
+fn commands_do_what_their_help_advises() {
+    let (mut checked, mut wrong) = (0, Vec::new());
+    for rule in ALL {
+        for example in cases::bad(rule) {
+            let mut config = config(&[rule], example);
+            config.commands = Some(Language::Pcs);
+            let texts = example.texts();
+            let sources = texts.map(|(name, text)| SourceFile::new(name, unmark(text).0));
+            let report = Linter::new(config).lint_cluster(&sources.collect::<Vec<_>>());
+            let helps = report.findings().filter_map(|it| it.help.as_deref());
+            for (words, command) in helps.filter_map(|it| it.split_once('\n')) {
+                let advice = words.split(" (this ").next().unwrap_or(words);
+                let reason = disagreement(advice, command.trim_matches('`'));
+                wrong.extend(reason.map(|it| format!("{}: {it}: {advice} {command}", rule.id)));
+                checked += 1;
+            }
+        }
+    }
+    assert!(checked > 200 && wrong.is_empty(), "{checked}: {wrong:#?}");
+}
