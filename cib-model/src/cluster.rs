@@ -383,6 +383,11 @@ impl<'c> Cluster<'c> {
         self.nodes.are_listed.then(|| self.nodes.all())
     }
 
+    /// Returns the nodes that the configuration names, even if there may be others.
+    pub fn known_nodes(&self) -> &[ClusterNode<'c>] {
+        self.nodes.all()
+    }
+
     /// Returns the nodes that run corosync, or `None` if they are unknown.
     pub fn members(&self) -> Option<Vec<&ClusterNode<'c>>> {
         let nodes = self.nodes()?;

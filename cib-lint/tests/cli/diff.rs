@@ -1,5 +1,6 @@
 //! `cib-lint diff`: changes, actions, traps, inputs and exit codes.
 
+mod operations;
 mod steps;
 
 use std::os::unix::fs::PermissionsExt as _;
@@ -323,6 +324,29 @@ fn reads_git_revision() {
             .run(&["diff", "HEAD:cib.crm", "cib.crm"])
             .stdout
             .contains("restarts fs")
+    );
+    let quorum = |two_node| {
+        format!(
+            "totem {{\n version: 2\n}}\nquorum {{\n provider: corosync_votequorum\n two_node: {two_node}\n}}\n"
+        )
+    };
+    sandbox.write("site/cib.crm", OLD);
+    sandbox.write("site/corosync.conf", quorum(1));
+    assert!(
+        git("add site").unwrap().status.success()
+            && git("commit --amend --no-edit").unwrap().status.success()
+    );
+    assert_eq!(
+        sandbox.run(&["diff", "HEAD:site", "site"]).stdout,
+        "No changes.\n"
+    );
+    sandbox.write("site/corosync.conf", quorum(0));
+    let folder = sandbox.run(&["diff", "HEAD:site", "site"]);
+    assert!(
+        folder.stdout.contains("~ file corosync.conf"),
+        "{}{}",
+        folder.stdout,
+        folder.stderr
     );
     let missing = sandbox.run(&["diff", "HEAD~1:cib.crm", "cib.crm"]);
     assert!(

@@ -135,9 +135,43 @@ fn reports_calls_that_cannot_be_parsed() {
 }
 
 #[test]
+fn applies_edits_that_certainly_run() {
+    for (start, lines, expected) in [
+        (PCS, "pcs node standby node1", &["node-in-standby"][..]),
+        (PCS, "pcs node standby node1\npcs node unstandby node1", &[]),
+        (CRM, "crm node maintenance node1", &["node-in-maintenance"]),
+        (CRM, "crm resource stop vip", &["resource-stopped"]),
+        (
+            CRM,
+            "crm configure rename vip a\ncrm resource stop a\ncrm resource start a",
+            &[],
+        ),
+        (
+            CRM,
+            "crm resource meta vip set is-manged no",
+            &["meta-attribute-misspelt"],
+        ),
+        (
+            CRM,
+            "crm resource ban vip node1",
+            &["location-left-by-move"],
+        ),
+        (
+            CRM,
+            "crm resource ban vip node1\ncrm resource clear vip",
+            &[],
+        ),
+    ] {
+        let findings = findings_at_least(&format!("{start}{lines}\n"), Severity::Info);
+        let rules: Vec<_> = findings.into_iter().map(|(rule, _)| rule).collect();
+        assert_eq!(rules, expected, "{lines}");
+    }
+}
+
+#[test]
 fn notes_changes_that_are_not_applied() {
     for (start, line) in [
-        (PCS, "pcs node standby node1"),
+        (PCS, "test -e patching && true || pcs node standby node1"),
         (PCS, "pcs stonith disable fence1"),
         (PCS, "pcs cluster cib-push other.xml"),
         (PCS, "crm_attribute --name stonith-enabled --update false"),
@@ -146,7 +180,8 @@ fn notes_changes_that_are_not_applied() {
         (PCS, "pcs \"$@\""),
         (PCS, "pcs property set --node node1 rack=1"),
         (CRM, "generate | crm configure"),
-        (CRM, "crm resource stop vip"),
+        (CRM, "crm resource stop elsewhere"),
+        (CRM, "if late; then crm resource stop vip; fi"),
         (CRM, "crm configure load update other.crm"),
     ] {
         let text = format!("{start}{line}\n");

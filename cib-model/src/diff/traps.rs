@@ -231,7 +231,7 @@ fn is_unmanaged<'c>(cluster: &Cluster<'c>, primitive: &ResolvedPrimitive<'c>) ->
     let flag = |name| {
         cluster
             .meta(primitive, name)
-            .and_then(|it| Boolean::read(it.value.as_str()).ok())
+            .map(|it| Boolean::read(it.value.as_str()) == Ok(true))
     };
     flag("is-managed") == Some(false) || flag("maintenance") == Some(true)
 }

@@ -146,13 +146,29 @@ struct Collection {
     children: Vec<Measured>,
 }
 
-/// Like [`parse`], but `{{` can start a key or value, as in a Salt state. YAML would read a mapping there.
+/// Like [`parse`], for a reader that visits each node once, so that an alias repeats only its outermost level.
+///
+/// `{{` can start a key or value, as in a Salt state. YAML would read a mapping there.
 pub(super) fn parse_template(source: &SpannedText) -> Result<Vec<Rc<Node>>, SyntaxError> {
+    let weight = |it: &Measured| {
+        1 + it.node.entries().len()
+            + it.node
+                .literal()
+                .map_or(0, |it| it.text().len() / BYTES_PER_WEIGHT)
+    };
+    let parse = |source: &SpannedText| parse_with(source, weight);
     parse(source).or_else(|error| parse(&source.replace("{{", EXPRESSION_START)).map_err(|_| error))
 }
 
 /// Parses all documents of a text.
 pub(super) fn parse(source: &SpannedText) -> Result<Vec<Rc<Node>>, SyntaxError> {
+    parse_with(source, |it| it.weight)
+}
+
+fn parse_with(
+    source: &SpannedText,
+    alias_weight: fn(&Measured) -> usize,
+) -> Result<Vec<Rc<Node>>, SyntaxError> {
     let text = source.text();
     let empty_at = |at| source.slice(at..at).span();
     let content = text.trim_start_matches('\u{feff}');
@@ -195,7 +211,7 @@ pub(super) fn parse(source: &SpannedText) -> Result<Vec<Rc<Node>>, SyntaxError> 
                 let known = anchors.get(&anchor);
                 let known = known.filter(|it| open.len() + it.depth <= MAX_DEPTH);
                 let known = known.ok_or_else(|| too_deep(span))?;
-                repeated += known.weight;
+                repeated += alias_weight(known);
                 if repeated > MAX_REPEATED_WEIGHT {
                     let problem = format!("aliases repeat more than {MAX_REPEATED_WEIGHT} values");
                     return Err(refusal(&problem, "use fewer nested aliases", span));
@@ -217,7 +233,11 @@ pub(super) fn parse(source: &SpannedText) -> Result<Vec<Rc<Node>>, SyntaxError> 
 
 impl Collection {
     fn close(self, is_map: bool) -> Measured {
-        let weight = 1 + self.children.iter().map(|it| it.weight).sum::<usize>();
+        let weight = self
+            .children
+            .iter()
+            .map(|it| it.weight)
+            .fold(1, usize::saturating_add);
         let depth = 1 + self.children.iter().map(|it| it.depth).max().unwrap_or(0);
         let children: Vec<_> = self.children.into_iter().map(|it| it.node).collect();
         let span = children.first().map_or(self.start, |first| first.span);

@@ -34,7 +34,7 @@ pub(crate) fn report_nodes_with_attribute(
     };
     let cluster = cx.cluster;
     let mut reported = HashSet::new();
-    for node in cluster.nodes().unwrap_or_default() {
+    for node in cluster.known_nodes() {
         if let Some(setting) = cluster
             .node_attribute(node, attribute)
             .filter(is_unconditionally_true)

@@ -263,8 +263,13 @@ impl Reader<'_> {
         self.is_partial = true;
         self.draft.ignored.push(SyntaxError {
             message: format!(
-                "cib-lint ignores the command `{}`: it checks the configuration without this change",
-                words[0].text().to_ascii_lowercase()
+                "cib-lint ignores the command {}: it checks the configuration without this change",
+                quote_value(
+                    SpannedText::join(
+                        &words[..words.len().min(1 + usize::from(level != Level::Configure))]
+                    )
+                    .text()
+                )
             ),
             help: "run the command, then check the output of `crm configure show`".to_owned(),
             span: words[0].span(),
