@@ -116,8 +116,9 @@ pub use rules::dates::{SpecPart, TimeSpan};
 use settings::{LayeredSets, SettingsByName};
 pub use start_order::StartOrder;
 pub use status::{
-    ActiveInstance, FailCount, Failure, FailureBan, History, Membership, MissingTicket,
-    NodeCondition, NodeStatus, OnFail, RecordedFailure, SlowOperation, UncleanReason,
+    ActiveInstance, FailCount, Failure, FailureBan, FencingAttempt, FencingHistory, History,
+    Membership, MissingTicket, NodeCondition, NodeStatus, OnFail, RecordedFailure, SlowOperation,
+    UncleanReason,
 };
 pub(crate) use status::{Migration, Replay};
 pub use timeouts::{Failover, TimeoutChain, TimeoutLink, TimerOrigin, TimerValue};

@@ -3,6 +3,7 @@
 mod activity;
 mod durations;
 mod failures;
+mod fencing_history;
 mod history;
 mod migration;
 mod node_conditions;
@@ -17,6 +18,7 @@ use std::cell::LazyCell;
 pub use activity::ActiveInstance;
 pub use durations::SlowOperation;
 pub use failures::FailCount;
+pub use fencing_history::{FencingAttempt, FencingHistory};
 pub use history::History;
 pub(crate) use migration::Migration;
 pub use node_conditions::NodeCondition;

@@ -3,7 +3,7 @@
 use super::history::{latest_time, strip_instance_number};
 use super::{NodeStatus, OnFail};
 use crate::cib::{NodeState, NvPair};
-use crate::cluster::Cluster;
+use crate::cluster::{Cluster, ResolvedPrimitive};
 use crate::text::hash::HashMap;
 use crate::value::{DateTime, Scalar as _, Score, Version};
 
@@ -141,6 +141,16 @@ impl<'c> Cluster<'c> {
         last
     }
 
+    /// Returns the fail count that bans a resource from a node. `None` if no count does, or if that depends on a rule.
+    pub fn migration_threshold(&self, of: &ResolvedPrimitive<'c>) -> Option<Score> {
+        let setting = self.meta(of, "migration-threshold");
+        if setting.is_some_and(|setting| setting.conditional) {
+            return None;
+        }
+        let written = setting.and_then(|setting| Score::read(setting.value.as_str()).ok());
+        Some(written.unwrap_or(Score::INFINITY)).filter(|it| *it > Score::ZERO)
+    }
+
     /// Returns the resource's `migration-threshold` if this fail count reaches it, which bans the resource from the
     /// node until the failures are cleared.
     ///
@@ -153,13 +163,8 @@ impl<'c> Cluster<'c> {
         if expiry.is_some_and(|(last, timeout)| latest_time(now) > last.saturating_add(timeout)) {
             return None;
         }
-        let setting = self.meta(resolved, "migration-threshold");
-        if setting.is_some_and(|setting| setting.conditional) {
-            return None;
-        }
-        let written = setting.and_then(|setting| Score::read(setting.value.as_str()).ok());
-        let threshold = written.unwrap_or(Score::INFINITY);
-        if threshold <= Score::ZERO || count.total < threshold {
+        let threshold = self.migration_threshold(resolved)?;
+        if count.total < threshold {
             return None;
         }
         let operations = self.operations(resolved);

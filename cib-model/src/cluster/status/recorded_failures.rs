@@ -27,6 +27,8 @@ pub struct RecordedFailure<'c> {
     pub reaction: Option<OnFail>,
     /// The nodes on which the resource may not run until the failure is cleaned up.
     pub ban: FailureBan,
+    /// The time at which `failure-timeout` passes, in seconds since the epoch.
+    pub expiry: Option<i64>,
     /// Whether `failure-timeout` has passed.
     pub is_expired: bool,
     /// Whether this is a probe that found the software missing or misconfigured, which is normal on a node that is not
@@ -60,15 +62,31 @@ impl<'c> Cluster<'c> {
             let is_at_threshold =
                 at_threshold.contains(&(self.fail_count_id(history.id), history.node.name));
             for mut failure in history.replay(Some(now.epoch_seconds())).failures {
-                let reason = failure.failure.operation.exit_reason.as_ref();
-                let reason = reason.filter(|it| !it.as_str().trim().is_empty());
-                failure.exit_reason = reason.map(|it| masked_value(self.parsed.source, it.span()));
                 if is_at_threshold && !failure.is_expired {
                     failure.ban = failure.ban.max(FailureBan::Node);
                 }
-                recorded.push(failure);
+                recorded.push(self.with_exit_reason(failure));
             }
         }
         recorded
+    }
+
+    /// Returns the operations that unexpectedly found an unmanaged resource stopped, if it is still stopped on that
+    /// node. Pacemaker raises the fail count, but does not list them as failures.
+    pub fn unmanaged_failures(&self) -> Vec<RecordedFailure<'c>> {
+        let histories = self.histories().into_iter();
+        let failures = histories.filter_map(|history| {
+            let replay = history.replay(None);
+            let failure = replay.unmanaged_failure.filter(|_| !replay.is_active)?;
+            Some(self.with_exit_reason(history.record(failure)))
+        });
+        failures.collect()
+    }
+
+    fn with_exit_reason(&self, mut failure: RecordedFailure<'c>) -> RecordedFailure<'c> {
+        let reason = failure.failure.operation.exit_reason.as_ref();
+        let reason = reason.filter(|it| !it.as_str().trim().is_empty());
+        failure.exit_reason = reason.map(|it| masked_value(self.parsed.source, it.span()));
+        failure
     }
 }

@@ -30,6 +30,8 @@ pub(crate) struct Replay<'c> {
     pub(crate) failure: Option<Failure<'c>>,
     /// All failures except the ignored ones, oldest first and without their `exit_reason`.
     pub(crate) failures: Vec<RecordedFailure<'c>>,
+    /// The last failure that Pacemaker takes for a clean stop, because the resource is unmanaged.
+    pub(super) unmanaged_failure: Option<Failure<'c>>,
     /// Whether a failure was ignored, which also disables the migration threshold.
     pub(crate) ignores_failures: bool,
     /// Whether the failure of a remote connection is old enough to expire as soon as its node is fenced.
@@ -150,6 +152,9 @@ impl<'c> History<'_, 'c> {
                 _ if operation.is_pending() => replay.add_pending(operation, self.cluster.version),
                 (None, None) => continue,
                 (Some(exit::NOT_RUNNING), _) if severity.is_none() || !settings.is_managed => {
+                    let task = operation.task();
+                    let failure = severity.map(|_| Failure { operation, task });
+                    replay.unmanaged_failure = failure.or(replay.unmanaged_failure);
                     replay.find_stopped();
                 }
                 (_, Some(ban)) => self.add_failure(&mut replay, operation, ban, &settings, now),
@@ -175,7 +180,8 @@ impl<'c> History<'_, 'c> {
     ) {
         let task = operation.task();
         let is_masked_probe = self.is_masked_probe(operation, settings);
-        let is_old = self.is_old(operation, settings, now);
+        let expiry = self.expiry(operation, settings);
+        let is_old = now.zip(expiry).is_some_and(|(now, expiry)| now >= expiry);
         let is_expired = is_old && !self.awaits_fencing(operation, settings);
         let resolved = self.reaction_to(operation, settings);
         let lacks_agent = operation.execution() == execution::NO_AGENT;
@@ -220,17 +226,31 @@ impl<'c> History<'_, 'c> {
         };
         let configured = settings.operations.get(&operation.key()).copied();
         replay.failures.push(RecordedFailure {
+            on_fail: self.cluster.on_fail_text(configured).unwrap_or_default(),
+            reaction: resolved.is_ok().then_some(reaction),
+            ban,
+            expiry: expiry.filter(|_| is_expired || !self.awaits_fencing(operation, settings)),
+            is_expired,
+            is_masked_probe,
+            ..self.record(failure)
+        });
+    }
+
+    /// Returns the record of a failure that has no effect.
+    pub(super) fn record(&self, failure: Failure<'c>) -> RecordedFailure<'c> {
+        RecordedFailure {
             resource: self.resource_id(),
             node: self.node.name,
             history: self.resource,
             failure,
             exit_reason: None,
-            on_fail: self.cluster.on_fail_text(configured).unwrap_or_default(),
-            reaction: resolved.is_ok().then_some(reaction),
-            ban,
-            is_expired,
-            is_masked_probe,
-        });
+            on_fail: None,
+            reaction: Some(OnFail::Ignore),
+            ban: FailureBan::Nowhere,
+            expiry: None,
+            is_expired: false,
+            is_masked_probe: false,
+        }
     }
 
     /// Returns whether a probe found that the resource cannot run on the node, which also means that it does not.
@@ -249,30 +269,24 @@ impl<'c> History<'_, 'c> {
             }
     }
 
-    /// Returns whether the `failure-timeout` of a failure has passed. It expires only together with the fail count, which
+    /// Returns the time at which `failure-timeout` ends a failure. It expires only together with the fail count, which
     /// never expires with `on-fail="block"` on the operation itself. A failure also never expires if the agent is missing,
     /// or if it has the exit status that the scheduler expected, as a timeout can.
-    fn is_old(
-        &self,
-        failed: &'c LrmOperation<'c>,
-        settings: &FailureSettings<'c>,
-        now: Option<i64>,
-    ) -> bool {
-        let Some(limit) = now
-            .zip(settings.timeout)
-            .map(|(now, timeout)| now.saturating_sub(timeout))
-        else {
-            return false;
-        };
+    fn expiry(&self, failed: &'c LrmOperation<'c>, settings: &FailureSettings<'c>) -> Option<i64> {
+        let timeout = settings.timeout?;
         let on_fail = settings
             .operations
             .get(&failed.key())
             .and_then(|it| it.on_fail.as_ref());
         let blocks = on_fail.is_some_and(|it| it.as_str() == "block");
-        failed.time().is_some_and(|time| time <= limit)
-            && failed.execution() != execution::NO_AGENT
-            && Some(failed.exit_status()) != failed.expected()
-            && self.last_counted.is_none_or(|last| last < limit && !blocks)
+        if failed.execution() == execution::NO_AGENT
+            || Some(failed.exit_status()) == failed.expected()
+            || blocks && self.last_counted.is_some()
+        {
+            return None;
+        }
+        let counted = self.last_counted.map_or(Some(0), |it| it.checked_add(1))?;
+        failed.time()?.max(counted).checked_add(timeout)
     }
 
     /// Returns whether a failed remote connection cannot expire yet: the wait begins only once its node is fenced.

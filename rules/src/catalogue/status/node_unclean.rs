@@ -20,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker does not know the state of a lost node. Until the node is fenced, resources \
           that may still run there do not start on other nodes. If this lasts, fencing fails, or \
           the cluster has no quorum for it.",
-    remedy: "Find out why the node was not fenced: `stonith_admin --history NODE` shows the \
+    remedy: "Find out why the node was not fenced: `cib-lint status --live` shows the failed \
              attempts, `cib-lint fencing` the devices that can fence it. Run `stonith_admin \
              --confirm NODE` only if you are sure that the node is off.",
     references: &[references::FENCING, references::NODES],
