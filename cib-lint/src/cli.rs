@@ -29,6 +29,7 @@ use clap::{CommandFactory as _, Parser as _};
 use crate::compare::CompareError;
 use crate::linter::project::LoadError;
 use crate::report::hints;
+use crate::status::Verdict;
 
 /// Exit status: no finding at or above `--fail-on`.
 const EXIT_CLEAN: u8 = 0;
@@ -60,9 +61,16 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
             "{message}; `cib-lint --help` lists the commands"
         ));
     }
+    let is_plugin = arguments
+        .iter()
+        .any(|it| it == "nagios" || it == "--format=nagios");
     let code = match Args::try_parse_from(arguments) {
         Ok(args) => dispatch(args),
-        Err(error) => print_usage_error(&error),
+        Err(error) => match print_usage_error(&error) {
+            // To Nagios, the usual exit status means an outage.
+            EXIT_ERROR if is_plugin => Verdict::Unknown as u8,
+            code => code,
+        },
     };
     code.into()
 }

@@ -11,6 +11,7 @@
 //! | `remedy`, `effect` | give the command that removes a cause, and simulate it |
 //! | `risks` | finds what the cluster could not survive in its present state |
 //! | `build` | groups the consequences under their root causes |
+//! | `health`, `monitoring` | reduce the report to numbers and a verdict, and write them for Nagios and Prometheus |
 //! | `history` | compares a series of scheduler inputs |
 //!
 //! ```
@@ -39,10 +40,12 @@ mod diagnosis;
 mod effect;
 mod fencing;
 mod forecast;
+mod health;
 mod history;
 #[cfg(feature = "html")]
 mod html;
 mod json;
+mod monitoring;
 mod remedy;
 mod risks;
 mod snapshot;
@@ -51,12 +54,14 @@ mod terminal;
 mod wording;
 
 pub use build::of_files;
+use cib_model::cluster::FencingHistory;
 use cib_model::text::Language;
 use cib_model::value::DateTime;
 pub use history::{Event, EventKind};
 #[cfg(feature = "html")]
 pub(crate) use html::section;
 pub use json::json;
+pub use monitoring::{Verdict, nagios, prometheus};
 use serde::Serialize;
 pub use terminal::text;
 
@@ -74,6 +79,14 @@ pub struct StatusOptions {
     pub commands: Language,
     /// The only resource to report on.
     pub resource: Option<String>,
+    /// Whether the CIB shows the state at the time `now`. If not, a loop of failures that was going on when the CIB was
+    /// saved is still reported.
+    pub is_current: bool,
+    /// The fencing history, which shows the attempts that have failed or are in progress.
+    pub fencing_history: Option<FencingHistory>,
+    /// Whether to count the services that cannot fail over, for [`nagios`] and [`prometheus`]. This simulates the failure
+    /// of each node.
+    pub counts_failover: bool,
 }
 
 impl StatusOptions {
@@ -83,6 +96,9 @@ impl StatusOptions {
             now,
             commands: Language::Xml,
             resource: None,
+            is_current: false,
+            fencing_history: None,
+            counts_failover: false,
         }
     }
 }
@@ -131,6 +147,8 @@ pub struct StatusReport {
     pub history: Option<Vec<Event>>,
     /// The parts of the input that were skipped.
     pub not_checked: Vec<NotChecked>,
+    #[serde(skip)]
+    health: health::Health,
 }
 
 /// What Pacemaker does until the cluster settles, if every operation succeeds.
@@ -228,7 +246,7 @@ pub enum State {
     NoQuorum,
     /// The node must be fenced.
     Unclean,
-    /// The resource has failed, and is not recovered yet.
+    /// The resource has failed and is not recovered yet, or it fails in a loop.
     Failed,
     /// The resource has failed, and Pacemaker leaves it as it is.
     Blocked,
@@ -242,7 +260,7 @@ pub enum State {
     Unpromoted,
     /// The resource is active on several nodes, but is not a clone.
     ActiveTwice,
-    /// The resource still runs, but Pacemaker is about to stop it on all nodes.
+    /// The resource still runs, but Pacemaker is about to stop or demote it on all nodes.
     Stopping,
     /// The clone runs, but a failure keeps one of its instances stopped.
     Degraded,

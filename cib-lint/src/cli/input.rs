@@ -3,6 +3,7 @@
 mod archive;
 mod clusters;
 mod copies;
+pub(super) mod fencing_history;
 mod folder;
 mod foreign;
 mod found;
@@ -78,7 +79,8 @@ pub(super) fn is_relevant(path: &Path) -> bool {
         return false;
     }
     let role = Role::from_path(&path.to_string_lossy());
-    let is_named_so = role.is_some_and(|it| !matches!(it, Role::Xml | Role::Packages))
+    let is_named_so = role
+        .is_some_and(|it| !matches!(it, Role::Xml | Role::Packages | Role::Monitor))
         || names::is_named_like_configuration(path);
     match Input::Found(path.to_owned())
         .bytes()

@@ -97,13 +97,29 @@ pub(super) fn write_file(
     format: Format,
     is_verbose: bool,
 ) -> Result<(), OutputError> {
+    write_atomically(path, false, |look, out| {
+        write_as(format, reported, look, is_verbose, out)
+    })
+}
+
+/// Writes a file atomically. A new file is readable only by its owner, unless `is_shared`.
+pub(super) fn write_atomically(
+    path: &Path,
+    is_shared: bool,
+    write: impl FnOnce(TerminalOptions, &mut dyn Write) -> io::Result<()>,
+) -> Result<(), OutputError> {
     let look = TerminalOptions {
         color: false,
         width: DEFAULT_WIDTH,
     };
     let mut bytes = Vec::new();
-    write_as(format, reported, look, is_verbose, &mut bytes).map_err(OutputError::Stream)?;
-    atomic_write::put_bytes(path, &bytes).map_err(|reason| OutputError::File {
+    write(look, &mut bytes).map_err(OutputError::Stream)?;
+    let written = if is_shared && !path.exists() {
+        atomic_write::create_shared(path, &String::from_utf8_lossy(&bytes))
+    } else {
+        atomic_write::put_bytes(path, &bytes)
+    };
+    written.map_err(|reason| OutputError::File {
         name: plain(&path.display().to_string()).into_owned(),
         reason,
     })

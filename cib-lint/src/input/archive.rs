@@ -13,6 +13,7 @@ mod texts;
 use std::io::{self, Cursor, Read as _};
 
 use choice::{ChosenCib, choose};
+use cib_model::cluster::FencingHistory;
 use cib_model::input::{FileKind, Translation};
 use cib_model::text::limits;
 use cib_model::{Cib, SourceFile, parse};
@@ -48,6 +49,8 @@ pub(crate) struct Cluster {
     pub(crate) files: Vec<DecodedFile>,
     /// The configuration section as XML, if the cluster has several nodes. Used to match the archives of its nodes.
     pub(crate) configuration: Option<String>,
+    /// The fencing history that was saved in the folder of the CIB.
+    pub(crate) fencing_history: Option<FencingHistory>,
 }
 
 /// A decoded file from an archive.
@@ -133,7 +136,7 @@ pub(crate) fn clusters(contents: Contents, limit_gib: u64, name: NameFn<'_>) -> 
         notes.push(Note::unreadable(&name, message));
     }
     Unpacked {
-        clusters: group_by_cluster(texts.all, &choices),
+        clusters: group_by_cluster(texts.all, &texts.fencing, &choices),
         notes,
         is_unrelated,
     }
@@ -179,11 +182,19 @@ const EXPECTED: &str =
 
 /// Returns each chosen CIB with the host files and `corosync.conf` files that are closest to it. A `corosync.conf` that is equally
 /// close to several CIBs is checked without one.
-fn group_by_cluster(texts: Vec<DecodedFile>, choices: &[ChosenCib]) -> Vec<Cluster> {
+fn group_by_cluster(
+    texts: Vec<DecodedFile>,
+    fencing: &[(String, FencingHistory)],
+    choices: &[ChosenCib],
+) -> Vec<Cluster> {
     let mut clusters: Vec<_> = (0..=choices.len()).map(|_| Cluster::default()).collect();
     for (at, text) in texts.into_iter().enumerate() {
         if let Some(index) = choices.iter().position(|choice| choice.cib == at) {
             clusters[index].configuration = configuration(&text.source);
+            let history = fencing
+                .iter()
+                .find(|(it, _)| it == member::folder(&text.path));
+            clusters[index].fencing_history = history.map(|(_, it)| it.clone());
             clusters[index].files.insert(0, text);
         } else if text.role == Role::Host {
             if let Some(index) = choice::closest(choices, &text.path) {

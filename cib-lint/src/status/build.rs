@@ -12,10 +12,12 @@ use cib_model::{Cluster, SourceFile, Version};
 use super::causes::{Investigator, Subject};
 use super::diagnosis::Diagnosis;
 use super::forecast::Forecast;
+use super::health::Health;
+use super::risks::Risks;
 use super::snapshot::Snapshot;
 use super::{
     Consequence, FailedOperation, Next, Problem, State, StatusError, StatusOptions, StatusReport,
-    Step, effect, risks, summary, wording,
+    Step, effect, summary, wording,
 };
 use crate::compare::Action;
 use crate::drill::{PlacedInstance, Role};
@@ -47,7 +49,9 @@ impl StatusReport {
             .as_deref()
             .map(|id| find_resource(cluster, id))
             .transpose()?;
-        let snapshot = Snapshot::new(cluster, options.now);
+        let mut snapshot = Snapshot::new(cluster, options.now);
+        snapshot.is_current |= options.is_current;
+        snapshot.fencing_history = options.fencing_history.as_ref();
         let drill = Drill::at(cluster, snapshot.now, 0);
         let forecast = Forecast::new(&snapshot, &drill);
         let investigator = Investigator::new(&snapshot, &forecast, &drill, options.commands);
@@ -69,6 +73,7 @@ impl StatusReport {
             forecast: &forecast,
             secrets: cluster.secrets(),
         };
+        let risks = Risks::find(&snapshot, &forecast, &drill, options.counts_failover);
         let problems = groups.iter().enumerate();
         Ok(Self {
             summary: builder.message(&match selected {
@@ -83,10 +88,11 @@ impl StatusReport {
             problems: problems
                 .map(|(at, it)| builder.problem(it, at < MAX_SIMULATED))
                 .collect(),
-            risks: builder.messages(&risks::find(&snapshot, &forecast, &drill)),
+            risks: builder.messages(&risks.messages),
             placement: builder.messages(&placement.unwrap_or_default()),
             history: None,
             not_checked: Vec::new(),
+            health: builder.health(Health::new(&investigator, &groups, risks)),
         })
     }
 }
@@ -142,6 +148,14 @@ impl Builder<'_, '_> {
 
     fn messages(&self, texts: &[String]) -> Vec<String> {
         texts.iter().map(|it| self.message(it)).collect()
+    }
+
+    fn health(&self, mut health: Health) -> Health {
+        health.maintenance = health.maintenance.map(|it| self.message(&it));
+        for (id, _) in &mut health.fail_counts {
+            self.secrets.hide_in_value(id);
+        }
+        health
     }
 
     fn now(&self) -> Vec<PlacedInstance> {
@@ -280,7 +294,9 @@ impl Builder<'_, '_> {
     fn step(&self, root: &Diagnosis<'_>, is_simulated: bool) -> Option<Step> {
         let remedy = root.explanation.remedy.as_ref()?;
         let stopped = match (&root.subject, root.state) {
-            (Subject::Service(index), State::Down | State::Stopped) => Some(*index),
+            (Subject::Service(index), State::Down | State::Stopped | State::Stopping) => {
+                Some(*index)
+            }
             _ => None,
         };
         let effect = if is_simulated && !remedy.edits.is_empty() {
@@ -288,6 +304,13 @@ impl Builder<'_, '_> {
         } else {
             remedy.effect.clone()
         };
+        // The simulation reports the actions that a command adds, but not those that it cancels.
+        let effect = effect.map(|it| match root.state {
+            State::Stopping if it.ends_with("moves nothing") => {
+                "Pacemaker then cancels the stops, and restarts what has already stopped".to_owned()
+            }
+            _ => it,
+        });
         Some(Step {
             advice: self.message(&remedy.advice),
             commands: remedy.commands.iter().map(|it| self.value(it)).collect(),

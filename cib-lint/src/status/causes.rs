@@ -81,6 +81,12 @@ impl<'v> Explanation<'v> {
         }
     }
 
+    /// Returns the time at which the first of the failures expires, in seconds since the epoch.
+    pub(super) fn expiry(&self) -> Option<i64> {
+        let failures = self.failures.iter().filter(|it| !it.is_expired);
+        failures.filter_map(|it| it.expiry).min()
+    }
+
     pub(super) fn with_remedy(self, remedy: impl Into<Option<Remedy>>) -> Self {
         Self {
             remedy: remedy.into(),
@@ -148,7 +154,7 @@ impl<'s, 'v> Investigator<'s, 'v> {
         let service = &self.snapshot.services[index];
         let dependency = || self.dependencies.unmet(self.snapshot, service, false);
         let next = self.forecast.nodes_of(index, false);
-        if !next.is_empty() {
+        if !next.is_empty() && !self.snapshot.cluster.lacks_fencing() {
             return dependency().unwrap_or_else(|| self.pending(service, "starts", &next));
         }
         self.disabled(service)
@@ -174,11 +180,7 @@ impl<'s, 'v> Investigator<'s, 'v> {
     ) -> Explanation<'v> {
         let is_vague = matches!(explanation.cause, Cause::Constraint | Cause::Unknown)
             && explanation.origin.is_none();
-        let failures = service
-            .failures
-            .iter()
-            .filter(|it| is_vague && !it.is_masked_probe && !it.is_expired);
-        let Some(last) = failures.max_by_key(|it| it.failure.operation.time()) else {
+        let Some(last) = service.last_failure().filter(|_| is_vague) else {
             return explanation;
         };
         let mut failed = Explanation::from_failures(service.id(), &[last]);

@@ -1,16 +1,18 @@
 //! Determines the state of the cluster, of each node and of each service, with its direct cause.
 
+mod counts;
 mod failures;
+mod nodes;
 
-use cib_model::cluster::{ActiveInstance, NodeCondition, NodeKind, SlowOperation};
+use cib_model::cluster::SlowOperation;
 use cib_model::text::quote_value;
 use cib_model::value::Role;
 
 use super::causes::{Explanation, Investigator, Subject};
 use super::remedy::Remedy;
 use super::snapshot::Service;
-use super::wording::{self, names, names_are};
-use super::{Cause, State, fencing};
+use super::wording::names;
+use super::{Cause, State};
 
 /// A subject that is not in its normal state.
 #[derive(Debug, Clone)]
@@ -41,10 +43,15 @@ impl<'v> Investigator<'_, 'v> {
     /// services in `first` before the others.
     pub(super) fn diagnose(&self, first: &[usize]) -> Vec<Diagnosis<'v>> {
         let mut all = Vec::from_iter(self.quorum());
-        all.extend(self.nodes());
+        let nodes = self.snapshot.nodes.iter();
+        all.extend(nodes.filter_map(|(node, condition)| self.node(node, *condition)));
         let others = (0..self.snapshot.services.len()).filter(|it| !first.contains(it));
         for index in first.iter().copied().chain(others) {
-            let states = self.service(index).into_iter();
+            let mut states = self.service(index);
+            if let Some(main) = states.first_mut() {
+                self.detect_loop(index, main);
+            }
+            let states = states.into_iter();
             all.extend(states.map(|(state, it)| self.of_service(index, state, it)));
         }
         all.extend(self.orphans());
@@ -59,96 +66,24 @@ impl<'v> Investigator<'_, 'v> {
         state: State,
         mut explanation: Explanation<'v>,
     ) -> Diagnosis<'v> {
-        // The history of an unmanaged resource that was found stopped has no failure, but its fail count rises.
-        let is_left_down = explanation.cause == Cause::Maintenance && state == State::Down;
-        if explanation.cause == Cause::Failure || is_left_down {
-            failures::add_counts(
-                &self.snapshot.services[index],
-                is_left_down,
-                &mut explanation,
-            );
+        let service = &self.snapshot.services[index];
+        if explanation.cause == Cause::Maintenance && state == State::Down {
+            explanation = failures::with_unmanaged_failure(service, explanation);
+        }
+        if explanation.cause == Cause::Failure || !explanation.failures.is_empty() {
+            self.add_counts(service, &mut explanation);
+        }
+        let id = quote_value(service.id());
+        if service.is_fence_device() && !explanation.summary.contains("fence device") {
+            let device = format!("the fence device {id}");
+            explanation.summary = explanation.summary.replacen(&id, &device, 1);
         }
         // It is normal for a fence device to stop with the only node that may run it.
-        let is_idle_device = self.snapshot.services[index].is_fence_device()
+        let is_idle_device = service.is_fence_device()
             && matches!(explanation.cause, Cause::Standby | Cause::Offline);
         let is_harmless = state == State::Down && (explanation.is_intended || is_idle_device);
         let state = if is_harmless { State::Stopped } else { state };
         Diagnosis::new(Subject::Service(index), state, explanation)
-    }
-
-    fn quorum(&self) -> Option<Diagnosis<'v>> {
-        if !self.snapshot.lacks_quorum() {
-            return None;
-        }
-        let missing = self.snapshot.nodes.iter().filter(|(node, condition)| {
-            node.kind == NodeKind::Member
-                && matches!(
-                    condition,
-                    NodeCondition::Offline | NodeCondition::Unclean(_)
-                )
-        });
-        let missing: Vec<_> = missing.map(|(node, _)| &*node.name).collect();
-        let consequence = "without quorum, Pacemaker starts no resource";
-        let check = "check the network and the votes with `corosync-quorumtool -s`";
-        let (message, remedy) = if missing.is_empty() {
-            (consequence.to_owned(), Remedy::advice(check))
-        } else {
-            let mut remedy = self.remedies.start_nodes(&missing);
-            remedy.effect = Some(format!("if the cluster already runs there, {check}"));
-            (
-                format!("{} missing; {consequence}", names_are(&missing)),
-                remedy,
-            )
-        };
-        let explanation = Explanation::new(Cause::Quorum, "the cluster has no quorum", message);
-        Some(Diagnosis::new(
-            Subject::Cluster,
-            State::NoQuorum,
-            explanation.with_remedy(remedy),
-        ))
-    }
-
-    /// Returns a diagnosis for each node that must be fenced.
-    fn nodes(&self) -> Vec<Diagnosis<'v>> {
-        let diagnoses = self.snapshot.nodes.iter().filter_map(|(node, condition)| {
-            let name = quote_value(&node.name);
-            let fencing = self
-                .forecast
-                .fenced
-                .iter()
-                .find(|it| node.is_named(it.node));
-            let (summary, reason) = match (fencing, condition) {
-                (_, NodeCondition::Unclean(reason)) if node.kind == NodeKind::Member => {
-                    let words = wording::unclean(*reason);
-                    (
-                        format!("{name} {words}, and is not fenced yet"),
-                        format!("it {words}"),
-                    )
-                }
-                (Some(fencing), _) => (format!("{name} must be fenced"), fencing.reason.clone()),
-                (None, _) => return None,
-            };
-            let message = format!("it must be fenced, because {reason}");
-            let mut explanation = Explanation::new(Cause::Fencing, summary, message);
-            if let Some(obstacle) = fencing::obstacle(self.snapshot, &node.name) {
-                explanation.summary = format!("{}: {obstacle}", explanation.summary);
-                explanation.message = format!("{}, but {obstacle}", explanation.message);
-            }
-            if fencing.is_none() && self.snapshot.lacks_quorum() {
-                explanation.origin = Some(Subject::Cluster);
-            } else {
-                let failed = fencing
-                    .and_then(|it| it.resource)
-                    .or((node.kind == NodeKind::Guest).then_some(&*node.name));
-                explanation.origin = failed
-                    .and_then(|it| self.snapshot.service_of(it))
-                    .map(Subject::Service);
-                explanation.remedy = self.remedies.fence(&node.name);
-            }
-            let subject = Subject::Node(node.name.to_string());
-            Some(Diagnosis::new(subject, State::Unclean, explanation))
-        });
-        diagnoses.collect()
     }
 
     fn service(&self, index: usize) -> Vec<(State, Explanation<'v>)> {
@@ -168,7 +103,7 @@ impl<'v> Investigator<'_, 'v> {
                 .map(|node| (it, node))
         });
         if let Some((instance, node)) = lost {
-            return vec![(State::Lost, self.lost(instance, node))];
+            return vec![self.lost(service, instance, node)];
         }
         if !snapshot.runs(service) {
             return vec![match service.instances.first() {
@@ -177,11 +112,8 @@ impl<'v> Investigator<'_, 'v> {
             }];
         }
         let mut states = Vec::from_iter(self.active_twice(service));
-        let is_stopping = self.forecast.unknown.is_none()
-            && !service.is_fence_device()
-            && self.forecast.nodes_of(index, false).is_empty();
-        if is_stopping {
-            states.push((State::Stopping, self.why_stopped(index)));
+        if let Some(stopping) = self.stopping(index) {
+            states.push(stopping);
             return states;
         }
         if needs_promotion {
@@ -197,6 +129,26 @@ impl<'v> Investigator<'_, 'v> {
         states
     }
 
+    /// Explains a service that runs, but is about to be stopped or demoted on all nodes, or should be stopped.
+    fn stopping(&self, index: usize) -> Option<(State, Explanation<'v>)> {
+        let service = &self.snapshot.services[index];
+        if self.forecast.unknown.is_some() || service.is_fence_device() {
+            return None;
+        }
+        if self.forecast.nodes_of(index, false).is_empty() {
+            return Some((State::Stopping, self.why_stopped(index)));
+        }
+        if self.snapshot.is_promoted(service)
+            && self.is_promotable(service)
+            && self.forecast.nodes_of(index, true).is_empty()
+        {
+            let mut explanation = self.why_unpromoted(index);
+            explanation.message = format!("it is about to be demoted: {}", explanation.message);
+            return Some((State::Stopping, explanation));
+        }
+        self.unstopped(service)
+    }
+
     /// Returns whether one of the service's instances should be promoted.
     pub(super) fn is_promotable(&self, service: &Service<'v>) -> bool {
         let cluster = self.snapshot.cluster;
@@ -206,37 +158,6 @@ impl<'v> Investigator<'_, 'v> {
         service.primitive.is_some()
             && cluster.is_promotable(service.resource) == Some(true)
             && limit.is_none_or(|(limit, _)| limit > 0)
-    }
-
-    /// Explains an instance that is unreachable because of `node`.
-    fn lost(&self, instance: &ActiveInstance<'v>, node: &str) -> Explanation<'v> {
-        let verb = if instance.role == Role::Promoted {
-            "was promoted"
-        } else {
-            "ran"
-        };
-        let (place, name) = (quote_value(instance.node), quote_value(node));
-        let is_fenced = self
-            .forecast
-            .fenced
-            .iter()
-            .any(|it| it.node.eq_ignore_ascii_case(node));
-        if is_fenced
-            || matches!(
-                self.snapshot.condition(node),
-                Some(NodeCondition::Unclean(_))
-            )
-        {
-            let message =
-                format!("it {verb} on {place}, and is recovered only after {name} is fenced");
-            let explanation = Explanation::new(Cause::Fencing, format!("{name} is lost"), message);
-            return explanation.caused_by(Subject::Node(node.to_owned()));
-        }
-        let message = format!("it {verb} on {place}, which is offline");
-        Explanation {
-            origin: self.snapshot.service_of(node).map(Subject::Service),
-            ..Explanation::new(Cause::Offline, format!("{name} is offline"), message)
-        }
     }
 
     fn active_twice(&self, service: &Service<'v>) -> Option<(State, Explanation<'v>)> {

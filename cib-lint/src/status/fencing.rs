@@ -1,19 +1,117 @@
-//! Joins the verdict on the fencing of a node with the recorded state of its devices.
+//! Joins the verdict on the fencing of a node with the recorded state of its devices, and with the fencing history.
 
-use cib_model::cluster::{FencingVerdict, StepDevice};
+use cib_model::cluster::{FencingAttempt, FencingVerdict, StepDevice};
 use cib_model::text::quote_value;
 
 use super::snapshot::Snapshot;
-use super::wording::names;
+use super::wording::{self, names};
 
-/// Returns why the fencing of a node cannot be expected to succeed, as a clause.
-pub(super) fn obstacle(snapshot: &Snapshot<'_>, name: &str) -> Option<String> {
+/// The known reasons why the fencing of a node cannot be expected to succeed.
+pub(super) struct Outlook<'s> {
+    snapshot: &'s Snapshot<'s>,
+    node: &'s str,
+    pub(super) fault: Option<DeviceFault<'s>>,
+    /// The failed attempts since the last success, newest first.
+    pub(super) failed: Vec<&'s FencingAttempt>,
+    pub(super) is_pending: bool,
+}
+
+/// The reason why no device of a node works.
+#[derive(PartialEq, Eq)]
+pub(super) enum DeviceFault<'s> {
+    Missing,
+    /// This device could fence the node, but is stopped on purpose.
+    Disabled(&'s str),
+    Failed(Vec<&'s str>),
+}
+
+impl<'s> Outlook<'s> {
+    pub(super) fn new(snapshot: &'s Snapshot<'s>, node: &'s str) -> Self {
+        let history = snapshot.fencing_history.iter();
+        let attempts = history.flat_map(|it| it.open_attempts(node, false));
+        let (pending, failed): (Vec<_>, _) = attempts.partition(|it| it.is_pending);
+        Self {
+            snapshot,
+            node,
+            fault: device_fault(snapshot, node),
+            failed,
+            is_pending: !pending.is_empty(),
+        }
+    }
+
+    /// Returns the main obstacle, as a short clause.
+    pub(super) fn summary(&self) -> Option<String> {
+        let node = quote_value(self.node);
+        Some(match &self.fault {
+            Some(DeviceFault::Missing) => format!("no device can fence {node}"),
+            Some(DeviceFault::Disabled(id)) => {
+                format!(
+                    "the fence device {} for {node} is disabled",
+                    quote_value(id)
+                )
+            }
+            Some(DeviceFault::Failed(ids)) if ids.len() == 1 => {
+                format!("the fence device {} for {node} has failed", names(ids))
+            }
+            Some(DeviceFault::Failed(ids)) => {
+                format!("the fence devices {} for {node} have failed", names(ids))
+            }
+            None => count_attempts("fence", self.node, &self.failed)?,
+        })
+    }
+
+    /// Returns all obstacles, with the time and reason of the last failed attempt.
+    pub(super) fn details(&self) -> Option<String> {
+        let attempts = describe_attempts(self.snapshot, "fence", self.node, &self.failed);
+        match (self.fault.as_ref().and_then(|_| self.summary()), attempts) {
+            (Some(fault), Some(attempts)) => Some(format!("{fault}, and {attempts}")),
+            (fault, attempts) => fault.or(attempts),
+        }
+    }
+}
+
+/// Describes the failed attempts to unfence a node since the last success.
+pub(super) fn failed_unfencing(snapshot: &Snapshot<'_>, node: &str) -> Option<String> {
+    let mut attempts = snapshot.fencing_history.as_ref()?.open_attempts(node, true);
+    attempts.retain(|it| !it.is_pending);
+    describe_attempts(snapshot, "unfence", node, &attempts)
+}
+
+fn count_attempts(verb: &str, node: &str, failed: &[&FencingAttempt]) -> Option<String> {
+    let node = quote_value(node);
+    match failed.len() {
+        0 => None,
+        1 => Some(format!("an attempt to {verb} {node} has failed")),
+        number => Some(format!("{number} attempts to {verb} {node} have failed")),
+    }
+}
+
+fn describe_attempts(
+    snapshot: &Snapshot<'_>,
+    verb: &str,
+    node: &str,
+    failed: &[&FencingAttempt],
+) -> Option<String> {
+    let count = count_attempts(verb, node, failed)?;
+    let when = wording::when(failed[0].completed, failed.len());
+    let Some(mut reason) = failed[0].reason.clone() else {
+        return Some(count + &when);
+    };
+    snapshot.cluster.secrets().hide_in_value(&mut reason);
+    Some(format!("{count}{when}: {}", wording::quotation(&reason)))
+}
+
+fn device_fault<'s>(snapshot: &'s Snapshot<'s>, name: &str) -> Option<DeviceFault<'s>> {
     let cluster = snapshot.cluster;
     let node = cluster.node(name)?;
-    let (fencing, name) = (cluster.fencing_of(node), quote_value(name));
+    let fencing = cluster.fencing_of(node);
     match fencing.verdict {
         FencingVerdict::Uncovered | FencingVerdict::OnlyByItself => {
-            return Some(format!("no device can fence {name}"));
+            let mut devices = fencing.steps.iter().flat_map(|it| &it.devices);
+            let disabled = devices.find(|it| it.is_stopped && it.can_fence != Some(false));
+            return Some(
+                disabled.map_or(DeviceFault::Missing, |it| DeviceFault::Disabled(it.name)),
+            );
         }
         FencingVerdict::Covered | FencingVerdict::Undecided
             if !cluster.is_fenced_by_watchdog(node) => {}
@@ -31,24 +129,13 @@ pub(super) fn obstacle(snapshot: &Snapshot<'_>, name: &str) -> Option<String> {
         }
         failed.extend(broken.iter().map(|it| it.name));
     }
-    match failed[..] {
-        [] => None,
-        [only] => Some(format!(
-            "the fence device {} for {name} has failed",
-            quote_value(only)
-        )),
-        _ => Some(format!(
-            "the fence devices {} for {name} have failed",
-            names(failed)
-        )),
-    }
+    (!failed.is_empty()).then_some(DeviceFault::Failed(failed))
 }
 
 /// Returns whether a device has failed, and works on no node. The fencer still tries it, usually in vain.
 fn has_failed(snapshot: &Snapshot<'_>, device: &StepDevice<'_, '_>) -> bool {
     snapshot.service_of(device.name).is_some_and(|index| {
         let service = &snapshot.services[index];
-        let mut failures = service.failures.iter();
-        !snapshot.runs(service) && failures.any(|it| !it.is_expired && !it.is_masked_probe)
+        !snapshot.runs(service) && service.last_failure().is_some()
     })
 }

@@ -19,7 +19,7 @@ pub(super) struct Forecast<'v> {
     pub(super) fenced: Vec<Fencing<'v>>,
     pub(super) actions: Vec<PlanAction<'v>>,
     /// For each service, the nodes and roles of its instances afterwards.
-    after: Vec<Vec<(&'v str, InstanceRole)>>,
+    pub(super) after: Vec<Vec<(&'v str, InstanceRole)>>,
 }
 
 /// A node that Pacemaker fences.
@@ -64,6 +64,11 @@ impl<'v> Forecast<'v> {
         }
     }
 
+    pub(super) fn fences(&self, node: &str) -> bool {
+        let mut fenced = self.fenced.iter();
+        fenced.any(|it| it.node.eq_ignore_ascii_case(node))
+    }
+
     /// Returns the nodes on which a service runs afterwards, or only those on which it is promoted.
     pub(super) fn nodes_of(&self, service: usize, is_promoted: bool) -> Vec<&'v str> {
         let instances = self.after[service].iter();
@@ -91,7 +96,10 @@ pub(super) fn by_service<'v>(
 
 /// Returns the unclean nodes, and those on which a failure requires fencing.
 pub(super) fn evident_fencing<'v>(snapshot: &Snapshot<'v>) -> Vec<Fencing<'v>> {
-    if snapshot.cluster.fencing_enabled() != Some(true) || snapshot.lacks_quorum() {
+    if snapshot.cluster.fencing_enabled() != Some(true)
+        || snapshot.lacks_quorum()
+        || snapshot.cluster.switched_on("maintenance-mode").is_some()
+    {
         return Vec::new();
     }
     let open = snapshot.failures.iter().filter(|failure| {

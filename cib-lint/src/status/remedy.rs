@@ -1,10 +1,13 @@
 //! The steps that remove a cause, and the edits that simulate them.
 
+mod maintenance;
+
 use cib_model::change::{Action, Change, ChangeTarget, Commands};
 use cib_model::cib::{Attr, ElementSpans, Location, Setting};
 use cib_model::cluster::{FailureBan, MissingTicket, NodeKind, SlowOperation};
 use cib_model::text::{Edit, Language, quote_value, shell_word};
 
+use super::fencing::{DeviceFault, Outlook};
 use super::snapshot::{Service, Snapshot};
 use super::wording::names;
 
@@ -227,28 +230,42 @@ impl<'v> Remedies<'_, 'v> {
         Remedy::new(advice, [command], constraints.map(|it| removal(it.place)))
     }
 
-    /// Completes the fencing of a node. The CIB does not record whether Pacemaker's own attempts have failed.
-    pub(super) fn fence(&self, name: &str) -> Option<Remedy> {
+    /// Completes the fencing of a node.
+    pub(super) fn fence(&self, name: &str, outlook: &Outlook<'_>) -> Option<Remedy> {
         let cluster = self.snapshot.cluster;
-        let node = cluster.node(name).filter(|it| it.kind != NodeKind::Guest)?;
+        cluster.node(name).filter(|it| it.kind != NodeKind::Guest)?;
         let confirm = self.commands.action(Action::ConfirmFenced, name);
         let quoted = quote_value(name);
-        if cluster.fencing_of(node).verdict.can_be_fenced() == Some(false) {
-            let advice =
-                format!("no device can fence {quoted}: switch it off by hand, and only then run");
-            let effect = format!(
-                "Pacemaker then recovers the resources of {quoted}; if it is still on, that can corrupt data"
-            );
-            return Some(Remedy::with_effect(advice, confirm, effect));
-        }
-        let fence = self.commands.action(Action::Fence, name);
-        let advice = format!(
-            "if fencing does not finish, find out why with `stonith_admin --history {} --verbose`, fix that, then run",
-            shell_word(name)
-        );
+        let executor = outlook.failed.first().and_then(|it| it.executor.as_deref());
+        let advice = match (&outlook.fault, executor) {
+            _ if cluster.lacks_fencing() => {
+                let advice = format!("add a fence device; Pacemaker then fences {quoted}");
+                return Some(Remedy::advice(advice));
+            }
+            (Some(DeviceFault::Missing | DeviceFault::Disabled(_)), _) => {
+                let advice = format!("switch {quoted} off by hand, and only then run");
+                let effect = format!(
+                    "Pacemaker then recovers the resources of {quoted}; if it is still on, that can corrupt data"
+                );
+                return Some(Remedy::with_effect(advice, confirm, effect));
+            }
+            (_, Some(node)) => format!(
+                "read the messages of `pacemaker-fenced` in the system log of {}, fix the cause, then run",
+                quote_value(node)
+            ),
+            (Some(DeviceFault::Failed(_)), _) => "repair the fence device, then run".to_owned(),
+            _ if outlook.is_pending => {
+                "wait; if the attempt does not finish, check the fence device, then run".to_owned()
+            }
+            _ => format!(
+                "if fencing does not finish, find out why with `stonith_admin --history {} --verbose`, fix that, then run",
+                shell_word(name)
+            ),
+        };
         let effect = format!(
             "this reboots {quoted}; if that is impossible, switch it off by hand, and only then run `{confirm}`"
         );
+        let fence = self.commands.action(Action::Fence, name);
         Some(Remedy::with_effect(advice, fence, effect))
     }
 

@@ -1,9 +1,11 @@
 //! The facts of a status section, sorted by service.
 
-use cib_model::cib::Setting;
+use std::cell::LazyCell;
+
+use cib_model::cib::{LrmOperation, Setting};
 use cib_model::cluster::{
-    ActiveInstance, ClusterNode, ClusterResource, FailureBan, NoQuorumPolicy, NodeCondition,
-    NodeKind, RecordedFailure, Replica, ResolvedPrimitive, UncleanReason,
+    ActiveInstance, ClusterNode, ClusterResource, FailureBan, FencingHistory, NoQuorumPolicy,
+    NodeCondition, NodeKind, RecordedFailure, Replica, ResolvedPrimitive, UncleanReason,
 };
 use cib_model::value::{DateTime, Role, Score};
 use cib_model::{Cluster, Span};
@@ -15,10 +17,15 @@ const WITHHELD: &str = "**** (not shown: it could repeat a password that the CIB
 pub(super) struct Snapshot<'v> {
     pub(super) cluster: &'v Cluster<'v>,
     pub(super) now: DateTime,
+    /// Whether the CIB is known to show the state at the time `now`.
+    pub(super) is_current: bool,
+    pub(super) fencing_history: Option<&'v FencingHistory>,
     pub(super) active: Vec<ActiveInstance<'v>>,
     pub(super) nodes: Vec<(&'v ClusterNode<'v>, NodeCondition<'v>)>,
     pub(super) failures: Vec<RecordedFailure<'v>>,
     pub(super) services: Vec<Service<'v>>,
+    /// The cluster nodes that are unclean, or are offline although their history shows running resources.
+    pub(super) stranded: Vec<&'v str>,
     /// The index of each service, by its id and by those of its implicit resources.
     indexes: HashMap<&'v str, usize>,
     /// The nodes that the cluster cannot reach, each with the responsible node: itself, or the host of a guest.
@@ -38,8 +45,10 @@ pub(super) struct Service<'v> {
     pub(super) failures: Vec<RecordedFailure<'v>>,
     /// The nodes on which the fail count has reached the `migration-threshold`.
     pub(super) at_threshold: Vec<&'v str>,
-    /// The fail count on each node, with the `migration-threshold` if it is reached.
-    pub(super) fail_counts: Vec<(&'v str, Score, Option<Score>)>,
+    /// The fail count on each node.
+    pub(super) fail_counts: Vec<(&'v str, Score)>,
+    /// The offline cluster nodes on which it was not stopped.
+    pub(super) left_on: Vec<&'v str>,
 }
 
 impl<'v> Service<'v> {
@@ -59,6 +68,13 @@ impl<'v> Service<'v> {
         }
     }
 
+    /// Returns the newest failure that counts.
+    pub(super) fn last_failure(&self) -> Option<&RecordedFailure<'v>> {
+        let failures = self.failures.iter();
+        let failures = failures.filter(|it| !it.is_expired && !it.is_masked_probe);
+        failures.max_by_key(|it| it.failure.operation.time())
+    }
+
     /// Returns the failures that ban the service from a node, oldest first.
     pub(super) fn bans_on(&self, node: &str) -> Vec<&RecordedFailure<'v>> {
         let failures = self.failures.iter();
@@ -76,9 +92,12 @@ impl<'v> Snapshot<'v> {
         let mut snapshot = Self {
             cluster,
             now,
+            is_current: execution_date(cluster).is_some(),
+            fencing_history: None,
+            stranded: Vec::new(),
             nodes: cluster.node_conditions(&active),
             active,
-            failures: cluster.recorded_failures(now),
+            failures: [cluster.recorded_failures(now), cluster.unmanaged_failures()].concat(),
             services: services(cluster),
             indexes: HashMap::default(),
             lost: HashMap::default(),
@@ -87,6 +106,7 @@ impl<'v> Snapshot<'v> {
         snapshot.index_services();
         snapshot.sort_by_service();
         snapshot.find_lost_nodes();
+        snapshot.find_stranded_nodes();
         snapshot
     }
 
@@ -147,7 +167,7 @@ impl<'v> Snapshot<'v> {
             if let Some(index) = self.service_of(count.resource) {
                 let (service, node) = (&mut self.services[index], count.node.name);
                 service.at_threshold.extend(threshold.map(|_| node));
-                service.fail_counts.push((node, count.total, threshold));
+                service.fail_counts.push((node, count.total));
             }
         }
     }
@@ -177,11 +197,49 @@ impl<'v> Snapshot<'v> {
                     let failed = it.failure.map(|_| guest);
                     self.lost_with(it).or(failed).map(str::to_owned)
                 });
+                // Pacemaker also fences a guest that is connected, but whose container is not known to run.
+                let is_active = |id| {
+                    let mut all = service.instances.iter().chain(&service.parts);
+                    all.any(|it| it.resource == id)
+                };
+                let is_unplaced = is_active(guest) && !is_active(container);
+                let responsible = responsible.or(is_unplaced.then(|| guest.to_owned()));
                 if let Some(node) = responsible {
                     self.lost.insert(guest.to_ascii_lowercase(), node);
                 }
             }
         }
+    }
+
+    fn find_stranded_nodes(&mut self) {
+        let histories = LazyCell::new(|| self.cluster.histories());
+        for &(node, condition) in self
+            .nodes
+            .iter()
+            .filter(|(it, _)| it.kind == NodeKind::Member)
+        {
+            let mut is_stranded = matches!(condition, NodeCondition::Unclean(_));
+            if matches!(condition, NodeCondition::Offline) {
+                let own = histories.iter().filter(|it| node.is_named(it.node.name));
+                for history in own.filter(|it| it.is_active()) {
+                    is_stranded = true;
+                    if let Some(index) = self.service_of(history.id) {
+                        self.services[index].left_on.push(&node.name);
+                    }
+                }
+            }
+            self.stranded.extend(is_stranded.then_some(&*node.name));
+        }
+    }
+
+    /// Returns the time at which the CIB was saved, in seconds since the epoch. If that is not known, returns the time of
+    /// the last action that it records.
+    pub(super) fn saved_at(&self) -> i64 {
+        let actions = self.active.iter().filter_map(|it| it.last_action);
+        let failures = self.failures.iter().map(|it| it.failure.operation);
+        let last = actions.chain(failures).filter_map(LrmOperation::time).max();
+        last.filter(|_| !self.is_current)
+            .unwrap_or(self.now.epoch_seconds())
     }
 
     /// Returns whether an instance is on a guest node that is down. `crm_mon` does not count it as active, although the
@@ -232,8 +290,14 @@ impl<'v> Snapshot<'v> {
         &'s self,
         service: &'s Service<'v>,
     ) -> impl Iterator<Item = &'s ActiveInstance<'v>> {
-        service.instances.iter().filter(|it| {
-            it.failure.is_none() && it.pending != Some("start") && self.lost_with(it).is_none()
+        // After a failed live migration, the state on the other node is unknown too.
+        let mut failures = service.instances.iter().filter_map(|it| it.failure);
+        let is_split = failures.any(|it| it.task.starts_with("migrate_"));
+        service.instances.iter().filter(move |it| {
+            !is_split
+                && it.failure.is_none()
+                && it.pending != Some("start")
+                && self.lost_with(it).is_none()
         })
     }
 
@@ -281,6 +345,7 @@ fn services<'v>(cluster: &'v Cluster<'v>) -> Vec<Service<'v>> {
         failures: Vec::new(),
         at_threshold: Vec::new(),
         fail_counts: Vec::new(),
+        left_on: Vec::new(),
     });
     services.collect()
 }

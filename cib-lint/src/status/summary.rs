@@ -6,9 +6,10 @@ use cib_model::value::Role;
 
 use super::causes::{Investigator, Subject};
 use super::diagnosis::Diagnosis;
+use super::fencing::Outlook;
 use super::forecast::describe_actions;
-use super::wording::names;
-use super::{Cause, State, fencing};
+use super::wording::{self, names};
+use super::{Cause, State};
 use crate::text::phrases::count;
 
 /// Returns whether a state means that the service is not available.
@@ -25,21 +26,56 @@ fn is_outage(investigator: &Investigator<'_, '_>, index: usize, state: State) ->
     }
 }
 
+/// The number of services in each state. Fence devices do not count.
+#[derive(Default)]
+pub(super) struct Outages {
+    pub(super) total: usize,
+    pub(super) down: usize,
+    /// Those that are stopped on purpose.
+    stopped: usize,
+    /// Those that were left running on a node on which the cluster is stopped.
+    unknown: usize,
+}
+
+impl Outages {
+    pub(super) fn count(
+        investigator: &Investigator<'_, '_>,
+        groups: &[Vec<Diagnosis<'_>>],
+    ) -> Self {
+        let snapshot = investigator.snapshot;
+        let services = snapshot.services.iter();
+        let mut outages = Self {
+            total: services.filter(|it| !it.is_fence_device()).count(),
+            ..Self::default()
+        };
+        for diagnosis in groups.iter().flatten() {
+            let Subject::Service(index) = diagnosis.subject else {
+                continue;
+            };
+            let service = &snapshot.services[index];
+            let is_down = is_outage(investigator, index, diagnosis.state);
+            match diagnosis.state {
+                _ if service.is_fence_device() => {}
+                State::Unmanaged if !snapshot.runs(service) => outages.unknown += 1,
+                _ if is_down && diagnosis.is_alarm => outages.down += 1,
+                _ => outages.stopped += usize::from(is_down),
+            }
+        }
+        outages
+    }
+}
+
 /// Returns the first line for the whole cluster. Each group is a root cause, followed by its consequences.
 pub(super) fn of_cluster(
     investigator: &Investigator<'_, '_>,
     groups: &[Vec<Diagnosis<'_>>],
 ) -> String {
-    let services = &investigator.snapshot.services;
-    let total = services.iter().filter(|it| !it.is_fence_device()).count();
-    let outages = groups.iter().flatten().filter(|it| match it.subject {
-        Subject::Service(index) => {
-            !services[index].is_fence_device() && is_outage(investigator, index, it.state)
-        }
-        _ => false,
-    });
-    let (down, stopped): (Vec<_>, Vec<_>) = outages.partition(|it| it.is_alarm);
-    let (down, stopped) = (down.len(), stopped.len());
+    let Outages {
+        total,
+        down,
+        stopped,
+        unknown,
+    } = Outages::count(investigator, groups);
     let verb = |number, one, several| if number == 1 { one } else { several };
     let alarms: Vec<_> = groups
         .iter()
@@ -62,20 +98,36 @@ pub(super) fn of_cluster(
     let is_stopping = all_states.any(|it| it.is_alarm && it.state == State::Stopping);
     let cause = cause.map(|it| {
         if is_stopping {
-            format!("some are about to stop: {it}")
+            let subject = verb(total, "it is", "some are");
+            format!("{subject} about to stop: {it}")
         } else {
             it
         }
     });
-    let running = total - stopped.min(total);
-    let state = match (total, stopped) {
+    let running = total.saturating_sub(stopped + unknown);
+    let others = [
+        (
+            stopped,
+            format!(
+                "{stopped} {} stopped on purpose",
+                verb(stopped, "is", "are")
+            ),
+        ),
+        (unknown, format!("the state of {unknown} is not known")),
+    ];
+    let others: Vec<_> = others
+        .into_iter()
+        .filter(|it| it.0 > 0)
+        .map(|it| it.1)
+        .collect();
+    let state = match (total, &others[..]) {
         (0, _) => "The cluster has no services".to_owned(),
-        (1, 0) => "The only service runs".to_owned(),
-        (_, 0) => format!("All {all} run"),
+        (1, []) => "The only service runs".to_owned(),
+        (_, []) => format!("All {all} run"),
         _ => format!(
-            "{running} of {all} {} ({stopped} {} stopped on purpose)",
+            "{running} of {all} {} ({})",
             verb(running, "runs", "run"),
-            verb(stopped, "is", "are")
+            others.join(", ")
         ),
     };
     cause.map_or_else(|| state.clone(), |cause| format!("{state}, but {cause}"))
@@ -107,7 +159,14 @@ pub(super) fn of_resource<'v>(
         .flat_map(|it| snapshot.working(&snapshot.services[*it]));
     let instances: Vec<_> = instances.collect();
     if instances.is_empty() {
-        return format!("{id} has nothing to run");
+        let mut all = groups.iter().flatten();
+        return match all.find(|it| it.state == State::Unmanaged) {
+            Some(left) => format!(
+                "the state of {id} is not known: {}",
+                left.explanation.summary
+            ),
+            None => format!("{id} has nothing to run"),
+        };
     }
     let promoted = instances.iter().filter(|it| it.role == Role::Promoted);
     let promoted: Vec<_> = promoted.map(|it| it.node).collect();
@@ -153,11 +212,11 @@ pub(super) fn next(
     let mut lines: Vec<_> = fenced
         .map(|it| {
             let (node, reason) = (quote_value(it.node), &it.reason);
-            match fencing::obstacle(snapshot, it.node) {
+            match Outlook::new(snapshot, it.node).summary() {
                 Some(obstacle) => {
                     format!("{node} must be fenced, because {reason}, but {obstacle}")
                 }
-                None => format!("{node} will be fenced, because {reason}"),
+                None => format!("Pacemaker tries to fence {node}, because {reason}"),
             }
         })
         .collect();
@@ -179,26 +238,32 @@ pub(super) fn next(
         ""
     };
     lines.extend(actions.map(|it| format!("{condition}Pacemaker {it}")));
-    let abandoned = groups
-        .iter()
-        .map(|it| &it[0])
-        .filter_map(|root| match root.subject {
-            Subject::Service(index) if root.explanation.cause == Cause::Failure => {
-                let stays_down =
-                    root.state == State::Down && forecast.nodes_of(index, false).is_empty();
-                (stays_down || root.state == State::Blocked).then(|| snapshot.services[index].id())
+    let is_idle = lines.is_empty();
+    let mut abandoned = Vec::new();
+    for root in groups.iter().map(|it| &it[0]) {
+        let Subject::Service(index) = root.subject else {
+            continue;
+        };
+        let stays_down = root.state == State::Down && forecast.nodes_of(index, false).is_empty();
+        if root.explanation.cause == Cause::Failure && (stays_down || root.state == State::Blocked)
+        {
+            let id = snapshot.services[index].id();
+            match root.explanation.expiry().map(wording::time) {
+                Some(time) => lines.push(format!(
+                    "Pacemaker can try {} again at {time}, when its failure expires",
+                    quote_value(id)
+                )),
+                None => abandoned.push(id),
             }
-            _ => None,
-        });
-    let abandoned: Vec<_> = abandoned.collect();
-    let start = if lines.is_empty() { "nothing; " } else { "" };
+        }
+    }
     if !abandoned.is_empty() {
-        lines.push(format!(
-            "{start}Pacemaker has given up on {}",
-            names(abandoned)
-        ));
-    } else if lines.is_empty() {
-        lines.push("nothing".to_owned());
+        lines.push(format!("Pacemaker has given up on {}", names(abandoned)));
+    }
+    match lines.first_mut() {
+        Some(first) if is_idle => first.insert_str(0, "nothing; "),
+        Some(_) => {}
+        None => lines.push("nothing".to_owned()),
     }
     lines
 }

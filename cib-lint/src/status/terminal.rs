@@ -64,7 +64,7 @@ fn columns(text: &str) -> usize {
 }
 
 /// Returns a text without the backticks around single names. Commands keep them.
-fn unquoted(text: &str) -> String {
+pub(super) fn unquoted(text: &str) -> String {
     let text = plain(text);
     let parts = text.split('`').enumerate().map(|(at, part)| {
         if at % 2 == 1 && part.contains(' ') {

@@ -32,6 +32,20 @@ pub(super) fn time(seconds: i64) -> String {
     readable_time(&DateTime::from_epoch_seconds(seconds).to_string()) + " UTC"
 }
 
+/// Formats the time of the last of several events, as " at TIME" or ", last at TIME".
+pub(super) fn when(last: Option<i64>, events: usize) -> String {
+    match last {
+        Some(last) if events > 1 => format!(", last at {}", time(last)),
+        Some(last) => format!(" at {}", time(last)),
+        None => String::new(),
+    }
+}
+
+/// Quotes the message of an agent. Backticks are replaced, because they mark names.
+pub(super) fn quotation(message: &str) -> String {
+    format!("\"{}\"", message.trim().replace('`', "'"))
+}
+
 /// Converts `2026-07-01T02:41:07Z` to `2026-07-01 02:41:07`.
 pub(super) fn readable_time(time: &str) -> String {
     time.trim_end_matches('Z').replace('T', " ")
@@ -59,7 +73,7 @@ pub(super) fn operation<'f>(failure: &RecordedFailure<'f>) -> &'f str {
 pub(super) fn result(failure: &RecordedFailure<'_>) -> String {
     let words = failure.failure.words();
     match &failure.exit_reason {
-        Some(reason) => format!("({words}): \"{}\"", reason.trim().replace('`', "'")),
+        Some(reason) => format!("({words}): {}", quotation(reason)),
         None => format!("({words})"),
     }
 }
@@ -90,11 +104,7 @@ pub(super) fn failures(id: &str, failures: &[&RecordedFailure<'_>]) -> String {
             )
         };
         let times = group.iter().filter_map(|it| it.failure.operation.time());
-        let when = match times.max() {
-            Some(last) if group.len() > 1 => format!(", last at {}", time(last)),
-            Some(last) => format!(" at {}", time(last)),
-            None => String::new(),
-        };
+        let when = when(times.max(), group.len());
         let mut nodes: Vec<_> = group.iter().map(|it| it.node).collect();
         nodes.sort_unstable();
         format!(

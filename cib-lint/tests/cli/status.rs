@@ -172,7 +172,7 @@ fn failed_stop_fences_the_node() {
     );
     assert_eq!(
         next["messages"][0],
-        "`pg2` will be fenced, because the stop of `fs-data` failed there"
+        "Pacemaker tries to fence `pg2`, because the stop of `fs-data` failed there"
     );
     assert!(
         fields(&next["actions"], &["action", "resource", "to"])

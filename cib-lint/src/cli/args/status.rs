@@ -1,5 +1,7 @@
 //! The arguments of `cib-lint status`.
 
+use std::path::PathBuf;
+
 use clap::ValueEnum;
 
 use super::ClusterArgs;
@@ -18,9 +20,17 @@ pub(in crate::cli) struct StatusArgs {
     #[arg(long, conflicts_with_all = ["live", "installed_agents"])]
     pub(in crate::cli) history: bool,
 
+    /// Read the fencing history from this output of `crm_mon --output-as=xml` [default: that of --live or of an archive]
+    #[arg(long, value_name = "FILE")]
+    pub(in crate::cli) fencing_history: Option<PathBuf>,
+
     /// Format of the output
     #[arg(long, default_value = "text")]
     pub(in crate::cli) format: StatusFormat,
+
+    /// Write the report to this file, atomically, instead of printing it
+    #[arg(long, value_name = "FILE")]
+    pub(in crate::cli) output: Option<PathBuf>,
 
     /// Suggest commands for this tool [default: `commands` in cib-lint.toml, else Pacemaker's own tools]
     #[arg(long, value_name = "TOOL")]
@@ -36,4 +46,14 @@ pub(in crate::cli) enum StatusFormat {
     Json,
     /// A page that needs no other file
     Html,
+    /// One line and the exit status of a monitoring plugin
+    Nagios,
+    /// Metrics for the textfile collector of `node_exporter`
+    Prometheus,
+}
+
+impl StatusFormat {
+    pub(in crate::cli) fn is_for_monitoring(self) -> bool {
+        matches!(self, Self::Nagios | Self::Prometheus)
+    }
 }

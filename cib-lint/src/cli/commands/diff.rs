@@ -71,7 +71,7 @@ fn read_new(path: &Path, limit: u64) -> Result<Inputs, String> {
     };
     Ok(Inputs {
         clusters: vec![vec![file]],
-        notes: Vec::new(),
+        ..Inputs::default()
     })
 }
 

@@ -1,6 +1,7 @@
 //! The steps that the commands with a report on one cluster share.
 
 use crate::cli::args::ClusterArgs;
+use crate::cli::input::Inputs;
 use crate::cli::settings::scope::{self, SettingsScope};
 use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS, input, output};
 use crate::linter::project::Project;
@@ -17,6 +18,17 @@ pub(super) fn run(
     if !inputs.is_complete() {
         return Ok(EXIT_ERROR);
     }
+    load(args, inputs, |project, not_checked| {
+        Ok(exit_status(report(project, not_checked)?, &project.unread))
+    })
+}
+
+/// Loads the cluster from inputs that were read completely, and calls `read` with the record of what was not checked.
+pub(super) fn load<T>(
+    args: &ClusterArgs,
+    inputs: Inputs,
+    read: impl FnOnce(&Project<'_>, Vec<NotChecked>) -> CommandResult<T>,
+) -> CommandResult<T> {
     let mut not_checked = inputs.not_checked();
     let files = inputs.into_files();
     let path = scope::settings_path(&args.settings, &files);
@@ -24,7 +36,7 @@ pub(super) fn run(
     let scope = SettingsScope::for_report(&args.settings, path.as_deref(), sources.iter())?;
     Project::load(&sources, scope.linter.config(), |project| {
         not_checked.extend_from_slice(&project.unread);
-        Ok(exit_status(report(project, not_checked)?, &project.unread))
+        read(project, not_checked)
     })?
 }
 

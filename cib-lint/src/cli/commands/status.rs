@@ -1,63 +1,150 @@
 //! `cib-lint status`: what is down, why, and what to do.
 
+use std::io::Write;
 use std::path::{Path, PathBuf};
 
 use super::report;
 use crate::cli::args::status::{StatusArgs, StatusFormat};
 use crate::cli::args::{ClusterArgs, Color};
-use crate::cli::input::series;
-use crate::cli::output::{self, Stream};
+use crate::cli::input::{self, fencing_history, series};
+use crate::cli::output::{self, Stream, overwrite};
 use crate::cli::settings::{self, scope::SettingsScope};
-use crate::cli::{CommandResult, EXIT_ERROR, system_time};
+use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, system_time};
 use crate::linter::Config;
-use crate::render;
-use crate::status::{self, StatusOptions, StatusReport};
+use crate::render::{self, TerminalOptions};
+use crate::report::not_checked::{Cause, NotChecked};
+use crate::status::{self, StatusOptions, StatusReport, Verdict};
 
-/// Runs `cib-lint status`. Anything that should run, but does not, gives exit status 1.
+/// Runs `cib-lint status`. Anything that should run, but does not, gives exit status 1, except in the formats for
+/// monitoring.
 pub(in crate::cli) fn run(mut args: StatusArgs, color: Color) -> CommandResult {
     let resource = take_resource(&mut args.cluster);
+    let diagnosis = diagnose(&args, resource);
+    let reason = match &diagnosis {
+        Ok(Err(unread)) => unread.clone(),
+        Ok(Ok(_)) => String::new(),
+        Err(error) => error.to_string(),
+    };
+    let report = diagnosis.as_ref().ok().and_then(|it| it.as_ref().ok());
+    let result = report.ok_or(&*reason);
+    // A monitoring system must also learn that there is no report.
+    let written = if report.is_some() || args.format.is_for_monitoring() {
+        write(&args, result, color)
+    } else {
+        Ok(())
+    };
+    if args.format == StatusFormat::Nagios {
+        let verdict = written.inspect_err(|error| output::print_message(error));
+        return Ok(verdict.map_or(Verdict::Unknown, |()| Verdict::of(result)) as u8);
+    }
+    written?;
+    Ok(match diagnosis? {
+        Ok(_) if args.format == StatusFormat::Prometheus => EXIT_CLEAN,
+        Ok(report) => report::exit_status(report.has_alarm(), &report.not_checked),
+        Err(_) => EXIT_ERROR,
+    })
+}
+
+/// Builds the report. The inner error is the first note about an unreadable input, which has been printed.
+fn diagnose(
+    args: &StatusArgs,
+    resource: Option<String>,
+) -> CommandResult<Result<StatusReport, String>> {
+    let ClusterArgs {
+        paths,
+        settings,
+        live,
+    } = &args.cluster;
+    let (series, mut inputs) = if args.history {
+        series::read(paths, settings.archive.unpack_limit)
+    } else {
+        (
+            Vec::new(),
+            input::read(paths, *live, settings.archive.unpack_limit),
+        )
+    };
+    inputs.print_notes();
+    if let Some(note) = inputs.notes.iter().find(|it| it.is_unread()) {
+        return Ok(Err(note.to_string()));
+    }
+    let (fencing_history, unread) = match &args.fencing_history {
+        Some(path) => (Some(fencing_history::from_file(path)?), None),
+        None => match live.then(fencing_history::from_cluster).flatten() {
+            Some(result) => (result.as_ref().ok().cloned(), result.err()),
+            None => (inputs.fencing_history.take(), None),
+        },
+    };
     let options = |config: &Config| {
-        let mut options = options(config);
-        options.commands = args.commands.map_or(options.commands, Into::into);
+        let defaults = options(config);
         StatusOptions {
+            commands: args.commands.map_or(defaults.commands, Into::into),
             resource,
-            ..options
+            is_current: *live,
+            fencing_history,
+            counts_failover: args.format.is_for_monitoring(),
+            ..defaults
         }
     };
-    let print = |report: &StatusReport| -> CommandResult<bool> {
-        let terminal = output::terminal_options(Stream::Stdout, color);
-        output::print(Stream::Stdout, |out| match args.format {
-            StatusFormat::Text => status::text(report, terminal.color, terminal.width, out),
-            StatusFormat::Json => status::json(report, out),
-            StatusFormat::Html => render::html_status(report, out),
-        })?;
-        Ok(report.has_alarm())
+    let mut report = if args.history {
+        let path = settings_path(&args.cluster);
+        let scope = SettingsScope::for_report(settings, path.as_deref(), std::iter::empty())?;
+        let config = scope.linter.config();
+        let mut report = StatusReport::from_history(&series, config, &options(config))?;
+        output::print_messages(&report.not_checked);
+        report.not_checked.extend(inputs.not_checked());
+        report
+    } else {
+        report::load(&args.cluster, inputs, |project, not_checked| {
+            let mut report = StatusReport::new(project.cluster, &options(project.config))?;
+            report.not_checked = not_checked;
+            Ok(report)
+        })?
     };
-    if !args.history {
-        return report::run(&args.cluster, |project, not_checked| {
-            let report = StatusReport::new(project.cluster, &options(project.config))?;
-            print(&StatusReport {
-                not_checked,
-                ..report
-            })
-        });
+    if let Some(reason) = unread {
+        let message = format!("failed fencing is not shown, because `stonith_admin` {reason}");
+        let entry = NotChecked::new(Cause::Skipped, "<live>", &message);
+        report.not_checked.push(entry);
+        report.risks.push(message);
     }
-    let ClusterArgs {
-        paths, settings, ..
-    } = &args.cluster;
-    let (files, inputs) = series::read(paths, settings.archive.unpack_limit);
-    inputs.print_notes();
-    if !inputs.is_complete() {
-        return Ok(EXIT_ERROR);
-    }
-    let origin = paths.iter().find(|it| *it != Path::new("-"));
-    let path = settings::find(settings, origin.map_or(Path::new("."), PathBuf::as_path));
-    let scope = SettingsScope::for_report(settings, path.as_deref(), std::iter::empty())?;
-    let config = scope.linter.config();
-    let mut report = StatusReport::from_history(&files, config, &options(config))?;
-    output::print_messages(&report.not_checked);
-    report.not_checked.extend(inputs.not_checked());
-    Ok(report::exit_status(print(&report)?, &[]))
+    Ok(Ok(report))
+}
+
+fn settings_path(args: &ClusterArgs) -> Option<PathBuf> {
+    let origin = args.paths.iter().find(|it| *it != Path::new("-"));
+    settings::find(
+        &args.settings,
+        origin.map_or(Path::new("."), PathBuf::as_path),
+    )
+}
+
+fn write(
+    args: &StatusArgs,
+    report: Result<&StatusReport, &str>,
+    color: Color,
+) -> CommandResult<()> {
+    let render = |look: TerminalOptions, out: &mut dyn Write| match (args.format, report) {
+        (StatusFormat::Nagios, _) => status::nagios(report, out),
+        (StatusFormat::Prometheus, _) => status::prometheus(report, out),
+        (StatusFormat::Text, Ok(report)) => status::text(report, look.color, look.width, out),
+        (StatusFormat::Json, Ok(report)) => status::json(report, out),
+        (StatusFormat::Html, Ok(report)) => render::html_status(report, out),
+        (_, Err(_)) => Ok(()),
+    };
+    let Some(path) = &args.output else {
+        let look = output::terminal_options(Stream::Stdout, color);
+        return Ok(output::print(Stream::Stdout, |out| render(look, out))?);
+    };
+    let settings = settings_path(&args.cluster);
+    let inputs = args
+        .cluster
+        .paths
+        .iter()
+        .chain(&args.fencing_history)
+        .chain(&settings);
+    overwrite::check_file(path, inputs.map(PathBuf::as_path), &args.cluster.settings)?;
+    // The exporter runs as another user.
+    let is_shared = args.format.is_for_monitoring();
+    Ok(output::write_atomically(path, is_shared, render)?)
 }
 
 /// Returns the options of a status report for these settings.

@@ -3,6 +3,7 @@
 use std::collections::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 
+use cib_model::cluster::FencingHistory;
 use cib_model::host::HostFileKind;
 use cib_model::input::FileKind;
 
@@ -22,6 +23,8 @@ pub(in crate::cli) struct Inputs {
     pub(in crate::cli) clusters: Vec<Vec<InputFile>>,
     /// Notes about files that were unreadable, skipped, or chosen among alternatives.
     pub(in crate::cli) notes: Vec<Note>,
+    /// The fencing history of the first cluster, if it comes from an archive that has one.
+    pub(in crate::cli) fencing_history: Option<FencingHistory>,
 }
 
 /// A path argument, or an item found below one.
@@ -232,6 +235,9 @@ impl Inputs {
         known: &mut HashMap<String, usize>,
     ) {
         let index = self.clusters.len();
+        if index == 0 {
+            self.fencing_history = cluster.fencing_history;
+        }
         let configuration = cluster.configuration;
         let same = configuration.map_or(index, |it| *known.entry(it).or_insert(index));
         let new = archive.inputs(cluster.files);

@@ -101,6 +101,7 @@ fn may_have_cib(path: &Path) -> bool {
             | Role::Running
             | Role::Stopped
             | Role::Controller
+            | Role::Monitor
             | Role::Packages,
         ) => false,
         Some(Role::Supportconfig) => path.ends_with("ha.txt") && path.is_file(),

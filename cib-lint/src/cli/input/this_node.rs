@@ -33,9 +33,14 @@ pub(super) struct NodeFiles {
     pub(super) notes: Vec<Note>,
 }
 
+/// Returns whether the environment makes cibadmin read another CIB than that of this machine's cluster.
+pub(super) fn has_other_cib() -> bool {
+    OTHER_CIB.iter().any(|it| env::var_os(it).is_some())
+}
+
 /// Reads the files that concern the cluster with this CIB. Nothing is read unless this machine is one of its nodes.
 pub(super) fn read(cib: &SourceFile) -> NodeFiles {
-    if OTHER_CIB.iter().any(|it| env::var_os(it).is_some()) {
+    if has_other_cib() {
         return NodeFiles::default();
     }
     read_below(Path::new("/"), cib, &|program, arguments| {

@@ -3,22 +3,36 @@
 use std::path::{Path, PathBuf};
 
 use super::OutputError;
-use crate::cli::args::LintArgs;
+use crate::cli::args::{LintArgs, SettingsArgs};
 use crate::cli::input;
 use crate::text::sanitize::plain;
 
 /// Fails if an `--output` path would overwrite an input, the baseline or the settings file.
 pub(in crate::cli) fn check(args: &LintArgs, settings: Option<&Path>) -> Result<(), OutputError> {
-    let mut reports = args.output.iter().map(|(_, path)| path);
-    match reports.find(|report| is_input(report, args, settings)) {
-        Some(path) => Err(OutputError::OverwritesInput(
-            plain(&path.to_string_lossy()).into_owned(),
-        )),
-        None => Ok(()),
-    }
+    let named = args.paths.iter().chain(&args.baseline);
+    let named = named.map(PathBuf::as_path).chain(settings);
+    let mut reports = args.output.iter();
+    reports.try_for_each(|(_, path)| check_file(path, named.clone(), &args.settings))
 }
 
-fn is_input(report: &Path, args: &LintArgs, settings: Option<&Path>) -> bool {
+/// Fails if a report would overwrite one of the `named` inputs, a file in them, or the metadata of an agent.
+pub(in crate::cli) fn check_file<'p>(
+    report: &Path,
+    named: impl Iterator<Item = &'p Path>,
+    settings: &SettingsArgs,
+) -> Result<(), OutputError> {
+    if is_input(report, named, settings) {
+        let name = plain(&report.to_string_lossy()).into_owned();
+        return Err(OutputError::OverwritesInput(name));
+    }
+    Ok(())
+}
+
+fn is_input<'p>(
+    report: &Path,
+    mut named: impl Iterator<Item = &'p Path>,
+    settings: &SettingsArgs,
+) -> bool {
     let Ok(file) = report.canonicalize() else {
         return false;
     };
@@ -27,18 +41,12 @@ fn is_input(report: &Path, args: &LintArgs, settings: Option<&Path>) -> bool {
     let folder = folder.and_then(|it| it.parent()?.canonicalize().ok());
     let is_below =
         |top: &Path| file.starts_with(top) || folder.as_ref().is_some_and(|it| it.starts_with(top));
-    let named = args
-        .paths
-        .iter()
-        .chain(&args.baseline)
-        .map(PathBuf::as_path);
-    let is_named = named.chain(settings).any(|path| match path.canonicalize() {
+    let is_named = named.any(|path| match path.canonicalize() {
         _ if path == Path::new("-") => is_standard_input(&file),
         Ok(path) => path == file || is_below(&path) && input::is_relevant(report),
         Err(_) => false,
     });
-    let mut agents = args
-        .settings
+    let mut agents = settings
         .agents
         .folders
         .iter()

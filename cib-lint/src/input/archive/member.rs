@@ -37,6 +37,8 @@ pub(crate) enum Role {
     Supportconfig,
     /// A list of the installed packages.
     Packages,
+    /// The output of `crm_mon`, which can have the fencing history.
+    Monitor,
     /// The marker `RUNNING`: the cluster was running on this folder's node.
     Running,
     /// The marker `STOPPED`: the cluster was not running on this folder's node.
@@ -62,6 +64,7 @@ impl Role {
                 Self::Supportconfig
             }
             _ if is_host_file => Self::Host,
+            "crm_mon.txt" | "crm_mon.xml" => Self::Monitor,
             "RUNNING" => Self::Running,
             "STOPPED" => Self::Stopped,
             "DC" => Self::Controller,

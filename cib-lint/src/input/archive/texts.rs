@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use cib_model::SourceFile;
+use cib_model::cluster::FencingHistory;
 use cib_model::input::{FileKind, SourceError};
 
 use super::member::folder;
@@ -22,6 +23,8 @@ pub(super) struct DecodedFiles {
     pub(super) marks: NodeMarkers,
     pub(super) notes: Vec<Note>,
     pub(super) omissions: Vec<Omission>,
+    /// The fencing history in each folder that has one.
+    pub(super) fencing: Vec<(String, FencingHistory)>,
     releases: CorosyncReleases,
 }
 
@@ -45,6 +48,12 @@ impl DecodedFiles {
                 Role::Packages => {
                     let list = String::from_utf8_lossy(&member.bytes);
                     texts.releases.add(&member.path, &list);
+                    continue;
+                }
+                Role::Monitor => {
+                    let history = FencingHistory::parse(&String::from_utf8_lossy(&member.bytes));
+                    let folder = folder(&member.path).to_owned();
+                    texts.fencing.extend(history.map(|it| (folder, it)));
                     continue;
                 }
                 _ => {

@@ -1,9 +1,8 @@
 //! The causes that apply on every node: `target-role`, maintenance, quorum and tickets.
 
 use cib_model::cib::{Attr, Setting};
-use cib_model::cluster::NodeCondition;
 use cib_model::text::quote_value;
-use cib_model::value::{Role, Scalar as _};
+use cib_model::value::{Boolean, Role, Scalar as _};
 
 use super::{Explanation, Investigator, Subject};
 use crate::status::Cause;
@@ -65,35 +64,34 @@ impl<'v> Investigator<'_, 'v> {
     ) -> Option<Explanation<'v>> {
         let cluster = self.snapshot.cluster;
         let id = quote_value(service.id());
-        let advice = "when the maintenance is done, run";
         let meta = |name, value| {
             let flag = cluster.meta_flag(service.resource, name);
             flag.filter(|(is_on, _)| *is_on == value)
                 .map(|(_, setting)| setting)
         };
-        let (summary, setting, remedy) =
-            if let Some(option) = cluster.switched_on("maintenance-mode") {
-                let summary = "the cluster is in maintenance mode".to_owned();
-                (summary, option, self.remedies.switch_off(option, advice))
-            } else if let Some(setting) =
-                meta("maintenance", true).or_else(|| meta("is-managed", false))
-            {
-                let remedy = self.remedies.revert_meta(service, setting, advice);
-                (format!("{id} is unmanaged"), setting, remedy)
-            } else {
-                let (node, setting) = service.instances.iter().find_map(|it| {
-                    match self.snapshot.condition(it.node)? {
-                        NodeCondition::Maintenance(setting) => Some((it.node, setting)),
-                        _ => None,
-                    }
-                })?;
-                let summary = format!("{} is in maintenance mode", quote_value(node));
-                (
-                    summary,
-                    setting,
-                    self.remedies.resume_nodes(&[(node, setting)]),
-                )
-            };
+        let (summary, setting, remedy) = if let Some(option) =
+            cluster.switched_on("maintenance-mode")
+        {
+            let summary = "the cluster is in maintenance mode".to_owned();
+            (summary, option, self.remedies.end_maintenance_mode(option))
+        } else if let Some(setting) =
+            meta("maintenance", true).or_else(|| meta("is-managed", false))
+        {
+            let remedy = self.remedies.manage(service, setting);
+            (format!("{id} is unmanaged"), setting, remedy)
+        } else {
+            let (node, setting) = service.instances.iter().find_map(|it| {
+                let setting = cluster.recorded_attribute(cluster.node(it.node)?, "maintenance")?;
+                let is_on = Boolean::read(setting.value.as_str()) == Ok(true);
+                (is_on && !setting.conditional).then_some((it.node, setting))
+            })?;
+            let summary = format!("{} is in maintenance mode", quote_value(node));
+            (
+                summary,
+                setting,
+                self.remedies.end_node_maintenance(node, setting),
+            )
+        };
         let (source, line) = self.setting_source(setting);
         let consequence = if is_needed {
             "Pacemaker leaves it as it is"

@@ -2,38 +2,28 @@
 
 use cib_model::cluster::{ActiveInstance, FailureBan, NodeCondition, OnFail};
 use cib_model::text::quote_value;
-use cib_model::value::Score;
 
+use crate::status::State;
 use crate::status::causes::{Explanation, Investigator};
 use crate::status::remedy::Remedy;
 use crate::status::snapshot::Service;
 use crate::status::wording::names;
-use crate::status::{State, fencing};
 
-/// Adds the fail counts of a service to an explanation. A single failure is added only if `is_unreported`.
-pub(super) fn add_counts(
-    service: &Service<'_>,
-    is_unreported: bool,
-    explanation: &mut Explanation<'_>,
-) {
-    const MAX_NODES: usize = 3;
-    // A failed start or stop sets the count to `INFINITY`, which is not a number of failures.
-    let counts = service.fail_counts.iter().filter(|(_, count, threshold)| {
-        let known = Score::new((!is_unreported && threshold.is_none()).into());
-        *count > known && *count < Score::INFINITY
-    });
-    let clauses = counts.take(MAX_NODES).map(|(node, count, threshold)| {
-        let limit = threshold.map(|it| format!(", and its `migration-threshold` is {it}"));
-        format!(
-            "its fail count on {} is {count}{}",
-            quote_value(node),
-            limit.unwrap_or_default()
-        )
-    });
-    let clauses: Vec<_> = clauses.collect();
-    if let Some(first) = clauses.first() {
-        explanation.summary = format!("{}; {first}", explanation.summary);
-        explanation.message = format!("{}; {}", explanation.message, clauses.join("; "));
+/// Puts the failure that has stopped an unmanaged service before the explanation why it stays down.
+pub(super) fn with_unmanaged_failure<'v>(
+    service: &Service<'v>,
+    explanation: Explanation<'v>,
+) -> Explanation<'v> {
+    let Some(last) = service.last_failure() else {
+        return explanation;
+    };
+    let failed = Explanation::from_failures(service.id(), &[last]);
+    Explanation {
+        summary: format!("{}, and {}", failed.summary, explanation.summary),
+        message: format!("{}; {}", failed.message, explanation.message),
+        failures: failed.failures,
+        shared: None,
+        ..explanation
     }
 }
 
@@ -59,13 +49,8 @@ impl<'v> Investigator<'_, 'v> {
             !it.is_guest && failed == self.snapshot.service_of(service.id())
         });
         if let Some(fencing) = fencing {
-            if let Some(obstacle) = fencing::obstacle(self.snapshot, fencing.node) {
-                explanation.summary = format!("{}, and {obstacle}", explanation.summary);
-            }
-            return (
-                State::Failed,
-                explanation.with_remedy(self.remedies.fence(fencing.node)),
-            );
+            self.add_outlook(fencing.node, &mut explanation);
+            return (State::Failed, explanation);
         }
         let is_unmanaged = self.unmanaged(service, true).is_some();
         let open = failures.iter().find(|recorded| {
@@ -74,8 +59,9 @@ impl<'v> Investigator<'_, 'v> {
         });
         if !instance.is_blocked && !is_unmanaged {
             let advice = match open.and_then(|it| it.reaction) {
+                // With a device, a failed stop that is not cleaned up gets the node fenced.
                 _ if self.snapshot.cluster.lacks_fencing() => {
-                    "without a fence device, Pacemaker recovers nothing; add one, fix the cause, then run"
+                    "without a fence device, Pacemaker recovers nothing; before you add one, fix the cause and run"
                 }
                 None => "fix the cause, then clear the failure with",
                 Some(OnFail::Stop) => {
@@ -117,6 +103,20 @@ impl<'v> Investigator<'_, 'v> {
             ..self.remedies.cleanup(service, &advice)
         };
         (State::Blocked, explanation.with_remedy(remedy))
+    }
+
+    /// Explains a disabled service that keeps running, although the failure of its stop has expired.
+    pub(super) fn unstopped(&self, service: &Service<'v>) -> Option<(State, Explanation<'v>)> {
+        let mut failures = service.failures.iter();
+        let stop = failures.find(|it| {
+            it.failure.task == "stop" && service.instances.iter().any(|own| own.node == it.node)
+        })?;
+        self.disabled(service)?;
+        let mut explanation = Explanation::from_failures(service.id(), &[stop]);
+        explanation.message += "; it is disabled, but may still run there";
+        let advice = format!("stop it by hand on {}, then run", quote_value(stop.node));
+        let remedy = self.remedies.refresh(service.id(), &advice);
+        Some((State::Blocked, explanation.with_remedy(remedy)))
     }
 
     /// Describes the failures of a service that runs.

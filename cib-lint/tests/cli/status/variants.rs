@@ -213,7 +213,7 @@ fn repeated_failure_shows_its_count() {
     let report = report(&cib, &[]);
     let message = report["problems"][0]["message"].as_str().unwrap();
     assert!(
-        message.contains("its fail count on `pg1` is 25"),
+        message.contains("its fail count on `pg2` is 251, on `pg1` is 250"),
         "{message}"
     );
 }

@@ -75,8 +75,10 @@ impl FolderWalker<'_> {
             } else if let Some(role) = Role::from_path(path) {
                 // Most links to XML files have nothing to do with a cluster, those to units are aliases, and package
                 // lists are optional.
-                if matches!(role, Role::Xml | Role::Host | Role::Packages)
-                    && !entry.file_type()?.is_file()
+                if matches!(
+                    role,
+                    Role::Xml | Role::Host | Role::Packages | Role::Monitor
+                ) && !entry.file_type()?.is_file()
                 {
                     continue;
                 }

@@ -29,7 +29,8 @@ impl Listing {
             match (target, role) {
                 // Most links to XML files have nothing to do with a cluster, those to units are aliases, and package
                 // lists are optional.
-                (None, Role::Xml | Role::Packages) | (_, Role::Archive | Role::Host) => {}
+                (None, Role::Xml | Role::Packages | Role::Monitor)
+                | (_, Role::Archive | Role::Host) => {}
                 (None, _) => self.contents.add_omission(Omission::Outside(path)),
                 // A link is resolved by copying its target, which counts against the budget.
                 (Some(target), _) if budget.reserve(target.bytes.len() as u64) => {

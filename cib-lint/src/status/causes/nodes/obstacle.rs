@@ -74,7 +74,11 @@ impl<'v> Investigator<'_, 'v> {
             .take(MAX_CLAUSES)
             .map(|it| self.describe(service, it));
         let mut first = clauses.next()?;
-        for clause in clauses {
+        for (at, clause) in clauses.enumerate() {
+            // A constraint is usually meant to be there, but any other obstacle is a second fault.
+            if at == 0 && clause.cause != Cause::Constraint {
+                first.summary = format!("{}, and {}", first.summary, clause.summary);
+            }
             first.message = format!("{}; {}", first.message, clause.message);
         }
         let line = first.line;

@@ -1,0 +1,36 @@
+//! Reads the fencing history from a file, or from the running cluster.
+
+use std::path::Path;
+use std::time::Duration;
+
+use cib_model::cluster::FencingHistory;
+
+use super::{Input, this_node};
+use crate::cli::CommandResult;
+use crate::input;
+use crate::system::process;
+use crate::text::sanitize::plain;
+
+/// A fencer that does not answer must not delay the report for long.
+const TIMEOUT: Duration = Duration::from_secs(5);
+const ARGUMENTS: [&str; 4] = ["--history", "*", "--verbose", "--output-as=xml"];
+
+pub(in crate::cli) fn from_file(path: &Path) -> CommandResult<FencingHistory> {
+    let input = Input::from_path(path);
+    let source = input::decode(&input.name(), input.bytes()?)?;
+    FencingHistory::parse(source.text()).ok_or_else(|| {
+        let name = plain(source.name());
+        format!("{name} has no fencing history; save one with `crm_mon --output-as=xml`").into()
+    })
+}
+
+/// Queries the fencer of this machine, unless cibadmin reads another CIB. The error is the reason for a failure.
+pub(in crate::cli) fn from_cluster() -> Option<Result<FencingHistory, String>> {
+    (!this_node::has_other_cib()).then(|| {
+        let answer = process::run("stonith_admin", ARGUMENTS, TIMEOUT);
+        let answer = answer.map_err(|error| format!("cannot be run: {error}"))?;
+        let answer = answer.ok_or("did not answer in time")?;
+        let history = FencingHistory::parse(&String::from_utf8_lossy(&answer.stdout));
+        history.ok_or_else(|| "reports an error".to_owned())
+    })
+}

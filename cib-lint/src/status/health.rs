@@ -1,0 +1,99 @@
+//! The state of a cluster as the numbers and the verdict that monitoring systems need.
+
+use cib_model::value::Score;
+
+use super::State;
+use super::causes::{Investigator, Subject};
+use super::diagnosis::Diagnosis;
+use super::risks::Risks;
+use super::summary::Outages;
+
+/// The numbers of a status report. Fence devices do not count as services.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Health {
+    pub(super) services: usize,
+    pub(super) down: usize,
+    pub(super) unmanaged: usize,
+    /// Whether an alarm concerns a service, a node or quorum, rather than only a fence device or a spare instance.
+    pub(super) is_outage: bool,
+    /// The reason why Pacemaker leaves a resource alone, if it does.
+    pub(super) maintenance: Option<String>,
+    /// The fail count of each resource, summed over all nodes.
+    pub(super) fail_counts: Vec<(String, Score)>,
+    pub(super) risks: Risks,
+}
+
+impl Health {
+    pub(super) fn new(
+        investigator: &Investigator<'_, '_>,
+        groups: &[Vec<Diagnosis<'_>>],
+        risks: Risks,
+    ) -> Self {
+        let snapshot = investigator.snapshot;
+        let outages = Outages::count(investigator, groups);
+        let mut alarms = groups.iter().flatten().filter(|it| it.is_alarm);
+        let is_outage = alarms.any(|it| match it.subject {
+            // The failed stop of a fence device gets its node fenced, which is an alarm of its own.
+            Subject::Service(index) => {
+                !snapshot.services[index].is_fence_device() && it.state != State::Degraded
+            }
+            _ => true,
+        });
+        let services = snapshot.services.iter().filter(|it| !it.is_fence_device());
+        let unmanaged = services.filter(|it| investigator.unmanaged(it, false).is_some());
+        let mut all = groups.iter().flatten();
+        let maintenance = all.find(|it| it.state == State::Unmanaged);
+        let fail_counts = snapshot.services.iter().map(|service| {
+            let counts = service.fail_counts.iter();
+            let total = counts.fold(Score::ZERO, |sum, (_, count)| sum.plus(*count));
+            (service.id().to_owned(), total)
+        });
+        Self {
+            services: outages.total,
+            down: outages.down,
+            unmanaged: unmanaged.count(),
+            is_outage,
+            maintenance: maintenance.map(|it| it.explanation.summary.clone()),
+            fail_counts: fail_counts.collect(),
+            risks,
+        }
+    }
+
+    /// Returns the name, description and value of each number. A value is `None` if it is not known.
+    pub(super) fn gauges(&self) -> [(&'static str, &'static str, Option<usize>); 7] {
+        let risks = &self.risks;
+        [
+            ("services", "Configured services.", Some(self.services)),
+            (
+                "services_down",
+                "Services that should run, but do not.",
+                Some(self.down),
+            ),
+            (
+                "services_without_failover",
+                "Running services that the failure of one node would leave down.",
+                risks.without_failover,
+            ),
+            (
+                "services_unmanaged",
+                "Services that are unmanaged or in maintenance mode.",
+                Some(self.unmanaged),
+            ),
+            (
+                "nodes_unavailable",
+                "Cluster nodes that are offline, in standby or in maintenance mode.",
+                Some(risks.unavailable_nodes),
+            ),
+            (
+                "nodes_unfenceable",
+                "Nodes that cannot be fenced.",
+                Some(risks.unfenceable_nodes),
+            ),
+            (
+                "leftover_moves",
+                "Constraints that remain from manual bans and moves.",
+                Some(risks.leftover_moves),
+            ),
+        ]
+    }
+}
