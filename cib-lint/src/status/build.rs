@@ -305,12 +305,18 @@ impl Builder<'_, '_> {
             remedy.effect.clone()
         };
         // The simulation reports the actions that a command adds, but not those that it cancels.
-        let effect = effect.map(|it| match root.state {
-            State::Stopping if it.ends_with("moves nothing") => {
-                "Pacemaker then cancels the stops, and restarts what has already stopped".to_owned()
+        let effect = match stopped.filter(|_| root.state == State::Stopping) {
+            Some(index)
+                if effect
+                    .as_ref()
+                    .is_some_and(|it| it.ends_with("moves nothing")) =>
+            {
+                let is_stop = self.forecast.nodes_of(index, false).is_empty();
+                let effect = "Pacemaker then cancels the stops, and restarts what has stopped";
+                is_stop.then(|| effect.to_owned())
             }
-            _ => it,
-        });
+            _ => effect,
+        };
         Some(Step {
             advice: self.message(&remedy.advice),
             commands: remedy.commands.iter().map(|it| self.value(it)).collect(),

@@ -206,6 +206,15 @@ impl<'s, 'v> Investigator<'s, 'v> {
         }
         let failures = service.failures.iter().filter(|it| !it.is_masked_probe);
         let Some(last) = failures.max_by_key(|it| it.failure.operation.time()) else {
+            let mut guests = service.parts.iter().map(|it| it.resource);
+            let guest = guests.find(|it| service.instances.is_empty() && self.forecast.fences(it));
+            if let Some(guest) = guest.map(quote_value) {
+                let summary = format!("the guest node {guest} must be fenced");
+                let message = format!(
+                    "it is not known to run, so Pacemaker fences its guest node {guest}, and {verb} it on {nodes}"
+                );
+                return Explanation::new(Cause::Fencing, summary, message);
+            }
             let summary = format!("Pacemaker {verb} {id} next");
             let message = format!("Pacemaker {verb} it next");
             return Explanation::new(Cause::Pending, summary, message).shared_at(None);

@@ -64,6 +64,29 @@ impl<'v> Forecast<'v> {
         }
     }
 
+    /// Returns the actions, without a start that a later transition undoes, and without that stop.
+    pub(super) fn lasting_actions(&self, snapshot: &Snapshot<'_>) -> Vec<&PlanAction<'v>> {
+        let active = snapshot
+            .active
+            .iter()
+            .map(|it| (it.resource, Some(it.node)));
+        let active: foldhash::HashSet<_> = active.collect();
+        let stops = self.actions.iter().filter(|it| it.kind == ActionKind::Stop);
+        let stops = stops.map(|it| (it.resource, it.from));
+        let passing: foldhash::HashSet<_> = stops.filter(|it| !active.contains(it)).collect();
+        let starts = self
+            .actions
+            .iter()
+            .filter(|it| it.kind == ActionKind::Start);
+        let starts = starts.map(|it| (it.resource, it.to));
+        let passing: foldhash::HashSet<_> = starts.filter(|it| passing.contains(it)).collect();
+        let lasting = self.actions.iter().filter(|it| {
+            !matches!(it.kind, ActionKind::Start | ActionKind::Stop)
+                || !passing.contains(&(it.resource, it.from.or(it.to)))
+        });
+        lasting.collect()
+    }
+
     pub(super) fn fences(&self, node: &str) -> bool {
         let mut fenced = self.fenced.iter();
         fenced.any(|it| it.node.eq_ignore_ascii_case(node))

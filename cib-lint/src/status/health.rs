@@ -71,7 +71,7 @@ impl Health {
             ),
             (
                 "services_without_failover",
-                "Running services that the failure of one node would leave down.",
+                "Services that the failure of one more node would leave down.",
                 risks.without_failover,
             ),
             (

@@ -21,7 +21,7 @@ pub(super) struct Risks {
     pub(super) unavailable_nodes: usize,
     pub(super) unfenceable_nodes: usize,
     pub(super) leftover_moves: usize,
-    /// The number of running services that the failure of one node would leave down or unpromoted, if that is known.
+    /// The number of services that the failure of one more node would leave down or unpromoted, if that is known.
     pub(super) without_failover: Option<usize>,
 }
 

@@ -94,16 +94,17 @@ pub(super) fn of_cluster(
     if let Some(cause) = cause.as_ref().filter(|_| down > 0) {
         return format!("{down} of {all} {} down: {cause}", verb(down, "is", "are"));
     }
-    let mut all_states = groups.iter().flatten();
-    let is_stopping = all_states.any(|it| it.is_alarm && it.state == State::Stopping);
-    let cause = cause.map(|it| {
-        if is_stopping {
-            let subject = verb(total, "it is", "some are");
-            format!("{subject} about to stop: {it}")
-        } else {
-            it
-        }
+    let stopping = groups.iter().flatten().filter_map(|it| match it.subject {
+        Subject::Service(index) if it.is_alarm && it.state == State::Stopping => Some(index),
+        _ => None,
     });
+    let stops = stopping.map(|it| investigator.forecast.nodes_of(it, false).is_empty());
+    let subject = verb(total, "it is", "some are");
+    let cause = match stops.max() {
+        Some(true) => cause.map(|it| format!("{subject} about to stop: {it}")),
+        Some(false) => cause.map(|it| format!("{subject} about to be demoted: {it}")),
+        None => cause,
+    };
     let running = total.saturating_sub(stopped + unknown);
     let others = [
         (
@@ -126,7 +127,7 @@ pub(super) fn of_cluster(
         (_, []) => format!("All {all} run"),
         _ => format!(
             "{running} of {all} {} ({})",
-            verb(running, "runs", "run"),
+            verb(if total == 1 { 1 } else { running }, "runs", "run"),
             others.join(", ")
         ),
     };
@@ -230,8 +231,7 @@ pub(super) fn next(
         lines.push(format!("{subject}not known, because {reason}"));
         return lines;
     }
-    let actions: Vec<_> = forecast.actions.iter().collect();
-    let actions = describe_actions(snapshot, &actions).into_iter();
+    let actions = describe_actions(snapshot, &forecast.lasting_actions(snapshot)).into_iter();
     let condition = if forecast.fenced.iter().any(|it| !it.is_guest) {
         "if fencing succeeds, "
     } else {

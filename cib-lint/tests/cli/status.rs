@@ -1,6 +1,8 @@
 //! `cib-lint status`, mostly on CIBs saved from a real cluster; see `tests/status/README.md`.
 
+mod fencing;
 mod history;
+mod monitoring;
 mod variants;
 
 use std::fs;
@@ -20,6 +22,23 @@ fn fixture(name: &str) -> String {
 fn edited(cib: &str, from: &str, to: &str) -> String {
     assert!(cib.contains(from), "{from}");
     cib.replace(from, to)
+}
+
+fn with_constraints(cib: &str, constraints: &str) -> String {
+    edited(
+        cib,
+        "</constraints>",
+        &format!("{constraints}</constraints>"),
+    )
+}
+
+fn with_option(cib: &str, name: &str, value: &str) -> String {
+    let end = "</cluster_property_set>";
+    edited(
+        cib,
+        end,
+        &format!("<nvpair id=\"added\" name=\"{name}\" value=\"{value}\"/>{end}"),
+    )
 }
 
 fn run(cib: &str, options: &[&str]) -> RunResult {

@@ -2,6 +2,7 @@
 
 #![expect(clippy::unwrap_used, reason = "test helpers")]
 
+mod commands;
 pub(crate) mod histories;
 
 use std::collections::BTreeSet;
@@ -28,11 +29,6 @@ const DIFFERENT: &[Known] = &[
         reason: "Pacemaker shows one role for a resource that is active on several nodes",
         release: "",
         cases: &["bug-rh-880249"],
-    },
-    Known {
-        reason: "the connection to a guest node was cleaned up",
-        release: "",
-        cases: &["guest-node-cleanup"],
     },
     Known {
         reason: "resources on a guest or remote node that is no longer configured are not shown",

@@ -37,7 +37,11 @@ impl<'v> Investigator<'_, 'v> {
                 remedy,
             )
         };
-        let explanation = Explanation::new(Cause::Quorum, "the cluster has no quorum", message);
+        let mut explanation = Explanation::new(Cause::Quorum, "the cluster has no quorum", message);
+        if !missing.is_empty() {
+            let summary = &explanation.summary;
+            explanation.summary = format!("{summary}, because {} missing", names_are(&missing));
+        }
         Some(Diagnosis::new(
             Subject::Cluster,
             State::NoQuorum,

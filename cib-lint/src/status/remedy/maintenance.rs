@@ -43,9 +43,12 @@ impl<'v> Remedies<'_, 'v> {
             return remedy;
         };
         let nodes = names(stranded);
-        let harm = match self.snapshot.cluster.fencing_enabled() {
-            Some(false) => format!("can start resources that still run on {nodes} a second time"),
-            _ => format!("fences {nodes}"),
+        let (harm, when) = match self.snapshot.cluster.fencing_enabled() {
+            Some(false) => (
+                format!("can start a second copy of what still runs on {nodes}"),
+                format!("when nothing runs on {nodes} any more"),
+            ),
+            _ => (format!("fences {nodes}"), format!("to have {nodes} fenced")),
         };
         let start = self.start_nodes(stranded);
         Remedy {
@@ -53,7 +56,9 @@ impl<'v> Remedies<'_, 'v> {
                 "if you end the maintenance now, Pacemaker {harm}; first, {}",
                 start.advice
             ),
-            effect: Some(format!("afterwards, end the maintenance with `{command}`")),
+            effect: Some(format!(
+                "afterwards, or {when}, end the maintenance with `{command}`"
+            )),
             ..start
         }
     }

@@ -2,24 +2,9 @@
 
 use serde_json::json;
 
-use super::{START_FAILED, edited, fields, fixture, problems, report, run};
-
-fn with_constraints(cib: &str, constraints: &str) -> String {
-    edited(
-        cib,
-        "</constraints>",
-        &format!("{constraints}</constraints>"),
-    )
-}
-
-fn with_option(cib: &str, name: &str, value: &str) -> String {
-    let end = "</cluster_property_set>";
-    edited(
-        cib,
-        end,
-        &format!("<nvpair id=\"added\" name=\"{name}\" value=\"{value}\"/>{end}"),
-    )
-}
+use super::{
+    START_FAILED, edited, fields, fixture, problems, report, run, with_constraints, with_option,
+};
 
 /// Returns a CIB in which `db` and `vip` are stopped, although nothing keeps them from starting.
 fn stopped() -> String {
@@ -203,17 +188,79 @@ fn pending_stop_is_an_alarm_with_its_cause() {
 }
 
 #[test]
-fn repeated_failure_shows_its_count() {
-    let counter = r#"name="fail-count-postgres#monitor_1000" value="250""#;
-    let cib = edited(
-        &fixture("slow"),
-        r#"name="master-cache""#,
-        &format!(r#"{counter}/><nvpair id="m" name="master-cache""#),
+fn pending_demotion_is_an_alarm() {
+    let ticket = r#"<rsc_ticket id="t" rsc="cache-clone" rsc-role="Promoted" ticket="east" loss-policy="demote"/>"#;
+    let report = report(&with_constraints(&fixture("healthy"), ticket), &[]);
+    assert_eq!(
+        report["summary"],
+        "All 5 services run, but some are about to be demoted: the ticket `east` is not granted"
     );
-    let report = report(&cib, &[]);
-    let message = report["problems"][0]["message"].as_str().unwrap();
-    assert!(
-        message.contains("its fail count on `pg2` is 251, on `pg1` is 250"),
-        "{message}"
+}
+
+/// Returns a CIB in which `postgres` runs again, after its monitor has failed `count` times on `pg2`.
+fn failed_repeatedly(count: u32) -> String {
+    let counter = r#"name="fail-count-postgres#monitor_3000" value="#;
+    let (old, new) = (format!("{counter}\"1\""), format!("{counter}\"{count}\""));
+    edited(&fixture("slow"), &old, &new)
+}
+
+#[test]
+fn loop_is_an_alarm_until_it_ends() {
+    let cib = failed_repeatedly(250);
+    assert_eq!(
+        report(&cib, &[])["summary"],
+        "All 5 services run, but the monitor of `postgres` fails in a loop; its fail count on `pg2` is 250"
     );
+    assert_eq!(run(&cib, &[]).code, 1);
+    let a_day_later = edited(&cib, "<cib ", "<cib execution-date=\"1798413000\" ");
+    assert_eq!(run(&a_day_later, &[]).code, 0);
+    assert_eq!(run(&failed_repeatedly(9), &[]).code, 0);
+}
+
+#[test]
+fn failure_shows_threshold_and_expiry() {
+    let next = r#"<nvpair id="defaults-resource-stickiness""#;
+    let settings = r#"<nvpair id="t" name="failure-timeout" value="1h"/><nvpair id="m" name="migration-threshold" value="3"/>"#;
+    let cib = edited(&failed_repeatedly(2), next, &format!("{settings}{next}"));
+    let cib = edited(&cib, "<cib ", "<cib execution-date=\"1798326600\" ");
+    let message = &fields(&report(&cib, &[])["problems"], &["message"])[0];
+    let end = "its fail count on `pg2` is 2, and its `migration-threshold` is 3; the failure expires at 2026-12-27 00:09:02 UTC";
+    assert!(message.ends_with(end), "{message}");
+}
+
+#[test]
+fn unmanaged_resource_shows_its_crash() {
+    let crashed = edited(
+        &fixture("unmanaged-crash"),
+        "exit-reason=\"\"",
+        "exit-reason=\"gone\"",
+    );
+    let report = report(&crashed, &[]);
+    assert_eq!(
+        fields(
+            &report["problems"][0]["failures"],
+            &["operation", "node", "result", "exit_reason"]
+        ),
+        ["monitor n2 not running gone"]
+    );
+}
+
+#[test]
+fn maintenance_ends_only_after_stopped_node_returns() {
+    let cib = with_option(&fixture("fencing-failed"), "maintenance-mode", "true");
+    let step = &report(&cib, &[])["problems"][0]["step"];
+    assert_eq!(step["commands"], json!(["systemctl start pacemaker"]));
+    let shut_down = edited(
+        &cib,
+        "join=\"down\" expected=\"member\"",
+        "join=\"down\" expected=\"down\"",
+    );
+    let report = report(&shut_down, &[]);
+    assert_eq!(
+        report["summary"],
+        "2 of 5 services run (the state of 3 is not known)"
+    );
+    for problem in report["problems"].as_array().unwrap() {
+        assert_eq!(problem["step"], *step);
+    }
 }

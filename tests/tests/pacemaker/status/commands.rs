@@ -1,0 +1,78 @@
+//! Runs the commands of `cib-lint status` that change the CIB with the real tools, on a file.
+
+use cib_lint::status::{Problem, StatusOptions, of_files};
+use cib_model::SourceFile;
+use cib_model::text::Language;
+use cib_model::value::DateTime;
+use cib_tests::cib_file::CibFile;
+use cib_tests::run::Invocation;
+use cib_tests::sample_size::sample_or_full;
+use cib_tests::skip::{announce, require};
+use cib_tests::tools::Tool;
+
+const WHAT: &str = "the commands of the status";
+/// Points pcs at the file. No command is forced.
+const WRAPPER: &str = r#"pcs() { command pcs -f "$CIB_file" "$@"; }"#;
+const DEVICE: &str = r#"<instance_attributes id="f2">"#;
+
+fn problems(cib: &str, commands: Language) -> Vec<Problem> {
+    let mut options = StatusOptions::at(DateTime::utc(2026, 12, 27));
+    options.commands = commands;
+    let mut reports = of_files(&[SourceFile::new("cib.xml", cib)], None, &options);
+    reports.remove(0).unwrap().problems
+}
+
+/// Returns saved faults, with a schema and feature set that all tested releases read.
+fn faults() -> Vec<String> {
+    let unmanaged = r#"<meta_attributes id="m"><nvpair id="u" name="is-managed" value="false"/></meta_attributes>"#;
+    let device = include_str!("../../../../cib-lint/tests/status/device-failed.xml");
+    let cibs = [
+        include_str!("../../../../cib-lint/tests/status/ban.xml"),
+        include_str!("../../../../cib-lint/tests/status/maintenance.xml"),
+        include_str!("../../../../cib-lint/tests/status/standby.xml"),
+        include_str!("../../../../cib-lint/tests/status/target-role.xml"),
+        include_str!("../../../../cib-lint/tests/status/ticket.xml"),
+        &device.replace(DEVICE, &format!("{unmanaged}{DEVICE}")),
+    ];
+    let portable = |cib: &&str| {
+        let (_, rest) = cib.split_once('>').unwrap();
+        let root = r#"<cib validate-with="pacemaker-3.5" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1">"#;
+        root.to_owned() + &rest.replace("\"Promoted\"", "\"Master\"")
+    };
+    cibs.iter().map(portable).collect()
+}
+
+#[test]
+fn each_command_removes_its_cause() {
+    if !require(WHAT, &[Tool::Cibadmin, Tool::Crm, Tool::Pcs]) {
+        return;
+    }
+    // Offline, crm and pcs still look for the nodes.
+    let isolated = || Invocation::new("unshare").arg("--net");
+    if !isolated().arg("true").run().is_ok_and(|ran| ran.code == 0) {
+        return announce(WHAT, "root, and namespaces");
+    }
+    let faults = faults();
+    let tools = [Language::Xml, Language::Crm, Language::Pcs];
+    let cases = faults.iter().flat_map(|cib| tools.map(|tool| (cib, tool)));
+    for (cib, tool) in cases.step_by(sample_or_full(4, 1)) {
+        let problem = problems(cib, tool).remove(0);
+        let script = problem.step.unwrap().commands.join(" && ");
+        let (file, home) = (
+            CibFile::with(cib.as_bytes()).unwrap(),
+            tempfile::tempdir().unwrap(),
+        );
+        let ran = isolated()
+            .args(["sh", "-c", &format!("{WRAPPER}\n{script}")])
+            .env("CIB_file", file.path())
+            .env("HOME", home.path())
+            .run()
+            .unwrap();
+        assert_eq!(ran.code, 0, "{script}: {}", ran.stderr);
+        let left = problems(&file.text().unwrap(), tool);
+        assert!(
+            left.iter().all(|it| it.cause != problem.cause),
+            "{script}: {left:#?}"
+        );
+    }
+}
