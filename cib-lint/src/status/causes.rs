@@ -164,12 +164,25 @@ impl<'s, 'v> Investigator<'s, 'v> {
             .or_else(|| self.fatal_failure(service))
             .or_else(|| self.missing_ticket(service, false))
             .or_else(|| self.excluded_everywhere(service))
-            .or_else(dependency)
+            .or_else(|| dependency().filter(|it| !self.is_about_to_start(it.origin.as_ref())))
             .or_else(|| {
                 self.dependencies
                     .stopping(self.snapshot, self.forecast, service)
             })
             .unwrap_or_else(|| self.with_last_failure(service, self.excluded_by_scheduler(service)))
+    }
+
+    /// Returns whether Pacemaker starts a stopped service next. It then does not explain why another one stays down.
+    fn is_about_to_start(&self, subject: Option<&Subject>) -> bool {
+        let Some(&Subject::Service(index)) = subject else {
+            return false;
+        };
+        let service = &self.snapshot.services[index];
+        service.instances.is_empty()
+            && !self
+                .forecast
+                .nodes_of(index, self.is_promotable(service))
+                .is_empty()
     }
 
     /// Puts the last failure of a service before an explanation that lacks it, because that is the likely cause.
@@ -206,9 +219,11 @@ impl<'s, 'v> Investigator<'s, 'v> {
         }
         let failures = service.failures.iter().filter(|it| !it.is_masked_probe);
         let Some(last) = failures.max_by_key(|it| it.failure.operation.time()) else {
-            let mut guests = service.parts.iter().map(|it| it.resource);
-            let guest = guests.find(|it| service.instances.is_empty() && self.forecast.fences(it));
-            if let Some(guest) = guest.map(quote_value) {
+            let own = self.snapshot.service_of(service.id());
+            let mut guests = self.forecast.fenced.iter().filter(|it| it.is_guest);
+            let guest = guests.find(|it| self.snapshot.service_of(it.node) == own);
+            if let Some(guest) = guest.filter(|_| service.instances.is_empty()) {
+                let guest = quote_value(guest.node);
                 let summary = format!("the guest node {guest} must be fenced");
                 let message = format!(
                     "it is not known to run, so Pacemaker fences its guest node {guest}, and {verb} it on {nodes}"

@@ -144,6 +144,7 @@ impl<'v> Investigator<'_, 'v> {
         {
             let mut explanation = self.why_unpromoted(index);
             explanation.message = format!("it is about to be demoted: {}", explanation.message);
+            explanation.shared = explanation.shared.map(|it| it + " demoted");
             return Some((State::Stopping, explanation));
         }
         self.unstopped(service)

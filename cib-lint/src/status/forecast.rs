@@ -28,8 +28,10 @@ pub(super) struct Fencing<'v> {
     pub(super) is_guest: bool,
     /// A clause that can follow "because".
     pub(super) reason: String,
-    /// The resource whose failure causes the fencing.
+    /// The resource whose failure or lost ticket causes the fencing.
     pub(super) resource: Option<&'v str>,
+    /// The host whose loss causes the fencing of a guest node.
+    pub(super) lost_host: Option<&'v str>,
 }
 
 impl<'v> Forecast<'v> {
@@ -51,8 +53,13 @@ impl<'v> Forecast<'v> {
             reason: it.reason.to_string(),
             resource: match it.reason {
                 FencingReason::OperationFailed { resource, .. }
+                | FencingReason::TicketLost { resource }
                 | FencingReason::GuestFailed { resource } => Some(resource),
                 FencingReason::ConnectionLost => Some(it.node),
+                _ => None,
+            },
+            lost_host: match it.reason {
+                FencingReason::HostFenced { host } => Some(host),
                 _ => None,
             },
         });
@@ -145,6 +152,7 @@ pub(super) fn evident_fencing<'v>(snapshot: &Snapshot<'v>) -> Vec<Fencing<'v>> {
             is_guest: node.kind == NodeKind::Guest,
             reason,
             resource: failure.map(|it| it.resource),
+            lost_host: None,
         })
     });
     fenced.collect()

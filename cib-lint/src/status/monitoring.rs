@@ -34,7 +34,9 @@ impl Verdict {
 }
 
 fn concerns(report: &StatusReport) -> Vec<&String> {
-    let maintenance = report.health.maintenance.iter();
+    // The maintenance of a node is also one of the risks.
+    let is_risk = |text: &str| report.risks.iter().any(|it| it.starts_with(text));
+    let maintenance = report.health.maintenance.iter().filter(|it| !is_risk(it));
     maintenance.chain(&report.risks).collect()
 }
 

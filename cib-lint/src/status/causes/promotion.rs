@@ -58,7 +58,17 @@ impl<'v> Investigator<'_, 'v> {
     /// Returns whether the agent has given an instance a score that allows its promotion.
     fn has_score(&self, service: &Service<'v>, instance: &ActiveInstance<'v>) -> bool {
         let cluster = self.snapshot.cluster;
-        let number = instance.instance.map(|it| format!(":{it}"));
+        let name = format!("master-{}", service.id());
+        let numbered = |number| format!("{name}:{number}");
+        let names: Vec<_> = if let Some(number) = instance.instance {
+            vec![numbered(number)]
+        } else {
+            // Old releases also numbered the instances of an anonymous clone.
+            let numbers = (0..).take(self.snapshot.nodes.len());
+            std::iter::once(name.clone())
+                .chain(numbers.map(numbered))
+                .collect()
+        };
         // The scores of a bundle can be on the host of its container.
         let mut connections = service.parts.iter();
         let host = connections.find(|it| it.resource == instance.node);
@@ -67,10 +77,11 @@ impl<'v> Investigator<'_, 'v> {
             .into_iter()
             .flatten()
             .filter_map(|it| cluster.node(it));
-        let name = format!("master-{}{}", service.id(), number.unwrap_or_default());
         nodes.any(|node| {
-            let score = cluster.recorded_attribute(node, &name);
-            score.is_some_and(|it| Score::read(it.value.as_str()).is_ok_and(|it| it >= Score::ZERO))
+            let mut scores = names
+                .iter()
+                .filter_map(|it| cluster.recorded_attribute(node, it));
+            scores.any(|it| Score::read(it.value.as_str()).is_ok_and(|it| it >= Score::ZERO))
         })
     }
 

@@ -82,9 +82,10 @@ impl<'v> Investigator<'_, 'v> {
             let failed = fencing
                 .and_then(|it| it.resource)
                 .or((node.kind == NodeKind::Guest).then_some(&*node.name));
-            explanation.origin = failed
-                .and_then(|it| snapshot.service_of(it))
-                .map(Subject::Service);
+            let service = failed.and_then(|it| snapshot.service_of(it));
+            let host = fencing.and_then(|it| it.lost_host);
+            let host = host.map(|it| Subject::Node(it.to_owned()));
+            explanation.origin = host.or(service.map(Subject::Service));
             self.add_outlook(&node.name, &mut explanation);
         }
         let subject = Subject::Node(node.name.to_string());

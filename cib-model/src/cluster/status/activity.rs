@@ -44,13 +44,21 @@ impl<'c> Cluster<'c> {
         let statuses = self.node_statuses().into_iter();
         let memberships: HashMap<_, _> =
             statuses.map(|it| (it.name, self.membership(&it))).collect();
+        let orphans = histories.iter().filter(|it| it.of.is_none());
+        let connected: HashSet<_> = orphans
+            .filter(|it| it.is_active())
+            .map(|it| it.id)
+            .collect();
         let (mut active, mut arriving) = (Vec::new(), Vec::new());
         for history in &histories {
             let is_offline = matches!(
                 memberships.get(history.node.name),
                 Some(Membership::Offline | Membership::Joining)
             );
-            if history.node.is_configured == Some(false) || is_offline && !is_fenced {
+            // A remote or guest node that is no longer configured exists until its connection stops.
+            let is_removed =
+                history.node.is_configured == Some(false) && !connected.contains(history.node.name);
+            if is_removed || is_offline && !is_fenced {
                 continue;
             }
             let mut replay = history.replay(Some(now.epoch_seconds()));
