@@ -91,6 +91,7 @@ impl Risks {
                 _ if forecast.fences(&node.name) => "waiting for fencing",
                 NodeCondition::Standby(_) => "in standby",
                 NodeCondition::Maintenance(_) => "in maintenance mode",
+                NodeCondition::Joining => "still joining",
                 NodeCondition::ShuttingDown => "shutting down",
                 NodeCondition::Offline | NodeCondition::Unclean(_) => "offline",
                 _ => {

@@ -102,12 +102,27 @@ impl<'v> Snapshot<'v> {
             indexes: HashMap::default(),
             lost: HashMap::default(),
         };
+        snapshot.find_stopped_nodes();
         snapshot.withhold_exit_reasons();
         snapshot.index_services();
         snapshot.sort_by_service();
         snapshot.find_lost_nodes();
         snapshot.find_stranded_nodes();
         snapshot
+    }
+
+    /// Treats the nodes that run only corosync as offline. Pacemaker shows them as pending, although they do not join.
+    fn find_stopped_nodes(&mut self) {
+        let statuses = self.cluster.node_statuses().into_iter();
+        for status in statuses.filter(|it| it.state.is_controller_online() == Some(false)) {
+            let node = self
+                .nodes
+                .iter_mut()
+                .find(|(it, _)| it.is_named(status.name));
+            if let Some((_, condition @ NodeCondition::Joining)) = node {
+                *condition = NodeCondition::Offline;
+            }
+        }
     }
 
     /// Hides the agent's messages for resources whose password is not in the CIB, as in an archive of `crm_report`. An agent

@@ -30,11 +30,6 @@ const DIFFERENT: &[Known] = &[
         release: "",
         cases: &["bug-rh-880249"],
     },
-    Known {
-        reason: "resources on a guest or remote node that is no longer configured are not shown",
-        release: "",
-        cases: &["remote-orphaned", "whitebox-orphaned"],
-    },
 ];
 
 #[derive(Debug, PartialEq, Eq)]

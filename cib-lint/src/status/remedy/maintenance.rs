@@ -48,7 +48,10 @@ impl<'v> Remedies<'_, 'v> {
                 format!("can start a second copy of what still runs on {nodes}"),
                 format!("when nothing runs on {nodes} any more"),
             ),
-            _ => (format!("fences {nodes}"), format!("to have {nodes} fenced")),
+            _ => (
+                format!("can fence {nodes}"),
+                "if that is impossible".to_owned(),
+            ),
         };
         let start = self.start_nodes(stranded);
         Remedy {

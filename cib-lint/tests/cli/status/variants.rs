@@ -255,12 +255,15 @@ fn maintenance_ends_only_after_stopped_node_returns() {
         "join=\"down\" expected=\"member\"",
         "join=\"down\" expected=\"down\"",
     );
-    let report = report(&shut_down, &[]);
-    assert_eq!(
-        report["summary"],
-        "2 of 5 services run (the state of 3 is not known)"
-    );
-    for problem in report["problems"].as_array().unwrap() {
-        assert_eq!(problem["step"], *step);
+    let with_corosync = edited(&shut_down, "in_ccm=\"false\"", "in_ccm=\"true\"");
+    for cib in [shut_down, with_corosync] {
+        let report = report(&cib, &[]);
+        assert_eq!(
+            report["summary"],
+            "2 of 5 services run (the state of 3 is not known)"
+        );
+        for problem in report["problems"].as_array().unwrap() {
+            assert_eq!(problem["step"], *step);
+        }
     }
 }
