@@ -154,8 +154,11 @@ impl<'v> Investigator<'_, 'v> {
             return (State::Unmanaged, explanation);
         }
         let message = format!("it {verb} on {place}, which is offline");
+        let is_member = service.left_on.contains(&node);
         let explanation = Explanation {
             origin: self.snapshot.service_of(node).map(Subject::Service),
+            shared: is_member.then(|| message.clone()),
+            remedy: is_member.then(|| self.remedies.start_nodes(&[node])),
             ..Explanation::new(Cause::Offline, format!("{name} is offline"), message)
         };
         (State::Lost, explanation)

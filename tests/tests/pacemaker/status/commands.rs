@@ -1,10 +1,11 @@
 //! Runs the commands of `cib-lint status` that change the CIB with the real tools, on a file.
 
 use cib_lint::status::{Problem, StatusOptions, of_files};
-use cib_model::SourceFile;
 use cib_model::text::Language;
 use cib_model::value::DateTime;
+use cib_model::{SourceFile, Version};
 use cib_tests::cib_file::CibFile;
+use cib_tests::release::pacemaker_release;
 use cib_tests::run::Invocation;
 use cib_tests::sample_size::sample_or_full;
 use cib_tests::skip::{announce, require};
@@ -26,6 +27,10 @@ fn problems(cib: &str, commands: Language) -> Vec<Problem> {
 fn faults() -> Vec<String> {
     let unmanaged = r#"<meta_attributes id="m"><nvpair id="u" name="is-managed" value="false"/></meta_attributes>"#;
     let device = include_str!("../../../../cib-lint/tests/status/device-failed.xml");
+    // pcs refuses to update a device whose agent is not installed, or that lacks a required parameter.
+    let login = r#"name="ip" value="hv"/><nvpair id="login" name="username" value="root""#;
+    let device = device.replace("fence_lab", "fence_virsh");
+    let device = device.replace(r#"name="tag" value="n2""#, login);
     let cibs = [
         include_str!("../../../../cib-lint/tests/status/ban.xml"),
         include_str!("../../../../cib-lint/tests/status/maintenance.xml"),
@@ -39,12 +44,17 @@ fn faults() -> Vec<String> {
         let root = r#"<cib validate-with="pacemaker-3.5" crm_feature_set="3.7.1" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1">"#;
         root.to_owned() + &rest.replace("\"Promoted\"", "\"Master\"")
     };
-    cibs.iter().map(portable).collect()
+    // With Pacemaker 2.0, `crm_resource --clear` removes bans only from a live CIB.
+    let is_old = pacemaker_release() < Version::new(2, 1, 0);
+    cibs.iter().skip(is_old.into()).map(portable).collect()
 }
 
 #[test]
 fn each_command_removes_its_cause() {
-    if !require(WHAT, &[Tool::Cibadmin, Tool::Crm, Tool::Pcs]) {
+    if !require(
+        WHAT,
+        &[Tool::Cibadmin, Tool::Crm, Tool::Pcs, Tool::FenceVirsh],
+    ) {
         return;
     }
     // Offline, crm and pcs still look for the nodes.
