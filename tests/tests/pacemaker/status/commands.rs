@@ -41,7 +41,7 @@ fn faults() -> Vec<String> {
     ];
     let portable = |cib: &&str| {
         let (_, rest) = cib.split_once('>').unwrap();
-        let root = r#"<cib validate-with="pacemaker-3.5" crm_feature_set="3.7.1" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1">"#;
+        let root = r#"<cib validate-with="pacemaker-3.5" crm_feature_set="3.2.0" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1">"#;
         root.to_owned() + &rest.replace("\"Promoted\"", "\"Master\"")
     };
     // With Pacemaker 2.0, `crm_resource --clear` removes bans only from a live CIB.
