@@ -81,6 +81,12 @@ impl<'v> Explanation<'v> {
         }
     }
 
+    /// Returns the time at which the first of the failures expires, in seconds since the epoch.
+    pub(super) fn expiry(&self) -> Option<i64> {
+        let failures = self.failures.iter().filter(|it| !it.is_expired);
+        failures.filter_map(|it| it.expiry).min()
+    }
+
     pub(super) fn with_remedy(self, remedy: impl Into<Option<Remedy>>) -> Self {
         Self {
             remedy: remedy.into(),
@@ -148,7 +154,7 @@ impl<'s, 'v> Investigator<'s, 'v> {
         let service = &self.snapshot.services[index];
         let dependency = || self.dependencies.unmet(self.snapshot, service, false);
         let next = self.forecast.nodes_of(index, false);
-        if !next.is_empty() {
+        if !next.is_empty() && !self.snapshot.cluster.lacks_fencing() {
             return dependency().unwrap_or_else(|| self.pending(service, "starts", &next));
         }
         self.disabled(service)
@@ -158,12 +164,25 @@ impl<'s, 'v> Investigator<'s, 'v> {
             .or_else(|| self.fatal_failure(service))
             .or_else(|| self.missing_ticket(service, false))
             .or_else(|| self.excluded_everywhere(service))
-            .or_else(dependency)
+            .or_else(|| dependency().filter(|it| !self.is_about_to_start(it.origin.as_ref())))
             .or_else(|| {
                 self.dependencies
                     .stopping(self.snapshot, self.forecast, service)
             })
             .unwrap_or_else(|| self.with_last_failure(service, self.excluded_by_scheduler(service)))
+    }
+
+    /// Returns whether Pacemaker starts a stopped service next. It then does not explain why another one stays down.
+    fn is_about_to_start(&self, subject: Option<&Subject>) -> bool {
+        let Some(&Subject::Service(index)) = subject else {
+            return false;
+        };
+        let service = &self.snapshot.services[index];
+        service.instances.is_empty()
+            && !self
+                .forecast
+                .nodes_of(index, self.is_promotable(service))
+                .is_empty()
     }
 
     /// Puts the last failure of a service before an explanation that lacks it, because that is the likely cause.
@@ -174,11 +193,7 @@ impl<'s, 'v> Investigator<'s, 'v> {
     ) -> Explanation<'v> {
         let is_vague = matches!(explanation.cause, Cause::Constraint | Cause::Unknown)
             && explanation.origin.is_none();
-        let failures = service
-            .failures
-            .iter()
-            .filter(|it| is_vague && !it.is_masked_probe && !it.is_expired);
-        let Some(last) = failures.max_by_key(|it| it.failure.operation.time()) else {
+        let Some(last) = service.last_failure().filter(|_| is_vague) else {
             return explanation;
         };
         let mut failed = Explanation::from_failures(service.id(), &[last]);
@@ -204,6 +219,17 @@ impl<'s, 'v> Investigator<'s, 'v> {
         }
         let failures = service.failures.iter().filter(|it| !it.is_masked_probe);
         let Some(last) = failures.max_by_key(|it| it.failure.operation.time()) else {
+            let own = self.snapshot.service_of(service.id());
+            let mut guests = self.forecast.fenced.iter().filter(|it| it.is_guest);
+            let guest = guests.find(|it| self.snapshot.service_of(it.node) == own);
+            if let Some(guest) = guest.filter(|_| service.instances.is_empty()) {
+                let guest = quote_value(guest.node);
+                let summary = format!("the guest node {guest} must be fenced");
+                let message = format!(
+                    "it is not known to run, so Pacemaker fences its guest node {guest}, and {verb} it on {nodes}"
+                );
+                return Explanation::new(Cause::Fencing, summary, message);
+            }
             let summary = format!("Pacemaker {verb} {id} next");
             let message = format!("Pacemaker {verb} it next");
             return Explanation::new(Cause::Pending, summary, message).shared_at(None);

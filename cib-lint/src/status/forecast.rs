@@ -19,7 +19,7 @@ pub(super) struct Forecast<'v> {
     pub(super) fenced: Vec<Fencing<'v>>,
     pub(super) actions: Vec<PlanAction<'v>>,
     /// For each service, the nodes and roles of its instances afterwards.
-    after: Vec<Vec<(&'v str, InstanceRole)>>,
+    pub(super) after: Vec<Vec<(&'v str, InstanceRole)>>,
 }
 
 /// A node that Pacemaker fences.
@@ -28,8 +28,10 @@ pub(super) struct Fencing<'v> {
     pub(super) is_guest: bool,
     /// A clause that can follow "because".
     pub(super) reason: String,
-    /// The resource whose failure causes the fencing.
+    /// The resource whose failure or lost ticket causes the fencing.
     pub(super) resource: Option<&'v str>,
+    /// The host whose loss causes the fencing of a guest node.
+    pub(super) lost_host: Option<&'v str>,
 }
 
 impl<'v> Forecast<'v> {
@@ -51,8 +53,13 @@ impl<'v> Forecast<'v> {
             reason: it.reason.to_string(),
             resource: match it.reason {
                 FencingReason::OperationFailed { resource, .. }
+                | FencingReason::TicketLost { resource }
                 | FencingReason::GuestFailed { resource } => Some(resource),
                 FencingReason::ConnectionLost => Some(it.node),
+                _ => None,
+            },
+            lost_host: match it.reason {
+                FencingReason::HostFenced { host } => Some(host),
                 _ => None,
             },
         });
@@ -62,6 +69,34 @@ impl<'v> Forecast<'v> {
             after: by_service(snapshot, &plan.after),
             actions: plan.actions,
         }
+    }
+
+    /// Returns the actions, without a start that a later transition undoes, and without that stop.
+    pub(super) fn lasting_actions(&self, snapshot: &Snapshot<'_>) -> Vec<&PlanAction<'v>> {
+        let active = snapshot
+            .active
+            .iter()
+            .map(|it| (it.resource, Some(it.node)));
+        let active: foldhash::HashSet<_> = active.collect();
+        let stops = self.actions.iter().filter(|it| it.kind == ActionKind::Stop);
+        let stops = stops.map(|it| (it.resource, it.from));
+        let passing: foldhash::HashSet<_> = stops.filter(|it| !active.contains(it)).collect();
+        let starts = self
+            .actions
+            .iter()
+            .filter(|it| it.kind == ActionKind::Start);
+        let starts = starts.map(|it| (it.resource, it.to));
+        let passing: foldhash::HashSet<_> = starts.filter(|it| passing.contains(it)).collect();
+        let lasting = self.actions.iter().filter(|it| {
+            !matches!(it.kind, ActionKind::Start | ActionKind::Stop)
+                || !passing.contains(&(it.resource, it.from.or(it.to)))
+        });
+        lasting.collect()
+    }
+
+    pub(super) fn fences(&self, node: &str) -> bool {
+        let mut fenced = self.fenced.iter();
+        fenced.any(|it| it.node.eq_ignore_ascii_case(node))
     }
 
     /// Returns the nodes on which a service runs afterwards, or only those on which it is promoted.
@@ -91,7 +126,10 @@ pub(super) fn by_service<'v>(
 
 /// Returns the unclean nodes, and those on which a failure requires fencing.
 pub(super) fn evident_fencing<'v>(snapshot: &Snapshot<'v>) -> Vec<Fencing<'v>> {
-    if snapshot.cluster.fencing_enabled() != Some(true) || snapshot.lacks_quorum() {
+    if snapshot.cluster.fencing_enabled() != Some(true)
+        || snapshot.lacks_quorum()
+        || snapshot.cluster.switched_on("maintenance-mode").is_some()
+    {
         return Vec::new();
     }
     let open = snapshot.failures.iter().filter(|failure| {
@@ -114,6 +152,7 @@ pub(super) fn evident_fencing<'v>(snapshot: &Snapshot<'v>) -> Vec<Fencing<'v>> {
             is_guest: node.kind == NodeKind::Guest,
             reason,
             resource: failure.map(|it| it.resource),
+            lost_host: None,
         })
     });
     fenced.collect()
