@@ -161,7 +161,7 @@ fn changed_files(old: &Side<'_, '_>, new: &Side<'_, '_>) -> Vec<Change> {
                 _ => ChangeKind::Modified,
             },
             object: "file",
-            id: name.to_string(),
+            id: (*name).to_owned(),
             old_id: None,
             summary: String::new(),
             line: None,

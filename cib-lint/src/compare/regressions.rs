@@ -1,8 +1,6 @@
 //! Finds what gets worse or better: fencing of nodes, outcomes of failures, and findings.
 
-use std::borrow::Cow;
 use std::collections::BTreeMap;
-use std::path::Path;
 
 use cib_model::diff::{ChangeKind, Diff, EventChange, Harm, Scenario};
 use cib_model::input::FileKind;
@@ -47,14 +45,13 @@ impl<'s, 'p> Side<'s, 'p> {
     }
 
     /// Returns the lines of each related file, by its path from the folder of the CIB.
-    pub(super) fn related_lines(&self) -> BTreeMap<Cow<'s, str>, Vec<&'s str>> {
-        let folder = Path::new(self.project.source.name()).parent();
+    pub(super) fn related_lines(&self) -> BTreeMap<&'s str, Vec<&'s str>> {
+        // `!` follows the name of an archive, or of a folder in git.
+        let name = self.project.source.name();
+        let folder = name.trim_end_matches(|c| c != '!' && !std::path::is_separator(c));
         let files = self.related.iter().map(|it| {
-            let path = Path::new(it.name());
-            let path = folder
-                .and_then(|it| path.strip_prefix(it).ok())
-                .unwrap_or(path);
-            (path.to_string_lossy(), it.content().lines().collect())
+            let path = it.name().strip_prefix(folder).unwrap_or(it.name());
+            (path, it.content().lines().collect())
         });
         files.collect()
     }

@@ -194,7 +194,7 @@ pub(crate) fn clause(verb: &str, names: &[String], rest: &str) -> Option<String>
     };
     let names = match names.len() {
         0 => return None,
-        1..=MAX_NAMED => prose_list(names.into_iter(), "and"),
+        1..=MAX_NAMED => prose_list(names, "and"),
         _ => truncated_list(names.into_iter(), MAX_NAMED - 1),
     };
     Some(format!("{verb} {names}{rest}"))

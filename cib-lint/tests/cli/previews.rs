@@ -50,6 +50,7 @@ fn run(text: &str, args: &[&str]) -> RunResult {
     Sandbox::new(&[("cib.xml", text.as_bytes())]).run(&[args, &["cib.xml"]].concat())
 }
 
+#[expect(clippy::expect_used, reason = "a helper of the tests")]
 fn findings(text: &str, rule: &str, tool: &str) -> Vec<Value> {
     let report: Value =
         serde_json::from_str(&run(text, &["--format", "json", "--commands", tool]).stdout)

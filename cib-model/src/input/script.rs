@@ -5,6 +5,7 @@
 //! the command is understood completely and passes the [`integrity`] check. All other commands are reported.
 
 mod base;
+mod cibadmin;
 mod crm;
 mod files;
 mod integrity;
@@ -166,15 +167,26 @@ impl Run<'_> {
                 _ => Ok(()),
             },
             Kind::Invalid(error) => Err(error.clone()),
-            Kind::Unknown => match tools::rewrite(&statement.words) {
-                Some(words) => {
+            Kind::Unknown => match (
+                cibadmin::parse(&statement.words),
+                tools::rewrite(&statement.words),
+            ) {
+                (Some((is_deletion, xml)), _) => self
+                    .files
+                    .change(None, statement.name_span())
+                    .and_then(|()| {
+                        self.change(&statement.words, |store| {
+                            cibadmin::apply(store, is_deletion, xml)
+                        })
+                    }),
+                (_, Some(words)) => {
                     let mut call = statement.clone();
                     call.kind =
                         Kind::Call(Program::from_name(words[0].text()).unwrap_or(Program::Crm));
                     call.words = words;
                     return self.statement(&call);
                 }
-                None => refuse(
+                (None, None) => refuse(
                     statement.name_span(),
                     "it may change the configuration, and is not a plain call of `pcs` or `crm`",
                     "write the change as a `pcs` or `crm` command on its own line, or remove the line",

@@ -36,7 +36,7 @@ fn resource_leaves_the_node_on_which_it_runs() {
     );
     assert_eq!(
         fields(&twice["changes"], &["id"]),
-        ["cli-ban-db-on-pg2", "cli-prefer-db"]
+        ["cli-prefer-db", "cli-ban-db-on-pg2"]
     );
 }
 
@@ -69,7 +69,9 @@ fn transient_standby_in_the_status_can_end() {
         <nodes><node id="1" uname="a"/></nodes><resources><primitive id="web" class="systemd" type="nginx"/></resources>
         <constraints/></configuration><status><node_state id="1" uname="a" in_ccm="true" crmd="online" join="member" expected="member">
         <transient_attributes id="1"><instance_attributes id="s"><nvpair id="s1" name="standby" value="on"/></instance_attributes>
-        </transient_attributes></node_state></status></cib>"#;
+        </transient_attributes><lrm id="1"><lrm_resources><lrm_resource id="web" class="systemd" type="nginx">
+        <lrm_rsc_op id="web_last_0" operation="monitor" interval="0" call-id="1" rc-code="7" op-status="0" transition-key="1:1:7:x"/>
+        </lrm_resource></lrm_resources></lrm></node_state></status></cib>"#;
     for script in [
         "crm_attribute --node a --name standby --delete --lifetime reboot",
         "crm node online a",
@@ -137,6 +139,13 @@ fn ticket_starts_and_stops_its_resources() {
         effects(&old.replace("policy=stop", "policy=fence"), &revoked).1,
         ["fence pg1"]
     );
+}
+
+#[test]
+fn cibadmin_changes_one_element() {
+    let script =
+        r#"cibadmin --modify --xml-text '<rsc_location id="db-on-pg1" score="-INFINITY"/>'"#;
+    assert_eq!(effects(OLD, script).0, MOVED);
 }
 
 #[test]

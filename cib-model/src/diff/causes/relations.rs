@@ -12,14 +12,14 @@ pub(in crate::diff) struct Relations<'c> {
     /// The indexes of the changes of each primitive, of its group or clone, and of the constraints on these.
     changes: BTreeMap<&'c str, Vec<usize>>,
     /// For each primitive, the primitives that it can move or stop, each with the reason.
-    neighbors: HashMap<&'c str, Vec<(&'c str, String)>>,
+    neighbors: BTreeMap<&'c str, Vec<(&'c str, String)>>,
 }
 
 impl<'c> Relations<'c> {
     pub(in crate::diff) fn new(clusters: [&'c Cluster<'c>; 2], changes: &[Change]) -> Self {
         let mut relations = Self {
             changes: BTreeMap::new(),
-            neighbors: HashMap::default(),
+            neighbors: BTreeMap::new(),
         };
         for (index, change) in changes.iter().enumerate() {
             let names: Vec<_> = match change.object {

@@ -2,7 +2,7 @@
 
 use super::Model;
 use crate::cib::{Rule, Setting};
-use crate::cluster::Cluster;
+use crate::cluster::{Cluster, ClusterResource};
 use crate::drill::NotKnown;
 use crate::facts;
 
@@ -44,7 +44,7 @@ pub(super) fn check_supported<'v>(cluster: &'v Cluster<'_>) -> Result<(), NotKno
     // Later releases can stop such a resource when they convert the schema.
     let resources = cluster.resources().iter();
     let pairs = resources
-        .flat_map(|it| it.meta_attributes())
+        .flat_map(ClusterResource::meta_attributes)
         .flat_map(|it| &it.pairs);
     let mut names = pairs.filter_map(|it| it.name.as_ref());
     names

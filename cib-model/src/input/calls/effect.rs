@@ -156,18 +156,12 @@ pub(crate) fn operands(program: Program, arguments: &str) -> impl Iterator<Item 
 /// maintenance, and end that state a few steps later.
 pub(crate) fn is_reset(program: Program, arguments: &[SpannedText]) -> bool {
     match (program, &positional(arguments)[..]) {
-        (
-            Program::Crm,
-            [
-                "resource",
-                "start" | "manage" | "clear" | "unmove" | "unmigrate" | "unban",
-                _,
-                ..,
-            ]
-            | ["resource", "maintenance", _, "off" | "false"]
-            | ["node", "online" | "ready", _, ..],
-        )
-        | (Program::Pcs, ["node", "unstandby" | "unmaintenance", _, ..]) => true,
+        (Program::Crm, ["resource", "maintenance", _, state]) => contains_word("off false", state),
+        (Program::Crm, ["resource", verb, _, ..]) => {
+            contains_word("start manage clear unmove unmigrate unban", verb)
+        }
+        (Program::Crm, ["node", verb, _, ..]) => contains_word("online ready", verb),
+        (Program::Pcs, ["node", verb, _, ..]) => contains_word("unstandby unmaintenance", verb),
         _ => false,
     }
 }

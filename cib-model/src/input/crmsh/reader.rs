@@ -45,7 +45,6 @@ pub(in crate::input) fn read(
         is_guide: contents.is_guide && (has_calls || contents.is_structured),
         has_complete_options: false,
         is_partial: false,
-        is_optional: false,
     };
     for part in parts {
         match part {
@@ -85,13 +84,10 @@ struct Reader<'r> {
     has_complete_options: bool,
     /// Whether part of the text could not be read, so that the configuration may be incomplete.
     is_partial: bool,
-    /// Whether the current command may not run.
-    is_optional: bool,
 }
 
 impl Reader<'_> {
     fn read_text(&mut self, text: &CrmText) {
-        self.is_optional = false;
         let commands = split_commands(text, self.repairs);
         self.is_partial |= !commands.unread.is_empty();
         self.draft.commands.extend(commands.rejected);
@@ -133,7 +129,6 @@ impl Reader<'_> {
         if let [] | [_] | [_, _] = &arguments[..] {
             arguments = words::split(&SpannedText::join(&arguments)).unwrap_or(arguments);
         }
-        self.is_optional = call.is_optional;
         let level = arguments
             .iter()
             .position(|it| Level::named(it.text()).is_some());
@@ -141,7 +136,7 @@ impl Reader<'_> {
         let words = &arguments[start..];
         let command = SpannedText::join(words);
         self.note_typography(&command);
-        if let Err(error) = self.apply_command(&command, Some(words)) {
+        if let Err(error) = self.apply_command(&command, Some(words), call.is_optional) {
             self.reject(&command, error, call.is_in_prose);
         }
         self.draft.commands.push(call.span);
@@ -149,7 +144,7 @@ impl Reader<'_> {
 
     /// Reads a command. With `is_doubtful`, an invalid one is noted as not checked, instead of as a mistake.
     fn read_command(&mut self, command: &SpannedText, is_doubtful: bool) {
-        match self.apply_command(command, None) {
+        match self.apply_command(command, None, false) {
             Ok(()) => {}
             // An ordinary sentence can begin with a crm keyword.
             Err(_) if is_prose(command.text()) => {
@@ -165,6 +160,7 @@ impl Reader<'_> {
         &mut self,
         command: &SpannedText,
         words: Option<&[SpannedText]>,
+        is_optional: bool,
     ) -> Result<(), SyntaxError> {
         let text = command.text();
         let keyword = text.split_whitespace().next().unwrap_or_default();
@@ -183,7 +179,12 @@ impl Reader<'_> {
         let open = take_open_words(&mut words);
         self.draft.ignored.extend(open.map(values::open_word_note));
         self.is_partial |= open.is_some();
-        match self.apply_words(&words, command, open.is_some()) {
+        match self.apply_words(
+            &words,
+            command,
+            open.is_some(),
+            !is_optional && !self.is_guide,
+        ) {
             Err(_) if open.is_some() => Ok(()),
             result => result,
         }
@@ -194,6 +195,7 @@ impl Reader<'_> {
         words: &[SpannedText],
         command: &SpannedText,
         is_open: bool,
+        is_certain: bool,
     ) -> Result<(), SyntaxError> {
         let mut cursor = Cursor::new(words);
         let Some(first) = cursor.next() else {
@@ -233,9 +235,7 @@ impl Reader<'_> {
             }
             "erase" if self.is_guide => {}
             "erase" => self.builder.clear(),
-            "delete" | "rm" if self.is_guide || self.is_optional => {
-                self.builder.set_aside(&words[1..])
-            }
+            "delete" | "rm" if !is_certain => self.builder.set_aside(&words[1..]),
             // Scripts first delete what an earlier run has left, which need not be defined here.
             "delete" | "rm" => {
                 for id in &words[1..] {
@@ -244,20 +244,20 @@ impl Reader<'_> {
                         .ok();
                 }
             }
-            _ => self.edit(words),
+            _ => self.edit(words, is_certain),
         }
         Ok(())
     }
 
     /// Applies a command that changes an object. Notes one that may not run, or whose object is defined elsewhere.
-    fn edit(&mut self, words: &[SpannedText]) {
+    fn edit(&mut self, words: &[SpannedText], is_certain: bool) {
         let (level, command) = match Level::named(words[0].text()) {
             Some(level) => (level, &words[1..]),
             None => (Level::Configure, words),
         };
         let is_reset = is_reset(Program::Crm, words);
-        let is_certain = !self.is_guide && !self.is_optional;
-        if (is_reset || is_certain) && self.builder.edit(level, command).is_ok() || is_reset {
+        let is_applied = (is_reset || is_certain) && self.builder.edit(level, command).is_ok();
+        if is_applied || is_reset {
             return;
         }
         self.is_partial = true;

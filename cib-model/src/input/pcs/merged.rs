@@ -42,7 +42,9 @@ pub(super) fn merge(commands: DraftBuilder, output: &mut DraftBuilder) {
                     .for_each(|it| store.add_constraint(it));
             }
             "crm_config" | "rsc_defaults" | "op_defaults" => {
-                new.into_iter().for_each(|set| merge_set(section, set));
+                for set in new {
+                    merge_set(section, set);
+                }
                 known.children = std::mem::take(&mut section.children);
             }
             _ => {

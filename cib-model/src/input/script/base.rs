@@ -38,6 +38,12 @@ pub(super) fn assemble(mut cib: Element, configuration: Element, status: Element
     cib
 }
 
+/// Converts an element, unless commands know nothing about its tag.
+pub(super) fn element(node: Node<'_, '_>) -> Option<Element> {
+    let tag = TAGS.split(' ').find(|it| *it == node.tag())?;
+    Some(convert(node, tag, 0))
+}
+
 fn children<'d, 'a>(node: Node<'d, 'a>) -> impl Iterator<Item = Node<'d, 'a>> {
     node.content().filter_map(|content| match content {
         Content::Element(child) => Some(child),

@@ -14,10 +14,11 @@ use crate::input::store::refusal::{
 use crate::input::store::{Store, tree};
 use crate::text::{Span, quote_value};
 
+const OLD_MOVE: &str = "with `--master`, `-f` or a lifetime, `pcs resource move` is played as in pcs 0.10, which keeps the constraint";
 const SAFE: &str = "with `--safe`, pcs refuses to disable a resource if that affects another one; the actions show what would happen";
 
 pub(super) fn run(statement: &Statement, run: &mut Run<'_>) -> Outcome {
-    let mut call = Arguments::new(statement.arguments());
+    let call = Arguments::new(statement.arguments());
     let span = match refusal::command_span(&call.words) {
         span if span.is_none() => statement.name_span(),
         span => span,
@@ -88,6 +89,12 @@ pub(super) fn run(statement: &Statement, run: &mut Run<'_>) -> Outcome {
             "write the options themselves",
         );
     }
+    change(call, &words, span, run)
+}
+
+/// Runs a command that changes the configuration.
+fn change(mut call: Arguments, words: &[&str], span: Span, run: &mut Run<'_>) -> Outcome {
+    let all = call.words.clone();
     run.files.change(call.value("-f"), span)?;
     let mut checked = all.clone();
     checked.extend(
@@ -96,16 +103,17 @@ pub(super) fn run(statement: &Statement, run: &mut Run<'_>) -> Outcome {
             .filter_map(|it| call.value(it))
             .cloned(),
     );
-    check_options(&call, &words, span)?;
-    match words[..] {
+    check_options(&call, words, span)?;
+    match *words {
         [
             "resource",
             verb @ ("move" | "move-with-constraint" | "ban"),
             ..,
         ] => {
             let command = parse_move(&call).map_or_else(|| unsupported(span), Ok)?;
-            // Only the releases that keep the constraint have these arguments.
             let is_old = command.has_lifetime || call.has("--master") || call.has("-f");
+            run.assumptions
+                .extend((verb == "move" && is_old).then_some(OLD_MOVE));
             return if verb == "move" && !is_old {
                 run.move_temporarily(&all, &command)
             } else {
@@ -124,7 +132,7 @@ pub(super) fn run(statement: &Statement, run: &mut Run<'_>) -> Outcome {
         ["node" | "cluster", _] if !call.has("--all") => call.words.extend(run.host.clone()),
         _ => run.assumptions.extend(call.has("--safe").then_some(SAFE)),
     }
-    run.change(&checked, |store| edit(store, &call, &words, span))
+    run.change(&checked, |store| edit(store, &call, words, span))
 }
 
 /// Runs a command that needs the running cluster, and leaves its configuration as it was.

@@ -91,7 +91,8 @@ fn updated_pair_keeps_its_id_and_position() {
 
 #[test]
 fn deleting_a_resource_deletes_its_constraints() {
-    for script in ["pcs resource delete b", "crm configure delete b"] {
+    let both = "cibadmin -D -X '<rsc_location id=\"l\"/>'\ncibadmin --delete --xml-text '<primitive id=\"b\"/>'";
+    for script in ["pcs resource delete b", "crm configure delete b", both] {
         let xml = result(script);
         assert!(
             !xml.contains(r#""b""#) && xml.contains("<constraints/>"),
@@ -171,7 +172,12 @@ fn reports_commands_that_cannot_be_applied() {
         ("f() {\n crm configure <<E\ndelete b\nE\n}", "function"),
         ("#!/bin/sh\n$PCS node unstandby n1", "plain call"),
         ("#!/bin/sh\nx=$(pcs resource delete b)", "plain call"),
-        ("cibadmin --delete --xml-text '<a/>'", "plain call"),
+        (
+            "cibadmin --delete --xml-text '<a/>'",
+            "single, known element",
+        ),
+        ("cibadmin -D -X '<op id=\"x\"/>'", "no op `x`"),
+        ("cibadmin --replace --xml-file new.xml", "plain call"),
         ("#!/bin/sh\nx=$(sudo cibadmin --erase)", "plain call"),
         (
             "pcs cluster cib f\ncp x f\npcs cluster cib-push f",

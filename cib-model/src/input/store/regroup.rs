@@ -32,9 +32,9 @@ impl Store {
         };
         self.constraints.alias(old, new);
         self.constraints.retain(old, |constraint| {
-            REFERENCES
-                .into_iter()
-                .for_each(|name| redirect(constraint, name));
+            for name in REFERENCES {
+                redirect(constraint, name);
+            }
             let members = constraint.elements_mut().flat_map(Element::elements_mut);
             members
                 .filter(|it| it.tag() == "resource_ref")

@@ -200,7 +200,9 @@ fn delete(store: &mut Store, id: &SpannedText) -> Outcome {
     if let Some(heir) = members.first() {
         store.redirect_constraints(name, heir.effective_id(), |tag| tag != "resource_ref");
     }
-    members.into_iter().for_each(|it| store.add(it));
+    for member in members {
+        store.add(member);
+    }
     let is_reference =
         |it: &Element| matches!(it.tag(), "resource_ref" | "obj_ref") && it.effective_id() == name;
     store.retain_constraints(name, |constraint| {

@@ -37,7 +37,7 @@ pub(super) fn apply(call: &Arguments, state: &mut DraftBuilder) -> bool {
         None => {
             state
                 .ignored
-                .push(Reason::Unsupported.error("pcs", Program::Pcs, command.verb.span()))
+                .push(Reason::Unsupported.error("pcs", Program::Pcs, command.verb.span()));
         }
     }
     true
