@@ -28,7 +28,9 @@ pub(in crate::drill) fn from_status<'v>(
     Ok(read(model, cluster, None)?.filter(|state| {
         let is_there = |node: usize| state.is_up(node) && model.nodes[node].connection.is_none();
         let mut running = state.running.iter().flatten();
-        running.any(|it| state.is_online(it.node)) || (0..model.nodes.len()).any(is_there)
+        running.any(|it| state.is_online(it.node))
+            || (0..model.nodes.len()).any(is_there)
+            || nodes::has_waiting_member(cluster)
     }))
 }
 

@@ -104,3 +104,11 @@ fn is_leaving(cluster: &Cluster<'_>, node: &NodeStatus<'_>) -> bool {
     cluster.shutdown_request(node).is_some()
         || standby.is_some_and(|it| Boolean::read(it.value.as_str()) == Ok(true))
 }
+
+/// Returns whether a member stays online with a transient `standby` attribute, which a cold start would lose.
+pub(super) fn has_waiting_member(cluster: &Cluster<'_>) -> bool {
+    cluster.node_statuses().iter().any(|it| {
+        let is_online = it.is_member() && cluster.membership(it) == Membership::Online;
+        is_online && is_leaving(cluster, it) && cluster.shutdown_request(it).is_none()
+    })
+}
