@@ -103,13 +103,6 @@ fn output_of_many_releases_adds_no_findings() {
         };
         let mut more = extra_findings(&found, &expected);
         more.retain(|rule, _| !is_known_difference(rule));
-        // cib-lint does not apply `pcs node attribute`, and reports that.
-        let ignored = read(&name).matches("pcs -- node attribute").count();
-        assert_eq!(
-            more.remove("line-unreadable").unwrap_or_default(),
-            ignored,
-            "{name}"
-        );
         assert!(more.is_empty(), "{name}: {more:?}");
         let less = extra_findings(&expected, &found);
         let kept = found.values().sum::<usize>();

@@ -166,9 +166,12 @@ pub(crate) fn is_reset(program: Program, arguments: &[SpannedText]) -> bool {
     }
 }
 
-/// Returns whether the readers apply a call that is otherwise [`Effect::Unsupported`], if it certainly runs.
-pub(crate) fn is_edit(program: Program, arguments: &[SpannedText]) -> bool {
+/// Returns whether the readers apply a call that is otherwise [`Effect::Unsupported`]. Most of these are
+/// steps of a test in a guide, so they must certainly run.
+pub(crate) fn is_edit(program: Program, arguments: &[SpannedText], is_certain: bool) -> bool {
     match (program, &positional(arguments)[..]) {
+        (Program::Pcs, ["node", "attribute" | "utilization", _, ..]) => true,
+        _ if !is_certain => false,
         (Program::Crm, ["resource", verb, _, ..]) => contains_word(
             "stop unmanage move migrate ban maintenance param meta utilization",
             verb,

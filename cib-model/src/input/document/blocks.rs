@@ -238,8 +238,7 @@ impl Reader<'_> {
             };
         } else if effect == Effect::Unsupported
             && follows_own
-            && is_certain
-            && calls::is_edit(call.program, &call.arguments)
+            && calls::is_edit(call.program, &call.arguments, is_certain)
         {
             effect = Effect::Changes;
         }
