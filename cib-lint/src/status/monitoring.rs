@@ -52,6 +52,9 @@ pub fn nagios(report: Result<&StatusReport, &str>, out: &mut dyn Write) -> io::R
         let summary = &report.summary;
         match (&concerns(report)[..], unread(report)) {
             _ if report.has_alarm() => summary.clone(),
+            ([], None) if report.health.risks.without_failover.is_none() => {
+                format!("{summary}; whether they can fail over was not checked")
+            }
             ([], None) => summary.clone(),
             ([], Some(unread)) => format!("{summary}, but {unread}"),
             ([only], _) => format!("{summary}, but {only}"),

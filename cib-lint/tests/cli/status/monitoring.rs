@@ -17,6 +17,15 @@ fn nagios_has_one_line_and_plugin_exit_status() {
             0,
             "OK - All 5 services run | services=5;;;0 services_down=0;",
         ),
+        (
+            edited(
+                &healthy,
+                r#"<group id="db">"#,
+                r#"<group id="db"><meta_attributes id="m"><nvpair id="i" name="isolation" value="x"/></meta_attributes>"#,
+            ),
+            0,
+            "OK - All 5 services run; whether they can fail over was not checked |",
+        ),
         (fixture("target-role"), 0, "OK - 2 of 5 services run"),
         (
             with_constraints(&healthy, ban),
