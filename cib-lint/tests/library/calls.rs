@@ -143,6 +143,16 @@ fn applies_edits_that_certainly_run() {
         (CRM, "crm resource stop vip", &["resource-stopped"]),
         (
             CRM,
+            "crm resource stop vip\nif ok; then crm resource start vip; fi",
+            &["resource-stopped"],
+        ),
+        (
+            PCS,
+            "pcs node standby node1\nif ok; then pcs node unstandby node1; fi",
+            &["node-in-standby"],
+        ),
+        (
+            CRM,
             "crm configure rename vip a\ncrm resource stop a\ncrm resource start a",
             &[],
         ),
@@ -181,6 +191,7 @@ fn notes_changes_that_are_not_applied() {
         (PCS, "pcs property set --node node1 rack=1"),
         (CRM, "generate | crm configure"),
         (CRM, "crm resource stop elsewhere"),
+        (CRM, "crm node standby node1 reboot"),
         (CRM, "if late; then crm resource stop vip; fi"),
         (CRM, "crm configure load update other.crm"),
     ] {

@@ -71,6 +71,8 @@ pub(super) enum Part {
 pub(super) struct Contents {
     /// The parts, in the order in which they take effect.
     pub(super) parts: Vec<Part>,
+    /// The number of edits, such as `crm resource stop`, that certainly run.
+    certain_edits: usize,
     /// The lines of each `corosync.conf`.
     pub(super) corosync: Vec<Vec<Span>>,
     /// The fragments of CIB XML.

@@ -231,7 +231,8 @@ impl Reader<'_> {
         });
         let is_certain = !call.is_optional && !self.contents.is_guide;
         if calls::is_reset(call.program, &call.arguments) {
-            effect = if follows_own {
+            // A reset that may not run must not hide an edit that does.
+            effect = if follows_own && (is_certain || self.contents.certain_edits == 0) {
                 Effect::Changes
             } else {
                 Effect::Nothing
@@ -241,6 +242,7 @@ impl Reader<'_> {
             && calls::is_edit(call.program, &call.arguments, is_certain)
         {
             effect = Effect::Changes;
+            self.contents.certain_edits += usize::from(is_certain);
         }
         let reads_input =
             call.program == Program::Crm && matches!(effect, Effect::ReadsInput | Effect::Loads);

@@ -3,7 +3,7 @@
 use crate::input::draft::SpannedText;
 use crate::input::store::Store;
 use crate::input::store::nvsets::{Pair, implied};
-use crate::input::store::refusal::{Outcome, command_span, no_node, unsupported};
+use crate::input::store::refusal::{Outcome, acts_on_cluster, command_span, no_node, unsupported};
 
 /// A change to an attribute of nodes.
 pub(in crate::input) struct NodeChange {
@@ -68,7 +68,10 @@ pub(super) fn apply(store: &mut Store, words: &[SpannedText]) -> Outcome {
     if change.nodes.is_empty() {
         return no_node(command_span(words));
     }
+    if change.is_transient {
+        return acts_on_cluster(command_span(words));
+    }
     let pairs = [change.pair];
-    let mut nodes = change.nodes.iter().filter(|_| !change.is_transient);
+    let mut nodes = change.nodes.iter();
     nodes.try_for_each(|node| store.update_node(node, change.tag, &pairs))
 }
