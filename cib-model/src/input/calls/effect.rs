@@ -1,6 +1,6 @@
 //! Classifies calls of `crm` and `pcs` by what they do to the CIB.
 //!
-//! Sources: `pcs/cli/routing/` of pcs 0.11.5, `crmsh/ui_*.py` of crmsh 4.4, and commands of other releases that appear
+//! Sources: `pcs/cli/routing/` of pcs 0.11.5 and 0.12.3, `crmsh/ui_*.py` of crmsh 4.4, and commands of other releases that appear
 //! in guides.
 
 use super::Program;
@@ -10,7 +10,7 @@ use crate::text::suggest;
 /// The effect of a crm or pcs call on the configuration.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Effect {
-    /// The call is read-only, changes something other than the CIB, or restores a default.
+    /// The call is read-only, changes only a description or something other than the CIB, or restores a default.
     Nothing,
     /// The call makes a change that the crm or pcs reader applies.
     Changes,
@@ -52,20 +52,20 @@ const fn subcommand(
     }
 }
 
-const PCS: [Subcommand; 10] = [
+const PCS: [Subcommand; 11] = [
     subcommand(
         "resource",
         "create update meta utilization op defaults clone promotable master group ungroup unclone bundle disable enable \
          unmanage manage delete remove ban move-with-constraint clear",
         "move relocate safe-disable",
         "describe standards providers agents restart debug-start debug-stop debug-promote debug-demote debug-monitor \
-         failcount cleanup refresh relations",
+         failcount cleanup refresh relations description",
     ),
     subcommand(
         "stonith",
         "create update meta op defaults level disable enable delete remove",
         "update-scsi-devices",
-        "describe failcount fence cleanup refresh confirm sbd history",
+        "describe failcount fence cleanup refresh confirm sbd history description",
     ),
     subcommand(
         "constraint",
@@ -79,12 +79,13 @@ const PCS: [Subcommand; 10] = [
     subcommand("acl", "", "enable disable role user group permission", ""),
     subcommand(
         "node",
-        "",
-        "standby maintenance attribute utilization",
+        "attribute utilization",
+        "standby maintenance",
         "unstandby unmaintenance",
     ),
     subcommand("cluster", "", "standby", "*"),
     subcommand("config", "", "", "*"),
+    subcommand("cib", "", "", "element"),
 ];
 const PCS_OTHERS: &str = "status pcsd quorum qdevice booth host client dr help";
 

@@ -128,10 +128,14 @@ impl DraftBuilder {
         self.unread.extend(other.unread);
         self.ignored.extend(other.ignored);
         self.commands.extend(other.commands);
+        self.nodes.changed.extend(other.nodes.changed);
         other.sections
     }
 
     pub(super) fn finish(mut self) -> Draft {
+        if self.nodes.are_partial() {
+            self.add_gap(Gap::Nodes);
+        }
         for node in std::mem::take(&mut self.nodes).finish() {
             self.add_to_section("nodes", node);
         }

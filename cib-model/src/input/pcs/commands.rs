@@ -62,6 +62,8 @@ fn apply_command(call: &Arguments, state: &mut State) -> bool {
         ("constraint", _) => return constraints::apply(call, verb, rest, state),
         ("property", "set") => settings::set_options(verb, rest, state),
         ("property", "unset") => settings::unset_options(verb, rest, state),
+        ("node", "attribute") => return settings::update_node("instance_attributes", rest, state),
+        ("node", "utilization") => return settings::update_node("utilization", rest, state),
         ("tag", "create") => settings::create_tag(rest, state),
         ("tag", "update") => settings::update_tag(rest, state),
         ("tag", "delete" | "remove") => settings::remove_by_id(state, "tags", rest),

@@ -52,6 +52,11 @@ pub(super) fn read(entry: &Entry, owner: &str, builder: &mut DraftBuilder) -> Op
             set.push(rules::read(line, &id, builder));
         } else if name == "Secret Attributes" {
             set.push(cibsecret_pair(&line.text, &id));
+        } else if line.text.text() == "Secret Attributes:" {
+            // pcs 0.12.3 and later nest this block in the set.
+            for secret in &line.children {
+                set.push(cibsecret_pair(&secret.text, &id));
+            }
         } else {
             push_pairs(&mut set, &line.text, &id, builder);
         }
@@ -101,8 +106,9 @@ pub(super) fn push_pairs(
     }
 }
 
-/// Creates the nvpair for a parameter whose value is stored by `cibsecret`.
-fn cibsecret_pair(name: &SpannedText, set: &str) -> Element {
-    let pair = (name.clone(), SpannedText::synthetic("lrm://"));
+/// Creates the nvpair for a parameter whose value is stored by `cibsecret`. The line can also have the value and an id.
+fn cibsecret_pair(line: &SpannedText, set: &str) -> Element {
+    let length = line.text().find(['=', ' ']).unwrap_or(line.text().len());
+    let pair = (line.slice(0..length), SpannedText::synthetic("lrm://"));
     pairs::new_nvpair(&pair, set)
 }

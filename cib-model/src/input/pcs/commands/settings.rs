@@ -1,4 +1,4 @@
-//! Applies the pcs commands for cluster options, fencing levels, tags and alerts.
+//! Applies the pcs commands for cluster options, nodes, fencing levels, tags and alerts.
 
 use super::call::split_at_keywords;
 use crate::input::draft::{Element, SpannedText};
@@ -31,6 +31,16 @@ fn apply_options(verb: &SpannedText, pairs: &[Pair], state: &mut State) {
     if let Some(set) = sets.find(|it| it.tag() == "cluster_property_set") {
         state::replace_pairs(set, pairs);
     }
+}
+
+/// Applies `node attribute NODE NAME=VALUE ...` or `node utilization`. Returns false for another form.
+pub(super) fn update_node(tag: &'static str, words: &[SpannedText], state: &mut State) -> bool {
+    let [name, rest @ ..] = words else {
+        return false;
+    };
+    let pairs = state.parse_pairs(rest);
+    state::update_nvset(state.builder.nodes.changed(name), tag, name.span(), &pairs);
+    true
 }
 
 /// Applies `stonith level add INDEX TARGET DEVICE ...`.

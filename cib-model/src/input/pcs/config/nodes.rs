@@ -1,6 +1,6 @@
 //! Parses nodes with their attributes and utilization. Only pcs 0.9 includes these values in `pcs config`.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::input::draft::{Element, SpannedText};
 use crate::input::pcs::builder::DraftBuilder;
@@ -33,6 +33,8 @@ pub(in crate::input::pcs) struct Nodes {
     sets: Vec<(String, Element)>,
     /// The node attribute and utilization names that the configuration refers to.
     referenced: BTreeSet<(NodeSetKind, String)>,
+    /// The nodes that commands have given values, by name.
+    pub(in crate::input::pcs) changed: BTreeMap<String, Element>,
 }
 
 impl Nodes {
@@ -54,16 +56,34 @@ impl Nodes {
         }
     }
 
+    /// Returns the element of a node for a command to change.
+    pub(in crate::input::pcs) fn changed(&mut self, name: &SpannedText) -> &mut Element {
+        self.changed
+            .entry(name.text().to_owned())
+            .or_insert_with(|| new_node(name))
+    }
+
+    /// Returns whether only commands name nodes, so that there may be others.
+    pub(in crate::input::pcs) fn are_partial(&self) -> bool {
+        self.names.is_empty() && !self.changed.is_empty()
+    }
+
     /// Returns a `<node>` element for each node.
     pub(in crate::input::pcs) fn finish(mut self) -> Vec<Element> {
         let names = std::mem::take(&mut self.names).into_iter();
-        names.map(|name| self.node_element(&name)).collect()
+        let listed: Vec<_> = names.map(|name| self.node_element(&name)).collect();
+        listed
+            .into_iter()
+            .chain(self.changed.into_values())
+            .collect()
     }
 
-    fn node_element(&self, name: &SpannedText) -> Element {
+    fn node_element(&mut self, name: &SpannedText) -> Element {
         let own = self.sets.iter().filter(|(node, _)| node == name.text());
-        let mut node = Element::new("node", name.span()).with_default_id(name.text());
-        node.set("uname", name.span(), name.clone());
+        let mut node = self
+            .changed
+            .remove(name.text())
+            .unwrap_or_else(|| new_node(name));
         for (_, set) in own {
             node.push(set.clone());
         }
@@ -77,6 +97,11 @@ impl Nodes {
         }
         node
     }
+}
+
+fn new_node(name: &SpannedText) -> Element {
+    let node = Element::new("node", name.span()).with_default_id(name.text());
+    node.with("uname", name.clone())
 }
 
 /// Parses the nvsets of nodes from lines such as `node1: standby=on rack=r 1`.
