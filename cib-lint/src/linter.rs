@@ -357,7 +357,10 @@ impl Linter {
             let finding = malformed_libvirt_xml_finding(&malformed.it).in_file(malformed.file);
             self.push_if_enabled(&mut findings, reading::XML_SYNTAX, finding);
         }
-        let cluster = self.config.cluster(parsed, &related.companions);
+        let cluster = self
+            .config
+            .cluster(parsed, &related.companions)
+            .with_hosts(&related.hosts);
         survey.inspect(parsed.source.name(), &cluster, self);
         // In crm and pcs text, the related locations decide whether a conflict is real.
         let needs_details = !self.is_brief || language != Language::Xml;
@@ -408,7 +411,10 @@ impl Linter {
         let Config {
             schema, pacemaker, ..
         } = self.config;
-        let cluster = self.config.cluster(parsed, &related.companions);
+        let cluster = self
+            .config
+            .cluster(parsed, &related.companions)
+            .with_hosts(&related.hosts);
         let validation = ValidationReport::new(parsed, schema, pacemaker);
         let mut context = self.context(&cluster, &validation, related);
         (context.advises, context.shows_commands) = (false, false);

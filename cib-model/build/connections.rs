@@ -34,6 +34,7 @@ struct Parameter {
     agents: Vec<String>,
     #[serde(rename = "type")]
     kind: String,
+    separators: Option<String>,
 }
 
 #[derive(Deserialize)]
@@ -67,10 +68,13 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
     for row in table.parameter {
         writeln!(
             code,
-            "    ConnectionParameter {{ names: &{:?}, agents: &{:?}, kind: ConnectionType::{} }},",
+            "    ConnectionParameter {{ names: &{:?}, agents: &{:?}, kind: ConnectionType::{}{} }},",
             row.names,
             row.agents,
             super::variant_name(&row.kind),
+            row.separators
+                .map(|it| format!("({it:?})"))
+                .unwrap_or_default(),
         )?;
     }
     let services = table.service.into_iter();

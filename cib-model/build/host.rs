@@ -1,4 +1,4 @@
-//! Generates the tables of timeouts and of systemd units from `facts/timeouts.toml` and `facts/units.toml`.
+//! Generates the tables from `facts/timeouts.toml`, `facts/units.toml` and `facts/drbd.toml`.
 
 use std::collections::BTreeMap;
 use std::error::Error;
@@ -31,7 +31,38 @@ struct Inequality {
     rule: Option<String>,
 }
 
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+struct DrbdKeyword {
+    #[serde(rename = "type")]
+    kind: String,
+    values: Vec<String>,
+    once: bool,
+    drbd8: bool,
+    since: Option<String>,
+}
+
+fn write_drbd(code: &mut String) -> Result<(), Box<dyn Error>> {
+    writeln!(code, "static DRBD_KEYWORDS: &[DrbdKeyword] = &[")?;
+    let sections: BTreeMap<String, BTreeMap<String, DrbdKeyword>> = crate::read_table("drbd.toml")?;
+    for (section, keywords) in sections {
+        for (name, it) in keywords {
+            writeln!(
+                code,
+                "DrbdKeyword {{ section: {section:?}, name: {name:?}, kind: DrbdType::{}, values: &{:?}, once: {}, drbd8: {}, since: {:?} }},",
+                crate::variant_name(&it.kind),
+                it.values,
+                it.once,
+                it.drbd8,
+                it.since,
+            )?;
+        }
+    }
+    Ok(writeln!(code, "];")?)
+}
+
 pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
+    write_drbd(code)?;
     let timers = |names: &[String]| {
         let variants: Vec<_> = names.iter().map(|it| format!("Timer::{it}")).collect();
         variants.join(", ")

@@ -34,6 +34,7 @@ struct Requirement {
 enum Within {
     Clone,
     Promotable,
+    SeveralPromoted,
 }
 
 /// The variants of `facts::Demand`.
@@ -55,6 +56,7 @@ enum Demand {
     Format(String, String, String),
     BelowTimeout(String, String),
     TimeForRetries(String, String),
+    Label(String, String, usize),
 }
 
 pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {

@@ -208,6 +208,10 @@ pub struct Cluster<'c> {
     address_holders: OnceLock<HashMap<String, usize>>,
     // The endpoint that all fencing of all cluster nodes depends on, if there is one.
     common_endpoint: OnceLock<Option<(facts::Through, String)>>,
+    // Whether a node's SBD settings give Pacemaker no watchdog timeout.
+    lacks_sbd_timeout: bool,
+    // The paths of the disks of each libvirt domain, by the names of the domain and of its file.
+    guest_disks: HashMap<String, Vec<String>>,
 }
 
 impl<'c> Cluster<'c> {
@@ -282,6 +286,8 @@ impl<'c> Cluster<'c> {
             topology: layout.topology,
             address_holders: OnceLock::new(),
             common_endpoint: OnceLock::new(),
+            lacks_sbd_timeout: false,
+            guest_disks: HashMap::default(),
         };
         cluster.device_index = DeviceIndex::new(&cluster);
         cluster.operations_in_use = cluster.find_operations_in_use();

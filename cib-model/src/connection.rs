@@ -167,6 +167,7 @@ fn check_value(agent: &str, metadata: Option<&Agent>, name: &str, value: &str) -
         ConnectionType::Count => number::check_count(text),
         ConnectionType::Domain => number::check_domain(text),
         ConnectionType::UrlPath => file::check_url_path(text),
+        ConnectionType::Paths(separators) => file::check_list(text, separators),
         ConnectionType::Text => None,
     };
     defect.map(|defect| defect.shifted(offset))

@@ -15,6 +15,7 @@ pub(crate) mod agent;
 mod connections;
 mod corosync;
 mod dependencies;
+mod drbd;
 mod libvirt;
 mod pacemaker;
 mod platforms;
@@ -45,6 +46,7 @@ pub use dependencies::{
     agent_needs, is_accessory, is_local_filesystem, is_reporter, node_list,
 };
 pub(crate) use dependencies::{Waits, waits};
+pub(crate) use drbd::{DrbdKeyword, DrbdType, drbd_keywords, drbd_keywords_in};
 pub use libvirt::daemons::{
     DaemonSetting, DaemonSettingKind, DomainType, LibvirtDaemon, daemon_of_driver, daemon_setting,
     daemon_settings, domain_type, domain_types, libvirt_daemon, libvirt_daemons,

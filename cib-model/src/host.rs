@@ -28,6 +28,7 @@ pub use fstab::Mount;
 pub use lvm::{LvmConf, LvmSetting};
 pub use sbd::{SbdConfig, StartDelay};
 pub use sbd_dump::SbdHeader;
+pub(crate) use unit::template_of;
 pub use unit::{UnitFile, UnitSetting, UnitTimeout, unit_name};
 pub use unit_states::UnitState;
 pub use word::{Assignment, Word};

@@ -388,6 +388,7 @@ mod operations {
     pub(super) mod operation_timeout_below_advised;
     pub(super) mod profile_operation_differs;
     pub(super) mod start_delay_long;
+    pub(super) mod stop_timeout_long;
     pub(super) mod stopped_monitor_on_clone;
     pub(super) mod time_in_milliseconds;
 }
@@ -1093,6 +1094,7 @@ pub static ALL: &[&Rule] = &[
     &cluster_options::startup_probes_disabled::RULE,
     &status::status_malformed::RULE,
     &status::status_of_unknown_node::RULE,
+    &operations::stop_timeout_long::RULE,
     &ordering::stop_waits_for_start::RULE,
     &operations::stopped_monitor_on_clone::RULE,
     &fencing::storage_used_before_fencing::RULE,

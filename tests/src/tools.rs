@@ -56,6 +56,8 @@ pub enum Tool {
     Crm,
     /// pcs, the usual configuration tool on Red Hat.
     Pcs,
+    /// drbdadm, which reads the configuration of DRBD.
+    Drbdadm,
     /// The fence agents whose parameters crmsh and pcs check, detected by the presence of `fence_virsh`.
     FenceVirsh,
     /// The fence agents for guests, which are in a separate package.
@@ -100,6 +102,7 @@ impl Tool {
             Self::Virsh => "virsh",
             Self::Crm => "crm",
             Self::Pcs => "pcs",
+            Self::Drbdadm => "drbdadm",
             Self::FenceVirsh => "fence_virsh",
             Self::FenceXvm => "fence_xvm",
             Self::FenceVirtd => "fence_virtd",
@@ -135,6 +138,7 @@ impl Tool {
             Self::Virsh => "libvirt-clients",
             Self::Crm => "crmsh",
             Self::Pcs => "pcs",
+            Self::Drbdadm => "drbd-utils",
             Self::FenceVirsh => "fence-agents",
             Self::FenceXvm => "fence-virt",
             Self::FenceVirtd => "fence-virtd",

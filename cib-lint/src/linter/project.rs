@@ -132,7 +132,7 @@ impl<'l> Loader<'l> {
         let parsed = parsed.map_err(|it| self.malformed(source, it.span, &it.message))?;
         let completed = translation.and_then(|it| related.with_role(it));
         let RelatedFiles { companions, hosts } = completed.as_ref().unwrap_or(&related);
-        let cluster = config.cluster(&parsed, companions);
+        let cluster = config.cluster(&parsed, companions).with_hosts(hosts);
 
         let secrets = self.secrets();
         let errors = translation.into_iter().flat_map(syntax::inexact);

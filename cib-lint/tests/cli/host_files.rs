@@ -189,3 +189,29 @@ fn recovery_adds_ordered_resources_but_not_parallel_ones() {
         .replace('\n', " ");
     assert!(table.contains(" 63s  to start its resources"), "{table}");
 }
+
+#[test]
+fn fencing_fails_where_sbd_cannot_fence() {
+    let nodes = "node 1: a\nnode 2: b\nnode 3: c\nproperty have-watchdog=true";
+    let automatic =
+        format!("{nodes} stonith-watchdog-timeout=-1\nprimitive ip IPaddr2 params ip=192.0.2.1\n");
+    let device =
+        |list| format!("{nodes}\nprimitive f stonith:fence_sbd params devices=\"{list}\"\n");
+    for (cib, sbd, fenced) in [
+        (&automatic, "SBD_WATCHDOG_TIMEOUT=5", "3 of 3"),
+        (&automatic, "SBD_PACEMAKER=yes", "0 of 3"),
+        (
+            &device("/dev/a,/dev/b"),
+            "SBD_DEVICE=\"/dev/a;/dev/b\"",
+            "3 of 3",
+        ),
+        (
+            &device("/dev/a;/dev/b"),
+            "SBD_DEVICE=\"/dev/a;/dev/b\"",
+            "0 of 3",
+        ),
+    ] {
+        let result = sandbox(&[("cib.crm", cib), ("sbd", sbd)]).run(&["fencing", "cib.crm", "sbd"]);
+        assert!(result.stdout.contains(fenced), "{}", result.stdout);
+    }
+}

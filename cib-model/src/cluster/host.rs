@@ -51,6 +51,20 @@ pub enum VolumeAccess<'c> {
 }
 
 impl<'c> Cluster<'c> {
+    /// Adds what the files of the nodes specify about watchdog fencing and about the disks of guests.
+    #[must_use]
+    pub fn with_hosts(mut self, hosts: &HostFiles<'_>) -> Self {
+        self.lacks_sbd_timeout = hosts.sbd.iter().any(|it| it.it.lacks_timeout_variable());
+        for guest in &hosts.guests {
+            let entries = guest
+                .names
+                .iter()
+                .map(|name| (name.clone(), guest.paths.clone()));
+            self.guest_disks.extend(entries);
+        }
+        self
+    }
+
     /// Returns a parameter that depends on no rule and has no placeholder.
     pub fn literal_parameter(&self, of: &ResolvedPrimitive<'c>, name: &str) -> Option<Setting<'c>> {
         self.parameter(of, name).filter(|it| {

@@ -239,9 +239,11 @@ impl<'c> Cluster<'c> {
             && !self.has_watchdog()
     }
 
-    /// Returns whether watchdog fencing is active: SBD is running, and a watchdog timeout is set.
+    /// Returns whether watchdog fencing is active: SBD is running, and the watchdog timeout is not zero. An automatic
+    /// timeout is zero on a node without `SBD_WATCHDOG_TIMEOUT`.
     pub fn has_watchdog_fencing(&self) -> bool {
-        self.has_watchdog() && self.sets_watchdog_timeout()
+        let is_zero = |timeout| timeout == WatchdogTimeout::Automatic && self.lacks_sbd_timeout;
+        self.has_watchdog() && self.watchdog_timeout().is_some_and(|it| !is_zero(it.0))
     }
 
     /// Returns whether `stonith-watchdog-timeout` is positive or automatic, so that the cluster relies on watchdogs.

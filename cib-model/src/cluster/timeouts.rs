@@ -158,7 +158,11 @@ impl TimeoutLink<'_> {
 
     /// Describes how the required value is computed: "1.2 times `msgwait`".
     pub fn formula(&self) -> String {
-        let names = prose_list(self.terms.iter().map(|it| &it.name), "and");
+        let names = self.terms.chunk_by(PartialEq::eq).map(|same| {
+            let twice = if same.len() > 1 { "twice " } else { "" };
+            format!("{twice}{}", same[0].name)
+        });
+        let names = prose_list(names, "and");
         let sum = if self.terms.len() > 1 {
             format!("the sum of {names}")
         } else {

@@ -44,3 +44,18 @@ pub(super) fn check_url_path(path: &str) -> Option<Defect> {
         Defect::fatal(DefectKind::Value, 0..path.len(), problem, help)
     })
 }
+
+/// Finds a list of paths with a separator that is not one of `separators`.
+pub(super) fn check_list(list: &str, separators: &str) -> Option<Defect> {
+    const USUAL: [char; 3] = [',', ';', ' '];
+    let paths = list.split(USUAL).filter(|it| !it.is_empty());
+    let mut read = list.split(|c| separators.contains(c));
+    if !read.any(|it| it.trim().contains(USUAL)) || !paths.clone().all(|it| it.starts_with('/')) {
+        return None;
+    }
+    let separator = separators.get(..1)?;
+    let problem = format!("is split only at `{separator}`: the agent does not find the disks");
+    let help = format!("separate the disks with `{separator}`");
+    let defect = Defect::fatal(DefectKind::Value, 0..list.len(), problem, help);
+    Some(defect.with_replacement(paths.collect::<Vec<_>>().join(separator)))
+}

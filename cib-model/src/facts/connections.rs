@@ -45,6 +45,8 @@ pub(crate) enum ConnectionType {
     Count,
     Domain,
     UrlPath,
+    /// A list of paths, with the characters that separate them.
+    Paths(&'static str),
     Text,
 }
 

@@ -25,6 +25,7 @@ pub struct AgentRequirement {
 pub(crate) enum Within {
     Clone,
     Promotable,
+    SeveralPromoted,
 }
 
 /// A condition that an agent places on its resource.
@@ -59,6 +60,8 @@ pub enum Demand {
     BelowTimeout(&'static str, &'static str),
     /// The monitor timeout allows this number of checks, with this number of seconds between them.
     TimeForRetries(&'static str, &'static str),
+    /// These two parameters, joined by a colon, have at most this number of characters.
+    Label(&'static str, &'static str, usize),
 }
 
 /// Returns the requirements of an agent (`class:provider:type`).

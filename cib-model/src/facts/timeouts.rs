@@ -15,8 +15,12 @@ pub enum Timer {
     QuorumDevice,
     /// The watchdog timeout of SBD without a disk.
     Watchdog,
+    /// `SBD_WATCHDOG_TIMEOUT`, which Pacemaker reads even if sbd uses another timeout.
+    WatchdogVariable,
     /// The watchdog timeout on an SBD disk.
     DiskWatchdog,
+    /// The watchdog timeout while a fenced node writes a crash dump.
+    Crashdump,
     /// `msgwait` on an SBD disk.
     MessageWait,
     /// The time that a fence device needs to deliver its message: the longest `msgwait`.

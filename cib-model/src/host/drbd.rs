@@ -1,5 +1,6 @@
 //! The configuration of DRBD 8 and 9, as a tree of statements. Source: drbd.conf(5).
 
+mod hosts;
 mod parse;
 mod validate;
 
@@ -67,14 +68,29 @@ impl<'c> Statement<'c> {
             .filter(move |it| it.keyword.text == keyword && it.body.is_some())
     }
 
-    /// Returns the first statement with this keyword, at any depth.
+    /// Returns whether this is a `connection` or `connection-mesh`, whose options apply only between its hosts.
+    pub(crate) fn is_connection(&self) -> bool {
+        matches!(self.keyword.text, "connection" | "connection-mesh")
+    }
+
+    /// Returns the first statement with this keyword at any depth, except inside a connection.
     pub fn find(&self, keyword: &str) -> Option<&Self> {
-        self.children().find_map(|it| {
-            if it.keyword.text == keyword {
-                Some(it)
-            } else {
-                it.find(keyword)
-            }
+        self.children().find_map(|it| match it {
+            _ if it.keyword.text == keyword => Some(it),
+            _ if it.is_connection() => None,
+            _ => it.find(keyword),
+        })
+    }
+
+    /// Iterates over the names of the hosts in a `connection` or `connection-mesh`.
+    pub fn connected_hosts(&self) -> impl Iterator<Item = Word<'c>> {
+        let paths = self.sections("path").flat_map(Self::children);
+        self.children().chain(paths).flat_map(|it| {
+            let count = match it.keyword.text {
+                "hosts" => it.values.len(),
+                keyword => usize::from(keyword == "host"),
+            };
+            it.values.iter().take(count).copied()
         })
     }
 
@@ -113,6 +129,26 @@ impl<'c> Statement<'c> {
         own.into_iter()
             .chain(inner.flat_map(Self::volumes))
             .collect()
+    }
+
+    /// Iterates over the backing disks of a resource, each with the name of its host.
+    pub fn disks(&self) -> impl Iterator<Item = (&'c str, Word<'c>)> {
+        let volumes = std::iter::once(self).chain(self.sections("volume"));
+        let shared: Vec<_> = volumes
+            .filter_map(|it| it.option("disk")?.values.first().copied())
+            .collect();
+        self.sections("on")
+            .take(hosts::MAX_HOSTS)
+            .flat_map(move |host| {
+                let disks = match host.find("disk") {
+                    Some(_) => host.volumes().iter().filter_map(|it| it.disk).collect(),
+                    None => shared.clone(),
+                };
+                disks
+                    .into_iter()
+                    .filter(|it| it.text.starts_with('/'))
+                    .map(|it| (host.text(), it))
+            })
     }
 
     /// Returns the name of each host of a resource, with its address and port.

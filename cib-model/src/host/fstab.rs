@@ -34,11 +34,19 @@ impl<'c> Mount<'c> {
         })
     }
 
+    /// Returns the mount point, in which `\040` stands for a space.
+    pub fn path(&self) -> String {
+        self.directory.text.replace("\\040", " ")
+    }
+
     /// Returns whether the host mounts the file system by itself: at boot, or on first access.
     pub fn is_automatic(&self) -> bool {
         let mut options = self.options.split(',');
-        let is_on_demand = options.clone().any(|it| it == "x-systemd.automount");
-        is_on_demand || options.rfind(|it| matches!(*it, "auto" | "noauto")) != Some("noauto")
+        let mut systemd = options
+            .clone()
+            .filter_map(|it| it.strip_prefix("x-systemd.")?.split('=').next());
+        systemd.any(|it| matches!(it, "automount" | "wanted-by" | "required-by"))
+            || options.rfind(|it| matches!(*it, "auto" | "noauto")) != Some("noauto")
     }
 }
 

@@ -23,6 +23,9 @@ const VARIABLES: [&str; 12] = [
 ];
 /// The command-line options that take a value.
 const OPTIONS_WITH_VALUE: &str = "Cwdnp12345tIFSsr";
+/// The command-line options whose value is a number.
+const NUMERIC_OPTIONS: &str = "C12345tIFSs";
+const OPTIONS_WITHOUT_VALUE: &str = "czDPRTWZv";
 const MAX_DEVICES: usize = 3;
 /// The watchdog timeout on all architectures but s390.
 const DEFAULT_WATCHDOG_TIMEOUT: Duration = Duration::from_seconds(5);
@@ -129,6 +132,26 @@ impl<'c> SbdConfig<'c> {
         }
     }
 
+    /// Returns `SBD_WATCHDOG_TIMEOUT` as Pacemaker reads it: regardless of `SBD_OPTS` and the disks, and without a default.
+    pub(crate) fn timeout_variable(&self) -> Option<(Duration, Span)> {
+        let value = self.value("SBD_WATCHDOG_TIMEOUT")?;
+        let timeout = Timeout::read(value.text).ok()?;
+        (timeout > Duration::ZERO).then_some((timeout, value.span))
+    }
+
+    /// Returns whether Pacemaker is certain to find no valid `SBD_WATCHDOG_TIMEOUT`.
+    pub(crate) fn lacks_timeout_variable(&self) -> bool {
+        let value = self.value("SBD_WATCHDOG_TIMEOUT");
+        self.timeout_variable().is_none() && !value.is_some_and(Word::is_unknown)
+    }
+
+    /// Returns the watchdog timeout during a crash dump, if `-C` sets one.
+    pub(crate) fn crashdump_timeout(&self) -> Option<(Duration, Span)> {
+        let value = self.options('C').next_back()?;
+        let seconds = value.text.parse().ok().filter(|it| *it > 0)?;
+        Some((Duration::from_seconds(seconds), value.span))
+    }
+
     /// Returns the start delay, or `None` if its value is invalid.
     pub fn start_delay(&self) -> Option<StartDelay> {
         let text = self.value("SBD_DELAY_START").map_or("no", |it| it.text);
@@ -153,6 +176,14 @@ impl<'c> SbdConfig<'c> {
     /// Returns the value that stops sbd from watching Pacemaker and quorum.
     pub fn pacemaker_off(&self) -> Option<Word<'c>> {
         self.switched_off('P', "SBD_PACEMAKER")
+    }
+
+    /// Returns the second `-c`, which stops sbd from watching corosync.
+    pub fn corosync_off(&self) -> Option<Word<'c>> {
+        let count = self.options('c').count();
+        self.options('c')
+            .next_back()
+            .filter(|_| count.is_multiple_of(2))
     }
 
     /// Returns the option `-Z`, with which sbd does not reset the node in the usual way.
@@ -203,6 +234,11 @@ impl<'c> SbdConfig<'c> {
         misread
             .chain(unknown)
             .chain(values)
+            .chain(
+                self.options
+                    .iter()
+                    .filter_map(|it| invalid_option(it.0, it.1)),
+            )
             .chain(sync)
             .chain(self.invalid_device())
             .collect()
@@ -261,6 +297,26 @@ fn parse_options(line: Word<'_>) -> Vec<(char, Word<'_>)> {
     options
 }
 
+fn invalid_option(letter: char, word: Word<'_>) -> Option<SyntaxError> {
+    let (problem, help) = if letter == 'r' {
+        return invalid_value("-r", word);
+    } else if NUMERIC_OPTIONS.contains(letter) && word.text.parse::<u32>().is_err() {
+        (
+            "needs a whole number: sbd 1.5.1 and later do not start",
+            "write a number without a unit",
+        )
+    } else if !OPTIONS_WITH_VALUE.contains(letter) && !OPTIONS_WITHOUT_VALUE.contains(letter) {
+        (
+            "is unknown: sbd does not start",
+            "remove the option from `SBD_OPTS`",
+        )
+    } else {
+        return None;
+    };
+    let option = quote_value(&format!("-{letter}"));
+    (!word.is_unknown()).then(|| word.error(format!("the option {option} {problem}"), help))
+}
+
 fn unknown_variable(key: Word<'_>) -> Option<SyntaxError> {
     if !key.text.starts_with("SBD_") || VARIABLES.contains(&key.text) {
         return None;
@@ -288,13 +344,17 @@ fn invalid_value(key: &str, value: Word<'_>) -> Option<SyntaxError> {
             "sbd starts without delay",
             "`yes`, `no` or a number of seconds",
         ),
-        "SBD_WATCHDOG_TIMEOUT" if !is_time => {
+        "SBD_WATCHDOG_TIMEOUT" if !is_time || Timeout::read(text) == Ok(Duration::ZERO) => {
             ("sbd has no valid watchdog timeout", "a number of seconds")
         }
-        "SBD_TIMEOUT_ACTION" if text.split(',').count() > 2 || !text.split(',').all(is_action) => (
-            "sbd does not start",
-            "`flush` or `noflush`, a comma, and `reboot`, `crashdump` or `off`",
-        ),
+        "SBD_TIMEOUT_ACTION" | "-r"
+            if text.split(',').count() > 2 || !text.split(',').all(is_action) =>
+        {
+            (
+                "sbd does not start",
+                "`flush` or `noflush`, a comma, and `reboot`, `crashdump` or `off`",
+            )
+        }
         _ => return None,
     };
     let message = format!(

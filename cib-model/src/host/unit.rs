@@ -18,7 +18,7 @@ const SECTIONS: [&str; 7] = [
 const CLUSTER_SERVICES: [&str; 3] = ["sbd", "pacemaker", "corosync"];
 
 /// A unit file or a drop-in.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 #[non_exhaustive]
 pub struct UnitFile<'c> {
     /// The path of the file. In the output of `systemctl cat`, it comes from the comment above the file.
@@ -37,7 +37,7 @@ pub struct UnitSetting<'c> {
     pub section: &'c str,
     /// The key.
     pub key: Word<'c>,
-    /// The value, up to the end of its first line.
+    /// The value, with the lines on which it continues.
     pub value: Word<'c>,
 }
 
@@ -60,15 +60,13 @@ impl<'c> UnitFile<'c> {
             settings: Vec::new(),
         };
         let (mut files, mut file) = (Vec::new(), new(source.name()));
-        let (mut section, mut continues) = ("", false);
+        let mut section = "";
         for line in word::lines(source) {
             if let Some(path) = path_in_comment(line.text) {
                 files.push(std::mem::replace(&mut file, new(path)));
                 section = "";
             }
-            let is_comment =
-                line.text.starts_with(['#', ';']) || word::command(line.text).is_some();
-            if is_comment || std::mem::replace(&mut continues, line.text.ends_with('\\')) {
+            if line.text.starts_with(['#', ';']) || word::command(line.text).is_some() {
                 continue;
             }
             if file.start.is_none() {
@@ -180,6 +178,13 @@ pub fn unit_name(name: &str) -> String {
     } else {
         format!("{name}.service")
     }
+}
+
+/// Returns the template of an instance: `getty@.service` for `getty@tty1.service`.
+pub(crate) fn template_of(name: &str) -> Option<String> {
+    let (prefix, rest) = name.split_once('@')?;
+    let (instance, kind) = rest.rsplit_once('.')?;
+    (!instance.is_empty()).then(|| format!("{prefix}@.{kind}"))
 }
 
 pub(super) fn has_type(name: &str) -> bool {

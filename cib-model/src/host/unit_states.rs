@@ -1,10 +1,10 @@
 //! Parses the output of systemctl that shows which units start at boot.
 
-use super::unit::{has_type, unit_name};
+use super::unit::{has_type, template_of, unit_name};
 use super::word::{self, Word};
 use crate::text::SourceFile;
 
-const STATES: [&str; 10] = [
+const STATES: [&str; 11] = [
     "alias",
     "disabled",
     "enabled",
@@ -13,6 +13,7 @@ const STATES: [&str; 10] = [
     "indirect",
     "linked",
     "masked",
+    "masked-runtime",
     "static",
     "transient",
 ];
@@ -49,6 +50,12 @@ impl<'c> UnitState<'c> {
             }
         }
         states
+    }
+
+    /// Returns whether systemd refuses to start the unit with this name.
+    pub fn masks(&self, name: &str) -> bool {
+        self.state.text.starts_with("masked")
+            && (self.unit == name || template_of(name).as_ref() == Some(&self.unit))
     }
 
     /// Parses `drbd.service enabled` or `Loaded: loaded (/lib/systemd/system/drbd.service; enabled)`.

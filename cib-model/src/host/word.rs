@@ -51,15 +51,15 @@ impl<'c> Word<'c> {
 
     /// Splits the word at each separator. The pieces are trimmed, and empty ones are left out.
     pub fn split(self, is_separator: fn(char) -> bool) -> impl Iterator<Item = Self> + Clone {
-        let pieces = self.text.split(is_separator).map(str::trim);
+        let pieces = self.text.split(is_separator).map(trim);
         pieces
             .filter(|it| !it.is_empty())
             .map(move |it| self.part(it))
     }
 
-    /// Returns whether the word is masked or has a placeholder, such as `{{ disk }}`.
+    /// Returns whether the word is masked or has a placeholder, such as `{{ disk }}`, or continues on another line.
     pub fn is_unknown(self) -> bool {
-        placeholder::is_unknown(self.text)
+        placeholder::is_unknown(self.text) || self.text.contains('\n')
     }
 
     /// Creates an error at this word.
@@ -80,14 +80,37 @@ impl<'c> Assignment<'c> {
         let is_name = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-');
         (!key.is_empty() && key.chars().all(is_name)).then(|| Self {
             key: line.part(key),
-            value: line.part(value.trim()),
+            value: line.part(trim(value)),
         })
     }
 }
 
-/// Iterates over the lines that are not blank, without surrounding whitespace.
+/// Removes surrounding whitespace, and the backslash with which a line continues.
+fn trim(text: &str) -> &str {
+    let text = text.trim().trim_end_matches('\\');
+    let rest = text
+        .strip_prefix('\\')
+        .filter(|it| it.starts_with(['\r', '\n']));
+    rest.unwrap_or(text).trim()
+}
+
+/// Iterates over the lines that are not blank, without surrounding whitespace. A backslash continues a line, except next to
+/// a comment.
 pub(super) fn lines(source: &SourceFile) -> impl Iterator<Item = Word<'_>> + Clone {
-    Word::whole(source).split(|c| c == '\n')
+    let whole = Word::whole(source);
+    let mut rest = whole.text;
+    let is_comment = |text: &str| text.trim_start_matches([' ', '\t']).starts_with('#');
+    std::iter::from_fn(move || {
+        rest = rest.trim_start();
+        let continues = |at: usize| {
+            let is_open = rest[..at].trim_end_matches('\r').ends_with('\\');
+            is_open && !is_comment(rest) && !is_comment(&rest[at + 1..])
+        };
+        let mut ends = rest.match_indices('\n').map(|(at, _)| at);
+        let (line, after) = rest.split_at(ends.find(|at| !continues(*at)).unwrap_or(rest.len()));
+        rest = after;
+        (!line.is_empty()).then(|| whole.part(line.trim_end()))
+    })
 }
 
 /// Iterates over the lines that are neither blank, comments nor shell prompts.

@@ -6,8 +6,9 @@ use super::companions::{FileId, InFile};
 use super::detect::FileKind;
 use crate::host::{
     DrbdConf, HostFileKind, LvmConf, LvmSetting, Mount, SbdConfig, SbdHeader, Statement, UnitFile,
-    UnitSetting, UnitState, UnitTimeout,
+    UnitSetting, UnitState, UnitTimeout, template_of,
 };
+use crate::libvirt::domain::GuestDisks;
 use crate::text::{SourceFile, Span, SyntaxError, limits};
 
 /// The parsed host files that accompany a CIB, possibly from several nodes.
@@ -34,6 +35,7 @@ pub struct HostFiles<'c> {
     pub unit_states: Vec<OnHost<'c, UnitState<'c>>>,
     /// The first syntax error of each file that cannot be read.
     pub malformed: Vec<InFile<SyntaxError>>,
+    pub(crate) guests: Vec<GuestDisks>,
 }
 
 /// A parsed value, together with the file and the host that it came from.
@@ -61,7 +63,7 @@ pub struct Unit<'c> {
 }
 
 /// A DRBD resource with the `common` sections that apply to it.
-#[derive(Debug)]
+#[derive(Debug, Clone, Copy)]
 #[non_exhaustive]
 pub struct DrbdResource<'h, 'c> {
     /// The file that defines the resource.
@@ -72,6 +74,8 @@ pub struct DrbdResource<'h, 'c> {
     pub section: &'h Statement<'c>,
     /// The `common` section, if one of the files has it.
     pub common: Option<(FileId, &'h Statement<'c>)>,
+    /// The `connection` or `connection-mesh` whose options apply too. See [`connections`](Self::connections).
+    pub connection: Option<&'h Statement<'c>>,
 }
 
 impl<'c> HostFiles<'c> {
@@ -87,6 +91,7 @@ impl<'c> HostFiles<'c> {
         unnamed_units: Vec::new(),
         unit_states: Vec::new(),
         malformed: Vec::new(),
+        guests: Vec::new(),
     };
 
     /// Parses the host files among `sources`, and skips all other files.
@@ -94,8 +99,11 @@ impl<'c> HostFiles<'c> {
         let mut files = Self::default();
         let mut units = Vec::new();
         for (at, source) in sources.iter().enumerate() {
-            let Some(kind) = HostFileKind::of(source).filter(|_| FileKind::of(source).is_none())
-            else {
+            let other = FileKind::of(source);
+            if other == Some(FileKind::Domain) {
+                files.guests.extend(GuestDisks::parse(source));
+            }
+            let Some(kind) = HostFileKind::of(source).filter(|_| other.is_none()) else {
                 continue;
             };
             let origin = OnHost {
@@ -164,11 +172,21 @@ impl<'c> HostFiles<'c> {
                 None => self.unnamed_units.push(file.file),
             }
         }
-        for ((name, host), mut files) in units {
+        for ((name, host), own) in &units {
+            let template = template_of(name).and_then(|it| units.get(&(it, *host)));
+            let mut files: Vec<_> = own
+                .iter()
+                .chain(template.into_iter().flatten())
+                .cloned()
+                .collect();
             // A file in `/etc` replaces the packaged file of the same name.
             files.sort_by_key(|file| (file.it.drop_in(), !file.it.path.contains("etc/systemd")));
             files.dedup_by_key(|file| file.it.drop_in());
-            self.units.push(Unit { name, host, files });
+            self.units.push(Unit {
+                name: name.clone(),
+                host,
+                files,
+            });
         }
     }
 
@@ -180,11 +198,16 @@ impl<'c> HostFiles<'c> {
         !has_sbd && !has_storage && !has_units && self.malformed.is_empty()
     }
 
-    /// Iterates over the copies of a unit, one for each host.
+    /// Iterates over the copies of a unit, one for each host. An instance without files of its own is its template.
     pub fn units_named(&self, name: &str) -> impl Iterator<Item = &Unit<'c>> {
-        let start = self.units.partition_point(|it| it.name.as_str() < name);
-        let end = self.units.partition_point(|it| it.name.as_str() <= name);
-        self.units[start..end].iter()
+        let named = |name: &str| {
+            let start = self.units.partition_point(|it| it.name.as_str() < name);
+            &self.units[start..self.units.partition_point(|it| it.name.as_str() <= name)]
+        };
+        let own = named(name);
+        let templates = template_of(name).map_or(&[][..], |it| named(&it)).iter();
+        own.iter()
+            .chain(templates.filter(|it| own.iter().all(|own| own.host != it.host)))
     }
 
     /// Returns the effective LVM setting on the host of `conf`, with its file.
@@ -218,6 +241,7 @@ impl<'c> HostFiles<'c> {
                 host: conf.host,
                 section,
                 common,
+                connection: None,
             })
         });
         resources.collect()
@@ -281,14 +305,16 @@ impl<'h, 'c> DrbdResource<'h, 'c> {
 
     /// Returns the effective option with this keyword, and its file.
     pub fn option(&self, keyword: &str) -> Option<(FileId, &'h Statement<'c>)> {
-        let mut sections = [(self.file, self.section)].into_iter().chain(self.common);
+        let own = self.connection.into_iter().chain([self.section]);
+        let mut sections = own.map(|it| (self.file, it)).chain(self.common);
         sections.find_map(|(file, section)| Some((file, section.find(keyword)?)))
     }
 
-    /// Returns the option `allow-two-primaries` if it is on.
-    pub fn allows_two_primaries(&self) -> Option<(FileId, &'h Statement<'c>)> {
-        self.option("allow-two-primaries")
-            .filter(|(_, it)| it.text() != "no")
+    /// Iterates over the resource as each of its connections sees it. Without any, DRBD connects two hosts implicitly.
+    pub fn connections(self) -> impl Iterator<Item = Self> {
+        let mut sections = self.section.children().filter(|it| it.is_connection());
+        let all = std::iter::once(sections.next()).chain(sections.map(Some));
+        all.map(move |connection| Self { connection, ..self })
     }
 }
 

@@ -1,4 +1,4 @@
-//! Parses the parts of libvirt's domain XML (`virsh dumpxml`) that matter for fencing.
+//! Parses the parts of libvirt's domain XML (`virsh dumpxml`) that matter for fencing and for dependencies.
 //!
 //! The XML does not show whether a domain is persistent or transient (`virsh create`).
 
@@ -94,6 +94,42 @@ impl<'c> Domain<'c> {
     pub fn same_uuid(&self, other: &Self) -> Option<bool> {
         let (this, other) = (self.uuid.as_ref()?, other.uuid.as_ref()?);
         Some(same_uuid(&this.text, &other.text))
+    }
+}
+
+/// The files and block devices that a domain uses as disks.
+#[derive(Debug)]
+pub(crate) struct GuestDisks {
+    /// The name of the file without `.xml`, and the name of the domain.
+    pub(crate) names: Vec<String>,
+    pub(crate) paths: Vec<String>,
+}
+
+impl GuestDisks {
+    pub(crate) fn parse(source: &SourceFile) -> Option<Self> {
+        let document = Document::parse(source).ok()?;
+        let inside = |node, tag: &'static str| children(node).filter(move |it| it.tag() == tag);
+        let disks = inside(document.root(), "devices").flat_map(|it| inside(it, "disk"));
+        // A guest can start without a medium that has a `startupPolicy`.
+        let needed = disks
+            .flat_map(|it| inside(it, "source"))
+            .filter(|it| it.attributes().all(|it| it.name != "startupPolicy"));
+        let paths =
+            needed.filter_map(|it| it.attributes().find(|it| matches!(it.name, "file" | "dev")));
+        let name = child_text(document.root(), "name").map(|it| it.text.into_owned());
+        Some(Self {
+            names: [Self::name_in(source.name()).to_owned()]
+                .into_iter()
+                .chain(name)
+                .collect(),
+            paths: paths.map(|it| it.value.into_owned()).collect(),
+        })
+    }
+
+    /// Returns the name of the domain in the path of its definition: `vm1` in `/etc/libvirt/qemu/vm1.xml`.
+    pub(crate) fn name_in(path: &str) -> &str {
+        let file = path.rsplit(['/', '\\']).next().unwrap_or(path);
+        file.trim_end_matches(".xml")
     }
 }
 

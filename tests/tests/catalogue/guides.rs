@@ -75,8 +75,8 @@ fn operations_from_guides_have_no_findings() {
     for path in files {
         let name = path.file_name().unwrap().to_str().unwrap();
         let findings = agent_findings(name, fs::read_to_string(&path).unwrap());
-        if name == "nfs-drbd.xml" {
-            // This guide uses the default for all timeouts.
+        if ["galera-bundle.xml", "nfs-drbd.xml"].contains(&name) {
+            // These guides use the default timeout for a container, or for everything.
             let only = |it: &String| it.contains("default-timeout-below-advised");
             assert!(
                 !findings.is_empty() && findings.iter().all(only),

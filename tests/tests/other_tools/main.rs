@@ -3,6 +3,7 @@
 mod coverage;
 mod crm_text;
 mod crmsh;
+mod drbdadm;
 mod mistakes;
 mod pasted;
 mod pcs_text;

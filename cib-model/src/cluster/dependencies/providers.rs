@@ -4,6 +4,7 @@ use super::paths;
 use crate::cib::Setting;
 use crate::cluster::{Cluster, ClusterResource, ResolvedPrimitive, ResourceElement};
 use crate::facts::{self, Piece, Thing, ThingSource};
+use crate::libvirt::domain::GuestDisks;
 use crate::text::hash::{HashMap, HashSet};
 
 /// A thing that a resource provides, such as a mount or an address.
@@ -73,8 +74,32 @@ impl<'c> Cluster<'c> {
                     is_needed_in_migration: it.in_migration && self.allows_migration(primitive),
                 }));
             }
+            requirements.extend(self.disks_of_guest(primitive).map(|path| Requirement {
+                taker,
+                thing: if path.starts_with("/dev/") {
+                    facts::DEVICE
+                } else {
+                    facts::MOUNT
+                },
+                value: path,
+                named: None,
+                is_anywhere_enough: false,
+                is_needed_in_migration: false,
+            }));
         }
         requirements
+    }
+
+    /// Iterates over the paths of the disks of a `VirtualDomain`, if its definition was given.
+    fn disks_of_guest(&self, primitive: &ResolvedPrimitive<'c>) -> impl Iterator<Item = String> {
+        let config = self.unconditional_parameter(primitive, "config");
+        let config = config.filter(|_| primitive.is_agent("ocf", None, "VirtualDomain"));
+        let disks =
+            config.and_then(|it| self.guest_disks.get(GuestDisks::name_in(it.value.as_str())));
+        disks
+            .into_iter()
+            .flatten()
+            .filter_map(|it| paths::normalize(it))
     }
 
     pub(super) fn resources_with_needs(

@@ -72,6 +72,7 @@ impl<'c> Cluster<'c> {
                         }),
                     demand @ (Demand::Parameter(_)
                     | Demand::Without(_)
+                    | Demand::Label(..)
                     | Demand::BelowTimeout(..)
                     | Demand::TimeForRetries(..)) => self.check_parameter(demand, primitive),
                     demand => self.check_clone(demand, resource),
@@ -116,6 +117,9 @@ impl<'c> Cluster<'c> {
             None => true,
             Some(Within::Clone) => self.outermost(resource).is_clone(),
             Some(Within::Promotable) => self.is_promotable(resource)?,
+            Some(Within::SeveralPromoted) => {
+                self.several_promoted(&self.outermost(resource)).is_some()
+            }
         };
         Some(
             is_within
@@ -159,6 +163,9 @@ impl<'c> Cluster<'c> {
                     || self.has_invalid_or_misspelled_flag(&top, "notify");
                 Verdict::unmet_if(!is_meant, meta("notify"))
             }
+            Demand::AtMost("clone-max", limit) if meta("clone-max").is_none() => {
+                Verdict::unmet_if(self.nodes()?.len() > limit.try_into().ok()?, None)
+            }
             Demand::AtMost(name, limit) => {
                 let old_name = || self.clone_number(&top, &name.replace("promoted", "master"));
                 let (number, setting) = self.clone_number(&top, name).or_else(old_name)?;
@@ -177,6 +184,14 @@ impl<'c> Cluster<'c> {
                 Some(Verdict::unmet_if(setting.is_none_or(is_empty), setting))
             }
             Demand::Without(name) => Some(Verdict::Unmet(Some(literal_parameter(of, name)?))),
+            Demand::Label(prefix, name, limit) => {
+                let setting = literal_parameter(of, name)?;
+                let prefix = literal_parameter(of, prefix).map_or(1, |it| it.value.as_str().len());
+                Some(Verdict::unmet_if(
+                    prefix + 1 + setting.value.as_str().len() > limit,
+                    Some(setting),
+                ))
+            }
             Demand::TimeForRetries(count, interval) => {
                 let number = |name| match of.parameter(name) {
                     Some(_) => literal_parameter(of, name)?

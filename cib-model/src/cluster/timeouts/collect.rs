@@ -157,15 +157,37 @@ impl<'c> Collector<'_, 'c> {
         msgwait: Option<Duration>,
         hosts: &HostFiles<'_>,
     ) {
+        const VARIABLE: &str = "`SBD_WATCHDOG_TIMEOUT`";
         let start = Some((config.file, config.it.start));
         let mut automatic = msgwait;
         if config.it.devices().is_empty() {
             automatic = config.it.watchdog_timeout().map(|(timeout, setting)| {
                 let location = setting.map(|it| (config.file, it.span));
-                self.add(Timer::Watchdog, "`SBD_WATCHDOG_TIMEOUT`", timeout, location)
-                    .location = location.or(start);
+                let name =
+                    if setting.is_none() || setting == config.it.value("SBD_WATCHDOG_TIMEOUT") {
+                        VARIABLE
+                    } else {
+                        "`-1` in `SBD_OPTS`"
+                    };
+                self.add(Timer::Watchdog, name, timeout, location).location = location.or(start);
                 timeout.plus(timeout)
             });
+        }
+        let variable = config
+            .it
+            .timeout_variable()
+            .filter(|_| self.cluster.sets_watchdog_timeout());
+        for (timer, name, value) in [
+            (Timer::WatchdogVariable, VARIABLE, variable),
+            (
+                Timer::Crashdump,
+                "`-C` in `SBD_OPTS`",
+                config.it.crashdump_timeout(),
+            ),
+        ] {
+            if let Some((value, span)) = value {
+                self.add(timer, name, value, Some((config.file, span)));
+            }
         }
         let (name, delay) = match (config.it.start_delay(), automatic) {
             (Some(StartDelay::Fixed(delay)), _) => ("`SBD_DELAY_START`", delay),
@@ -236,11 +258,11 @@ impl<'c> Collector<'_, 'c> {
         let cluster = self.cluster;
         let wait = cluster
             .watchdog_timeout()
-            .filter(|(_, it)| !it.conditional && cluster.has_watchdog());
+            .filter(|(_, it)| !it.conditional && cluster.has_watchdog_fencing());
         let Some((wait, setting)) = wait else {
             return;
         };
-        let wait = match (wait, self.chain.longest(Timer::Watchdog)) {
+        let wait = match (wait, self.chain.longest(Timer::WatchdogVariable)) {
             (WatchdogTimeout::Fixed(wait), _) => wait,
             (WatchdogTimeout::Automatic, Some(watchdog)) => watchdog.value.plus(watchdog.value),
             (WatchdogTimeout::Automatic, None) => return,

@@ -1,6 +1,7 @@
 //! Parses the syntax of `drbd.conf`. What is rejected was compared with `drbdadm dump` 9.22.
 
 use super::{DrbdConf, Statement};
+use crate::facts;
 use crate::host::word::{self, Word};
 use crate::text::{SourceFile, Span, SyntaxError};
 
@@ -81,12 +82,12 @@ fn parse_statement<'c>(
     Err(keyword.error("the statement does not end with `;`", "add the missing `;`"))
 }
 
-/// Returns whether a word on a new line can belong to the statement before it.
+/// Returns whether a word on a new line can belong to the statement before it. Line ends do not matter to drbdadm, but a
+/// keyword after one shows where a `;` is missing.
 fn may_continue(statement: &Statement<'_>, next: Word<'_>) -> bool {
-    let keyword = statement.keyword.text;
-    statement.values.is_empty() && keyword != "allow-two-primaries"
-        || matches!(keyword, "host" | "hosts" | "on")
-        || matches!(next.text, "via" | "minor")
+    facts::drbd_keywords(next.text).next().is_none()
+        || matches!(statement.keyword.text, "host" | "proxy" | "resource")
+        || statement.values.last().is_some_and(|it| it.text == "via")
 }
 
 /// Skips a section that is commented out with `skip`.

@@ -149,10 +149,15 @@ fn primaries<'c>(
 ) -> Option<Finding> {
     let (name, id) = (quote_value(resource.name()), quote_value(primitive.id()));
     let at = |location, message| Finding::on_host(resource.name(), location, message);
-    match (
-        several_promoted(cluster, primitive),
-        resource.allows_two_primaries(),
-    ) {
+    let allowing = resource.connections().filter_map(|connection| {
+        let option = connection.option("allow-two-primaries");
+        let protocol = connection
+            .option("protocol")
+            .filter(|it| !it.1.text().eq_ignore_ascii_case("C"));
+        Some((option.filter(|it| it.1.text() != "no")?, protocol))
+    });
+    let allowing = allowing.max_by_key(|it| it.1.is_some());
+    match (several_promoted(cluster, primitive), allowing) {
         (Some(limit), None) => {
             let span = resource
                 .section
@@ -172,11 +177,8 @@ fn primaries<'c>(
                 limit.name
             )))
         }
-        (several, Some((file, option))) => {
-            if let Some((file, protocol)) = resource
-                .option("protocol")
-                .filter(|it| !it.1.text().eq_ignore_ascii_case("C"))
-            {
+        (several, Some(((file, option), protocol))) => {
+            if let Some((file, protocol)) = protocol {
                 let message = format!(
                     "the DRBD resource {name} allows two primaries, which needs protocol C: it cannot connect"
                 );

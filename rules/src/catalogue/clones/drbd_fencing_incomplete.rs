@@ -3,7 +3,7 @@
 use cib_model::Cluster;
 use cib_model::Span;
 use cib_model::cluster::Manager;
-use cib_model::host::Statement;
+use cib_model::host::{Statement, is_same_host};
 use cib_model::input::{DrbdResource, FileId};
 use cib_model::text::quote_value;
 
@@ -80,7 +80,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let mistakes = [
-            policy(cluster, &resource, manager),
+            policy(cluster, &weakest_connection(cluster, resource), manager),
             handlers(&resource),
             quorum(&resource),
         ];
@@ -99,6 +99,31 @@ fn at((file, option): (FileId, &Statement<'_>)) -> (FileId, Span) {
     (file, option.span())
 }
 
+/// Returns a connection between two cluster nodes that has no fencing policy, or else one that has a policy. A connection to
+/// a host outside of the cluster needs none.
+fn weakest_connection<'h, 'c>(
+    cluster: &Cluster<'_>,
+    resource: DrbdResource<'h, 'c>,
+) -> DrbdResource<'h, 'c> {
+    let nodes = cluster.nodes().unwrap_or_default();
+    let is_inside = |connection: &Statement<'_>| {
+        let mut hosts = connection.connected_hosts();
+        let first = hosts.find(|host| nodes.iter().any(|it| is_same_host(host.text, &it.name)));
+        hosts.any(|host| {
+            Some(host.text) != first.map(|it| it.text)
+                && nodes.iter().any(|it| is_same_host(host.text, &it.name))
+        })
+    };
+    let weakest = resource.connections().min_by_key(|it| {
+        match it.option("fencing").map_or("dont-care", |it| it.1.text()) {
+            "dont-care" if it.connection.is_some_and(is_inside) => 0,
+            "dont-care" => 2,
+            _ => 1,
+        }
+    });
+    weakest.unwrap_or(resource)
+}
+
 fn policy<'c>(
     cluster: &Cluster<'c>,
     resource: &DrbdResource<'_, '_>,
@@ -110,19 +135,29 @@ fn policy<'c>(
         .option("fence-peer")
         .or_else(|| resource.option("outdate-peer"));
     let Some(policy) = written.filter(|it| it.1.text() != "dont-care") else {
-        let net = resource.section.sections("net").next();
-        let location = written.map_or(
-            (
-                resource.file,
-                net.map_or(resource.section.span(), |it| it.extent),
-            ),
-            at,
-        );
-        let has_quorum = resource
-            .option("quorum")
-            .is_some_and(|it| it.1.text() != "off");
+        let is_partial = resource
+            .connections()
+            .any(|it| it.option("fencing").is_some());
+        let net = resource
+            .connection
+            .filter(|_| is_partial)
+            .or(resource.section.sections("net").next());
+        let span = net.map_or(resource.section.span(), |it| it.extent);
+        let location = written.map_or((resource.file, span), at);
+        let quorum = resource.option("quorum").filter(|it| it.1.text() != "off");
+        if let Some(quorum) = quorum {
+            let votes: u8 = quorum.1.text().parse().ok()?;
+            let problem =
+                "has no fencing, and its quorum is not a majority: both sides of a split can write";
+            let help = "set `quorum majority`, with three or more hosts";
+            return (2 * usize::from(votes) <= hosts_with_disk(resource)).then_some((
+                at(quorum),
+                problem,
+                help,
+            ));
+        }
         let problem = match handler {
-            _ if has_quorum => return None,
+            _ if is_partial && written.is_none() => "has a connection without a `fencing` policy: Pacemaker can promote outdated data",
             Some(_) => "has a `fence-peer` handler, but no `fencing` policy: DRBD never calls the handler",
             None => manager.and(Some("has neither fencing nor quorum in the given files: Pacemaker can promote outdated data"))?,
         };
@@ -189,15 +224,35 @@ fn handlers(resource: &DrbdResource<'_, '_>) -> Option<Mistake> {
     ))
 }
 
+fn hosts_with_disk(resource: &DrbdResource<'_, '_>) -> usize {
+    let hosts = resource.section.sections("on");
+    hosts
+        .filter(|it| it.find("disk").is_none_or(|it| it.text() != "none"))
+        .count()
+}
+
+/// Finds a quorum that the loss of any host ends. A diskless host can break a tie.
 fn quorum(resource: &DrbdResource<'_, '_>) -> Option<Mistake> {
-    let quorum = resource
-        .option("quorum")
-        .filter(|it| matches!(it.1.text(), "majority" | "all" | "2"))?;
-    let problem =
-        "needs quorum, but has only two hosts: when one fails, the other cannot be primary";
-    (resource.section.hosts()?.len() == 2).then_some((
-        at(quorum),
-        problem,
-        "add a diskless third host, or use fencing instead of quorum",
-    ))
+    let quorum = resource.option("quorum")?;
+    resource.section.hosts()?;
+    let hosts = resource.section.sections("on").count();
+    let votes = match quorum.1.text() {
+        "majority" => hosts / 2 + 1,
+        "all" => hosts,
+        number => number.parse().ok()?,
+    };
+    let (problem, help) = if hosts == 2 {
+        (
+            "needs quorum, but has only two hosts: when one fails, the other cannot be primary",
+            "add a diskless third host, or use fencing instead of quorum",
+        )
+    } else if hosts > 2 && hosts_with_disk(resource) == hosts {
+        (
+            "needs all its hosts for quorum: when one fails, no other can be primary",
+            "set `quorum majority`",
+        )
+    } else {
+        return None;
+    };
+    (votes >= hosts).then_some((at(quorum), problem, help))
 }

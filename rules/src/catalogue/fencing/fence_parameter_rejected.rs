@@ -17,9 +17,10 @@ pub(crate) const RULE: Rule = Rule {
     summary: "A fence agent cannot work with a parameter",
     why: "`fence_xvm` and `fence_virt` refuse every action if a time has a unit, or if the domain is named \
           twice. `fence_virsh` sets its shell prompt in the default of `ssh_options`, and waits for that \
-          prompt in vain if the default is replaced. The device fails to start and cannot fence.",
-    remedy: "Write times as whole seconds. Name the domain once. Put options for ssh into `/root/.ssh/config`, or \
-          keep the part of `ssh_options` that sets the prompt.",
+          prompt in vain if the default is replaced. `fence_sbd` splits its disks only at commas, and `external/sbd` \
+          only at semicolons. The device fails to start and cannot fence.",
+    remedy: "Write times as whole seconds. Name the domain once. Use the separator of the agent. Put options for ssh \
+          into `/root/.ssh/config`, or keep the part of `ssh_options` that sets the prompt.",
     references: &[references::FENCE_VIRT, references::FENCING_LIBRARY],
     bad: &[Example::new(
         "A time with a unit",

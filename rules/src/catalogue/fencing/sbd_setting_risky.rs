@@ -69,17 +69,26 @@ fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
         )
     });
     let pacemaker = sbd.pacemaker_off().map(|word| {
-        let message = if devices.is_empty() {
+        let mut message = if devices.is_empty() {
             "sbd has no disk and does not watch Pacemaker: a node that loses quorum keeps running"
         } else {
             "sbd does not watch Pacemaker: an outage of its disks resets all nodes"
-        };
+        }
+        .to_owned();
+        // The default of the variable is `yes`, unless the distribution builds sbd with another.
+        if sbd.value("SBD_SYNC_RESOURCE_STARTUP").is_none() {
+            message.push_str(", and sbd 1.5.2 and later usually refuse to start");
+        }
         at(
             "pacemaker",
             word,
-            message,
+            &message,
             "set `SBD_PACEMAKER=yes`, and remove each `-P`",
         )
+    });
+    let corosync = sbd.corosync_off().map(|word| {
+        let message = "sbd does not watch corosync: a node keeps running when corosync hangs";
+        at("corosync", word, message, "remove each `-c`")
     });
     let debug = sbd.debug_mode().map(|word| {
         at(
@@ -121,10 +130,12 @@ fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
             )
             .severity(Severity::Info)
         });
-    [watchdog, pacemaker, debug, unstable, replicated, clean]
-        .into_iter()
-        .flatten()
-        .collect()
+    [
+        watchdog, pacemaker, corosync, debug, unstable, replicated, clean,
+    ]
+    .into_iter()
+    .flatten()
+    .collect()
 }
 
 /// Finds the other users of the watchdog, which only one process can open.
@@ -168,5 +179,9 @@ fn watchdog_rivals(hosts: &HostFiles<'_>) -> Vec<Finding> {
 /// Returns whether the kernel assigns this name in the order in which it finds the disks.
 fn is_kernel_name(device: &str) -> bool {
     let name = device.strip_prefix("/dev/").filter(|it| !it.contains('/'));
-    name.is_some_and(|name| ["sd", "dm-", "nvme"].iter().any(|it| name.starts_with(it)))
+    name.is_some_and(|name| {
+        ["sd", "vd", "dm-", "nvme"]
+            .iter()
+            .any(|it| name.starts_with(it))
+    })
 }

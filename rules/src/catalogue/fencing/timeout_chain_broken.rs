@@ -126,7 +126,8 @@ fn finding(link: &TimeoutLink<'_>, location: (FileId, Span)) -> Finding {
     );
     let mut finding = Finding::on_host(link.inequality.id, location, message)
         .help(format!("set {} to {bound}", longer.name));
-    for value in link.terms.iter().filter(|it| it.origin == TimerOrigin::Set) {
+    let terms = link.terms.chunk_by(PartialEq::eq).map(|same| &same[0]);
+    for value in terms.filter(|it| it.origin == TimerOrigin::Set) {
         if let Some((file, span)) = value.location.filter(|it| *it != location) {
             finding = finding.related_in(file, span, format!("{} is {}", value.name, value.value));
         }

@@ -20,7 +20,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "With a negative `stonith-watchdog-timeout`, a node uses twice its own \
           `SBD_WATCHDOG_TIMEOUT` for a lost node. If the lost node has a longer timeout, its \
           resources start elsewhere while it may still run. Nothing checks that the values are \
-          equal. An invalid time counts as negative, too.",
+          equal. Without the variable, Pacemaker does not use the default of sbd: it turns watchdog \
+          fencing off. An invalid time counts as negative, too.",
     remedy: "Set the option to twice the longest `SBD_WATCHDOG_TIMEOUT` of all nodes.",
     references: &[references::CLUSTER_OPTIONS],
     bad: &[Example::new(
@@ -65,24 +66,23 @@ fn check(cx: &mut Context<'_>) {
         return;
     }
     let value = setting.value.as_str();
-    let (severity, message) = if Integer::read(value).is_ok() {
-        let message = format!(
-            "`{}` is {}: every node uses its own `SBD_WATCHDOG_TIMEOUT` for all others",
-            setting.name,
-            quote_value(value)
-        );
-        (Severity::Info, message)
+    let (severity, effect) = if !cluster.has_watchdog_fencing() {
+        let effect =
+            ", but `SBD_WATCHDOG_TIMEOUT` is not set: Pacemaker turns watchdog fencing off";
+        (Severity::Warning, effect)
+    } else if Integer::read(value).is_ok() {
+        let effect = ": every node uses its own `SBD_WATCHDOG_TIMEOUT` for all others";
+        (Severity::Info, effect)
     } else {
-        let message = format!(
-            "`{}` is {}, which is not a valid time: Pacemaker uses `-1`",
-            setting.name,
-            quote_value(value)
-        );
-        (Severity::Warning, message)
+        (
+            Severity::Warning,
+            ", which is not a valid time: Pacemaker uses `-1`",
+        )
     };
-    cx.report(
-        Finding::for_option(&setting, message)
-            .severity(severity)
-            .help("write twice the longest `SBD_WATCHDOG_TIMEOUT` of all nodes"),
-    );
+    let message = format!("`{}` is {}{effect}", setting.name, quote_value(value));
+    let mut finding = Finding::for_option(&setting, message).severity(severity);
+    if !cluster.has_watchdog_fencing() {
+        finding = finding.corrected_by(setting.value.span(), "10s");
+    }
+    cx.report(finding.help("write twice the longest `SBD_WATCHDOG_TIMEOUT` of all nodes"));
 }

@@ -20,8 +20,9 @@ pub(crate) const RULE: Rule = Rule {
     since: "0.1.0",
     summary: "SBD, DRBD, LVM or systemd ignores or refuses a setting",
     why: "sbd, LVM and systemd ignore a setting that is misspelt, in the wrong section or has an invalid value, and use \
-          the default instead. drbdadm refuses its whole configuration. Either way the mistake shows only at the next \
-          start.",
+          the default instead. DRBD refuses its whole configuration. Either way the mistake shows only at the next \
+          start. cib-lint checks the variables and options of sbd, the keywords of DRBD and the types of their values, \
+          and those settings of LVM and systemd that matter in a cluster.",
     remedy: "Correct the setting on all nodes.",
     references: &[
         references::SBD,
@@ -91,6 +92,12 @@ fn check(cx: &mut Context<'_>) {
     for (file, errors) in sbd.chain(drbd) {
         found.extend(errors.iter().map(|it| Finding::for_host_error(file, it)));
     }
+    for conf in &hosts.drbd {
+        let doubts = conf.it.release_dependent_settings().into_iter();
+        found.extend(
+            doubts.map(|it| Finding::for_host_error(conf.file, &it).severity(Severity::Info)),
+        );
+    }
     found.extend(drbd_conflicts(cx));
     if !cluster.volume_groups().is_empty() {
         for conf in hosts.lvm.iter().chain(&hosts.lvm_local) {
@@ -103,10 +110,8 @@ fn check(cx: &mut Context<'_>) {
         }
     }
     let managed = cluster.managed_units();
-    let units = hosts
-        .units
-        .iter()
-        .filter(|it| CLUSTER_UNITS.contains(&&*it.name) || managed.contains_key(&it.name));
+    let names = managed.keys().map(String::as_str).chain(CLUSTER_UNITS);
+    let units = names.flat_map(|name| hosts.units_named(name));
     for unit in units.filter(|it| !it.name.contains(".mount") && !it.name.contains(".socket")) {
         for file in &unit.files {
             found.extend(
@@ -120,7 +125,7 @@ fn check(cx: &mut Context<'_>) {
     cx.report_distinct(found);
 }
 
-/// Finds the devices and addresses that two DRBD resources use on the same host.
+/// Finds the devices, disks and addresses that two DRBD resources use on the same host.
 fn drbd_conflicts(cx: &Context<'_>) -> Vec<Finding> {
     let mut users = HashMap::default();
     let mut found = Vec::new();
@@ -136,13 +141,14 @@ fn drbd_conflicts(cx: &Context<'_>) -> Vec<Finding> {
             .volumes()
             .into_iter()
             .filter_map(|it| it.minor);
-        let minors = minors.map(|(minor, word)| (format!("/dev/drbd{minor}"), word));
+        let minors = minors.map(|(minor, word)| (hosts.clone(), format!("/dev/drbd{minor}"), word));
         let addresses = resource
             .section
             .addresses()
-            .map(|(_, word)| (word.text.to_owned(), word));
-        for (thing, word) in minors.chain(addresses).filter(|it| !it.1.is_unknown()) {
-            let key = (resource.host, hosts.clone(), thing.clone());
+            .chain(resource.section.disks())
+            .map(|(host, word)| (vec![host], word.text.to_owned(), word));
+        for (hosts, thing, word) in minors.chain(addresses).filter(|it| !it.2.is_unknown()) {
+            let key = (resource.host, hosts, thing.clone());
             let (other, file, span) =
                 *users
                     .entry(key)
@@ -159,7 +165,7 @@ fn drbd_conflicts(cx: &Context<'_>) -> Vec<Finding> {
                 found.push(
                     finding
                         .related_in(file, span, "the first use")
-                        .help("give each resource its own device and port"),
+                        .help("give each resource its own device, disk and port"),
                 );
             }
         }

@@ -2,7 +2,8 @@
 
 use cib_model::Cluster;
 use cib_model::change::{Change, ChangeTarget};
-use cib_model::cluster::{ClusterResource, ResolvedPrimitive};
+use cib_model::cluster::{ClusterResource, ResolvedPrimitive, ResourceElement};
+use cib_model::facts::{self, Agent};
 use cib_model::text::quote_value;
 use cib_model::value::Duration;
 use foldhash::{HashSet, HashSetExt as _};
@@ -23,8 +24,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker does not use the timeouts that the metadata of an agent recommends. An action without a \
           timeout uses the timeout from `op_defaults`, or else 20 seconds, and fails if it takes longer. After \
           a failed stop, the node is fenced. pcs adds the recommended timeouts when it creates a resource; \
-          other tools often do not. Vendor guides often use half of the recommendation, so cib-lint accepts \
-          that for all actions except `stop`.",
+          other tools often do not. The containers of a bundle always use the default. Vendor guides often \
+          use half of the recommendation, so cib-lint accepts that for all actions except `stop`.",
     remedy: "Add operations with the recommended timeouts, or raise `timeout` in `op_defaults`.",
     references: &[references::OPERATIONS, references::AGENT_API],
     bad: &[Example::new(
@@ -68,36 +69,50 @@ fn check(cx: &mut Context<'_>) {
     let mut findings = Vec::new();
     let mut longest = default;
     for resource in cluster.resources() {
-        let Some(primitive) = cluster.resolved(resource) else {
+        let primitive = cluster.resolved(resource);
+        let container = container_agent(resource);
+        let Some(agent) = primitive.map_or(container.as_ref(), ResolvedPrimitive::known_agent)
+        else {
             continue;
         };
+        let short = actions_needing_more_time(cluster, resource, agent, default);
         // Report a mistake in a template only once.
-        let template = primitive.template.map(std::ptr::from_ref);
-        let template = template.filter(|_| primitive.primitive.operations.is_empty());
-        let short = actions_needing_more_time(cluster, resource, primitive, default);
+        let template = primitive
+            .filter(|it| it.primitive.operations.is_empty())
+            .and_then(|it| it.template);
         let matters = |(action, advised): &(&str, Duration)| {
             *action == "stop" || *advised > default.plus(default)
         };
         if !short.iter().any(matters)
-            || template.is_some_and(|template| !templates.insert(template))
+            || template.is_some_and(|it| !templates.insert(std::ptr::from_ref(it)))
         {
             continue;
         }
-        let agent = primitive.agent_name();
         let asked: Vec<_> = short
             .iter()
             .map(|(action, advised)| format!("{advised} for {action}"))
             .collect();
         let asked = asked.join(", ");
+        let (subject, name, help) = match primitive {
+            Some(it) => (
+                "the resource",
+                it.agent_name(),
+                "add the operations with these timeouts, or raise the default",
+            ),
+            None => (
+                "the container of",
+                agent.name.to_string(),
+                "raise `timeout` in `op_defaults`",
+            ),
+        };
         let message = format!(
-            "the resource {} uses the default timeout of {default}: its agent {} recommends {}",
+            "{subject} {} uses the default timeout of {default}: its agent {} recommends {asked}",
             quote_value(resource.id()),
-            quote_value(&agent),
-            asked
+            quote_value(&name),
         );
         let mut finding = Finding::for_resource(resource, resource.span(), message)
             .label(format!("recommended here: {asked}"))
-            .help("add the operations with these timeouts, or raise the default");
+            .help(help);
         longest = short
             .iter()
             .fold(longest, |longest, (_, advised)| longest.max(*advised));
@@ -117,21 +132,30 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
+/// Returns the agent of the containers that Pacemaker creates for a bundle. They have no timeouts of their own.
+fn container_agent(resource: &ClusterResource<'_>) -> Option<Agent> {
+    match resource.element {
+        ResourceElement::Bundle(it) if it.docker.is_some() => facts::agent("ocf:heartbeat:docker"),
+        ResourceElement::Bundle(it) if it.podman.is_some() => facts::agent("ocf:heartbeat:podman"),
+        _ => None,
+    }
+}
+
 /// Returns the actions that use the default timeout although the agent recommends more, each with that recommendation.
 fn actions_needing_more_time(
     cluster: &Cluster<'_>,
     resource: &ClusterResource<'_>,
-    primitive: &ResolvedPrimitive<'_>,
+    agent: &Agent,
     default: Duration,
 ) -> Vec<(&'static str, Duration)> {
-    let Some(agent) = primitive.known_agent() else {
-        return Vec::new();
-    };
+    let primitive = cluster.resolved(resource);
     // Pacemaker generates most of the metadata of fence devices, and the fencer has its own timeouts.
-    if primitive.class() == "stonith" {
+    if primitive.is_some_and(|it| it.class() == "stonith") {
         return Vec::new();
     }
-    let operations = cluster.operations(primitive);
+    let operations = primitive
+        .map(|it| cluster.operations(it))
+        .unwrap_or_default();
     let promotes = cluster.is_promotable(resource) == Some(true);
     let migrates = cluster.meta_flag(resource, "allow-migrate");
     let migrates = migrates.is_some_and(|(is_on, _)| is_on);

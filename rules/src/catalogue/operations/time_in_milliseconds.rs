@@ -142,8 +142,11 @@ fn finding(
     };
     let message =
         format!("{what} is `{seconds}`: Pacemaker reads it as seconds, which is about {length}");
-    Some(Finding::new(subject, span, message).help(format!(
-        "write `{}s` if milliseconds were meant",
-        seconds / 1000
-    )))
+    let meant = format!("{}s", seconds / 1000);
+    let help = format!("write `{meant}` if milliseconds were meant");
+    Some(
+        Finding::new(subject, span, message)
+            .help(help)
+            .corrected_by(span, meant),
+    )
 }

@@ -140,7 +140,10 @@ fn describe(unmet: &UnmetRequirement<'_, '_>) -> Option<(String, String)> {
             "add a location constraint with a rule on this attribute".to_owned(),
         ),
         Demand::AtMost(name, limit) => (
-            format!("{}, above the limit of {limit}", has()?),
+            format!(
+                "{}, above the limit of {limit}",
+                has().unwrap_or_else(|| "has one instance for each node by default".to_owned())
+            ),
             format!("set `{name}` to {limit}"),
         ),
         Demand::Parameter(name) => (
@@ -154,6 +157,13 @@ fn describe(unmet: &UnmetRequirement<'_, '_>) -> Option<(String, String)> {
         Demand::Format(name, _, expected) => (
             format!("{}, but needs {expected}", has()?),
             format!("correct `{name}`"),
+        ),
+        Demand::Label(prefix, name, limit) => (
+            format!(
+                "{}, which with `{prefix}` and a colon exceeds {limit} characters",
+                has()?
+            ),
+            format!("shorten `{name}`"),
         ),
         Demand::BelowTimeout(name, action) => (
             format!("{}, which is not below its {action} timeout", has()?),

@@ -120,11 +120,9 @@ fn mounts(cx: &Context<'_>) -> Vec<Finding> {
                 quote_value(mount.directory.text)
             );
             let finding = Finding::on_host(mount.directory.text, (*file, span), message);
-            Some(
-                finding
-                    .managed_by(manager)
-                    .help("remove the line, or add the option `noauto`"),
-            )
+            Some(finding.managed_by(manager).help(
+                "remove the line, or use `noauto` without an `x-systemd` option that mounts it",
+            ))
         },
     );
     found.collect()
@@ -179,7 +177,7 @@ fn mount_conflict<'v, 'c>(
     needed: Option<Manager<'v, 'c>>,
 ) -> Option<(Span, Manager<'v, 'c>, String)> {
     let id = |manager: Manager<'_, '_>| quote_value(manager.0.id());
-    let (directory, device) = (storage.directory(mount.directory.text), mount.device);
+    let (directory, device) = (storage.directory(&mount.path()), mount.device);
     if let Some((manager, true)) = directory {
         return Some((
             mount.directory.span,
@@ -386,7 +384,9 @@ fn enabled_units(cx: &Context<'_>) -> Vec<Finding> {
         .iter()
         .filter(|it| it.it.state.text == "enabled");
     let found = enabled.filter_map(|OnHost { file, it, .. }| {
-        let manager = *units.get(&it.unit)?;
+        // A socket starts its service at the first connection.
+        let service = || units.get(&format!("{}.service", it.unit.strip_suffix(".socket")?));
+        let manager = *units.get(&it.unit).or_else(service)?;
         let (unit, id) = (quote_value(&it.unit), quote_value(manager.0.id()));
         let message = format!("{unit} is enabled, but {id} manages it: every node that boots starts it outside of the cluster");
         let finding = Finding::on_host(&it.unit, (*file, it.state.span), message).severity(unit_severity(cx.cluster, manager));
@@ -400,7 +400,15 @@ fn required_units(cx: &Context<'_>) -> Vec<Finding> {
     let (units, order) = (cx.cluster.managed_units(), cx.cluster.start_order());
     let mut found = Vec::new();
     for unit in &cx.hosts.units {
-        let own = units.get(&unit.name);
+        let instance = || {
+            let prefix = unit
+                .name
+                .strip_suffix(".service")
+                .filter(|it| it.ends_with('@'))?;
+            let (name, manager) = units.range(prefix.to_owned()..).next()?;
+            name.starts_with(prefix).then_some(manager)
+        };
+        let own = units.get(&unit.name).or_else(instance);
         if own.is_none() && !CLUSTER_UNITS.contains(&&*unit.name) && !starts_at_boot(cx, unit) {
             continue;
         }

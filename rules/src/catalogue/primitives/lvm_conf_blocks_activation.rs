@@ -1,10 +1,10 @@
 //! `lvm-conf-blocks-activation`: `lvm.conf` does not fit the way in which a volume group is activated
 
-use cib_model::Span;
 use cib_model::cluster::{VolumeAccess, VolumeGroup, volume_group_of};
 use cib_model::host::{LvmConf, Word};
 use cib_model::input::{FileId, HostFiles, OnHost};
 use cib_model::text::quote_value;
+use cib_model::{Span, Version};
 
 use crate::context::Context;
 use crate::finding::Finding;
@@ -61,6 +61,9 @@ const CIB: &str = r#"<resources>
 </resources>
 "#;
 
+/// The first Pacemaker release that distributions ship with LVM 2.03, which ignores `locking_type`.
+const WITH_LVM_2_03: Version = Version::new(2, 0, 0);
+
 type Conf<'c> = OnHost<'c, LvmConf<'c>>;
 
 /// The location of a mistake, what the resource needs, and the help.
@@ -80,7 +83,7 @@ fn check(cx: &mut Context<'_>) {
                 group.access = VolumeAccess::Clvmd;
             }
             let mistakes = [
-                global_settings(hosts, conf, &group),
+                global_settings(cx, conf, &group),
                 volume_list(hosts, conf, &group),
             ];
             for (location, problem, help) in mistakes.into_iter().flatten() {
@@ -146,45 +149,60 @@ fn never_activated<'c>(cx: &Context<'c>, conf: &'c Conf<'c>) -> Vec<Finding> {
 }
 
 fn global_settings<'c>(
-    hosts: &HostFiles<'c>,
+    cx: &Context<'c>,
     conf: &Conf<'c>,
     group: &VolumeGroup<'_, '_>,
 ) -> Option<Mistake> {
-    // Each setting with its default, a value that works, and whether all other values work too.
-    let needed: &[(&str, &str, &str, bool)] = match group.access {
-        VolumeAccess::SystemId => &[("system_id_source", "none", "\"uname\"", true)],
-        VolumeAccess::Lvmlockd => &[
-            ("use_lvmlockd", "0", "1", false),
-            ("locking_type", "1", "1", false),
-        ],
+    // Each setting with its default, and a value that works.
+    let needed: &[(&str, &str, &str)] = match group.access {
+        VolumeAccess::SystemId => &[("system_id_source", "none", "\"uname\"")],
+        VolumeAccess::Lvmlockd if cx.cluster.version < WITH_LVM_2_03 => {
+            &[("use_lvmlockd", "0", "1"), ("locking_type", "1", "1")]
+        }
+        VolumeAccess::Lvmlockd => &[("use_lvmlockd", "0", "1")],
         VolumeAccess::Clvmd => &[
-            ("locking_type", "1", "3", false),
-            ("use_lvmetad", "0", "0", false),
-            ("use_lvmlockd", "0", "0", false),
+            ("locking_type", "1", "3"),
+            ("use_lvmetad", "0", "0"),
+            ("use_lvmlockd", "0", "0"),
         ],
-        _ if group.resource.is_agent("ocf", None, "LVM") => &[("use_lvmetad", "0", "0", false)],
+        _ if group.resource.is_agent("ocf", None, "LVM") => &[("use_lvmetad", "0", "0")],
         _ => &[],
     };
-    needed
-        .iter()
-        .find_map(|&(key, default, wanted, allows_others)| {
-            let (value, location) = match hosts.lvm_setting(conf, "global", key) {
-                Some((file, setting)) => (setting.text(), (file, setting.span())),
-                None => (default, (conf.file, conf.it.place_for("global", key)?)),
-            };
-            let is_wrong = if allows_others {
-                value == default
-            } else {
-                value != wanted
-            };
-            is_wrong.then(|| {
-                (
-                    location,
-                    format!("`{key}` is {}", quote_value(value)),
-                    format!("set `{key} = {wanted}`"),
-                )
-            })
-        })
+    needed.iter().find_map(|&(key, default, wanted)| {
+        let (value, location) = match cx.hosts.lvm_setting(conf, "global", key) {
+            Some((file, setting)) => (setting.text(), (file, setting.span())),
+            None => (default, (conf.file, conf.it.place_for("global", key)?)),
+        };
+        let effect = match group.access {
+            VolumeAccess::SystemId => {
+                (!has_system_id(cx.hosts, conf)).then_some(", which gives the node no system id")
+            }
+            _ => (value != wanted).then_some(""),
+        }?;
+        let problem = format!("`{key}` is {}{effect}", quote_value(value));
+        Some((location, problem, format!("set `{key} = {wanted}`")))
+    })
+}
+
+/// Returns whether `lvm systemid` may print an id. Source: lvmsystemid(7).
+fn has_system_id<'c>(hosts: &HostFiles<'c>, conf: &Conf<'c>) -> bool {
+    let value = |section, key| {
+        hosts
+            .lvm_setting(conf, section, key)?
+            .1
+            .values
+            .first()
+            .copied()
+    };
+    let is_set = |section, key| value(section, key).is_some_and(|it| !it.text.is_empty());
+    value("global", "system_id_source").is_some_and(|source| match source.text {
+        "uname" | "machineid" | "appmachineid" => true,
+        "file" => is_set("global", "system_id_file"),
+        "lvmlocal" => {
+            is_set("local", "system_id") || hosts.lvm_local.iter().all(|it| it.host != conf.host)
+        }
+        _ => source.is_unknown(),
+    })
 }
 
 fn volume_list<'c>(

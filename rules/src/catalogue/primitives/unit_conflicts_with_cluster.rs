@@ -22,9 +22,9 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker must see every failure of a service, and must stop it before systemd does. For a `systemd` resource \
           it therefore adds the drop-in `50-pacemaker.conf`, with `Restart=no` and `Before=pacemaker.service`. A later \
           drop-in can undo this, and the units that SAP agents start do not get it. A `oneshot` service counts as \
-          stopped as soon as it has started.",
+          stopped as soon as it has started, and a masked unit cannot start at all.",
     remedy: "Set `Restart=no` and, for a `oneshot` service, `RemainAfterExit=yes`. Order `pacemaker.service` after the \
-          units of its resources, never before them.",
+          units of its resources, never before them. Disable these units instead of masking them.",
     references: &[references::SYSTEMD_RESOURCES, references::SYSTEMD_UNIT],
     bad: &[Example::with_files(
         "A drop-in restarts the service",
@@ -68,6 +68,7 @@ fn check(cx: &mut Context<'_>) {
         .into_iter()
         .filter(|(_, it)| matches!(it.0.class(), "systemd" | "service"))
     {
+        found.extend(masked(hosts, &name).map(|it| it.managed_by(manager)));
         for unit in hosts.units_named(&name) {
             let findings = [restart(unit, true), oneshot(unit), after_pacemaker(unit)];
             found.extend(
@@ -96,6 +97,14 @@ fn check(cx: &mut Context<'_>) {
             .filter_map(kills_resources),
     );
     cx.report_distinct(found);
+}
+
+fn masked(hosts: &HostFiles<'_>, name: &str) -> Option<Finding> {
+    let state = hosts.unit_states.iter().find(|it| it.it.masks(name))?;
+    let unit = quote_value(&state.it.unit);
+    let message = format!("{unit} is masked: the cluster cannot start it on this node");
+    let finding = Finding::on_host(name, (state.file, state.it.state.span), message);
+    Some(finding.help(format!("unmask {unit}, and leave it disabled")))
 }
 
 fn restart(unit: &Unit<'_>, has_override: bool) -> Option<Finding> {
