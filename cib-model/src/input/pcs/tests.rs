@@ -150,3 +150,30 @@ fn restores_space_before_utc_offset() {
         "{xml}"
     );
 }
+
+#[test]
+fn reads_secrets_inside_their_set() {
+    for secret in ["password", "password=opened (id: p)"] {
+        let text = format!(
+            "Resource: f (class=stonith type=fence_apc)\n  Attributes: f-p\n    ip=a\n    Secret Attributes:\n      {secret}\n"
+        );
+        let xml = section_xml(&text, "resources");
+        assert!(xml.contains("name=\"password\" value=\"lrm://\""), "{xml}");
+    }
+}
+
+#[test]
+fn reads_exported_node_attributes_and_descriptions() {
+    let text = "pcs -- node attribute n1 rack=1 site=a;\npcs -- node attribute n1 rack=2;\n\
+                pcs -- node utilization n1 cpu=4;\npcs cib element description ip 'an address'\n";
+    let xml = section_xml(text, "nodes");
+    assert_eq!(xml.matches("<node ").count(), 1, "{xml}");
+    assert!(
+        xml.contains("name=\"rack\" value=\"2\"") && xml.contains("<utilization"),
+        "{xml}"
+    );
+    let source = SourceFile::new("pcs", text);
+    let translation = translate(&source);
+    let parsed = translation.parse().unwrap();
+    assert!(parsed.has_gap(crate::cib::gap::Gap::Nodes));
+}
