@@ -3,8 +3,9 @@
 #
 #   tests/releases/run.sh [--sample] [SUITE[=ROOT]]...
 #
-# SUITE is trixie (Pacemaker 3.0) or bullseye (Pacemaker 2.0.5); the default is both. Each is unpacked once into
-# target/releases, unless ROOT names an existing one. --sample omits the slowest comparisons, and CIB_FULL=1 enlarges all.
+# SUITE is trixie (Pacemaker 3.0), bullseye (Pacemaker 2.0.5) or sid (the newest tools). The default is the first two,
+# because sid changes. Each is unpacked once into target/releases, unless ROOT names an existing one; delete the folder
+# to update it. --sample omits the slowest comparisons, and CIB_FULL=1 enlarges all.
 set -euo pipefail
 tests=$(realpath -- "$(dirname -- "${BASH_SOURCE[0]}")/..")
 

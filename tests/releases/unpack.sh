@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Unpacks the cluster stack of another Debian release into a folder. Does nothing if the folder exists.
 #
-#   tests/releases/unpack.sh SUITE ROOT        trixie has Pacemaker 3.0, and bullseye has 2.0.5
+#   tests/releases/unpack.sh SUITE ROOT        trixie has Pacemaker 3.0, bullseye 2.0.5, and sid the newest
 #
 # Downloads from the Debian mirror that apt uses. Nothing is installed, and no package script runs: the tests need
 # only ROOT/usr, and unpacking takes a fraction of the time.
@@ -18,9 +18,9 @@ fail() {
 packages=('?essential' mawk procps libxml2-utils pacemaker pacemaker-cli-utils corosync cluster-glue crmsh pcs)
 case $suite in
 # The package fence-agents would add a gigabyte of cloud libraries.
-trixie) packages+=(python3-pacemaker resource-agents fence-agents-{virsh,ipmilan,sbd} fence-virt) ;;
+trixie | sid) packages+=(python3-pacemaker resource-agents fence-agents-{virsh,ipmilan,sbd} fence-virt) ;;
 bullseye) packages+=(resource-agents fence-agents) ;;
-*) fail "only trixie and bullseye are supported" ;;
+*) fail "only trixie, bullseye and sid are supported" ;;
 esac
 
 command -v apt-get >/dev/null || fail "this needs Debian's apt"

@@ -11,9 +11,12 @@ use cib_tests::tools::{self, Tool};
 const INVALID: i32 = 78;
 
 fn document(named: &str, resources: &str) -> String {
+    // `crm_verify` also fails for a deprecated name.
+    let is_renamed = pacemaker_release() >= Version::new(3, 0, 2);
+    let fencing = if is_renamed { "fencing" } else { "stonith" };
     format!(
         r#"<cib {named} epoch="1" num_updates="0" admin_epoch="0"><configuration>
-<crm_config><cluster_property_set id="options"><nvpair id="fencing" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
+<crm_config><cluster_property_set id="options"><nvpair id="fencing" name="{fencing}-enabled" value="false"/></cluster_property_set></crm_config>
 <nodes/><resources>{resources}</resources><constraints/></configuration><status/></cib>"#
     )
 }

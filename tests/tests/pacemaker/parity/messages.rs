@@ -127,7 +127,7 @@ pub(crate) const MESSAGES: &[Message] = &[
     ),
     message(
         "unpack_resources",
-        "Resource start-up disabled since no STONITH",
+        "Resource start-up disabled since no ",
         &["no-fence-device"],
     ),
     message(
@@ -153,6 +153,11 @@ pub(crate) const MESSAGES: &[Message] = &[
     message(
         "schedule_fencing_and_shutdowns",
         "Node {} is unclean but cannot be fenced",
+        &["node-unclean", "resource-failed", "removed-resource-active"],
+    ),
+    message(
+        "schedule_fencing_and_shutdowns",
+        "Resource functionality and data integrity cannot be guaranteed",
         &["node-unclean", "resource-failed", "removed-resource-active"],
     ),
     // Pacemaker 2.0 has the first wording, and later releases the second.
@@ -215,6 +220,31 @@ pub(crate) const MESSAGES: &[Message] = &[
         "populate_hash",
         "Support for setting meta-attributes (such as *) to the explicit value",
         &["default-value-deprecated"],
+    ),
+    message(
+        "unpack_config",
+        "Support for the * cluster property is deprecated",
+        &["option-deprecated"],
+    ),
+    message(
+        "cluster_option_value",
+        "Support for legacy name *",
+        &["option-renamed", "option-deprecated"],
+    ),
+    message(
+        "cluster_option_value",
+        "Using default value for cluster option '*' because '{=}' is invalid",
+        &["option-value-invalid", "option-value-renamed"],
+    ),
+    message(
+        "pcmk_parse_role",
+        "Support for the * role is deprecated",
+        &["role-renamed"],
+    ),
+    message(
+        "pcmk__parse_on_fail",
+        "Resetting 'on-fail' for * of {} to 'stop' because 'fence'",
+        &["on-fail-fences-without-fencing"],
     ),
     message(
         "pcmk__warn_if_schema_deprecated",
