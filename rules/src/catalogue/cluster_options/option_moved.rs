@@ -23,7 +23,8 @@ pub(crate) const RULE: Rule = Rule {
           first set without a rule, or into a new set if the section is missing. The value is \
           lost if a set without a rule already has the name, or if the section exists without \
           such a set. The rule of the old set is lost, too. If the configuration already names a \
-          newer schema, it is not rewritten, and Pacemaker 2.0 and later ignore the option.",
+          newer schema, it is not rewritten, and that schema rejects the option. Without a schema, Pacemaker 2.0 \
+          and later ignore it.",
     remedy: "Set the default in `rsc_defaults` or `op_defaults` before the upgrade: every release \
           since 1.0 reads it there.",
     references: &[

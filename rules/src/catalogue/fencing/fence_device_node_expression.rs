@@ -20,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     since: "0.1.0",
     summary: "A meta-attribute of a fence device depends on a node attribute",
     why: "Every node can use a fence device, so a rule about the attributes of one node is meaningless for it. \
-          Pacemaker 2.1.8 and later warn about such a rule, and a future release will ignore it.",
+          Pacemaker 2.1.8 deprecates such a rule, but logs no warning about it.",
     remedy: "Remove the expression, or use location constraints instead.",
     references: &[references::FENCING, references::CHANGE_LOG],
     bad: &[Example::new(

@@ -20,9 +20,10 @@ pub(crate) const RULE: Rule = Rule {
     since: "0.1.0",
     summary: "A constraint applies to a role that the resource never has",
     why: "Only instances of promotable clones, and of bundles with `promoted-max`, are ever promoted or \
-          unpromoted. For other resources, Pacemaker ignores a constraint on such a role without a message: \
-          a colocation or a ban has no effect, and the resource runs without its ticket unless \
-          `loss-policy` is `stop`.",
+          unpromoted. For other resources, Pacemaker ignores a location constraint on such a role, and the \
+          resource runs without its ticket unless `loss-policy` is `stop`. A mandatory colocation with a \
+          clone or bundle applies as if it had no role, unless the dependent is interleaved. So does a \
+          negative colocation before Pacemaker 2.1.7. Other colocations have no effect.",
     remedy: "Remove the role, or make the resource a promotable clone.",
     references: &[references::CONSTRAINTS, references::CLONES],
     bad: &[Example::new(
@@ -155,8 +156,13 @@ fn never_has_role(
 }
 
 fn finding(tag: &'static str, id: &str, name: &Attr<'_, IdRef>, role: &str, at: Span) -> Finding {
+    let ignored = if tag == "rsc_colocation" {
+        "the role or the whole colocation"
+    } else {
+        "the constraint"
+    };
     let message = format!(
-        "the constraint {} applies to {} in the role {}, which it never has: Pacemaker ignores the constraint",
+        "the constraint {} applies to {} in the role {}, which it never has: Pacemaker ignores {ignored}",
         quote_value(id),
         quote_value(name.as_str()),
         quote_value(role)

@@ -21,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
     summary: "The interval, timeout or delay of an operation is invalid",
     why: "Pacemaker accepts a number of seconds, or a number with `ms`, `us`, `s`, `m`, `min` or \
           `h`, but no days. An `interval` may also be an ISO 8601 duration such as `PT10M`; a \
-          `timeout` or `start-delay` may not. Pacemaker silently ignores any other value, and \
+          `timeout` or `start-delay` may not. Pacemaker ignores any other value, and \
           negative times: the interval becomes 0, and a monitor does not recur; the timeout \
           becomes the default of 20s; and there is no delay. A timeout of 0 means no limit or the \
           default, depending on the release.",

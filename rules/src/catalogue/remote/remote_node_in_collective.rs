@@ -17,8 +17,8 @@ pub(crate) const RULE: Rule = Rule {
     since: "0.1.0",
     summary: "A remote node is defined inside a group, clone or bundle",
     why: "Pacemaker creates a remote node only if its `ocf:pacemaker:remote` resource is not in a \
-          group or clone. Otherwise the node does not exist, and the scheduler fails an assertion; \
-          crmsh rejects the configuration. `remote-node` does not create a guest node either if \
+          group or clone. Otherwise the node does not exist, and the scheduler fails an assertion. \
+          `remote-node` does not create a guest node either if \
           its resource is in a clone or bundle.",
     remedy: "Move the resource out of the group, clone or bundle. To let other resources follow it, write \
           constraints with the resources that run on the node.",

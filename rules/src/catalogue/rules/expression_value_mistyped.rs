@@ -17,7 +17,7 @@ pub(crate) const RULE: Rule = Rule {
     summary: "A value does not have the type of its comparison",
     why: "`lt`, `lte`, `gt` and `gte` compare numbers unless `type` is set. If the value is not a number, \
           Pacemaker compares text, and `10` comes before `9`. Pacemaker ignores what follows a number: \
-          `10G` is `10`, the version `2.10.1` is `2.1`, and with `type=\"integer\"`, `1.5` is `1`.",
+          `10G` is `10`, `2.10.1` is the number `2.1`, and with `type=\"integer\"`, `1.5` is `1`.",
     remedy: "Write a number, or set `type=\"version\"` or `type=\"string\"`.",
     references: &[references::RULES],
     bad: &[Example::new(

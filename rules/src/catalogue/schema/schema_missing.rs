@@ -20,8 +20,8 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     since: "0.1.0",
     summary: "`validate-with` is missing: the configuration names no schema",
-    why: "Without `validate-with`, Pacemaker before 3.0 does not check the configuration: it ignores misspelt \
-          names without a message. Pacemaker 3.0 and later reject the configuration.",
+    why: "Without `validate-with`, Pacemaker before 3.0 does not enforce a schema: it accepts and ignores misspelt \
+          names. Pacemaker 3.0 and later reject the configuration.",
     remedy: "Set `validate-with` to the newest schema that every node knows and that accepts the \
           configuration. `cib-lint --fix --unsafe-fixes` sets the newest one that this release knows; older \
           nodes may not know it.",
