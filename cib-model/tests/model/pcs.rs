@@ -31,7 +31,7 @@ pcs property set stonith-enabled=false
 ";
 
 /// The commands that are deliberately translated differently from pcs, each with the reason.
-const KNOWN_DIFFERENCES: [(&str, &str); 7] = [
+const KNOWN_DIFFERENCES: [(&str, &str); 5] = [
     (
         "pcs tag create T A B\npcs resource delete A",
         "pcs asks to change the tag first: whoever deletes a resource wants it gone",
@@ -48,9 +48,7 @@ const KNOWN_DIFFERENCES: [(&str, &str); 7] = [
         "pcs acl role create r description=x read xpath /cib write id A",
         "permissions of a script are not read",
     ),
-    ("pcs node attribute node1 rack=1", NODES_UNKNOWN),
     ("pcs node standby node1", NODES_UNKNOWN),
-    ("pcs node utilization node1 cpu=2", NODES_UNKNOWN),
 ];
 
 const NODES_UNKNOWN: &str = "a script does not say which nodes there are";
