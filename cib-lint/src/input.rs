@@ -21,6 +21,7 @@ use archive::ArchiveKind;
 use cib_model::SourceFile;
 use cib_model::host::HostFileKind;
 use cib_model::input::{FileKind, OtherFormat, SourceError, Translation};
+use cib_model::text::limits;
 use cib_model::xml::XmlRecovery;
 pub(crate) use note::Note;
 
@@ -121,10 +122,29 @@ pub(crate) fn multiple_cibs_note(sources: &[SourceFile]) -> Option<String> {
 
 /// Decodes a file to text.
 pub(crate) fn decode(name: &str, bytes: Vec<u8>) -> Result<SourceFile, InputRejection> {
+    // An accent in a comment, saved as Latin-1, matters neither to a shell nor to the programs that read host files.
+    if str::from_utf8(&bytes).is_err() && !bytes.contains(&0) && bytes.len() <= limits::HOST_FILE {
+        let source = SourceFile::new(name, String::from_utf8_lossy(&bytes));
+        if host::kind(&source).is_some() || is_document(&source) {
+            return Ok(source);
+        }
+    }
     SourceFile::from_bytes(name, bytes).map_err(|reason| {
         let name = plain(name).into_owned();
         InputRejection::NotText { name, reason }
     })
+}
+
+/// Returns whether a text is a script, playbook, template or guide, or has variables of the Ansible role. Such a file
+/// shows how a cluster is built, and is checked on its own.
+pub(crate) fn is_document(source: &SourceFile) -> bool {
+    let is_output = || {
+        matches!(
+            OtherFormat::of(source),
+            Some(OtherFormat::Crm | OtherFormat::Pcs | OtherFormat::PcsCommands)
+        )
+    };
+    Translation::reads(source) && (source.text().starts_with("#!") || !is_output())
 }
 
 /// Returns whether a text is a cluster file or contains one. The linter reports any syntax problems.

@@ -42,7 +42,7 @@ use crate::linter::suppress::allow::Allow;
 use crate::linter::suppress::review::{Origin, Review};
 use crate::linter::threads::Processors;
 use crate::report::links::{FindingId, Links};
-use crate::report::not_checked::syntax;
+use crate::report::not_checked::{Cause, syntax, unjudged};
 use crate::report::{FileReport, Report, ReportedFinding, help};
 
 /// The settings of a [`Linter`]: which rules run, and for which kind of cluster.
@@ -209,7 +209,7 @@ impl Linter {
             for cib in cibs {
                 add(Some(cib), &RelatedFiles::default());
             }
-            if !others.is_empty() {
+            if !others.is_empty() || !related.companions.is_empty() {
                 add(None, &related);
             }
         }
@@ -218,6 +218,11 @@ impl Linter {
         review
             .not_checked
             .extend(syntax::host_entries(sources, &related.hosts, &secrets));
+        review.not_checked.extend(unjudged::templates(
+            sources,
+            &related.companions,
+            &related.hosts,
+        ));
         for file in &mut review.report.files {
             let findings = &mut file.findings;
             findings.sort_by_cached_key(|finding| (finding.primary.span, finding.rule.id));
@@ -456,7 +461,7 @@ impl Linter {
         related: &RelatedFiles<'_>,
         survey: &mut CibInfo,
     ) -> RuleFindings {
-        survey.add_syntax_errors(recovery.flaws());
+        survey.add_syntax_errors(Cause::Syntax, recovery.flaws());
         let mut findings = Vec::new();
         for flaw in recovery.flaws() {
             self.push_if_enabled(&mut findings, reading::XML_SYNTAX, syntax_finding(flaw));
@@ -482,7 +487,15 @@ impl Linter {
         survey: &mut CibInfo,
     ) -> RuleFindings {
         survey.language = Some(translation.language());
-        survey.add_syntax_errors(syntax::untranslated(translation));
+        let parsed = translation.parse();
+        let is_script = parsed.as_ref().is_ok_and(|it| it.is_script);
+        let cause = if is_script {
+            Cause::Command
+        } else {
+            Cause::Syntax
+        };
+        survey.add_syntax_errors(cause, translation.unread());
+        survey.add_syntax_errors(Cause::Command, translation.ignored());
         let mut findings = Vec::new();
         for flaw in translation.unread() {
             self.push_if_enabled(
@@ -492,13 +505,13 @@ impl Linter {
             );
         }
         for flaw in translation.ignored() {
-            let finding = syntax_finding(flaw).severity(Severity::Info);
-            self.push_if_enabled(&mut findings, reading::LINE_UNREADABLE, finding);
+            let finding = syntax_finding(flaw);
+            self.push_if_enabled(&mut findings, reading::COMMAND_NOT_CHECKED, finding);
         }
         if let Some(damage) = translation.damage() {
             self.push_if_enabled(&mut findings, reading::TEXT_DAMAGED, syntax_finding(damage));
         }
-        let Ok(parsed) = translation.parse() else {
+        let Ok(parsed) = parsed else {
             survey.add_unread(Span::new(0, 0), "the text cannot be converted to a CIB");
             findings.extend(self.lint_companions(related));
             return findings;

@@ -328,6 +328,12 @@ impl<'c> Cluster<'c> {
         self.has_complete_section(Gap::Constraints, |c| c.constraints.is_some())
     }
 
+    /// Returns whether the document shows how its resources are grouped, cloned and constrained. A script can do that
+    /// without having all resources.
+    pub(crate) fn knows_relations(&self) -> bool {
+        self.knows_constraints() && (self.knows_resources() || self.parsed.is_script)
+    }
+
     /// Returns whether a section is present and complete.
     fn has_complete_section(
         &self,

@@ -30,6 +30,7 @@ pub use totem::Transport;
 
 use crate::facts::{self, CorosyncKey, CorosyncSection, CorosyncValue};
 use crate::text::{SourceFile, Span};
+use crate::value::placeholder;
 
 /// A parsed `corosync.conf`.
 ///
@@ -292,9 +293,9 @@ impl Entry<'_> {
         any.allows(self.value).then(|| self.value.parse().ok())?
     }
 
-    /// Returns whether the value was masked with `***` before the file was shared.
+    /// Returns whether the value was masked with `***` before the file was shared, or is a placeholder.
     pub fn is_hidden(&self) -> bool {
-        self.value.starts_with("***")
+        self.value.starts_with("***") || placeholder::is_unknown(self.value)
     }
 }
 

@@ -42,6 +42,7 @@ mod store;
 pub(crate) mod translation;
 mod yaml;
 
+pub(crate) use calls::is_introduction;
 pub use comments::comments_with;
 pub use companions::{Companions, FileId, InFile};
 pub use decode::{EncodingError, SourceError, read_limited};

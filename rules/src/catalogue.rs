@@ -531,6 +531,7 @@ mod rules {
 
 mod schema {
     pub(super) mod allow_without_effect;
+    pub(super) mod command_not_checked;
     pub(super) mod conflicting_attributes;
     pub(super) mod dangling_reference;
     pub(super) mod duplicate_id;
@@ -674,6 +675,7 @@ pub static ALL: &[&Rule] = &[
     &colocation::colocation_with_itself::RULE,
     &colocation::colocation_without_score::RULE,
     &colocation::colocations_opposite::RULE,
+    &schema::command_not_checked::RULE,
     &rules::condition_out_of_place::RULE,
     &schema::conflicting_attributes::RULE,
     &location::constraint_about_nothing::RULE,
@@ -1147,6 +1149,9 @@ pub static XML_SYNTAX: &Rule = &schema::xml_syntax::RULE;
 /// The rule for a line of crm or pcs text that cannot be parsed.
 pub static LINE_UNREADABLE: &Rule = &schema::line_unreadable::RULE;
 
+/// The rule for a command that is not followed.
+pub static COMMAND_NOT_CHECKED: &Rule = &schema::command_not_checked::RULE;
+
 /// The rule for a variable or key that the Ansible role `ha_cluster` ignores.
 pub static ROLE_VARIABLE_IGNORED: &Rule = &schema::role_variable_ignored::RULE;
 
@@ -1162,6 +1167,23 @@ const FORMER_IDS: [(&str, &str); 3] = [
     ("reboot-method-ignored", "parameter-unknown"),
     ("reset-method-invalid", "parameter-value-invalid"),
 ];
+
+impl Rule {
+    /// Returns the id of the rule that this one was split from, or else its own. Settings and baselines with that id
+    /// cover both rules.
+    pub fn original_id(&self) -> &'static str {
+        if self.id == COMMAND_NOT_CHECKED.id {
+            LINE_UNREADABLE.id
+        } else {
+            self.id
+        }
+    }
+
+    /// Returns whether a flag or setting that names this rule applies to another.
+    pub fn covers(&self, other: &Self) -> bool {
+        self.id == other.id || self.id == other.original_id()
+    }
+}
 
 /// Returns the rule with this id. A former id returns the rule that replaced it.
 ///

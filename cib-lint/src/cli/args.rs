@@ -97,7 +97,7 @@ pub(super) struct LintArgs {
     /// configure show`, `pcs config` and `virsh dumpxml`, and libvirtd.conf.
     ///
     /// Each archive, packed or unpacked, is checked as a separate cluster: `crm_report`, `crm report`, `hb_report`,
-    /// sosreport or supportconfig. A folder without a CIB is searched recursively, respecting `.gitignore`.
+    /// sosreport or supportconfig. A folder is searched recursively, respecting `.gitignore`.
     #[arg(value_name = "PATH")]
     pub(super) paths: Vec<PathBuf>,
     /// Check the running cluster

@@ -2,6 +2,7 @@
 
 pub(super) mod catalogue;
 pub(super) mod check;
+mod coverage;
 pub(super) mod diff;
 pub(super) mod drill;
 pub(super) mod fencing;

@@ -5,8 +5,8 @@ mod clusters;
 mod copies;
 pub(super) mod fencing_history;
 mod folder;
-mod foreign;
 mod found;
+mod named;
 mod node_folders;
 mod search;
 pub(super) mod series;
@@ -18,7 +18,7 @@ use std::path::{Path, PathBuf};
 
 use archive::Archive;
 use cib_model::SourceFile;
-pub(super) use clusters::{Inputs, read, read_bytes};
+pub(super) use clusters::{Inputs, read, read_all, read_bytes};
 use found::FoundFile;
 
 use crate::input::archive::Role;
@@ -87,11 +87,10 @@ pub(super) fn is_relevant(path: &Path) -> bool {
         .and_then(|bytes| FoundFile::new(path, bytes))
     {
         Ok(FoundFile::Report) => false,
-        Ok(FoundFile::Other(source)) => {
-            is_named_so || cib_model::input::Translation::reads(&source)
+        Ok(FoundFile::Other | FoundFile::Program) => {
+            is_named_so || Archive::from_file(path).is_some()
         }
-        Ok(FoundFile::Unknown) => is_named_so || Archive::from_file(path).is_some(),
-        Ok(FoundFile::Cluster(_)) | Err(_) => true,
+        Ok(FoundFile::Cluster(_) | FoundFile::Output(_) | FoundFile::Document(_)) | Err(_) => true,
     }
 }
 

@@ -119,13 +119,18 @@ pub(crate) fn contents(
 pub(crate) fn clusters(contents: Contents, limit_gib: u64, name: NameFn<'_>) -> Unpacked {
     let (members, omissions) = contents.into_members();
     let texts = DecodedFiles::decode(members, Budget::from_gib(limit_gib), name);
+    let documents = omissions
+        .iter()
+        .filter(|it| matches!(it, Omission::Document(_)))
+        .count();
     let omissions = omissions.iter().chain(&texts.omissions);
     let mut notes: Vec<_> = omissions
         .map(|omission| omission_note(omission, limit_gib, name))
         .collect();
     let is_whole = !notes.iter().any(Note::is_unread);
     notes.extend(texts.notes);
-    let is_unrelated = notes.is_empty() && texts.all.iter().all(|it| it.role == Role::Host);
+    let has_omissions = notes.len() > documents;
+    let is_unrelated = !has_omissions && texts.all.iter().all(|it| it.role == Role::Host);
     let mut choices = choose(&texts.all, &texts.marks);
     for choice in &mut choices {
         notes.append(&mut choice.notes);
@@ -165,12 +170,17 @@ pub(crate) fn omission_note(omission: &Omission, limit_gib: u64, name: NameFn<'_
             "is not read: it leads out of the archive".to_owned(),
         ),
         Omission::Unsupported(path) => (&**path, UNSUPPORTED.to_owned()),
+        Omission::Document(path) => (
+            &**path,
+            "is not checked, nor are similar files in the archive; unpack it, and name the folder"
+                .to_owned(),
+        ),
         Omission::Unreadable(path) => (&**path, "cannot be read".to_owned()),
     };
     let name = name(path);
     let message = format!("{} {problem}", plain(&name));
     match omission {
-        Omission::Outside(_) => Note::skipped(&name, message),
+        Omission::Outside(_) | Omission::Document(_) => Note::skipped(&name, message),
         _ => Note::unreadable(&name, message),
     }
 }

@@ -22,12 +22,6 @@ pub(crate) fn kind(source: &SourceFile) -> Option<HostFileKind> {
 /// Returns whether a host file is as a node has it, and not a template, a backup, or a drop-in of an unknown unit.
 pub(crate) fn is_installed(path: &Path, source: &SourceFile) -> bool {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
-    let is_template = path
-        .extension()
-        .is_some_and(|it| NOT_INSTALLED.iter().any(|other| it == *other))
-        || ["{{", "{%", "<%"]
-            .iter()
-            .any(|it| source.content().contains(it));
     let is_identified = match kind(source) {
         Some(HostFileKind::Fstab) => name.contains("fstab"),
         Some(HostFileKind::Unit) => UnitFile::parse_all(source)
@@ -37,7 +31,18 @@ pub(crate) fn is_installed(path: &Path, source: &SourceFile) -> bool {
     };
     // A unit can have any name, such as `backup.service`.
     let is_backup = names::is_backup(path) && !is_unit(&name);
-    is_identified && !is_template && !is_backup && !names::is_sidecar(path)
+    is_identified && !is_template(path, source) && !is_backup && !names::is_sidecar(path)
+}
+
+/// Returns whether a file is a template or an example, which says nothing about the files beside it.
+pub(crate) fn is_template(path: &Path, source: &SourceFile) -> bool {
+    let extension = path.extension().unwrap_or_default();
+    let has_tags = || {
+        ["{{", "{%", "<%"]
+            .iter()
+            .any(|it| source.content().contains(it))
+    };
+    NOT_INSTALLED.iter().any(|it| extension == *it) || has_tags()
 }
 
 /// Returns whether a path is where a node or a support tool keeps a host file.

@@ -75,7 +75,7 @@ pub(crate) fn may_be_configuration(path: &Path) -> bool {
 }
 
 /// Returns whether a file is named like a CIB.
-fn is_named_like_cib(path: &Path) -> bool {
+pub(crate) fn is_named_like_cib(path: &Path) -> bool {
     let name = name(path);
     let words = words(&name);
     let is_cib = |word: &&str| {

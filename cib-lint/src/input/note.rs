@@ -13,6 +13,9 @@ pub(crate) enum Note {
     NotChecked(NotChecked),
     /// An entry about a node whose CIB has another version than the checked one.
     OtherVersion(NotChecked),
+    /// An entry about this number of copies of a checked file.
+    #[cfg(feature = "cli")]
+    Copies(NotChecked, usize),
 }
 
 impl Note {
@@ -30,12 +33,23 @@ impl Note {
         match self {
             Self::Choice(_) => None,
             Self::NotChecked(entry) | Self::OtherVersion(entry) => Some(entry),
+            #[cfg(feature = "cli")]
+            Self::Copies(entry, _) => Some(entry),
         }
     }
 
     #[cfg(feature = "cli")]
     pub(crate) fn is_skipped(&self) -> bool {
-        matches!(self, Self::NotChecked(entry) if entry.cause == Cause::Skipped)
+        matches!(self, Self::NotChecked(entry) | Self::Copies(entry, _) if entry.cause == Cause::Skipped)
+    }
+
+    /// Returns the number of files that the note is about, if they are not checked.
+    #[cfg(feature = "cli")]
+    pub(crate) fn unchecked_files(&self) -> usize {
+        match self {
+            Self::Copies(_, count) => *count,
+            _ => self.entry().into_iter().count(),
+        }
     }
 
     pub(crate) fn is_unread(&self) -> bool {
@@ -48,6 +62,8 @@ impl fmt::Display for Note {
         match self {
             Self::Choice(message) => f.write_str(message),
             Self::NotChecked(entry) | Self::OtherVersion(entry) => entry.fmt(f),
+            #[cfg(feature = "cli")]
+            Self::Copies(entry, _) => entry.fmt(f),
         }
     }
 }

@@ -131,7 +131,9 @@ impl<'l> Loader<'l> {
         let parsed = translation.map_or_else(|| parse(source), Translation::parse);
         let parsed = parsed.map_err(|it| self.malformed(source, it.span, &it.message))?;
         let completed = translation.and_then(|it| related.with_role(it));
-        let RelatedFiles { companions, hosts } = completed.as_ref().unwrap_or(&related);
+        let RelatedFiles {
+            companions, hosts, ..
+        } = completed.as_ref().unwrap_or(&related);
         let cluster = config.cluster(&parsed, companions).with_hosts(hosts);
 
         let secrets = self.secrets();

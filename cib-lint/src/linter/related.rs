@@ -1,7 +1,5 @@
 //! Parses the files that accompany a CIB.
 
-use std::sync::Arc;
-
 use cib_model::SourceFile;
 use cib_model::input::{Companions, HostFiles, Translation};
 
@@ -9,22 +7,27 @@ use cib_model::input::{Companions, HostFiles, Translation};
 #[derive(Default)]
 pub(super) struct RelatedFiles<'c> {
     pub(super) companions: Companions<'c>,
-    pub(super) hosts: Arc<HostFiles<'c>>,
+    pub(super) hosts: HostFiles<'c>,
+    sources: &'c [SourceFile],
 }
 
 impl<'c> RelatedFiles<'c> {
     pub(super) fn read(sources: &'c [SourceFile]) -> Self {
         Self {
             companions: Companions::read(sources),
-            hosts: Arc::new(HostFiles::read(sources)),
+            hosts: HostFiles::read(sources),
+            sources,
         }
     }
 
-    /// Adds the `corosync.conf` that the Ansible role writes. Returns `None` if there is nothing to add.
+    /// Adds the files that the Ansible role writes. Returns `None` for other input.
     pub(super) fn with_role(&self, translation: &'c Translation) -> Option<RelatedFiles<'_>> {
-        Some(RelatedFiles {
-            companions: translation.role()?.complete(&self.companions)?,
-            hosts: Arc::clone(&self.hosts),
-        })
+        let role = translation.role()?;
+        let mut files = Self::read(self.sources);
+        if let Some(companions) = role.complete(&files.companions) {
+            files.companions = companions;
+        }
+        role.complete_hosts(&mut files.hosts);
+        Some(files)
     }
 }

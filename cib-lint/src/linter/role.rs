@@ -1,6 +1,6 @@
 //! Adapts findings to the variables of the Ansible role `ha_cluster`.
 
-use cib_model::input::{FileId, RoleVariables};
+use cib_model::input::RoleVariables;
 use cib_rules::finding::Finding;
 use cib_rules::{Label, Subject};
 
@@ -14,15 +14,12 @@ pub(super) fn ignored_keys(role: &RoleVariables) -> impl Iterator<Item = Finding
     })
 }
 
-/// Moves the labels in the generated `corosync.conf` to the variables. Returns false if the finding has no span there.
+/// Moves the labels in the generated files to the variables. Returns false if the finding has no span there.
 pub(super) fn map_to_variables(finding: &mut Finding, role: &RoleVariables) -> bool {
     let map = |label: &mut Label| {
-        if label.file != RoleVariables::COROSYNC_FILE {
-            return true;
-        }
-        let span = role.original(label.span);
-        (label.file, label.span) = (FileId::Cib, span.unwrap_or(label.span));
-        span.is_some()
+        let place = role.locate(label.file, label.span);
+        (label.file, label.span) = place.unwrap_or((label.file, label.span));
+        place.is_some()
     };
     finding.related.retain_mut(map);
     map(&mut finding.primary)

@@ -35,7 +35,7 @@ impl RuleSelector {
     /// Returns whether the selector matches the rule.
     pub fn covers(self, rule: &Rule) -> bool {
         match self {
-            Self::Rule(chosen) => chosen.id == rule.id,
+            Self::Rule(chosen) => chosen.covers(rule),
             Self::Category(category) => category == rule.category,
             Self::Area(area) => area == rule.area,
         }
@@ -44,7 +44,7 @@ impl RuleSelector {
     /// Returns whether the selector names the rule itself, rather than its category or area.
     #[cfg(feature = "cli")]
     pub(crate) fn names_directly(self, rule: &Rule) -> bool {
-        matches!(self, Self::Rule(_)) && self.covers(rule)
+        matches!(self, Self::Rule(chosen) if chosen.id == rule.id)
     }
 }
 

@@ -7,7 +7,7 @@ use cib_model::{Cluster, SourceFile, Span};
 use super::{Config, Linter};
 use crate::report::identity::Identity;
 use crate::report::links::Links;
-use crate::report::not_checked::{NotChecked, syntax, unjudged};
+use crate::report::not_checked::{Cause, NotChecked, syntax, unjudged};
 
 /// The identity of a cluster, and the parts of its CIB that were not checked.
 #[derive(Default)]
@@ -21,22 +21,23 @@ pub(super) struct CibInfo {
     pub(super) upgrade: Option<String>,
     /// The causes of the findings. `None` if they are not needed.
     pub(super) links: Option<Links>,
-    unread: Vec<(Span, String)>,
+    unread: Vec<(Cause, Span, String)>,
     unjudged: Vec<NotChecked>,
 }
 
 impl CibInfo {
     /// Records text that could not be read.
     pub(super) fn add_unread(&mut self, span: Span, message: &str) {
-        self.unread.push((span, message.to_owned()));
+        self.unread.push((Cause::Syntax, span, message.to_owned()));
     }
 
     pub(super) fn add_syntax_errors<'f>(
         &mut self,
+        cause: Cause,
         flaws: impl IntoIterator<Item = &'f SyntaxError>,
     ) {
         for flaw in flaws {
-            self.add_unread(flaw.span, &flaw.message);
+            self.unread.push((cause, flaw.span, flaw.message.clone()));
         }
     }
 
@@ -53,6 +54,7 @@ impl CibInfo {
         if linter.is_enabled("node-without-fencing") {
             self.unjudged.extend(unjudged::nodes(file, cluster));
         }
+        self.unjudged.extend(unjudged::script(file, cluster));
         if linter.is_enabled("parameter-unknown") {
             let agents = unjudged::agents(file, cluster, &["ocf", "stonith"]);
             self.unjudged.extend(agents);
@@ -62,8 +64,10 @@ impl CibInfo {
     /// Returns the `not_checked` entries, with secrets redacted.
     pub(super) fn entries(&self, source: &SourceFile, secrets: &Secrets<'_>) -> Vec<NotChecked> {
         let unread = self.unread.iter();
-        let unread =
-            unread.map(|(span, message)| syntax::entry_at(source, *span, message, secrets));
+        let unread = unread.map(|(cause, span, message)| NotChecked {
+            cause: *cause,
+            ..syntax::entry_at(source, *span, message, secrets)
+        });
         let unjudged = self.unjudged.iter().cloned().map(|mut entry| {
             secrets.hide_in_message(&mut entry.message);
             entry

@@ -36,8 +36,9 @@ impl Identity {
 
     #[cfg(feature = "input")]
     pub(crate) fn has_node(&self, name: &str) -> bool {
-        // Support tools name the folder of a node after its short host name.
-        let is_it = |node: &String| node == name || node.split('.').next() == Some(name);
+        // Support tools name the folder of a node after its short or full host name.
+        let short = |name: &str| name.split('.').next().unwrap_or_default().to_lowercase();
+        let is_it = |node: &String| short(node) == short(name);
         self.nodes.iter().any(is_it)
     }
 

@@ -13,7 +13,7 @@ use crate::text::sanitize::plain;
 
 /// A part of the input that was not checked.
 ///
-/// Unlike a finding, it cannot be deselected, allowed or put into a baseline.
+/// Unlike a finding, it stays in the record when it is accepted.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct NotChecked {
@@ -35,7 +35,7 @@ pub struct NotChecked {
 pub enum Cause {
     /// A file or an archive could not be opened, unpacked or decoded.
     Input,
-    /// A text could not be parsed, or has a command that cib-lint does not support.
+    /// A text could not be parsed.
     Syntax,
     /// A file was left out on purpose, such as a copy of the CIB.
     Skipped,
@@ -45,12 +45,18 @@ pub enum Cause {
     Nodes,
     /// There is no metadata for an agent.
     Agent,
+    /// A command is wrong or not followed, and could change the configuration.
+    Command,
+    /// A file was read in part, which the user has accepted, or which is usual for what a search finds.
+    Partial,
+    /// A file may be only a part of a configuration, so the checks that need all of it did not run.
+    Excerpt,
 }
 
 impl Cause {
     /// Returns whether input could not be read. A check with such an entry must not count as passed.
     pub fn is_unread(self) -> bool {
-        matches!(self, Self::Input | Self::Syntax)
+        matches!(self, Self::Input | Self::Syntax | Self::Command)
     }
 
     /// Returns the name that reports use.
@@ -62,6 +68,9 @@ impl Cause {
             Self::Status => "status",
             Self::Nodes => "nodes",
             Self::Agent => "agent",
+            Self::Command => "command",
+            Self::Partial => "partial",
+            Self::Excerpt => "excerpt",
         }
     }
 
@@ -88,7 +97,8 @@ impl NotChecked {
         let lead = match self.cause {
             Cause::Input | Cause::Skipped => "",
             Cause::Syntax => "could not be read: ",
-            Cause::Status | Cause::Nodes | Cause::Agent => "not checked: ",
+            Cause::Command | Cause::Partial => "read in part: ",
+            Cause::Status | Cause::Nodes | Cause::Agent | Cause::Excerpt => "not checked: ",
         };
         let message = plain(&self.message);
         match &self.help {

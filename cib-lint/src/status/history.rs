@@ -4,7 +4,10 @@ mod changes;
 mod events;
 mod moment;
 
+use std::collections::BTreeSet;
+
 use cib_model::input::Companions;
+use cib_model::secrets::{secret_values, without_secrets};
 use cib_model::value::DateTime;
 use cib_model::{Cluster, SourceFile, Version, parse};
 use moment::Moment;
@@ -106,6 +109,8 @@ impl Event {
 struct Series<'f> {
     files: &'f [(String, Vec<u8>)],
     config: &'f Config,
+    /// The secrets of the files, if they have changed. An exit reason can repeat an earlier one.
+    secrets: BTreeSet<String>,
 }
 
 impl Series<'_> {
@@ -117,21 +122,39 @@ impl Series<'_> {
     ) -> Result<T, String> {
         let (name, bytes) = &self.files[index];
         let source = SourceFile::from_bytes(&**name, bytes.clone()).map_err(|it| it.to_string())?;
+        let source = if self.secrets.is_empty() {
+            source
+        } else {
+            without_secrets(&source, &self.secrets)
+        };
         let parsed = parse(&source).map_err(|it| it.message)?;
         Ok(read(&self.config.cluster(&parsed, &Companions::default())))
     }
 
     /// Returns the moments in chronological order, and an entry for each file that cannot be read.
-    fn moments(&self, now: DateTime) -> (Vec<Moment>, Vec<NotChecked>) {
+    fn moments(&mut self, now: DateTime) -> (Vec<Moment>, Vec<NotChecked>) {
         let (mut moments, mut unread) = (Vec::new(), Vec::new());
+        let mut secrets = BTreeSet::<BTreeSet<_>>::new();
         for (index, (name, _)) in self.files.iter().enumerate() {
-            match self.with_cluster(index, |it| Moment::new(index, it, now)) {
+            let read = |cluster: &Cluster<'_>| {
+                secrets.insert(
+                    secret_values(cluster.parsed().source)
+                        .map(str::to_owned)
+                        .collect(),
+                );
+                Moment::new(index, cluster, now)
+            };
+            match self.with_cluster(index, read) {
                 Ok(moment) => moments.extend(moment),
                 Err(reason) => {
                     let message = format!("the history skips {}: {}", plain(name), plain(&reason));
-                    unread.push(NotChecked::new(Cause::Skipped, name, message));
+                    unread.push(NotChecked::new(Cause::Input, name, message));
                 }
             }
+        }
+        if secrets.len() > 1 && self.secrets.is_empty() {
+            self.secrets = secrets.into_iter().flatten().collect();
+            return self.moments(now);
         }
         moments.sort_by_key(|it| (it.time.is_none(), it.time, it.version));
         // A CIB without a time, such as that of the running cluster, can only continue the series.
@@ -162,7 +185,11 @@ impl StatusReport {
         config: &Config,
         options: &StatusOptions,
     ) -> Result<Self, StatusError> {
-        let series = Series { files, config };
+        let mut series = Series {
+            files,
+            config,
+            secrets: BTreeSet::new(),
+        };
         let (moments, not_checked) = series.moments(options.now);
         let [first, .., last] = &moments[..] else {
             let unread = not_checked.first().map(|it| format!(" ({})", it.message));

@@ -141,7 +141,11 @@ fn skips_archive_next_to_a_configuration() {
     let archive = tar(&crm_report("x"));
     fs::write(sandbox.path("x.tar"), archive).unwrap();
     let result = sandbox.run(&["."]);
-    assert_eq!((result.code, &*result.stdout), (0, ""));
+    assert!(
+        result.stdout.starts_with("./report/") && !result.stdout.contains("x.tar"),
+        "{result:?}"
+    );
+    let result = sandbox.run(&["fencing", "."]);
     for words in [
         "`./x.tar` is an archive",
         "`./report` may have another cluster",

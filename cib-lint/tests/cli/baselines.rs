@@ -65,7 +65,7 @@ fn old_reports_match_with_any_wording() {
         for _ in 0..2 {
             let result = lint_with_baseline(&sandbox, baseline, paths);
             assert_eq!(
-                (result.code, &*result.stdout, &*result.stderr),
+                (result.code, &*result.stdout, &*result.other_messages()),
                 (0, "", ""),
                 "{baseline}"
             );

@@ -30,7 +30,11 @@ pub(crate) fn assert_library_matches_command(files: &[(&str, &[u8])]) {
         .notes
         .iter()
         .map(|note| format!("cib-lint: {note}\n"));
-    assert_eq!(notes.collect::<String>(), result.stderr, "{names:?}");
+    assert_eq!(
+        notes.collect::<String>(),
+        result.other_messages(),
+        "{names:?}"
+    );
 }
 
 #[test]

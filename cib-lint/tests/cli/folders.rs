@@ -63,7 +63,7 @@ fn copy_of_cib_is_noted_and_skipped() {
     let corosync = ("corosync.conf", COROSYNC.as_bytes());
     let alone = lint(&[("cib.xml", text.as_bytes()), corosync]);
     assert!(alone.stdout.contains("[corosync-node-"), "{}", alone.stdout);
-    assert_eq!(&*alone.stderr, "");
+    assert_eq!(alone.other_messages(), "");
     let older = cib(3, "", DUMMY);
     let newer = cib(8, "", DUMMY);
     for (name, copy) in [
@@ -303,7 +303,7 @@ fn reports_dangling_symlink_named_like_configuration() {
 }
 
 #[test]
-fn lints_crm_or_pcs_text_only_without_cib() {
+fn crm_or_pcs_text_beside_a_cib_is_checked_on_its_own() {
     let crm = b"node 1: a\nprimitive vip IPaddr2 \\\n\tparams ip=192.0.2.1\n";
     let pcs = b"pcs resource create vip IPaddr2 ip=192.0.2.1 op monitor interval=0\n";
     for commands in [&crm[..], pcs] {
@@ -315,13 +315,12 @@ fn lints_crm_or_pcs_text_only_without_cib() {
             "{}",
             alone.stdout
         );
-        assert_eq!(&*alone.stderr, "");
+        assert_eq!(alone.other_messages(), "");
         let text = cib(5, "", "");
         let cib = ("cib.xml", text.as_bytes());
         let beside = lint(&[cib, corosync, other]);
-        assert_eq!(beside.stdout, lint(&[cib, corosync]).stdout);
-        let expected = "cib-lint: not checked: `./cluster.txt` is ";
-        assert!(beside.stderr.starts_with(expected), "{}", beside.stderr);
+        let apart = lint(&[cib, corosync]).stdout + &lint(&[other]).stdout;
+        assert_eq!(beside.stdout, apart);
     }
 }
 
@@ -347,7 +346,7 @@ fn each_folder_with_cib_is_a_cluster() {
     }
     let findings = |args: &[&str]| {
         let result = sandbox.run(args);
-        assert_eq!(&*result.stderr, "");
+        assert_eq!(result.other_messages(), "");
         let lines = result
             .stdout
             .lines()

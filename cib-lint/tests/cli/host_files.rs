@@ -56,7 +56,7 @@ fn ignores_unrelated_files_and_templates() {
         ("prod/cib.xml", CIB),
         ("prod/fstab.bak", FSTAB),
         ("prod/mtab", FSTAB),
-        ("prod/r0.res.j2", "resource r0 {\n  meta-disk internal\n"),
+        ("prod/fstab.j2", FSTAB),
         ("prod/override.conf", "[Service]\nRestart=always\n"),
         ("prod/laptop/etc/fstab", FSTAB),
         ("fstab", FSTAB),

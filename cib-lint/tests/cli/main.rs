@@ -20,6 +20,7 @@ mod commands;
 mod corosync_release;
 mod crm;
 mod diff;
+mod documents;
 mod encodings;
 mod exit_codes;
 mod files;

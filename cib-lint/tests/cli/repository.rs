@@ -48,7 +48,8 @@ fn folder_without_cib_is_searched_recursively() {
         result.stderr
     );
     let result = sandbox.run(&["sites/a"]);
-    assert_eq!(files(&result), ["sites/a/cib.xml"]);
+    assert_eq!(files(&result), ["sites/a/cib.xml", "sites/a/dr/cib.xml"]);
+    let result = sandbox.run(&["fencing", "sites/a"]);
     assert!(
         result
             .stderr
@@ -64,8 +65,8 @@ fn notes_about_skipped_files_take_three_lines() {
     let sandbox = Sandbox::new(&[("c/cib.xml", healthy().as_bytes())]);
     for number in 0..9 {
         sandbox.write(
-            &format!("bin/{number}.sh"),
-            "#!/bin/sh\npcs property set stonith-enabled=false\n",
+            &format!("bin/{number}.py"),
+            "run('pcs property set stonith-enabled=false')\n",
         );
     }
     let result = sandbox.run(&["."]);

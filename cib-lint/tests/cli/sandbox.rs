@@ -10,6 +10,7 @@ use tempfile::TempDir;
 /// A temporary folder in which the command runs with an empty environment.
 pub(crate) struct Sandbox(pub(crate) TempDir);
 
+#[derive(Debug)]
 pub(crate) struct RunResult {
     pub(crate) code: i32,
     pub(crate) stdout: String,
@@ -74,11 +75,11 @@ impl Sandbox {
 }
 
 impl RunResult {
-    /// Returns stderr without the "not checked" notes that partial CIBs cause.
+    /// Returns stderr without the "not checked" notes that partial CIBs cause, and without the count of files.
     pub(crate) fn other_messages(&self) -> String {
         let is_unjudged = |line: &str| {
             line.strip_prefix("cib-lint: ")
-                .is_some_and(|it| it.contains(": not checked: "))
+                .is_some_and(|it| it.contains(": not checked: ") || it.contains(" fully, "))
         };
         self.stderr
             .split_inclusive('\n')

@@ -104,7 +104,6 @@ fn checks_paths_options_and_abbreviations() {
 #[test]
 fn reports_calls_that_cannot_be_parsed() {
     for (start, line, place) in [
-        (PCS, "retry pcs stonith delete fence1", "pcs stonith delete"),
         (PCS, "pcs resource craete db pgsql", "pcs resource craete"),
         (PCS, "pcs proprety set a=b", "pcs proprety set"),
         (
@@ -112,11 +111,7 @@ fn reports_calls_that_cannot_be_parsed() {
             "pcs constraint colocaton add a with b",
             "pcs constraint colocaton",
         ),
-        (
-            PCS,
-            "pcs constraint location vip prefer node1",
-            "pcs constraint location",
-        ),
+        (PCS, "pcs constraint location vip prefer node1", "prefer"),
         (PCS, "pcs resource create db", "pcs resource create"),
         (PCS, "pcs resource create vip Dummy", "vip"),
         (PCS, "  op start timeout=20s", "op start timeout=20s"),
@@ -183,6 +178,7 @@ fn notes_changes_that_are_not_applied() {
     for (start, line) in [
         (PCS, "test -e patching && true || pcs node standby node1"),
         (PCS, "pcs stonith disable fence1"),
+        (PCS, "retry pcs stonith delete fence1"),
         (PCS, "pcs cluster cib-push other.xml"),
         (PCS, "crm_attribute --name stonith-enabled --update false"),
         (PCS, "To undo this, run `pcs resource delete vip`."),
@@ -202,7 +198,7 @@ fn notes_changes_that_are_not_applied() {
             .collect();
         assert_eq!(
             (rules, errors(&text)),
-            (vec!["line-unreadable"], vec![]),
+            (vec!["command-not-checked"], vec![]),
             "{text}"
         );
     }

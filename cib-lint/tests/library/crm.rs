@@ -241,7 +241,7 @@ fn reports_unreadable_line_and_checks_the_rest() {
         let found = findings(&format!("{text}{CRM_OUTPUT}"));
         let unread: Vec<_> = found
             .iter()
-            .filter(|(rule, _)| *rule == "line-unreadable")
+            .filter(|(rule, _)| ["line-unreadable", "command-not-checked"].contains(rule))
             .collect();
         assert_eq!(unread.len(), 1, "{text}{found:?}");
         assert_eq!(unread[0].1, place, "{text}");

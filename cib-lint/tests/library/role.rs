@@ -32,7 +32,7 @@ fn problems(text: &str) -> Vec<String> {
     let report = lint(&[SourceFile::new("vars.yml", text)]);
     let findings = report.findings();
     let findings =
-        findings.filter(|it| it.severity > Severity::Info || it.rule.id == "line-unreadable");
+        findings.filter(|it| it.severity > Severity::Info || it.rule.id == "command-not-checked");
     findings
         .map(|it| {
             let rule = if it.severity == Severity::Info {
@@ -139,7 +139,9 @@ fn mistake_that_fails_the_play_is_one_error() {
             "operations",
         ),
         (
-            format!("{primitives} []\nha_cluster_resource_clones: [{{resource_id: b}}]"),
+            format!(
+                "{primitives} [{{id: a, agent: \"stonith:fence_xvm\"}}]\nha_cluster_resource_clones: [{{resource_id: b}}]"
+            ),
             "b",
         ),
         (
@@ -165,7 +167,11 @@ fn jinja_is_unknown() {
             "{NAME}ha_cluster_resource_primitives: {primitives}\n"
         ))
     };
-    assert_eq!(with("[]"), ["no-fence-device ha_cluster_cluster_name"]);
+    assert_eq!(
+        with("[{id: a, agent: 'systemd:a'}]"),
+        ["no-fence-device id"]
+    );
+    assert_eq!(with("[]"), [""; 0]);
     assert_eq!(with("'{{ all }}'"), ["unchecked {{ all }}"]);
     assert_eq!(with("[{id: a, agent: '{{ agent }}'}]"), [""; 0]);
     assert_eq!(
@@ -222,8 +228,8 @@ fn reports_the_parts_that_are_not_checked() {
         ))
     };
     assert_eq!(
-        task("pcs property set maintenance-mode=true"),
-        ["unchecked command"]
+        task("pcs property set stonith-enabled=false"),
+        ["fencing-disabled false"]
     );
     assert_eq!(task("pcs status"), [""; 0]);
     let location = "ha_cluster_constraints_location: [{resource: {id: a}, rule: (defined x}]";

@@ -160,9 +160,7 @@ impl<'c> Cluster<'c> {
 
     /// Returns whether the document has all resources and constraints.
     fn knows_dependencies(&self) -> bool {
-        self.knows_resources()
-            && self.knows_constraints()
-            && !self.resources().iter().any(has_unknown_children)
+        self.knows_relations() && !self.resources().iter().any(has_unknown_children)
     }
 
     /// Returns each need, and whether it requires this very provider on the dependent's node.

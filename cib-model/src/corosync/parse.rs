@@ -6,6 +6,7 @@ use std::sync::OnceLock;
 
 use super::{CorosyncConf, Entry, Problem, ProblemKind, Section, SectionId};
 use crate::text::{SourceFile, Span};
+use crate::value::placeholder::is_unknown;
 
 /// Corosync's limits in bytes: for a line without its line ending, and for a dotted name.
 const MAX_LINE_LENGTH: usize = 510;
@@ -29,7 +30,11 @@ impl<'c> CorosyncConf<'c> {
         let lines = lines
             .iter()
             .map(|line| (line.range().start, source.slice(*line)));
-        let mut conf = Parser::new(source).parse_lines(lines);
+        let parser = Parser {
+            has_placeholders: true,
+            ..Parser::new(source)
+        };
+        let mut conf = parser.parse_lines(lines);
         conf.is_excerpt = is_excerpt;
         conf.problems.retain(|_| !is_excerpt);
         conf
@@ -79,6 +84,8 @@ struct Parser<'c> {
     text: &'c str,
     /// The stack of open sections, innermost last. Never empty.
     open: Vec<SectionId>,
+    /// Whether a brace in a value can belong to a placeholder.
+    has_placeholders: bool,
     conf: CorosyncConf<'c>,
 }
 
@@ -94,6 +101,7 @@ impl<'c> Parser<'c> {
         Self {
             text: source.text(),
             open: vec![SectionId(0)],
+            has_placeholders: false,
             conf: CorosyncConf {
                 source,
                 sections: vec![root],
@@ -152,7 +160,10 @@ impl<'c> Parser<'c> {
         if content.is_empty() || content.starts_with('#') {
             return true;
         }
-        if let Some(brace) = content.find('{') {
+        if let Some(brace) = content
+            .find('{')
+            .filter(|_| !self.has_placeholders || !is_unknown(content))
+        {
             return self.open_section(line_range, brace);
         }
         if let Some(colon) = content.find(':') {

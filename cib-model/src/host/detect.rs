@@ -39,18 +39,22 @@ const CONFIGURATION: [&str; 8] = [
 impl HostFileKind {
     /// Detects the type of a file from its first lines. The name decides only where the content is ambiguous.
     pub fn of(source: &SourceFile) -> Option<Self> {
-        if source.content().starts_with('<') || source.content().starts_with("#!") {
-            return None;
-        }
         let name = source
             .name()
             .rsplit(['/', '\\', '!'])
             .next()
             .unwrap_or_default();
+        let content = source.content();
         let kind = match word::content_lines(source).next() {
-            Some(first) => Self::of_content(source, name, first)?,
-            None => Self::of_comments(source, name)?,
-        };
+            _ if content.starts_with('<') => None,
+            // `/etc/sysconfig/sbd` is a shell fragment, but the script that starts SBD has that name too.
+            _ if content.starts_with("#!") => Self::of_name(source, name)
+                .filter(|_| word::content_lines(source).all(|it| Assignment::parse(it).is_some())),
+            Some(first) => {
+                Self::of_content(source, name, first).or_else(|| Self::of_name(source, name))
+            }
+            None => Self::of_comments(source, name),
+        }?;
         let is_configuration = |line: Word<'_>| {
             let command = word::command(line.text).filter(|_| !line.text.starts_with('#'));
             let text = command.unwrap_or(line.text);
@@ -86,6 +90,21 @@ impl HostFileKind {
         Some(kind)
     }
 
+    /// Detects a file with a usual name whose first line is damaged, if a later line agrees.
+    fn of_name(source: &SourceFile, name: &str) -> Option<Self> {
+        let kind = match name.rsplit_once('.') {
+            Some((_, "res")) => Self::Drbd,
+            _ => Self::of_comments(source, name)?,
+        };
+        let agrees = |line: Word<'_>| match kind {
+            Self::Drbd => has_drbd_marker(line),
+            Self::SbdConfig => line.text.starts_with("SBD_"),
+            Self::Fstab => line.text.contains('/'),
+            _ => line.text.contains('='),
+        };
+        word::content_lines(source).any(agrees).then_some(kind)
+    }
+
     /// Detects a file that has only comments.
     fn of_comments(source: &SourceFile, name: &str) -> Option<Self> {
         match name {
@@ -111,7 +130,7 @@ fn is_sbd_config(source: &SourceFile, first: Word<'_>) -> bool {
     2 * lines.clone().filter(is_sbd).count() > lines.count()
 }
 
-fn is_drbd(source: &SourceFile, first: Word<'_>) -> bool {
+fn has_drbd_marker(line: Word<'_>) -> bool {
     const MARKERS: [&str; 11] = [
         "meta-disk",
         "device minor",
@@ -125,14 +144,18 @@ fn is_drbd(source: &SourceFile, first: Word<'_>) -> bool {
         "fencing resource-",
         "protocol C;",
     ];
+    MARKERS.iter().any(|it| line.text.contains(it))
+}
+
+fn is_drbd(source: &SourceFile, first: Word<'_>) -> bool {
     let head = first.text.split(['{', '#']).next().unwrap_or_default();
     let starts_well = match head.split_whitespace().take(3).collect::<Vec<_>>()[..] {
         ["global" | "common" | "skip"] | ["resource" | "include", _] => true,
+        ["resource", ..] => first.is_unknown(),
         [keyword, ..] => keyword.starts_with("require-drbd-module"),
         [] => false,
     };
-    let has_marker = |line: Word<'_>| MARKERS.iter().any(|it| line.text.contains(it));
     let is_named =
         source.name().ends_with("global_common.conf") || source.name().ends_with("drbd.conf");
-    starts_well && (is_named || word::content_lines(source).any(has_marker))
+    starts_well && (is_named || word::content_lines(source).any(has_drbd_marker))
 }

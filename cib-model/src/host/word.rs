@@ -94,7 +94,7 @@ fn trim(text: &str) -> &str {
     rest.unwrap_or(text).trim()
 }
 
-/// Iterates over the lines that are not blank, without surrounding whitespace. A backslash continues a line, except next to
+/// Iterates over the lines that are neither blank nor the comments of a template, without surrounding whitespace. A backslash continues a line, except next to
 /// a comment.
 pub(super) fn lines(source: &SourceFile) -> impl Iterator<Item = Word<'_>> + Clone {
     let whole = Word::whole(source);
@@ -111,6 +111,7 @@ pub(super) fn lines(source: &SourceFile) -> impl Iterator<Item = Word<'_>> + Clo
         rest = after;
         (!line.is_empty()).then(|| whole.part(line.trim_end()))
     })
+    .filter(|line| !(line.text.starts_with("{#") || line.text.starts_with("{{ ansible_managed")))
 }
 
 /// Iterates over the lines that are neither blank, comments nor shell prompts.
@@ -143,19 +144,33 @@ pub(super) fn tokens<'c>(
             rest = rest.trim_start();
             let length = match rest.chars().next().filter(|c| *c != '#')? {
                 quote @ ('"' | '\'') => string_length(rest, quote),
-                c if punctuation.contains(&c) => 1,
-                _ => {
-                    let ends = |c: char| {
-                        c.is_whitespace() || c == '#' || c == '"' || punctuation.contains(&c)
-                    };
-                    rest.find(ends).unwrap_or(rest.len())
-                }
+                c if punctuation.contains(&c) && !rest.starts_with("{{") => 1,
+                _ => word_length(rest, punctuation),
             };
             let (token, after) = rest.split_at(length);
             rest = after;
             Some((line.part(token), is_first))
         })
     })
+}
+
+/// Returns the length of the word at the start of `text`. A placeholder in it can have spaces and braces.
+fn word_length(text: &str, punctuation: &[char]) -> usize {
+    let mut at = 0;
+    while let Some(c) = text[at..].chars().next() {
+        let rest = &text[at..];
+        let variable = rest
+            .starts_with("${")
+            .then(|| rest.bytes().take(100).position(|it| it == b'}'));
+        let ends = c.is_whitespace() || c == '#' || c == '"' || punctuation.contains(&c);
+        at += match placeholder::placeholder_length(rest).or(variable.flatten().map(|end| end + 1))
+        {
+            Some(length) => length,
+            None if ends && at > 0 => break,
+            None => c.len_utf8(),
+        };
+    }
+    at
 }
 
 /// Returns the length of the string at the start of `text`. One that is not closed takes the whole text.

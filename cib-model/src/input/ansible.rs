@@ -9,8 +9,10 @@ mod comments;
 mod constraints;
 mod corosync;
 mod diagnostics;
+mod failures;
 mod nodes;
 mod resources;
+mod sbd;
 mod scopes;
 mod settings;
 mod shape;
@@ -26,6 +28,7 @@ use nodes::Nodes;
 use scopes::Scope;
 
 use crate::cib::gap::Gap;
+use crate::facts;
 use crate::input::draft::{Draft, SpannedText};
 use crate::input::{pcs, yaml};
 use crate::text::{SourceFile, Span, SyntaxError};
@@ -35,6 +38,8 @@ pub(super) struct RoleDraft {
     pub(super) draft: Draft,
     /// The `corosync.conf` that the role writes.
     pub(super) corosync: Option<SpannedText>,
+    /// The `/etc/sysconfig/sbd` that the role writes.
+    pub(super) sbd: Option<SpannedText>,
     pub(super) diagnostics: Diagnostics,
 }
 
@@ -43,10 +48,41 @@ pub(crate) fn is_role_file(source: &SourceFile) -> bool {
     if source.content().starts_with('<') || !source.text().contains("ha_cluster") {
         return false;
     }
-    match parse(source) {
-        Ok(documents) => !scopes::find(&documents, &mut Diagnostics::new(source.text())).is_empty(),
-        Err(_) => is_malformed_role_file(source),
-    }
+    let text = SpannedText::verbatim(source.text(), 0);
+    parse(&text).map_or_else(
+        |_| is_malformed_role_file(source),
+        |it| has_cluster(&it, &text),
+    )
+}
+
+/// Returns whether a code block of a guide configures a cluster with the role.
+pub(super) fn configures_cluster(text: &SpannedText) -> bool {
+    parse(text).is_ok_and(|documents| has_cluster(&documents, text))
+}
+
+fn has_cluster(documents: &[Rc<yaml::Node>], text: &SpannedText) -> bool {
+    !scopes::find(documents, &mut Diagnostics::new(text.text())).is_empty()
+}
+
+/// Reads the variables in a code block of a guide, which can be an excerpt.
+pub(super) fn read_example(text: &SpannedText) -> Option<Draft> {
+    let RoleDraft {
+        mut draft,
+        diagnostics,
+        ..
+    } = configures_cluster(text).then(|| read(text, true))?;
+    draft.unread.extend(diagnostics.errors);
+    draft.ignored.extend(diagnostics.unchecked);
+    draft.output = diagnostics.shown;
+    Some(draft)
+}
+
+/// Returns the spans of the secrets among the variables in a code block.
+pub(super) fn secret_values(text: &SpannedText) -> impl Iterator<Item = Span> + use<> {
+    let values = read(text, true).diagnostics.values.into_iter();
+    values
+        .filter(|it| facts::is_secret(&it.name))
+        .map(|it| it.span)
 }
 
 /// Tells malformed YAML with variables of the role from a guide that quotes them.
@@ -62,10 +98,21 @@ fn is_malformed_role_file(source: &SourceFile) -> bool {
 }
 
 /// Reads the cluster that a file configures. If there are several, reads the one with the most variables.
-pub(super) fn read(source: &SourceFile) -> RoleDraft {
-    let mut diagnostics = Diagnostics::new(source.text());
-    let scopes = match parse(source) {
+/// With `is_excerpt`, something else configures the cluster too.
+pub(super) fn read(text: &SpannedText, is_excerpt: bool) -> RoleDraft {
+    let mut diagnostics = Diagnostics::new(text.text());
+    let scopes = match parse(text) {
         Ok(documents) => scopes::find(&documents, &mut diagnostics),
+        // Jinja can stand for whole lines in a template, but not in a file that Ansible reads.
+        Err(error) if text.text().contains("\n{{") || text.text().contains("\n{%") => {
+            let message = "the file is a template: its variables are not checked";
+            diagnostics.skip(
+                error.span,
+                message.to_owned(),
+                "render it, and check the result",
+            );
+            Vec::new()
+        }
         Err(error) => {
             diagnostics.errors.push(error);
             Vec::new()
@@ -73,16 +120,23 @@ pub(super) fn read(source: &SourceFile) -> RoleDraft {
     };
     let scope = scopes::choose(scopes, &mut diagnostics);
     let nodes = Nodes::new(&scope, &mut diagnostics);
-    let draft = build_cib(&scope, &nodes, &mut diagnostics);
+    let draft = build_cib(&scope, &nodes, is_excerpt, &mut diagnostics);
+    failures::report(&scope, &nodes, &mut diagnostics);
     diagnostics.finish();
     RoleDraft {
         draft,
         corosync: corosync::write(&scope, &nodes),
+        sbd: sbd::write(&scope, &nodes),
         diagnostics,
     }
 }
 
-fn build_cib(scope: &Scope, nodes: &Nodes<'_>, diagnostics: &mut Diagnostics) -> Draft {
+fn build_cib(
+    scope: &Scope,
+    nodes: &Nodes<'_>,
+    is_excerpt: bool,
+    diagnostics: &mut Diagnostics,
+) -> Draft {
     let mut commands = settings::commands(scope, diagnostics);
     commands.extend(resources::commands(scope, diagnostics));
     commands.extend(constraints::commands(scope, diagnostics));
@@ -100,7 +154,7 @@ fn build_cib(scope: &Scope, nodes: &Nodes<'_>, diagnostics: &mut Diagnostics) ->
         draft.gaps.push(Gap::Nodes);
     }
     if scope.is_complete()
-        && !diagnostics.has_commands
+        && !is_excerpt
         && diagnostics.errors.is_empty()
         && draft.unread.is_empty()
     {
@@ -117,8 +171,8 @@ fn build_cib(scope: &Scope, nodes: &Nodes<'_>, diagnostics: &mut Diagnostics) ->
     draft
 }
 
-fn parse(source: &SourceFile) -> Result<Vec<Rc<yaml::Node>>, SyntaxError> {
-    yaml::parse(&SpannedText::verbatim(source.text(), 0)).map_err(|mut error| {
+fn parse(text: &SpannedText) -> Result<Vec<Rc<yaml::Node>>, SyntaxError> {
+    yaml::parse(text).map_err(|mut error| {
         error.message.push_str(": the file is not checked");
         error
     })

@@ -13,6 +13,8 @@ use crate::text::{Span, SyntaxError};
 /// Programs that run their last arguments as a command.
 const WRAPPERS: &str = "sudo doas su runuser env nice nohup time timeout exec command eval sh bash ssh sshpass pdsh clush \
     docker podman lxc kubectl vagrant xargs flock";
+/// The wrappers that run a command on another machine, which can belong to another cluster.
+const REMOTE: &str = "ssh pdsh clush docker podman lxc kubectl vagrant";
 /// Programs that do not run their arguments.
 const CONSUMERS: &str =
     ": [ [[ test cat grep egrep sed awk man which type alias yum dnf apt apt-get zypper rpm read";
@@ -75,15 +77,23 @@ pub(crate) struct Call {
 }
 
 impl Call {
-    /// Returns the span from the program name to the second subcommand.
-    pub(crate) fn subcommands_span(&self) -> Span {
-        let mut operands = self.arguments.iter().enumerate().filter(|(at, word)| {
+    /// Returns the first three arguments that are not options.
+    pub(crate) fn subcommands(&self) -> Vec<&str> {
+        let words = self.operands().flat_map(|it| it.text().split_whitespace());
+        words.take(3).collect()
+    }
+
+    fn operands(&self) -> impl Iterator<Item = &SpannedText> {
+        let operands = self.arguments.iter().enumerate().filter(|(at, word)| {
             !word.text().starts_with('-') && (*at == 0 || self.arguments[at - 1].text() != "-f")
         });
-        let last = operands.by_ref().take(2).last();
-        last.map_or(self.name.span(), |(_, word)| {
-            self.name.span().union(word.span())
-        })
+        operands.map(|(_, word)| word)
+    }
+
+    /// Returns the span from the program name to the second subcommand.
+    pub(crate) fn subcommands_span(&self) -> Span {
+        let last = self.operands().take(2).last();
+        last.map_or(self.name.span(), |word| self.name.span().union(word.span()))
     }
 
     /// Returns the error for a call whose arguments have no known form.
@@ -132,6 +142,30 @@ pub(crate) fn find_target(words: &[SpannedText], is_executed: bool) -> Option<Ta
         }
     }
     None
+}
+
+/// Returns whether the text before a call has only a prompt, wrappers, keywords, YAML keys and punctuation.
+pub(crate) fn is_introduction(text: &str) -> bool {
+    const KEYWORDS: &str = "if then else elif do while until";
+    const KEYS: &str = "command shell cmd raw name argv run";
+    // A prompt is recognized by what follows it.
+    let prompt = shell::prompt::length(&format!("{text}pcs ")).unwrap_or_default();
+    let mut words = text.get(prompt..).unwrap_or_default().split_whitespace();
+    words.all(|written| {
+        let word = written.trim_matches(|c: char| !c.is_alphanumeric());
+        let key = word.trim_start_matches("ansible.builtin.");
+        word.is_empty()
+            || is_listed(WRAPPERS, word)
+            || is_listed(KEYWORDS, word)
+            || written.contains(':') && is_listed(KEYS, key)
+            || word.starts_with("crm(")
+    })
+}
+
+/// Returns the words before a call if they send it to another machine.
+pub(crate) fn remote_target(before: &[SpannedText]) -> Option<String> {
+    let is_remote = before.iter().any(|it| is_listed(REMOTE, base_name(it)));
+    is_remote.then(|| SpannedText::join(before).text().to_owned())
 }
 
 /// Returns the program that a word names, directly or as a variable such as `$PCS`.
@@ -183,6 +217,7 @@ pub(crate) fn is_printer(name: &str) -> bool {
         && PRINTERS.split(' ').any(|it| name.contains(it))
 }
 
-fn is_listed(list: &str, name: &str) -> bool {
+/// Returns whether a list of words, separated by whitespace, has this one.
+pub(crate) fn is_listed(list: &str, name: &str) -> bool {
     list.split_whitespace().any(|it| it == name)
 }

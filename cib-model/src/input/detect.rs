@@ -4,9 +4,11 @@ pub(crate) mod other_formats;
 
 use crate::corosync;
 use crate::host::HostFileKind;
+use crate::input::ansible;
 use crate::input::detect::other_formats::OtherFormat;
 use crate::input::document::{self, Contents, Format};
 use crate::input::draft::values;
+use crate::input::skipped::Reason;
 use crate::input::translation::has_xml;
 use crate::libvirt::daemon;
 use crate::text::SourceFile;
@@ -117,9 +119,15 @@ pub(super) fn contents(source: &SourceFile) -> Option<Vec<Contents>> {
                 && (it.contains('}') || it.contains("%>"))
         });
         let has_files = !contents.corosync.is_empty() || !contents.xml.is_empty();
-        let has_errors =
-            !contents.errors.is_empty() || contents.skipped.iter().any(|it| it.reason.is_error());
+        let has_errors = !contents.errors.is_empty()
+            || contents.skipped.iter().any(|it| {
+                it.reason.is_error() || matches!(it.reason, Reason::Form | Reason::Module)
+            });
         contents.has_configuration()
+            || contents
+                .role_variables
+                .iter()
+                .any(ansible::configures_cluster)
             || has_files
                 && !has_cib
                 && (is_template || contents.is_structured || contents.is_guide && !is_corosync_conf)

@@ -5,6 +5,7 @@
 //! original file.
 
 mod blocks;
+mod conditions;
 mod continuation;
 mod corosync;
 mod format;
@@ -12,16 +13,18 @@ mod html;
 mod languages;
 mod literal;
 mod markdown;
+mod modules;
 mod playbook;
 mod session;
 mod template;
 
+use conditions::Condition;
 pub(super) use format::Format;
 
 use super::calls::Call;
 use super::crmsh::CrmText;
 use super::draft::{Repairs, SpannedText};
-use super::skipped::SkippedCall;
+use super::skipped::{SkippedCall, find_mentions};
 use crate::text::{SourceFile, Span, SyntaxError};
 
 /// A piece of a file that has one origin, such as a code block or a here-document.
@@ -31,6 +34,8 @@ struct Block {
     kind: BlockKind,
     /// Whether the block is an example, or a task that runs only under a condition.
     is_conditional: bool,
+    /// The conditions of a task.
+    conditions: Vec<Condition>,
 }
 
 impl Block {
@@ -39,6 +44,7 @@ impl Block {
             text,
             kind,
             is_conditional: kind == BlockKind::Code,
+            conditions: Vec::new(),
         }
     }
 }
@@ -71,12 +77,14 @@ pub(super) enum Part {
 pub(super) struct Contents {
     /// The parts, in the order in which they take effect.
     pub(super) parts: Vec<Part>,
-    /// The number of edits, such as `crm resource stop`, that certainly run.
-    certain_edits: usize,
+    /// The conditions of each part.
+    conditions: Vec<Vec<Condition>>,
     /// The lines of each `corosync.conf`.
     pub(super) corosync: Vec<Vec<Span>>,
     /// The fragments of CIB XML.
     pub(super) xml: Vec<SpannedText>,
+    /// The code blocks with variables of the Ansible role `ha_cluster`.
+    pub(super) role_variables: Vec<SpannedText>,
     pub(super) skipped: Vec<SkippedCall>,
     /// Shell and YAML syntax errors, and exceeded limits.
     pub(super) errors: Vec<SyntaxError>,
@@ -120,8 +128,23 @@ pub(super) fn split(source: &SourceFile, format: Format) -> Vec<Contents> {
     };
     let variants = template.variants();
     let mut all: Vec<_> = variants.map(|it| split_text(&it, format, true)).collect();
+    for contents in &mut all {
+        for (part, conditions) in contents.parts.iter().zip(&mut contents.conditions) {
+            let start = match part {
+                Part::Call(call) => Some(call.span),
+                Part::Crm(text) => text.lines.first().map(SpannedText::span),
+                Part::PcsOutput(_) => None,
+            };
+            conditions.extend_from_slice(template.conditions_at(start.map_or(0, Span::start)));
+        }
+    }
     if let Some(first) = all.first_mut() {
         first.errors.extend(template.limit_error());
+        for code in template.statements() {
+            first
+                .skipped
+                .extend(find_mentions(&code, Vec::new(), false));
+        }
     }
     all
 }
@@ -141,15 +164,18 @@ fn split_text(text: &SpannedText, format: Format, is_template: bool) -> Contents
         Format::ReStructuredText => literal::restructured_text_blocks(text),
         Format::AsciiDoc => literal::asciidoc_blocks(text),
         Format::Html => html::blocks(text),
-        Format::Yaml => {
-            playbook::blocks(text, &mut contents.errors).unwrap_or_else(|| whole(BlockKind::Data))
-        }
+        Format::Yaml => playbook::blocks(text, &mut contents.errors, &mut contents.skipped)
+            .unwrap_or_else(|| whole(BlockKind::Data)),
     };
     let is_optional = is_template || !matches!(format, Format::Plain | Format::Script);
     for block in blocks {
+        if block.kind == BlockKind::Code && block.text.text().contains("ha_cluster_") {
+            contents.role_variables.push(block.text.clone());
+        }
         // A guide can show a playbook. If that is only an excerpt, its syntax errors are not mistakes.
         let is_playbook = block.kind == BlockKind::Code && format::is_playbook(block.text.text());
-        let tasks = is_playbook.then(|| playbook::blocks(&block.text, &mut Vec::new()));
+        let tasks = is_playbook
+            .then(|| playbook::blocks(&block.text, &mut Vec::new(), &mut contents.skipped));
         for block in tasks.flatten().unwrap_or_else(|| vec![block]) {
             blocks::read(&block, is_optional, &mut contents);
         }

@@ -1,8 +1,10 @@
 //! Reads the `corosync.conf` files and CIB fragments in guides, scripts and templates.
 
+use super::calls::is_listed;
 use super::crmsh::Section;
 use super::draft::{Draft, Element, SpannedText, values};
 use crate::text::{SourceFile, Span, SyntaxError};
+use crate::value::placeholder::has_control_tags;
 use crate::xml::{Document, root};
 
 /// A `corosync.conf` inside another file.
@@ -14,7 +16,7 @@ pub(crate) struct EmbeddedCorosync {
     pub(crate) is_excerpt: bool,
 }
 
-/// Decides which files are complete, and notes the others as partly checked.
+/// Decides which files are complete.
 pub(super) fn corosync_files(
     source: &SourceFile,
     mut files: Vec<Vec<Span>>,
@@ -34,20 +36,11 @@ pub(super) fn corosync_files(
             .copied()
             .reduce(Span::union)
             .unwrap_or(Span::NONE);
-        let has_tags = ["{%", "<%"]
-            .iter()
-            .any(|it| source.slice(whole).contains(it));
+        let has_tags = has_control_tags(source.slice(whole));
         let is_complete = is_only
             && !has_tags
             && lines.len() == all.len()
             && ["totem", "nodelist", "quorum"].iter().all(has);
-        if !is_complete {
-            notes.ignored.extend(all.first().map(|span| SyntaxError {
-                message: "this `corosync.conf` is a template or an excerpt: only its literal settings are checked, one by one".to_owned(),
-                help: "check the complete file from a node".to_owned(),
-                span: *span,
-            }));
-        }
         notes.output.extend(&lines);
         EmbeddedCorosync {
             lines,
@@ -57,14 +50,18 @@ pub(super) fn corosync_files(
     files.into_iter().map(read).collect()
 }
 
-/// Returns whether a line of `corosync.conf` has no placeholder, omission or annotation.
+/// Returns whether a line of `corosync.conf` has no omission or annotation, and no placeholder that other checks depend on.
 fn is_literal(line: &str) -> bool {
+    /// The keys that only name something.
+    const NAMES: &str =
+        "bindnetaddr cluster_name host logfile mcastaddr mcastport memberaddr name nodeid";
+    let (key, value) = line.split_once(':').unwrap_or_default();
+    let is_name = is_listed(NAMES, key) || key.starts_with("ring") && key.ends_with("_addr");
+    let has = |signs: &[&str]| signs.iter().any(|it| line.contains(it));
     line.starts_with('#')
-        || !values::is_unknown(line)
-            && line.contains([':', '{', '}'])
-            && !["{%", "...", "…", " #", "\t#", "<", "&", "\n"]
-                .iter()
-                .any(|it| line.contains(it))
+        || !has(&["{%", "...", "…", "\n"])
+            && (is_name && values::is_unknown(value)
+                || !values::is_unknown(line) && has(&[":", "{", "}"]) && !has(&["<", "&"]))
 }
 
 /// Returns the configuration that a fragment of XML defines, or notes why it is not checked.

@@ -10,6 +10,7 @@ use crate::host::{
 };
 use crate::libvirt::domain::GuestDisks;
 use crate::text::{SourceFile, Span, SyntaxError, limits};
+use crate::value::placeholder::has_control_tags;
 
 /// The parsed host files that accompany a CIB, possibly from several nodes.
 #[derive(Debug, Default)]
@@ -35,6 +36,8 @@ pub struct HostFiles<'c> {
     pub unit_states: Vec<OnHost<'c, UnitState<'c>>>,
     /// The first syntax error of each file that cannot be read.
     pub malformed: Vec<InFile<SyntaxError>>,
+    /// The templates with conditions or loops, which are not read.
+    pub templates: Vec<FileId>,
     pub(crate) guests: Vec<GuestDisks>,
 }
 
@@ -91,6 +94,7 @@ impl<'c> HostFiles<'c> {
         unnamed_units: Vec::new(),
         unit_states: Vec::new(),
         malformed: Vec::new(),
+        templates: Vec::new(),
         guests: Vec::new(),
     };
 
@@ -111,7 +115,9 @@ impl<'c> HostFiles<'c> {
                 host: host_of(source.name()),
                 it: source,
             };
-            if let Err(it) = files.add(kind, origin, &mut units) {
+            if has_control_tags(source.content()) {
+                files.templates.push(origin.file);
+            } else if let Err(it) = files.add(kind, origin, &mut units) {
                 files.malformed.push(InFile {
                     file: origin.file,
                     it,

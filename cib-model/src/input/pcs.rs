@@ -253,9 +253,9 @@ fn read_without_heading(entries: &[Entry], builder: &mut DraftBuilder, repairs: 
             config::levels::read(entry, builder);
             builder.note_read(entry);
         } else if !detect::is_ignorable(text) {
-            for line in entry.walk() {
-                repairs.note(Repair::Skipped, line.text.span());
-            }
+            // Output can be indented below the sentence that introduces it.
+            repairs.note(Repair::Skipped, entry.text.span());
+            read_without_heading(&entry.children, builder, repairs);
         }
     }
 }

@@ -4,12 +4,15 @@
 //! output, and needs wasm-bindgen on WebAssembly. Here a syntax error affects only its own line.
 
 mod expansion;
+mod functions;
+mod nesting;
 pub(super) mod prompt;
 mod quoting;
 mod scanner;
 pub(super) mod words;
 
 pub(super) use expansion::may_be_secret;
+pub(super) use functions::in_call_order;
 pub(super) use scanner::Scanner;
 
 use crate::input::draft::SpannedText;
@@ -45,6 +48,8 @@ pub(super) struct Command {
     pub(super) separator: Separator,
     /// Whether the command is in a condition, loop or function.
     pub(super) is_nested: bool,
+    /// The offsets of the branches that must be taken for the command to run.
+    pub(super) branches: Vec<u32>,
     /// The name of the outermost function that contains the command.
     pub(super) function: Option<String>,
     /// The file after `>`.
@@ -63,6 +68,9 @@ impl Command {
         self.words.first().map_or("", base_name)
     }
 }
+
+/// The number of nested branches that are recorded for a command.
+const MAX_BRANCHES: usize = 16;
 
 /// The commands of a line, including its continuation lines and here-documents.
 #[derive(Debug, Default)]

@@ -122,6 +122,12 @@ impl Node {
         }
     }
 
+    /// Returns the [`literal`](Self::literal) of a scalar, or those of the items of a list.
+    pub(super) fn literals(&self) -> impl Iterator<Item = &SpannedText> {
+        let items = self.items().iter().map(|it| &**it);
+        items.chain([self]).filter_map(Self::literal)
+    }
+
     /// Returns the text of a scalar with its spans. It is empty for other values.
     pub(super) fn text(&self) -> SpannedText {
         match &self.value {

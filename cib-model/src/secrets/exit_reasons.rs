@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use crate::cib::query::setting::is_hidden;
+use crate::text::SourceFile;
 
 const EXIT_REASON: &str = "exit-reason=";
 /// The minimum length in bytes of a secret that is also found inside a word, or cut off at the end of a message.
@@ -53,6 +54,26 @@ pub(super) fn withheld(text: &str) -> Vec<Range<usize>> {
     } else {
         Vec::new()
     }
+}
+
+/// Returns the secrets of a CIB, for [`without_secrets`].
+#[doc(hidden)]
+pub fn secret_values(source: &SourceFile) -> impl Iterator<Item = &str> {
+    source.secrets().iter().map(|it| &source.text()[it.clone()])
+}
+
+/// Returns a CIB whose exit reasons do not repeat these secrets, which other versions of it have.
+#[doc(hidden)]
+pub fn without_secrets(source: &SourceFile, secrets: &BTreeSet<String>) -> SourceFile {
+    let mut text = source.text().to_owned();
+    for reason in attribute_values(source.text(), EXIT_REASON) {
+        let message = &source.text()[reason.clone()];
+        for found in secrets.iter().flat_map(|it| occurrences(message, it)) {
+            let range = reason.start + found.start..reason.start + found.end;
+            text.replace_range(range, &"*".repeat(found.len()));
+        }
+    }
+    source.with_text(text)
 }
 
 /// Returns the ranges of an attribute's values that are not empty.

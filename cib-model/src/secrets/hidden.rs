@@ -3,12 +3,13 @@
 use std::borrow::Cow;
 use std::ops::Range;
 
-use super::{exit_reasons, merge_ranges, role, secrets_in_file, translated, withheld};
+use super::{exit_reasons, host, merge_ranges, role, secrets_in_file, translated, withheld};
+use crate::host::HostFileKind;
 use crate::input::Translation;
 use crate::text::SourceFile;
 use crate::text::source::HiddenRanges;
 
-/// Returns whether the line at `offset` is part of a script or guide and was not read as configuration.
+/// Returns whether the line at `offset` is part of a script, guide or host file, and was not read as configuration.
 ///
 /// [`masked_text`](super::masked_text) masks such a line completely, so an excerpt can leave it out.
 ///
@@ -50,7 +51,7 @@ fn find_hidden(source: &SourceFile) -> HiddenRanges {
     if let Some(translation) = &translation
         && let Some(variables) = translation.role()
     {
-        return role::hidden(source.text(), translation, variables);
+        return role::hidden(source, translation, variables);
     }
     match translation {
         Some(translation) => HiddenRanges {
@@ -59,7 +60,10 @@ fn find_hidden(source: &SourceFile) -> HiddenRanges {
         },
         None => HiddenRanges {
             secrets: secrets_in_file(source),
-            withheld: exit_reasons::withheld(source.text()),
+            withheld: match HostFileKind::of(source) {
+                Some(kind) => host::withheld(kind, source),
+                None => exit_reasons::withheld(source.text()),
+            },
         },
     }
 }

@@ -2,7 +2,9 @@
 
 use std::ops::Range;
 
-use crate::host::HostFileKind;
+use super::{keywords, merge_ranges};
+use crate::host::{HostFileKind, UnitState};
+use crate::text::SourceFile;
 
 /// Returns the byte ranges of the secrets that are specific to this kind of file, including commented-out ones.
 pub(super) fn secrets(kind: HostFileKind, text: &str) -> Vec<Range<usize>> {
@@ -31,6 +33,38 @@ pub(super) fn secrets(kind: HostFileKind, text: &str) -> Vec<Range<usize>> {
     found
 }
 
+/// Returns the byte ranges that no rule reads, and that can therefore contain anything: comments, shell commands, and the
+/// other lines in the output of `systemctl`.
+pub(super) fn withheld(kind: HostFileKind, source: &SourceFile) -> Vec<Range<usize>> {
+    let states = (kind == HostFileKind::UnitStates).then(|| {
+        let states = UnitState::parse_all(source);
+        let lines = states
+            .iter()
+            .map(|it| source.line_span(it.state.span.start()));
+        merge_ranges(lines.map(|it| it.range()).collect())
+    });
+    let (mut found, mut end) = (Vec::new(), 0);
+    for line in source.text().split_inclusive('\n') {
+        let content = line.trim_start_matches('\u{feff}').trim();
+        let last = end + line.trim_end().len();
+        end += line.len();
+        let is_read = states.as_ref().is_none_or(|read| {
+            let next = read.get(read.partition_point(|it| it.end < last));
+            next.is_some_and(|it| it.start < last)
+        });
+        let start = if !is_read || content.starts_with(['#', ';']) || content.contains("]# ") {
+            Some(0)
+        } else {
+            content
+                .find(" #")
+                .or_else(|| content.find("\t#"))
+                .map(|at| at + 1)
+        };
+        found.extend(start.map(|at| last - content.len() + at..last));
+    }
+    merge_ranges(found)
+}
+
 /// Returns the offset after `shared-secret`, or after a misspelling of it.
 fn after_drbd_keyword(line: &str) -> Option<usize> {
     let end = line.to_ascii_lowercase().find("secret")? + "secret".len();
@@ -52,9 +86,7 @@ fn mount_secret(line: &str) -> Option<usize> {
     let options = KEYS
         .iter()
         .filter_map(|key| Some(lower.find(key)? + key.len()));
-    let user = lower
-        .find("user")
-        .and_then(|at| Some(at + lower[at..].find('%')? + 1));
+    let user = keywords::password_after_user(&lower);
     let source = lower.split_once('@').and_then(|(before, _)| {
         let colon = before.rfind(':')?;
         (!before[colon..].contains(char::is_whitespace) && !before[colon..].starts_with("://"))

@@ -12,11 +12,24 @@ pub(super) fn is_word_char(c: char) -> bool {
 
 /// Returns the offset of the value in the first assignment to a secret name, such as `passwd=hunter2`.
 pub(super) fn assigned_value_start(text: &str) -> Option<usize> {
-    text.match_indices('=').find_map(|(at, _)| {
-        let name = text[..at].trim_end();
-        let name = name.rsplit(|c| !is_word_char(c)).next().unwrap_or_default();
-        facts::is_secret(name).then_some(at + 1)
-    })
+    text.match_indices('=')
+        .find_map(|(at, _)| {
+            let name = text[..at].trim_end();
+            let name = name.rsplit(|c| !is_word_char(c)).next().unwrap_or_default();
+            facts::is_secret(name).then_some(at + 1)
+        })
+        .into_iter()
+        .chain(password_after_user(text))
+        .min()
+}
+
+/// Returns the offset of the password in the mount option `user=name%password`.
+pub(super) fn password_after_user(text: &str) -> Option<usize> {
+    let percent = text.find('%')?;
+    let before = &text[..percent];
+    let option = before.rsplit([',', ' ', '\t', '"', '\'']).next()?;
+    let is_login = ["user=", "username="].iter().any(|it| option.contains(it));
+    (is_login && !option.ends_with('=')).then_some(percent + 1)
 }
 
 /// Returns the offset of the first secret in a command line or sentence, such as `--password hunter2` or `password:

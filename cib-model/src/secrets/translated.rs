@@ -24,10 +24,18 @@ pub(super) fn secrets(source: &SourceFile, translation: &Translation) -> Vec<Ran
             .filter(|it| !it.is_none())
             .map(|it| it.range()),
     );
+    let mut settings_lines = Vec::new();
     for line in translation.corosync().iter().flat_map(|it| &it.lines) {
         let start = line.range().start;
         let secrets = settings::secrets(source.slice(*line)).into_iter();
         found.extend(secrets.map(|it| start + it.start..start + it.end));
+        settings_lines.push(line.range());
+    }
+    // In `corosync.conf`, `token` is a timeout.
+    let mut harmless = text.to_owned();
+    for line in settings_lines {
+        let blanked = settings::blank_harmless_lines(&text[line.clone()]);
+        harmless.replace_range(line, &blanked);
     }
     found.extend(statements::secrets(text, translation));
     let mut start = 0;
@@ -38,7 +46,7 @@ pub(super) fn secrets(source: &SourceFile, translation: &Translation) -> Vec<Ran
             .split_inclusive('\n')
             .take_while(|line| has_tag(line) == is_xml);
         let end = start + same.map(str::len).sum::<usize>();
-        let part = &text[start..end];
+        let part = harmless.get(start..end).unwrap_or_default();
         let secrets = if is_xml {
             super::xml_secrets(part)
         } else {

@@ -5,7 +5,7 @@
 use std::ops::Range;
 
 use super::merge_ranges;
-use crate::input::Translation;
+use crate::input::{Translation, is_introduction};
 
 /// Returns the byte ranges to withhold, without surrounding whitespace. No range spans lines.
 pub(super) fn ranges(text: &str, translation: &Translation) -> Vec<Range<usize>> {
@@ -41,6 +41,9 @@ pub(super) fn ranges(text: &str, translation: &Translation) -> Vec<Range<usize>>
             at += piece.len();
         }
         start = next.end;
+        if translation.has_commands() {
+            found.extend(inner_comments(text, &next));
+        }
     }
     // In a plain configuration file, comments can be shown.
     let has_only_comments = found.iter().all(|it| text[it.clone()].starts_with('#'));
@@ -50,17 +53,36 @@ pub(super) fn ranges(text: &str, translation: &Translation) -> Vec<Range<usize>>
     found
 }
 
-/// Removes the words that introduce a command, such as a prompt or `sudo`. Other commands and assignments remain.
+/// Removes a prompt and the known words that introduce a command, such as `sudo` or `- shell:`, if there are no others.
 fn without_prompt(before: &str) -> &str {
-    if before.contains('=') {
-        // The assigned value can contain spaces, so withhold all of it.
-        return before;
-    }
     let end = before.rfind([';', '&', '|']).map_or(0, |at| at + 1);
-    let has_option = before[end..]
-        .split_whitespace()
-        .any(|word| word.starts_with("-p"));
-    if has_option { before } else { &before[..end] }
+    // An assigned value can contain these signs.
+    if !before[..end].contains('=') && is_introduction(&before[end..]) {
+        &before[..end]
+    } else {
+        before
+    }
+}
+
+/// Returns the comments on their own lines inside a statement, as between the items of a YAML list.
+fn inner_comments(text: &str, statement: &Range<usize>) -> Vec<Range<usize>> {
+    let (mut found, mut at, mut is_continued) = (Vec::new(), statement.start, true);
+    for line in text[statement.clone()].split_inclusive('\n') {
+        let content = line.trim();
+        let start = if content.starts_with("# ") && !is_continued {
+            Some(0)
+        } else {
+            content.find(" # ").map(|it| it + 1)
+        };
+        let end = at + line.trim_end().len();
+        found.extend(
+            start
+                .filter(|_| line.ends_with('\n'))
+                .map(|it| end - content.len() + it..end),
+        );
+        (at, is_continued) = (at + line.len(), content.ends_with('\\'));
+    }
+    found
 }
 
 /// Returns whether a text needs to be withheld. Punctuation does not, nor does a `# cib-lint:` directive, which

@@ -27,6 +27,15 @@ pub(crate) fn is_unknown(value: &str) -> bool {
             .is_some_and(|at| backtick_command_length(&value[at..]).is_some())
 }
 
+/// Returns whether a text has the conditions or loops of a Jinja or ERB template.
+pub(crate) fn has_control_tags(text: &str) -> bool {
+    text.contains("{%")
+        || text
+            .split("<%")
+            .skip(1)
+            .any(|code| !code.starts_with(['=', '#']))
+}
+
 /// Returns the length of a leading placeholder that may contain spaces: `{{ ip }}`, `<%= ip %>` or `$(hostname -s)`.
 pub(crate) fn placeholder_length(text: &str) -> Option<usize> {
     /// Without a limit, a line of placeholders that are never closed takes quadratic time.

@@ -2,6 +2,7 @@
 
 use cib_model::SourceFile;
 
+use super::coverage::Coverage;
 use super::fix::{self, WriteBackError};
 use crate::cli::args::{Color, FailOn, Format, LintArgs};
 use crate::cli::input::{self, Input, InputError, InputFile};
@@ -10,11 +11,12 @@ use crate::cli::settings::scope::{self, ClusterJob, SettingsScope};
 use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS, baseline, parallel};
 use crate::drill::DrillReport;
 use crate::fencing::FencingReport;
-use crate::input::multiple_cibs_note;
+use crate::input::{Note, multiple_cibs_note};
 use crate::linter::project::{self, Project};
 use crate::linter::suppress::review::Review;
 use crate::report::not_checked::{Cause, NotChecked, lines};
 use crate::status::StatusReport;
+use crate::text::phrases::count;
 
 /// The findings of all clusters.
 #[derive(Default)]
@@ -27,13 +29,18 @@ pub(in crate::cli) struct LintResults {
 }
 
 pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
-    let inputs = input::read(&args.paths, args.live, args.settings.archive.unpack_limit);
+    let mut inputs = input::read_all(&args.paths, args.live, args.settings.archive.unpack_limit);
+    if inputs.clusters.is_empty() && inputs.is_complete() {
+        let first = args.paths.first().map(|it| it.to_string_lossy());
+        inputs.notes.push(Note::unreadable(
+            &first.unwrap_or_default(),
+            InputError::Nothing,
+        ));
+    }
     if !(args.quiet && inputs.is_complete()) {
         inputs.print_notes();
     }
-    if inputs.clusters.is_empty() && inputs.is_complete() {
-        return Err(InputError::Nothing.into());
-    }
+    let coverage = Coverage::new(&inputs);
     let mut not_checked = inputs.not_checked();
     let (scopes, jobs) = scope::assign(args, inputs.clusters)?;
     if args.fixes.diff {
@@ -78,6 +85,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     let mut checked = lint_all(&scopes, jobs);
     checked.review.not_checked.splice(..0, not_checked);
     baseline::apply_all(&scopes, &mut checked)?;
+    coverage.pass_partial_files(&scopes, &mut checked);
     let linter_of = |file: usize| &scopes[checked.scopes[file]].linter;
     checked.review.repeat_previews(&checked.sources, linter_of);
     let status = exit_status(&scopes, &checked, args.exit_zero);
@@ -95,6 +103,9 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
         args.quiet,
         status,
     );
+    if let Some(summary) = coverage.summary(&reported.review).filter(|_| !args.quiet) {
+        output::print_message(&summary);
+    }
     let is_clean = reported.review.report.worst().is_none();
     if is_clean
         && args.target.is_some()
@@ -117,7 +128,7 @@ fn prepare_sources(
 ) -> ClusterJob<SourceFile> {
     let scope = &scopes[job.scope];
     let files = job.files.into_iter().filter_map(|read| {
-        if !scope.args.fixes.fix {
+        if !scope.args.fixes.fix || !fix::is_wanted(&read) {
             return Some(read.source);
         }
         let fixed = fix_file(&read, scope, stream).inspect_err(|error| {
@@ -233,6 +244,24 @@ fn print_not_checked(review: &Review, format: Format, is_quiet: bool, status: u8
         _ => review.unreported(),
     };
     let mut lines = lines::unread_lines(entries.into_iter().filter(|it| it.cause == Cause::Syntax));
+    let commands = review
+        .not_checked
+        .iter()
+        .filter(|it| it.cause == Cause::Command);
+    if status == EXIT_ERROR && commands.clone().next().is_some() {
+        if format != Format::Fancy || is_quiet {
+            lines.extend(lines::unread_lines(
+                review
+                    .unreported()
+                    .into_iter()
+                    .filter(|it| it.cause == Cause::Command),
+            ));
+        }
+        lines.push(format!(
+            "the check is incomplete, because it leaves out {}; to accept one, write `# cib-lint: allow(RULE) REASON` above it",
+            count(commands.count(), "command")
+        ));
+    }
     if format == Format::Concise && !is_quiet {
         lines.extend(lines::unchecked_lines(&review.not_checked));
     }

@@ -68,6 +68,11 @@ pub(in crate::cli) fn ensure_fixable(read: &InputFile) -> Result<(), WriteBackEr
     })
 }
 
+/// Returns whether the user expects fixes for a file. The scripts and guides that a search has found are only checked.
+pub(in crate::cli) fn is_wanted(read: &InputFile) -> bool {
+    !matches!(read.input, Input::Found(_)) || !Translation::reads(&read.source)
+}
+
 /// Rejects crm and pcs text: fixes edit the translated XML, which exists only in memory.
 fn ensure_xml(source: &SourceFile) -> Result<(), WriteBackError> {
     if Translation::reads(source) {
@@ -150,7 +155,7 @@ pub(in crate::cli) fn diff(
     let (mut is_same, mut has_unsafe, mut cibs) = (true, false, 0);
     for job in jobs {
         let SettingsScope { linter, args, .. } = &scopes[job.scope];
-        for InputFile { source: before, .. } in &job.files {
+        for InputFile { source: before, .. } in job.files.iter().filter(|it| is_wanted(it)) {
             if let Err(error) = ensure_xml(before) {
                 output::print_message(&error);
                 is_complete = false;

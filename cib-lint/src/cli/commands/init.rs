@@ -15,6 +15,7 @@ use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, output, select};
 use crate::linter::suppress::review::Review;
 use crate::linter::{Config, Linter};
 use crate::report::ReportedFinding;
+use crate::report::not_checked::Cause;
 use crate::system::atomic_write::{self, WriteError};
 use crate::text::sanitize::plain;
 
@@ -47,7 +48,7 @@ const HEADER: &str = "\
 ";
 
 pub(in crate::cli) fn init(args: &InitArgs) -> CommandResult {
-    let inputs = input::read(&args.paths, false, args.archive.unpack_limit);
+    let inputs = input::read_all(&args.paths, false, args.archive.unpack_limit);
     inputs.print_notes();
     if !inputs.is_complete() {
         return Ok(EXIT_ERROR);
@@ -105,7 +106,11 @@ fn settings_paths(files: &[InputFile]) -> Vec<PathBuf> {
 
 /// Fails if a file could not be parsed, because its other findings are then unknown.
 fn ensure_parsed(review: &Review) -> Result<(), InitError> {
-    let Some(entry) = review.not_checked.iter().find(|it| it.cause.is_unread()) else {
+    let Some(entry) = review
+        .not_checked
+        .iter()
+        .find(|it| it.cause == Cause::Syntax)
+    else {
         return Ok(());
     };
     let files = review

@@ -42,9 +42,11 @@ pub(super) fn load<T>(
 
 /// Returns the exit status of a report, and prints the text that could not be read, which never passes.
 pub(super) fn exit_status(has_problem: bool, not_checked: &[NotChecked]) -> u8 {
-    let unread = lines::unread_lines(not_checked.iter().filter(|it| it.cause == Cause::Syntax));
+    let unread = lines::unread_lines(not_checked);
     output::print_messages(&unread);
-    if has_problem {
+    if not_checked.iter().any(|it| it.cause == Cause::Input) {
+        EXIT_ERROR
+    } else if has_problem {
         EXIT_FINDINGS
     } else if unread.is_empty() {
         EXIT_CLEAN

@@ -9,7 +9,7 @@ use cib_model::input::FileKind;
 
 use super::archive::Archive;
 use super::folder::{self, Discovery, Folder};
-use super::{Input, InputError, InputFile, node_folders, search, this_node};
+use super::{Input, InputError, InputFile, named, node_folders, search, this_node};
 use crate::cli::{output, parallel};
 use crate::input::archive::{Cluster, has_same_settings, is_cib};
 use crate::input::{Note, host};
@@ -19,12 +19,21 @@ use crate::text::sanitize::plain;
 /// The files that the path arguments resolve to, grouped by cluster.
 #[derive(Debug, Default)]
 pub(in crate::cli) struct Inputs {
-    /// The files of each cluster. Files named individually form one cluster, and each archive forms its own.
+    /// The files of each cluster. Each archive and each script forms its own.
     pub(in crate::cli) clusters: Vec<Vec<InputFile>>,
     /// Notes about files that were unreadable, skipped, or chosen among alternatives.
     pub(in crate::cli) notes: Vec<Note>,
     /// The fencing history of the first cluster, if it comes from an archive that has one.
     pub(in crate::cli) fencing_history: Option<FencingHistory>,
+}
+
+/// What a command does with its input.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Extent {
+    /// It reports on one cluster.
+    One,
+    /// It checks every file.
+    All,
 }
 
 /// A path argument, or an item found below one.
@@ -36,12 +45,23 @@ enum InputItem {
     Subfolder(Vec<InputFile>),
     /// Host files from a folder without a CIB. They belong to the CIB that the user has named, if there is one.
     HostFiles(Vec<InputFile>),
+    /// A found file that is checked on its own.
+    Document(InputFile),
     Archive(Archive, Discovery),
     Note(Note),
 }
 
-/// Reads the path arguments in order. At most `limit_gib` GiB of each archive are unpacked.
+/// Reads the files of one cluster. At most `limit_gib` GiB of each archive are unpacked.
 pub(in crate::cli) fn read(paths: &[PathBuf], live: bool, limit_gib: u64) -> Inputs {
+    read_paths(paths, live, limit_gib, Extent::One)
+}
+
+/// Like [`read`], for any number of clusters, and with the scripts, playbooks and guides in folders.
+pub(in crate::cli) fn read_all(paths: &[PathBuf], live: bool, limit_gib: u64) -> Inputs {
+    read_paths(paths, live, limit_gib, Extent::All)
+}
+
+fn read_paths(paths: &[PathBuf], live: bool, limit_gib: u64, extent: Extent) -> Inputs {
     let mut parts = Vec::new();
     for path in paths {
         if !path.is_dir() {
@@ -49,7 +69,7 @@ pub(in crate::cli) fn read(paths: &[PathBuf], live: bool, limit_gib: u64) -> Inp
         } else if let Some(archive) = Archive::from_folder(path) {
             parts.push(InputItem::Archive(archive, Discovery::Named));
         } else {
-            add_folder(path, &mut parts);
+            add_folder(path, extent, &mut parts);
         }
     }
     if live {
@@ -63,7 +83,7 @@ pub(in crate::cli) fn read(paths: &[PathBuf], live: bool, limit_gib: u64) -> Inp
         parts.extend(node.files.into_iter().map(InputItem::File));
         parts.extend(node.notes.into_iter().map(InputItem::Note));
     }
-    group_into_clusters(parts, limit_gib)
+    group_into_clusters(parts, limit_gib, extent)
 }
 
 /// Reads one file or archive whose bytes are in memory already.
@@ -71,61 +91,68 @@ pub(in crate::cli) fn read_bytes(path: &Path, bytes: Vec<u8>, limit_gib: u64) ->
     group_into_clusters(
         vec![InputItem::from_bytes(Input::from_path(path), bytes)],
         limit_gib,
+        Extent::One,
     )
 }
 
-/// Adds the cluster in a folder. A folder without a CIB is searched downward.
-fn add_folder(path: &Path, parts: &mut Vec<InputItem>) {
+/// Adds the files in and below a folder. For one cluster, the search ends if the folder itself has a CIB.
+fn add_folder(path: &Path, extent: Extent, parts: &mut Vec<InputItem>) {
     let mut folder = match folder::files_in(path) {
         Ok(files) => folder::read(files, Discovery::Named),
         Err(error) => {
             return parts.push(InputItem::from_result(&path.to_string_lossy(), Err(error)));
         }
     };
-    if folder.has_cib() {
+    let has_cib = folder.has_cib();
+    if has_cib {
         node_folders::add_to(&mut folder, path);
-        add_contents(folder, InputItem::Folder, parts);
-        parts.extend(
+    } else if let Some(archive) = Archive::from_node_folders(path) {
+        return parts.push(InputItem::Archive(archive, Discovery::Named));
+    } else {
+        let generic = folder.files.extract_if(.., |it| is_generic(it));
+        parts.push(InputItem::HostFiles(generic.collect()));
+    }
+    // The files that a cluster has taken from its subfolders. A folder comes before its subfolders.
+    let mut taken: HashSet<_> = folder.paths().collect();
+    add_contents(folder, InputItem::Folder, parts);
+    if has_cib && extent == Extent::One {
+        return parts.extend(
             search::notes_for_unsearched(path)
                 .into_iter()
                 .map(InputItem::Note),
         );
-        return;
     }
-    if let Some(archive) = Archive::from_node_folders(path) {
-        return parts.push(InputItem::Archive(archive, Discovery::Named));
-    }
-    let generic = folder.files.extract_if(.., |it| is_generic(it));
-    parts.push(InputItem::HostFiles(generic.collect()));
-    add_contents(folder, InputItem::Folder, parts);
     let found = search::subfolders(path);
-    // The files that a cluster has taken from its subfolders. A folder comes before its subfolders.
-    let mut taken = HashSet::new();
-    for (path, files) in found.folders {
-        match files {
-            Some(mut files) => {
-                files.retain(|it| !taken.contains(it));
-                let mut folder = folder::read(files, Discovery::Searched);
-                node_folders::add_to(&mut folder, &path);
-                taken.extend(
-                    folder
-                        .files
-                        .iter()
-                        .filter_map(|it| it.input.path().map(Path::to_owned)),
-                );
-                if !folder.has_cib() {
-                    let hosts = folder
-                        .files
-                        .extract_if(.., |it| host::kind(&it.source).is_some());
-                    parts.push(InputItem::HostFiles(hosts.collect()));
-                }
-                add_contents(folder, InputItem::Subfolder, parts);
-            }
-            None => parts.push(InputItem::Archive(
-                Archive::Folder(path),
+    let read = |(_, files): &(PathBuf, Option<Vec<PathBuf>>)| {
+        files
+            .clone()
+            .map(|it| folder::read(it, Discovery::Searched))
+    };
+    let folders = Vec::from_iter(found.folders);
+    for ((path, _), folder) in folders
+        .iter()
+        .zip(parallel::map(&folders, "folders read", read))
+    {
+        let Some(mut folder) = folder else {
+            parts.push(InputItem::Archive(
+                Archive::Folder(path.clone()),
                 Discovery::Searched,
-            )),
+            ));
+            continue;
+        };
+        folder.remove(&taken);
+        node_folders::add_to(&mut folder, path);
+        taken.extend(folder.paths());
+        if !folder.has_cib() && has_cib {
+            let generic = folder.files.extract_if(.., |it| is_generic(it));
+            parts.extend(generic.map(|it| InputItem::Note(without_cib(&it))));
+        } else if !folder.has_cib() {
+            let hosts = folder
+                .files
+                .extract_if(.., |it| host::kind(&it.source).is_some());
+            parts.push(InputItem::HostFiles(hosts.collect()));
         }
+        add_contents(folder, InputItem::Subfolder, parts);
     }
     parts.extend(found.errors.into_iter().map(InputItem::Note));
 }
@@ -138,12 +165,13 @@ fn is_generic(file: &InputFile) -> bool {
 fn add_contents(folder: Folder, part: fn(Vec<InputFile>) -> InputItem, parts: &mut Vec<InputItem>) {
     parts.extend(folder.notes.into_iter().map(InputItem::Note));
     parts.push(part(folder.files));
+    parts.extend(folder.documents.into_iter().map(InputItem::Document));
     let archives = folder.archives.into_iter();
     parts.extend(archives.map(|archive| InputItem::Archive(archive, Discovery::Searched)));
 }
 
 /// Reads the archives in parallel, and groups all parts into clusters.
-fn group_into_clusters(parts: Vec<InputItem>, limit_gib: u64) -> Inputs {
+fn group_into_clusters(parts: Vec<InputItem>, limit_gib: u64, extent: Extent) -> Inputs {
     let archives = parts.iter().filter_map(|part| match part {
         InputItem::Archive(archive, _) => Some(archive),
         _ => None,
@@ -160,6 +188,19 @@ fn group_into_clusters(parts: Vec<InputItem>, limit_gib: u64) -> Inputs {
             InputItem::Note(note) => inputs.notes.push(note),
             InputItem::File(file) => inputs.add(&mut of_files, vec![file]),
             InputItem::HostFiles(files) if named_cibs == 1 => inputs.add(&mut of_files, files),
+            InputItem::HostFiles(mut files) if extent == Extent::All => {
+                files.retain(|it| !is_generic(it));
+                inputs.add(&mut None, files);
+            }
+            InputItem::Document(file) if extent == Extent::All => inputs.add(&mut None, vec![file]),
+            InputItem::Document(file) => {
+                let name = file.source.name();
+                let message = format!(
+                    "not checked: `{}` describes a cluster on its own; name the file to check it",
+                    plain(name)
+                );
+                inputs.notes.push(Note::skipped(name, message));
+            }
             InputItem::HostFiles(files) => inputs
                 .notes
                 .extend(files.iter().filter(|it| !is_generic(it)).map(without_cib)),
@@ -177,6 +218,10 @@ fn group_into_clusters(parts: Vec<InputItem>, limit_gib: u64) -> Inputs {
                 }
             }
         }
+    }
+    if let Some(at) = of_files.filter(|_| extent == Extent::All) {
+        let clusters = named::split(std::mem::take(&mut inputs.clusters[at]), &mut inputs.notes);
+        inputs.clusters.splice(at..=at, clusters);
     }
     inputs
 }
@@ -290,7 +335,11 @@ impl InputItem {
         match self {
             Self::File(file) => is_cib(file),
             Self::Folder(files) => files.iter().any(is_cib),
-            Self::Subfolder(_) | Self::HostFiles(_) | Self::Archive(..) | Self::Note(_) => false,
+            Self::Subfolder(_)
+            | Self::HostFiles(_)
+            | Self::Document(_)
+            | Self::Archive(..)
+            | Self::Note(_) => false,
         }
     }
 

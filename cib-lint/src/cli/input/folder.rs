@@ -1,18 +1,19 @@
 //! Selects the files of a folder to lint.
 
+use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use cib_model::SourceFile;
-use cib_model::input::{FileKind, Translation};
+use cib_model::input::FileKind;
 use cib_model::text::limits;
 
 use super::archive::Archive;
 use super::copies::{self, Copies};
-use super::foreign::ForeignSyntax;
 use super::found::FoundFile;
 use super::{Input, InputError, InputFile, unreadable};
 use crate::input::{Note, host, names};
+use crate::report::not_checked::{Cause, NotChecked};
 use crate::text::sanitize::plain;
 
 /// The maximum number of scheduler inputs that are all read, to distinguish clusters. The scheduler keeps thousands.
@@ -29,6 +30,8 @@ pub(super) enum Discovery {
 #[derive(Default)]
 pub(super) struct Folder {
     pub(super) files: Vec<InputFile>,
+    /// The files that are checked on their own, such as scripts.
+    pub(super) documents: Vec<InputFile>,
     /// Archives that still have to be read.
     pub(super) archives: Vec<Archive>,
     pub(super) notes: Vec<Note>,
@@ -39,6 +42,26 @@ impl Folder {
         self.files
             .iter()
             .any(|it| FileKind::is_read_as_cib(&it.source))
+    }
+
+    /// Returns the paths of the cluster's files, and of those that have a note.
+    pub(super) fn paths(&self) -> impl Iterator<Item = PathBuf> {
+        let files = self.files.iter().filter_map(|it| it.input.path());
+        let noted = self
+            .notes
+            .iter()
+            .filter_map(|it| Some(Path::new(&it.entry()?.file)));
+        files.chain(noted).map(Path::to_owned)
+    }
+
+    /// Removes the files at these paths, and their notes.
+    pub(super) fn remove(&mut self, paths: &HashSet<PathBuf>) {
+        self.files
+            .retain(|file| file.input.path().is_none_or(|it| !paths.contains(it)));
+        self.notes.retain(|note| {
+            note.entry()
+                .is_none_or(|it| !paths.contains(Path::new(&it.file)))
+        });
     }
 
     fn skip(&mut self, path: &Path, reason: &str) {
@@ -69,7 +92,7 @@ impl Folder {
 pub(super) fn read(mut paths: Vec<PathBuf>, depth: Discovery) -> Folder {
     let older = take_older_inputs(&mut paths);
     let mut folder = Folder::default();
-    let (mut texts, mut translated, mut archives) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut texts, mut outputs, mut archives) = (Vec::new(), Vec::new(), Vec::new());
     for path in paths {
         if is_archive(&path) {
             archives.push(path);
@@ -85,34 +108,31 @@ pub(super) fn read(mut paths: Vec<PathBuf>, depth: Discovery) -> Folder {
             Ok(FoundFile::Cluster(source)) if source.text().contains("<cib") => {
                 folder.skip(&path, "quotes a CIB");
             }
-            Ok(FoundFile::Other(source)) => match ForeignSyntax::detect(&source) {
-                Some(syntax) => translated.push((path, source, syntax)),
-                None if Translation::reads(&source) => {
-                    let is_role = Translation::of(&source).is_some_and(|it| it.role().is_some());
-                    let reason = if is_role {
-                        "has variables of the Ansible role `ha_cluster`"
-                    } else {
-                        "has crm or pcs commands"
-                    };
-                    folder.skip(&path, reason);
-                }
-                None => {}
-            },
-            Ok(FoundFile::Cluster(_) | FoundFile::Report | FoundFile::Unknown) => {}
+            Ok(FoundFile::Output(source)) => outputs.push((path, source)),
+            Ok(FoundFile::Document(source)) => folder.documents.push(found(path, source)),
+            Ok(FoundFile::Program) => {
+                let name = path_name(&path);
+                let message = format!(
+                    "not checked: `{}` configures a cluster in a form that cib-lint does not read",
+                    plain(&name)
+                );
+                folder.notes.push(Note::skipped(&name, message));
+            }
+            Ok(FoundFile::Cluster(_) | FoundFile::Report | FoundFile::Other) => {}
             Err(error) => folder
                 .notes
                 .push(Note::unreadable(&path_name(&path), error)),
         }
     }
-    // If the folder has a CIB, crm or pcs text only repeats it.
-    let has_cib = texts.iter().any(|(_, text)| FileKind::is_read_as_cib(text));
-    for (path, source, syntax) in translated {
-        if has_cib {
-            folder.notes.push(Note::skipped(source.name(), syntax));
-        } else {
-            texts.push((path, source));
-        }
+    // crm or pcs output belongs to the other files of the folder only if there is no better choice.
+    if outputs.len() == 1 && !texts.iter().any(|(_, text)| FileKind::is_read_as_cib(text)) {
+        texts.append(&mut outputs);
     }
+    folder.documents.extend(
+        outputs
+            .into_iter()
+            .map(|(path, source)| found(path, source)),
+    );
     let (files, mut copies) = without_copies(texts);
     folder.files = files;
     if let Some((newest, names)) = older {
@@ -128,9 +148,12 @@ pub(super) fn read(mut paths: Vec<PathBuf>, depth: Discovery) -> Folder {
         }
     }
     let first = |copies: &Copies| copies.names.first().cloned().unwrap_or_default();
-    folder
-        .notes
-        .extend(copies.iter().map(|it| Note::skipped(&first(it), it)));
+    folder.notes.extend(copies.iter().map(|it| {
+        Note::Copies(
+            NotChecked::new(Cause::Skipped, first(it), it),
+            it.names.len(),
+        )
+    }));
     for path in &archives {
         folder.add_archive(path);
     }
@@ -169,9 +192,9 @@ fn is_certainly_cluster_file(path: &Path, source: &SourceFile) -> bool {
 }
 
 fn without_copies(files: Vec<(PathBuf, SourceFile)>) -> (Vec<InputFile>, Vec<Copies>) {
-    let found = copies::find(&files);
+    let pairs = copies::find(&files);
     let mut all: Vec<Copies> = Vec::new();
-    for (copy, original) in &found {
+    for (copy, original) in &pairs {
         let name = |at: &usize| {
             files
                 .get(*at)
@@ -190,17 +213,24 @@ fn without_copies(files: Vec<(PathBuf, SourceFile)>) -> (Vec<InputFile>, Vec<Cop
             }),
         }
     }
-    let is_copy = |at| found.iter().any(|(copy, _)| *copy == at);
+    let is_copy = |at| pairs.iter().any(|(copy, _)| *copy == at);
     let rest = files
         .into_iter()
         .enumerate()
         .filter(|(at, _)| !is_copy(*at));
-    let rest = rest.map(|(_, (path, source))| InputFile {
+    (
+        rest.map(|(_, (path, source))| found(path, source))
+            .collect(),
+        all,
+    )
+}
+
+fn found(path: PathBuf, source: SourceFile) -> InputFile {
+    InputFile {
         origin: path.parent().unwrap_or(&path).to_owned(),
         input: Input::Found(path),
         source,
-    });
-    (rest.collect(), all)
+    }
 }
 
 /// If there are many scheduler inputs, removes all but the newest from `paths`. Returns the name of the newest, and the

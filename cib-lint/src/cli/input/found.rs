@@ -3,22 +3,37 @@
 use std::path::Path;
 
 use cib_model::SourceFile;
-use cib_model::input::{FileKind, SourceError};
+use cib_model::host::HostFileKind;
+use cib_model::input::{FileKind, SourceError, Translation};
 use cib_model::text::Compression;
 
 use super::InputError;
 use crate::input::{self, InputRejection, content, host, names, reports};
 
+/// The texts that show that a file configures a cluster.
+const DEFINITIONS: [&str; 6] = [
+    "pcs resource create",
+    "pcs stonith create",
+    "pcs property set",
+    "crm configure primitive",
+    "totem {",
+    "meta-disk internal",
+];
+
 /// The classification of a file found in a folder.
 pub(super) enum FoundFile {
     /// A possible cluster file.
     Cluster(SourceFile),
-    /// A text file of another kind.
-    Other(SourceFile),
+    /// The output of crm or pcs.
+    Output(SourceFile),
+    /// A script, playbook, guide, template or example, which is checked on its own.
+    Document(SourceFile),
+    /// A text that configures a cluster in a form that is not read, such as program source.
+    Program,
     /// A report of cib-lint, or another report for a build server.
     Report,
-    /// A file that is not text, or a template or backup of a host file.
-    Unknown,
+    /// An unrelated file, or the backup of a host file.
+    Other,
 }
 
 impl FoundFile {
@@ -30,21 +45,42 @@ impl FoundFile {
             Err(InputRejection::NotText { reason, .. })
                 if start.is_some_and(|start| !belongs_to_cluster(path, start, reason)) =>
             {
-                return Ok(Self::Unknown);
+                return Ok(Self::Other);
             }
             Err(error) => return Err(error.into()),
         };
+        if may_be_skipped && !may_be_relevant(&source) {
+            return Ok(Self::Other);
+        }
         if reports::is_report(&source) {
             return Ok(Self::Report);
         }
-        if host::kind(&source).is_some() && !host::is_installed(path, &source) {
-            return Ok(Self::Unknown);
-        }
-        if may_be_skipped && !input::is_cluster_file(&source) {
-            return Ok(Self::Other(source));
-        }
-        Ok(Self::Cluster(input::validate(source)?))
+        let is_template = || host::is_template(path, &source) && !names::is_sidecar(path);
+        Ok(match host::kind(&source) {
+            Some(_) if host::is_installed(path, &source) => Self::Cluster(source),
+            Some(kind) if !kind.is_generic() && is_template() => Self::Document(source),
+            Some(_) => Self::Other,
+            None if input::is_document(&source) => Self::Document(source),
+            None if may_be_skipped && Translation::reads(&source) => Self::Output(source),
+            None if FileKind::of(&source) == Some(FileKind::Corosync) && is_template() => {
+                Self::Document(source)
+            }
+            None if !may_be_skipped || input::is_cluster_file(&source) => {
+                Self::Cluster(input::validate(source)?)
+            }
+            None if DEFINITIONS.iter().any(|it| source.text().contains(it)) => Self::Program,
+            None => Self::Other,
+        })
     }
+}
+
+/// Returns false for a text that no reader can recognize. Most files of a repository end here, without being parsed.
+fn may_be_relevant(source: &SourceFile) -> bool {
+    const WORDS: &str = "meta-disk pcs PCS crm CRM cib pacemaker ha_cluster totem quorum nodelist primitive ocf: stonith class= rsc_ \
+        fencing Constraints: Properties: -inf inf: listen_ auth_ unix_sock";
+    source.content().starts_with('<')
+        || HostFileKind::of(source).is_some()
+        || WORDS.split(' ').any(|it| source.text().contains(it))
 }
 
 /// Returns the ASCII text at the start of a file, whatever its encoding. Compressed data is unpacked first.

@@ -11,16 +11,18 @@ use super::folder::{self, Discovery, Folder};
 use crate::input::host;
 use crate::report::identity::Identity;
 
-/// The depth of `node1/usr/lib/systemd/system/sbd.service.d`.
-const MAX_DEPTH: usize = 6;
+/// The depth of `nodes/node1/usr/lib/systemd/system/sbd.service.d`.
+const MAX_DEPTH: usize = 7;
 /// The folders on the way to the host files. The folders of nodes and of drop-ins are also read.
-const SYSTEM_FOLDERS: [&str; 10] = [
+const SYSTEM_FOLDERS: [&str; 12] = [
     "corosync",
     "default",
     "drbd.d",
     "etc",
+    "hosts",
     "lib",
     "lvm",
+    "nodes",
     "sysconfig",
     "system",
     "systemd",
@@ -43,7 +45,7 @@ pub(super) fn add_to(cluster: &mut Folder, path: &Path) {
         for inner in subfolders(&parent) {
             let name = inner.file_name().unwrap_or_default().to_string_lossy();
             let is_drop_ins = name.ends_with(".service.d") || name.ends_with(".target.d");
-            let is_node = depth == 0 && identity.has_node(&name);
+            let is_node = depth <= 1 && identity.has_node(&name);
             if !(SYSTEM_FOLDERS.contains(&&*name) || is_drop_ins || is_node) {
                 continue;
             }

@@ -34,6 +34,8 @@ pub(crate) enum Omission {
     Outside(String),
     /// This file is encrypted, has an unknown format, or is nested too deeply.
     Unsupported(String),
+    /// This file may be a script, playbook or guide. These are checked only in folders.
+    Document(String),
     /// This file cannot be read.
     #[cfg_attr(
         not(feature = "cli"),
@@ -49,6 +51,7 @@ impl Omission {
             | Self::TooLarge(path)
             | Self::Outside(path)
             | Self::Unsupported(path)
+            | Self::Document(path)
             | Self::Unreadable(path) => Some(path),
             Self::UnpackLimit | Self::CompressionRatio => None,
         }

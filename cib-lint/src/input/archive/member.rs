@@ -87,6 +87,21 @@ impl Role {
     }
 }
 
+/// Returns whether a file without a [`Role`] has a name under which a folder would be checked. The files that a support
+/// tool has copied from the system do not count.
+pub(crate) fn may_be_document(path: &str) -> bool {
+    const EXTENSIONS: [&str; 10] = [
+        "adoc", "bash", "erb", "j2", "md", "rst", "sh", "sls", "yaml", "yml",
+    ];
+    const SYSTEM: [&str; 8] = ["boot", "etc", "lib", "opt", "root", "run", "usr", "var"];
+    let name = path.rsplit('/').next().unwrap_or_default();
+    let (stem, extension) = name.rsplit_once('.').unwrap_or_default();
+    let is_system = |step: &str| SYSTEM.contains(&step) || step.starts_with("sos_");
+    (EXTENSIONS.contains(&extension) || stem == "fstab")
+        && !path.split('/').any(is_system)
+        && !names::is_sidecar(Path::new(name))
+}
+
 /// Returns the folder of a path. For a file at the top of a nested archive, that is the archive.
 pub(crate) fn folder(path: &str) -> &str {
     path.rsplit_once(['/', '!'])

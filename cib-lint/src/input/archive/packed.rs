@@ -13,7 +13,7 @@ use meter::{ByteCounter, CountingReader, LimitedReader};
 pub(super) use zip_entries::MAGIC as ZIP;
 
 use super::contents::{Budget, Contents, Omission};
-use super::member::{Role, folder, normalize_path};
+use super::member::{self, Role, folder, normalize_path};
 
 /// The maximum nesting of archives: a zip file can contain the archive of `sos collect`, which contains those of the
 /// nodes.
@@ -146,6 +146,9 @@ impl Unpacker<'_> {
             listing.root.observe(path, is_folder);
         }
         let Some(role) = Role::from_path(&entry.path).filter(|_| !is_folder) else {
+            if let Some(path) = path.filter(|it| !is_folder && member::may_be_document(it)) {
+                listing.contents.add_omission(Omission::Document(path));
+            }
             return Ok(());
         };
         let contents = &mut listing.contents;

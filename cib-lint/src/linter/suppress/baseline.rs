@@ -53,7 +53,10 @@ impl FindingKey {
             rule == cib_rules::reading::ALLOW_WITHOUT_EFFECT.id && kind == "setting";
         Self {
             cluster: cluster.filter(|_| !is_of_settings),
-            rule: rule.to_owned(),
+            rule: cib_rules::find(rule)
+                .filter(|it| it.id == rule)
+                .map_or(rule, |it| it.original_id())
+                .to_owned(),
             kind: kind.to_owned(),
             id: id.to_owned(),
         }
@@ -174,6 +177,7 @@ impl Baseline {
                 unpaired.push(at);
             }
         }
+        review.pass_accepted_commands();
         unpaired
     }
 

@@ -3,6 +3,7 @@
 mod index;
 mod origin;
 
+use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
 use cib_model::SourceFile;
@@ -16,7 +17,7 @@ pub(crate) use origin::Origin;
 use crate::linter::Linter;
 use crate::linter::suppress::allow::{Allow, Directives};
 use crate::report::links::FindingId;
-use crate::report::not_checked::NotChecked;
+use crate::report::not_checked::{Cause, NotChecked};
 use crate::report::{FileReport, Report, ReportedFinding};
 
 /// The result of a lint: the open findings, the accepted ones, and the record of what was not checked.
@@ -58,23 +59,60 @@ impl Review {
         !self.not_checked.iter().any(|it| it.cause.is_unread())
     }
 
-    /// Returns the `not_checked` entries that the report does not already show as an error.
+    /// Returns the `not_checked` entries that the report does not already show as a finding.
     pub(crate) fn unreported(&self) -> Vec<&NotChecked> {
-        if self.is_complete() {
-            return self.not_checked.iter().collect();
-        }
-        let errors = self.report.files.iter().flat_map(|file| {
-            let errors = file.findings.iter();
-            let errors = errors.filter(|finding| finding.severity == Severity::Error);
-            errors.map(|finding| (&*file.name, finding.primary.start.line))
-        });
-        let errors: HashSet<_> = errors.collect();
+        let lines = OnceCell::new();
         let is_reported = |entry: &NotChecked| {
-            let position = entry.position;
-            position.is_some_and(|it| errors.contains(&(&*entry.file, it.line)))
+            let lines = lines.get_or_init(|| self.lines_about_reading());
+            entry
+                .position
+                .is_some_and(|it| lines.contains(&(&*entry.file, it.line)))
         };
         let entries = self.not_checked.iter();
-        entries.filter(|entry| !is_reported(entry)).collect()
+        entries
+            .filter(|entry| entry.position.is_none() || !is_reported(entry))
+            .collect()
+    }
+
+    /// Returns the file and line of each error, and of each finding about a command that was not read.
+    fn lines_about_reading(&self) -> HashSet<(&str, u32)> {
+        let lines = self.report.files.iter().flat_map(|file| {
+            let findings = file.findings.iter().filter(|finding| {
+                finding.severity == Severity::Error || reading::LINE_UNREADABLE.covers(finding.rule)
+            });
+            findings.map(|finding| (&*file.name, finding.primary.start.line))
+        });
+        lines.collect()
+    }
+
+    /// Lets the unread commands pass whose findings an allow or a baseline has removed.
+    pub(crate) fn pass_accepted_commands(&mut self) {
+        let mut rules = self
+            .report
+            .rules
+            .iter()
+            .filter(|it| reading::LINE_UNREADABLE.covers(it));
+        if rules.nth(1).is_none() || self.is_complete() {
+            return;
+        }
+        let files = self.report.files.iter();
+        let open = files.flat_map(|file| {
+            let findings = file
+                .findings
+                .iter()
+                .filter(|it| reading::LINE_UNREADABLE.covers(it.rule));
+            findings.map(|it| (&*file.name, Some(it.primary.start.line)))
+        });
+        let open: HashSet<_> = open.collect();
+        for entry in self
+            .not_checked
+            .iter_mut()
+            .filter(|it| it.cause == Cause::Command)
+        {
+            if !open.contains(&(&*entry.file, entry.position.map(|it| it.line))) {
+                entry.cause = Cause::Partial;
+            }
+        }
     }
 
     /// Adds the review of another cluster. An allow stays unused only if it is unused in both.
@@ -151,6 +189,7 @@ impl Linter {
         let unused = unused.filter(|(_, (allow, used))| !**used && runs(allow));
         review.unused = unused.map(|(at, _)| at).collect();
         review.allowed = filter.allowed;
+        review.pass_accepted_commands();
         review
     }
 

@@ -28,7 +28,9 @@ impl Fingerprints {
 
     /// Returns the fingerprints of the next finding, by algorithm name.
     pub(crate) fn next(&mut self, finding: &ReportedFinding) -> BTreeMap<&'static str, String> {
-        let subject = self.subjects.next(finding.rule.id, &finding.subject);
+        let subject = self
+            .subjects
+            .next(finding.rule.original_id(), &finding.subject);
         let lines = self.lines.as_ref();
         let line = lines.and_then(|lines| lines.line(finding.primary.start.line));
         let line = line.map(|hash| (line_hash::NAME, hash.to_owned()));

@@ -18,7 +18,7 @@ pub(crate) fn unread_lines<'e>(entries: impl IntoIterator<Item = &'e NotChecked>
     lines
 }
 
-/// Returns at most three lines about readable input that could not be checked: one for each cause, however many
+/// Returns a few lines about readable input that could not be checked: one for each cause, however many
 /// clusters there are.
 #[cfg(feature = "cli")]
 pub(crate) fn unchecked_lines(entries: &[NotChecked]) -> Vec<String> {
@@ -32,6 +32,6 @@ pub(crate) fn unchecked_lines(entries: &[NotChecked]) -> Vec<String> {
             more => format!("{first} (also in {})", count(more, "more file")),
         })
     };
-    let causes = [Cause::Status, Cause::Nodes, Cause::Agent];
+    let causes = [Cause::Status, Cause::Nodes, Cause::Agent, Cause::Excerpt];
     causes.into_iter().filter_map(line).collect()
 }

@@ -21,16 +21,10 @@ pub(crate) fn entry_at(
     entry
 }
 
-/// Returns the lines of a crm or pcs text that are missing in its translation.
-pub(crate) fn untranslated(translation: &Translation) -> impl Iterator<Item = &SyntaxError> {
-    translation.unread().iter().chain(translation.ignored())
-}
-
 /// Returns the reasons why a translation is not exactly the one configuration that its text describes.
 pub(crate) fn inexact(translation: &Translation) -> impl Iterator<Item = SyntaxError> {
-    untranslated(translation)
-        .cloned()
-        .chain(translation.ambiguity())
+    let untranslated = translation.unread().iter().chain(translation.ignored());
+    untranslated.cloned().chain(translation.ambiguity())
 }
 
 /// Returns the entries for the related files of a CIB. `companions` were read from `sources`.

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use cib_model::Cluster;
 use cib_model::cluster::{Membership, ResolvedPrimitive};
+use cib_model::input::{Companions, FileId, HostFiles};
 use cib_model::text::{quote_value, truncated_list};
 use cib_model::value::DateTime;
+use cib_model::{Cluster, SourceFile};
 
 use super::{Cause, NotChecked};
 
@@ -19,6 +20,58 @@ pub(crate) fn nodes(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
         let help = "check the output of `cibadmin --query`";
         entry(file, cluster, Cause::Nodes, message.to_owned(), help)
     })
+}
+
+/// Returns an entry if a script defines resources, but may be only a part of their configuration.
+pub(crate) fn script(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
+    let groups = [
+        (
+            cluster.knows_resources(),
+            "missing resources and fence devices",
+        ),
+        (cluster.knows_options(), "the options that it does not set"),
+        (cluster.knows_constraints(), "missing constraints"),
+    ];
+    let groups: Vec<_> = groups.iter().filter(|it| !it.0).map(|it| it.1).collect();
+    (cluster.parsed().is_script && !cluster.resources().is_empty() && !groups.is_empty()).then(
+        || {
+            let message = format!("what the file leaves to others ({})", groups.join("; "));
+            let help = "check the output of `cibadmin --query`";
+            entry(file, cluster, Cause::Excerpt, message, help)
+        },
+    )
+}
+
+/// Returns the entries for the templates and excerpts among the related files, which were read from `sources`.
+pub(crate) fn templates(
+    sources: &[SourceFile],
+    companions: &Companions<'_>,
+    hosts: &HostFiles<'_>,
+) -> Vec<NotChecked> {
+    const COROSYNC: &str =
+        "how the settings of corosync fit together, because some are left out or computed";
+    const HOST: &str = "the settings of a template with conditions or loops are not checked";
+    let excerpts = companions
+        .corosync
+        .iter()
+        .filter(|conf| conf.it.is_excerpt());
+    let excerpts = excerpts.map(|conf| (conf.file, Cause::Excerpt, COROSYNC));
+    let templates = hosts
+        .templates
+        .iter()
+        .map(|file| (*file, Cause::Partial, HOST));
+    let entries = excerpts
+        .chain(templates)
+        .filter_map(|(file, cause, message)| match file {
+            FileId::Companion(index) => Some(NotChecked {
+                help: Some("check the file from a node".to_owned()),
+                ..NotChecked::new(cause, sources.get(index)?.name(), message)
+            }),
+            FileId::Cib => None,
+        });
+    let mut entries: Vec<_> = entries.collect();
+    entries.dedup();
+    entries
 }
 
 /// Returns an entry if resources of these agent classes use agents without known metadata.

@@ -44,7 +44,7 @@ fn sorts_by_time_and_hides_changed_password() {
         ("pe-input-1", b"<cib"),
     ]);
     let result = sandbox.run(&["status", "--history", "."]);
-    assert_eq!(result.code, 1, "{}", result.stderr);
+    assert_eq!(result.code, 2, "{}", result.stderr);
     assert!(
         result
             .stdout

@@ -60,7 +60,8 @@ impl<'c> Cluster<'c> {
     pub fn is_intentionally_unpromotable(&self, of: &ClusterResource<'c>) -> bool {
         let outermost = self.outermost(of);
         // A resource in an excerpt may be inside a clone in the full configuration.
-        let is_whole = outermost.is_clone() || !self.parsed.has_gap(Gap::Resources);
+        let is_whole =
+            outermost.is_clone() || !self.parsed.has_gap(Gap::Resources) || self.knows_relations();
         is_whole
             && self.is_promotable(of) == Some(false)
             && !self.has_invalid_or_misspelled_flag(&outermost, "promotable")

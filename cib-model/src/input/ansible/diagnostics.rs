@@ -22,8 +22,6 @@ pub(in crate::input) struct Diagnostics {
     /// The keys and values that were read. An excerpt shows nothing else.
     pub(in crate::input) shown: Vec<Span>,
     pub(in crate::input) values: Vec<NamedValue>,
-    /// Whether a task changes the configuration without the role.
-    pub(super) has_commands: bool,
     /// The words in the file's Jinja expressions that could be variables of the role.
     referenced: HashSet<String>,
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use super::diagnostics::Diagnostics;
 use super::shape::CLUSTER_VARIABLES;
-use super::tasks::{calls_role, module, report_command};
+use super::tasks::{calls_role, module};
 use super::variables::{self, Variable};
 use crate::input::yaml::{Node, Value};
 use crate::text::Span;
@@ -57,9 +57,8 @@ impl Scope {
     /// Returns whether the variables are taken to be the whole configuration. Other files can always define more, but
     /// a file with both the name and the resources of a cluster rarely leaves the rest to them.
     pub(super) fn is_complete(&self) -> bool {
-        let has = |name| self.variable(name).is_some();
-        has("cluster_name")
-            && has("resource_primitives")
+        self.variable("cluster_name").is_some()
+            && !self.list("resource_primitives").is_empty()
             && !self.has_other_sources
             && self.variables.values().all(|it| it.is_whole)
     }
@@ -165,8 +164,11 @@ impl Finder<'_> {
             "always",
         ];
         for step in steps {
-            report_command(step, self.diagnostics);
-            if outer.define(module(step, "set_fact"), self.diagnostics)
+            let facts = module(step, "set_fact");
+            if let Some(facts) = facts.filter(|_| step.get("when").is_some()) {
+                self.report_replaced(facts, outer);
+            }
+            if outer.define(facts, self.diagnostics)
                 || module(step, "include_vars").is_some_and(may_define_cluster)
             {
                 outer.has_other_sources = true;
@@ -192,6 +194,18 @@ impl Finder<'_> {
             {
                 scope.has_other_sources = true;
                 self.scopes.push(scope);
+            }
+        }
+    }
+
+    /// Reports the variables that a conditional task replaces.
+    fn report_replaced(&mut self, facts: &Node, scope: &Scope) {
+        for fact in facts.entries() {
+            if let Some(earlier) = scope.variables.get(fact.key.as_str()) {
+                let message =
+                    "a conditional task replaces this variable: this value is not checked";
+                let help = "move each value to its own file";
+                self.diagnostics.skip(earlier.key, message.to_owned(), help);
             }
         }
     }

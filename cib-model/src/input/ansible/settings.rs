@@ -2,6 +2,7 @@
 
 use super::command::{Command, first_set, name_of};
 use super::diagnostics::Diagnostics;
+use super::sbd;
 use super::scopes::Scope;
 use crate::input::draft::SpannedText;
 use crate::input::yaml::Node;
@@ -93,17 +94,12 @@ fn with_alert_settings(command: Command, item: &Node) -> Command {
 }
 
 fn report_unused_settings(scope: &Scope, diagnostics: &mut Diagnostics) {
-    const SBD_OPTIONS: [&str; 4] = [
-        "delay-start",
-        "startmode",
-        "timeout-action",
-        "watchdog-timeout",
-    ];
+    let known = sbd::OPTIONS.map(|(name, ..)| name);
     let options = scope.list("sbd_options").iter();
-    let unknown = options.filter(|it| !SBD_OPTIONS.contains(&name_of(it)));
+    let unknown = options.filter(|it| !known.contains(&name_of(it)));
     for name in unknown.filter_map(|it| it.get("name")) {
         let what = format!("the unknown SBD option {}", quote_value(name.as_str()));
-        let help = format!("use one of `{}`", SBD_OPTIONS.join("`, `"));
+        let help = format!("use one of `{}`", known.join("`, `"));
         diagnostics.ignore(name.span, &what, help);
     }
     if let Some(shell) = scope

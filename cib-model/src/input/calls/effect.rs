@@ -3,7 +3,7 @@
 //! Sources: `pcs/cli/routing/` of pcs 0.11.5 and 0.12.3, `crmsh/ui_*.py` of crmsh 4.4, and commands of other releases that appear
 //! in guides.
 
-use super::Program;
+use super::{Program, is_listed};
 use crate::input::crmsh;
 use crate::input::draft::SpannedText;
 use crate::text::suggest;
@@ -80,8 +80,8 @@ const PCS: [Subcommand; 11] = [
     subcommand("acl", "", "enable disable role user group permission", ""),
     subcommand(
         "node",
-        "attribute utilization",
-        "standby maintenance",
+        "",
+        "standby maintenance attribute utilization",
         "unstandby unmaintenance",
     ),
     subcommand("cluster", "", "standby", "*"),
@@ -148,7 +148,7 @@ pub(crate) fn operands(program: Program, arguments: &str) -> impl Iterator<Item 
         // An option value can span several words: `{{ file }}`, `$(mktemp -u)`.
         in_placeholder = is_value && (in_placeholder || word.contains("{{") || word.contains("$("));
         in_placeholder &= !word.contains("}}") && !word.contains(')');
-        is_value = in_placeholder || contains_word(with_value, word);
+        is_value = in_placeholder || is_listed(with_value, word);
         is_operand
     })
 }
@@ -157,29 +157,25 @@ pub(crate) fn operands(program: Program, arguments: &str) -> impl Iterator<Item 
 /// maintenance, and end that state a few steps later.
 pub(crate) fn is_reset(program: Program, arguments: &[SpannedText]) -> bool {
     match (program, &positional(arguments)[..]) {
-        (Program::Crm, ["resource", "maintenance", _, state]) => contains_word("off false", state),
+        (Program::Crm, ["resource", "maintenance", _, state]) => is_listed("off false", state),
         (Program::Crm, ["resource", verb, _, ..]) => {
-            contains_word("start manage clear unmove unmigrate unban", verb)
+            is_listed("start manage clear unmove unmigrate unban", verb)
         }
-        (Program::Crm, ["node", verb, _, ..]) => contains_word("online ready", verb),
-        (Program::Pcs, ["node", verb, _, ..]) => contains_word("unstandby unmaintenance", verb),
+        (Program::Crm, ["node", verb, _, ..]) => is_listed("online ready", verb),
+        (Program::Pcs, ["node", verb, _, ..]) => is_listed("unstandby unmaintenance", verb),
         _ => false,
     }
 }
 
-/// Returns whether the readers apply a call that is otherwise [`Effect::Unsupported`]. Most of these are
-/// steps of a test in a guide, so they must certainly run.
-pub(crate) fn is_edit(program: Program, arguments: &[SpannedText], is_certain: bool) -> bool {
+/// Returns whether the readers apply a call that is otherwise [`Effect::Unsupported`], provided that it certainly runs.
+/// In a guide, these are the steps of a test.
+pub(crate) fn is_edit(program: Program, arguments: &[SpannedText]) -> bool {
     match (program, &positional(arguments)[..]) {
-        (Program::Pcs, ["node", "attribute" | "utilization", _, ..]) => true,
-        _ if !is_certain => false,
-        (Program::Crm, ["resource", verb, _, ..]) => contains_word(
+        (Program::Crm, ["resource", verb, _, ..]) => is_listed(
             "stop unmanage move migrate ban maintenance param meta utilization",
             verb,
         ),
-        (_, ["node", verb, _, ..]) => {
-            contains_word("standby maintenance attribute utilization", verb)
-        }
+        (_, ["node", verb, _, ..]) => is_listed("standby maintenance attribute utilization", verb),
         _ => false,
     }
 }
@@ -204,7 +200,9 @@ fn pcs_effect(words: &[&str]) -> Effect {
         {
             pcs_effect(rest)
         }
-        ["alert", "recipient", "add", ..] => Effect::Changes,
+        ["alert", "recipient", "add", ..] | ["node", "attribute" | "utilization", _, _, ..] => {
+            Effect::Changes
+        }
         ["property", pair, ..] if pair.contains('=') => Effect::Changes,
         ["cluster", "cib-push" | "edit", ..]
         | ["config", "restore", ..]
@@ -219,13 +217,13 @@ fn pcs_effect(words: &[&str]) -> Effect {
 }
 
 fn is_pcs_subcommand(word: &str) -> bool {
-    PCS.iter().any(|it| it.name == word) || contains_word(PCS_OTHERS, word)
+    PCS.iter().any(|it| it.name == word) || is_listed(PCS_OTHERS, word)
 }
 
 fn crm_effect(words: &[&str], arguments: &str) -> Effect {
     let mut all = arguments.split_whitespace();
     let is_input = arguments.contains("<<") || arguments.trim_end().ends_with(" -");
-    let has_file = !is_input && all.any(|it| contains_word("-f --file", it) || it.starts_with('<'));
+    let has_file = !is_input && all.any(|it| is_listed("-f --file", it) || it.starts_with('<'));
     let words = &words[..words
         .iter()
         .position(|it| it.starts_with('<'))
@@ -249,7 +247,7 @@ fn look_up_effect(table: &'static [Subcommand], others: &'static str, words: &[&
         return Effect::Nothing;
     };
     let Some(subcommand) = table.iter().find(|it| it.name == *name) else {
-        if contains_word(others, name) {
+        if is_listed(others, name) {
             return Effect::Nothing;
         }
         let known = table.iter().map(|it| it.name).chain(["configure"]);
@@ -261,14 +259,11 @@ fn look_up_effect(table: &'static [Subcommand], others: &'static str, words: &[&
     let [verb, rest @ ..] = rest else {
         return Effect::Nothing;
     };
-    if contains_word(QUERIES, verb)
-        || contains_word(subcommand.nothing, verb)
-        || is_query(verb, rest)
-    {
+    if is_listed(QUERIES, verb) || is_listed(subcommand.nothing, verb) || is_query(verb, rest) {
         Effect::Nothing
-    } else if contains_word(subcommand.changes, verb) {
+    } else if is_listed(subcommand.changes, verb) {
         Effect::Changes
-    } else if contains_word(subcommand.unsupported, verb) {
+    } else if is_listed(subcommand.unsupported, verb) {
         Effect::Unsupported
     } else if subcommand.nothing == "*" {
         Effect::Nothing
@@ -292,18 +287,14 @@ fn is_query(verb: &str, rest: &[&str]) -> bool {
     match (verb, rest) {
         ("op", ["defaults", rest @ ..]) | ("defaults", ["set", rest @ ..]) if !rest.is_empty() => {
             rest.iter().all(|it| *it == "set")
-                || rest.iter().take(2).any(|it| contains_word(QUERIES, it))
+                || rest.iter().take(2).any(|it| is_listed(QUERIES, it))
         }
         ("op", ["defaults"])
         | ("defaults", ["set"])
         | ("group", ["list", ..])
         | ("param" | "meta" | "secret" | "attribute" | "utilization", [_, "show" | "check", _])
         | ("attribute" | "utilization", [] | [_]) => true,
-        (_, [query, ..]) => contains_word(LISTING, verb) && contains_word(QUERIES, query),
-        (_, []) => contains_word(LISTING, verb),
+        (_, [query, ..]) => is_listed(LISTING, verb) && is_listed(QUERIES, query),
+        (_, []) => is_listed(LISTING, verb),
     }
-}
-
-fn contains_word(words: &str, word: &str) -> bool {
-    words.split_whitespace().any(|known| known == word)
 }

@@ -8,7 +8,7 @@ use super::{AclSyntax, Context, CrmText, Cursor, Section, Trust, is_prose, parse
 use crate::cib::gap::Gap;
 use crate::input::calls::{Call, Program, is_configure, is_reset};
 use crate::input::document::{Contents, Part};
-use crate::input::draft::{Draft, Repair, Repairs, SpannedText, values};
+use crate::input::draft::{Draft, Element, Repair, Repairs, SpannedText, values};
 use crate::input::shell::words;
 use crate::text::{Span, SyntaxError, quote_value};
 
@@ -43,6 +43,7 @@ pub(in crate::input) fn read(
             AclSyntax::New
         },
         is_guide: contents.is_guide && (has_calls || contents.is_structured),
+        is_dump: is_output && !has_calls && !contents.is_structured,
         has_complete_options: false,
         is_partial: false,
     };
@@ -79,6 +80,8 @@ struct Reader<'r> {
     repairs: &'r mut Repairs,
     /// Whether the commands are examples, which can be alternatives or undo each other.
     is_guide: bool,
+    /// Whether the file is what crm has printed, in which no shell expands a variable.
+    is_dump: bool,
     syntax: AclSyntax,
     /// Whether the text has a cluster option set with an id. crm prints sets that way, so it contains all options.
     has_complete_options: bool,
@@ -218,6 +221,9 @@ impl Reader<'_> {
                 parse::definitions::parse(&keyword, &mut cursor, span, &context)
         {
             let mut definition = definition?;
+            if self.is_dump {
+                restore_dollars(&mut definition.element, words);
+            }
             if is_open {
                 definition.element.mark_settings_unknown();
             }
@@ -358,7 +364,7 @@ fn take_open_words(words: &mut Vec<SpannedText>) -> Option<Span> {
     };
     let agent = words
         .get(2)
-        .filter(|it| words[0].text() == "primitive" && values::is_open(it.text()));
+        .filter(|it| words[0].text() == "primitive" && values::is_open_agent(it.text()));
     let mut span = agent.map(SpannedText::span);
     let (mut at, mut in_rule) = (0, false);
     words.retain(|word| {
@@ -374,6 +380,23 @@ fn take_open_words(words: &mut Vec<SpannedText>) -> Option<Span> {
         !is_open
     });
     span
+}
+
+/// Restores the values that are unknown only because they look like a shell variable. `words` are those of the command.
+fn restore_dollars(element: &mut Element, words: &[SpannedText]) {
+    let start = element.span().start();
+    if element.tag() == "nvpair"
+        && let Ok(at) = words.binary_search_by_key(&start, |it| it.span().start())
+        && let Some((name, value)) = words[at].split_once('=')
+        && value.text().contains('$')
+        && !name.text().starts_with('$')
+        && !values::is_unknown(&value.text().replace('$', ""))
+    {
+        element.set("value", value.span(), value);
+    }
+    for inner in element.elements_mut() {
+        restore_dollars(inner, words);
+    }
 }
 
 /// Returns whether a word is crm syntax that looks like a shell variable: `$id=x`, `$role=Master`, `$x:name=value`.

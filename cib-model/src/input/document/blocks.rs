@@ -1,17 +1,16 @@
 //! Separates the shell commands of a block from its other lines, and follows the scripts and files that they embed.
 
 use super::session::{Lead, emphasized, is_hash_a_prompt, logical_line_end, may_be_shell};
-use super::{Block, BlockKind, Contents, Part, continuation, languages};
+use super::{Block, BlockKind, Condition, Contents, Part, continuation, languages};
 use crate::input::calls::{self, Call, Effect, Program, Target, is_sentence};
 use crate::input::crmsh::{self, CrmText, Trust};
 use crate::input::draft::{Repair, SpannedText};
 use crate::input::paste;
 use crate::input::shell::{self, Command, Scanner, Separator, Syntax};
 use crate::input::skipped::{self, Reason, SkippedCall};
-use crate::text::hash::HashMap;
 use crate::text::{Span, SyntaxError};
 
-/// The limit for scripts within scripts, such as `ssh node1 "sh -c '...'"`, and for functions that call functions.
+/// The limit for scripts within scripts, such as `ssh node1 "sh -c '...'"`.
 const MAX_DEPTH: usize = 8;
 
 /// Adds the contents of a block. With `is_optional`, its calls may not run.
@@ -21,20 +20,15 @@ pub(super) fn read(block: &Block, is_optional: bool, contents: &mut Contents) {
         kind: block.kind,
         is_optional,
         depth: 0,
+        conditions: block.conditions.clone(),
         handled: Vec::new(),
     };
     let text = reader.read_block(&block.text);
-    let mut handled = reader.handled;
-    handled.sort_unstable();
-    handled.dedup_by(|next, last| {
-        let overlaps = next.start() <= last.end();
-        *last = if overlaps { last.union(*next) } else { *last };
-        overlaps
-    });
+    let handled = reader.handled;
     let is_guide = matches!(block.kind, BlockKind::Code | BlockKind::Prose);
     contents
         .skipped
-        .extend(skipped::find_mentions(&text, &handled, is_guide));
+        .extend(skipped::find_mentions(&text, handled, is_guide));
     contents
         .branches
         .extend(block.is_conditional.then(|| text.span()));
@@ -45,6 +39,8 @@ struct Reader<'c> {
     kind: BlockKind,
     is_optional: bool,
     depth: usize,
+    /// The conditions of the current command.
+    conditions: Vec<Condition>,
     /// The spans of the calls, definitions and comments, which need no search for missed calls.
     handled: Vec<Span>,
 }
@@ -66,6 +62,7 @@ impl Reader<'_> {
             self.contents.blocks.push(text.span());
         }
         self.read_lines(&text);
+        self.contents.record_conditions(&self.conditions);
         text
     }
 
@@ -138,7 +135,7 @@ impl Reader<'_> {
             others.extend(paste::lines(&block.slice(at..end)));
             at = end;
         }
-        self.read_commands(in_call_order(script), true);
+        self.read_commands(shell::in_call_order(script), true);
         languages::read(others, self.kind, self.contents);
     }
 
@@ -165,7 +162,11 @@ impl Reader<'_> {
         // The text that the previous command writes to a pipe, if it is known.
         let mut piped: Option<Option<SpannedText>> = None;
         let mut is_guarded = false;
+        self.contents.record_conditions(&self.conditions);
+        let outer = self.conditions.len();
         for mut command in commands {
+            let branches = command.branches.iter().copied();
+            self.conditions.extend(branches.map(Condition::Branch));
             let is_optional = command.is_nested || is_guarded;
             is_guarded = command.separator == Separator::Or;
             for inner in std::mem::take(&mut command.substitutions) {
@@ -178,7 +179,12 @@ impl Reader<'_> {
             if command.separator == Separator::Pipe {
                 piped = Some(take_printed(&mut command));
             }
-            match calls::find_target(&command.words, is_executed) {
+            let target = calls::find_target(&command.words, is_executed);
+            if let Some(Target::Program(at, _) | Target::Script(at)) = target {
+                let host = calls::remote_target(&command.words[..at]);
+                self.conditions.extend(host.map(Condition::Named));
+            }
+            match target {
                 Some(Target::Program(at, program)) => {
                     let name = command.words[at].clone();
                     let end = command.span.map_or(0, Span::end).max(name.span().end());
@@ -210,6 +216,8 @@ impl Reader<'_> {
                 }
                 None => self.read_data(command, is_optional),
             }
+            self.contents.record_conditions(&self.conditions);
+            self.conditions.truncate(outer);
         }
     }
 
@@ -231,18 +239,17 @@ impl Reader<'_> {
         });
         let is_certain = !call.is_optional && !self.contents.is_guide;
         if calls::is_reset(call.program, &call.arguments) {
-            // A reset that may not run must not hide an edit that does.
-            effect = if follows_own && (is_certain || self.contents.certain_edits == 0) {
+            effect = if follows_own {
                 Effect::Changes
             } else {
                 Effect::Nothing
             };
         } else if effect == Effect::Unsupported
             && follows_own
-            && calls::is_edit(call.program, &call.arguments, is_certain)
+            && is_certain
+            && calls::is_edit(call.program, &call.arguments)
         {
             effect = Effect::Changes;
-            self.contents.certain_edits += usize::from(is_certain);
         }
         let reads_input =
             call.program == Program::Crm && matches!(effect, Effect::ReadsInput | Effect::Loads);
@@ -313,6 +320,12 @@ impl Reader<'_> {
                 _ if is_shown => BlockKind::Prose,
                 _ => BlockKind::Data,
             };
+            let condition = if is_shell {
+                calls::remote_target(&command.words).map(Condition::Named)
+            } else {
+                Some(Condition::Quoted(text.span().start()))
+            };
+            self.conditions.extend(condition);
             return self.read_nested(&text, kind, is_optional || !is_shell);
         }
         let assignment = command
@@ -326,6 +339,8 @@ impl Reader<'_> {
                 || value.text().lines().any(crmsh::is_definition))
             && !value.text().starts_with("$(")
         {
+            self.conditions
+                .push(Condition::Quoted(value.span().start()));
             self.read_nested(&value, BlockKind::Prose, true);
         }
     }
@@ -359,47 +374,4 @@ fn take_printed(command: &mut Command) -> Option<SpannedText> {
         }
         _ => None,
     }
-}
-
-/// Moves the commands of each function to its first call. Functions that are not called come last.
-fn in_call_order(commands: Vec<Command>) -> Vec<Command> {
-    fn append(
-        body: Vec<Command>,
-        functions: &mut HashMap<String, Vec<Command>>,
-        depth: usize,
-        all: &mut Vec<Command>,
-    ) {
-        for command in body {
-            let called = (depth < MAX_DEPTH).then(|| functions.remove(command.name()));
-            all.push(command);
-            append(
-                called.flatten().unwrap_or_default(),
-                functions,
-                depth + 1,
-                all,
-            );
-        }
-    }
-    let (mut main, mut names, mut functions) = (Vec::new(), Vec::new(), HashMap::default());
-    for mut command in commands {
-        match command.function.take() {
-            Some(name) => {
-                let body: &mut Vec<_> = functions.entry(name.clone()).or_default();
-                names.extend(body.is_empty().then_some(name));
-                body.push(command);
-            }
-            None => main.push(command),
-        }
-    }
-    let mut all = Vec::new();
-    append(main, &mut functions, 0, &mut all);
-    for name in names {
-        append(
-            functions.remove(&name).unwrap_or_default(),
-            &mut functions,
-            0,
-            &mut all,
-        );
-    }
-    all
 }

@@ -1,5 +1,6 @@
 //! Detects the outer format of a file from its name and content.
 
+use crate::input::calls::is_listed;
 use crate::input::shell;
 use crate::text::SourceFile;
 use crate::xml::root;
@@ -19,10 +20,13 @@ pub(in crate::input) enum Format {
 }
 
 impl Format {
-    /// Returns `None` for XML that is not a guide.
+    /// Returns `None` for XML that is not a guide, and for program source.
     pub(in crate::input) fn of(source: &SourceFile) -> Option<Self> {
         let text = source.content();
         let named = Self::from_name(source.name());
+        if is_program(source) {
+            return None;
+        }
         if text.starts_with('<') && !text.starts_with("<%") {
             if root::root_tag(text)
                 .is_some_and(|tag| root::is_root(tag) || root::is_part(tag, text))
@@ -86,6 +90,23 @@ impl Format {
             Self::Plain
         }
     }
+}
+
+/// Returns whether a file is in a programming language, in which `primitive = ...` is an assignment.
+fn is_program(source: &SourceFile) -> bool {
+    const EXTENSIONS: &str = "c cpp go h java js php pl pm pp py rb rs ts";
+    let extension = source.name().rsplit_once('.').unwrap_or_default().1;
+    let first = source.content().lines().next().unwrap_or_default();
+    // `cluster.pm` can also be crm text, so the name alone is not enough.
+    let has_code = || {
+        let mut lines = source.content().lines().map(str::trim_end);
+        lines.any(|it| it.ends_with(['{', ';', ')', ':']) || it == "end")
+    };
+    is_listed(EXTENSIONS, extension) && has_code()
+        || shell::has_shebang(first)
+            && ["perl", "python", "ruby"]
+                .iter()
+                .any(|it| first.contains(it))
 }
 
 /// Returns whether a text starts with a YAML list of mappings, such as `- name: ...`.

@@ -53,6 +53,7 @@ pub(super) fn asciidoc_blocks(text: &SpannedText) -> Vec<Block> {
             _ => continue,
         };
         // Old versions of AsciiDoc accept a closing line of another length.
+        let before = lines.clone();
         let last = lines.find(|(_, it)| {
             it.starts_with(&delimiter[..3])
                 && it
@@ -61,6 +62,11 @@ pub(super) fn asciidoc_blocks(text: &SpannedText) -> Vec<Block> {
                     .all(|byte| delimiter.as_bytes()[0] == byte)
                 && it.trim_end().len() >= delimiter.len().min("----".len())
         });
+        if last.is_none() && is_rule(b'/') {
+            // A comment that is never closed is a typo, and must not hide the rest of the guide.
+            lines = before;
+            continue;
+        }
         let last = last.map_or(text.text().len()..text.text().len(), |(last, _)| last);
         let end = if is_rule(b'/') { range.end } else { last.start };
         code.push((range.start..last.end, text.slice(range.end..end)));
@@ -68,7 +74,7 @@ pub(super) fn asciidoc_blocks(text: &SpannedText) -> Vec<Block> {
     with_prose(text, code)
 }
 
-fn lines(text: &str) -> impl Iterator<Item = (Range<usize>, &str)> {
+fn lines(text: &str) -> impl Iterator<Item = (Range<usize>, &str)> + Clone {
     let mut at = 0;
     text.split_inclusive('\n').map(move |line| {
         at += line.len();

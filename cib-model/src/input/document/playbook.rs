@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
-use super::{Block, BlockKind};
-use crate::input::calls::{Program, mentions_program};
+use super::{Block, BlockKind, Condition, modules};
+use crate::input::calls::{Effect, Program, mentions_program};
 use crate::input::draft::{SpannedText, values};
 use crate::input::shell::may_be_secret;
-use crate::input::yaml::{self, Node, Value};
+use crate::input::skipped::{SkippedCall, find_mentions};
+use crate::input::yaml::{self, Entry, Node, Value};
 use crate::text::hash::HashSet;
 use crate::text::{Span, SyntaxError};
 
@@ -28,6 +29,8 @@ const DESCRIPTION_KEYS: [&str; 11] = [
     "tags",
     "notify",
 ];
+/// The arguments with which a Salt state may not run.
+const SALT_TESTS: [&str; 5] = ["onlyif", "unless", "onchanges", "onfail", "watch"];
 /// The parameters that Ansible removes from a command in free form.
 const MODULE_PARAMETERS: [&str; 5] = ["creates=", "removes=", "chdir=", "executable=", "warn="];
 
@@ -47,8 +50,12 @@ struct Loop<'y> {
     variable: &'y str,
 }
 
-/// Returns the blocks of a YAML file, or `None` if it is not valid YAML.
-pub(super) fn blocks(text: &SpannedText, errors: &mut Vec<SyntaxError>) -> Option<Vec<Block>> {
+/// Returns the blocks of a YAML file, or `None` if it is not valid YAML. Adds the calls outside them to `skipped`.
+pub(super) fn blocks(
+    text: &SpannedText,
+    errors: &mut Vec<SyntaxError>,
+    skipped: &mut Vec<SkippedCall>,
+) -> Option<Vec<Block>> {
     let roots = match yaml::parse_template(text) {
         Ok(roots) => roots,
         Err(error) => {
@@ -66,20 +73,39 @@ pub(super) fn blocks(text: &SpannedText, errors: &mut Vec<SyntaxError>) -> Optio
     let mut walker = Walker {
         visited: HashSet::default(),
         blocks: Vec::new(),
+        read: comments(text).collect(),
         loop_bytes: 0,
         errors,
+        skipped,
     };
     for root in &roots {
         walker.walk(root, Usage::Other, None);
     }
+    walker
+        .skipped
+        .extend(find_mentions(text, walker.read, false));
     Some(walker.blocks)
+}
+
+/// Returns the spans from each `#` that can start a comment to the end of its line.
+fn comments(text: &SpannedText) -> impl Iterator<Item = Span> {
+    let mut end = 0;
+    text.text().split_inclusive('\n').filter_map(move |line| {
+        end += line.len();
+        let start = line.find(" #").filter(|_| !line.starts_with('#'));
+        let start = start.or(line.starts_with('#').then_some(0))?;
+        Some(text.slice(end - line.len() + start..end).span())
+    })
 }
 
 struct Walker<'y> {
     visited: HashSet<*const Node>,
     blocks: Vec<Block>,
+    /// The spans of the comments, and of the strings that are blocks or descriptions.
+    read: Vec<Span>,
     loop_bytes: usize,
     errors: &'y mut Vec<SyntaxError>,
+    skipped: &'y mut Vec<SkippedCall>,
 }
 
 impl<'y> Walker<'y> {
@@ -90,16 +116,31 @@ impl<'y> Walker<'y> {
             return false;
         }
         if let Some(text) = node.literal() {
+            self.read.push(text.span());
             return self.push(text, usage, repeated);
         }
-        match &node.value {
-            Value::List(items) => match argument_list(items) {
-                Some(command) => self.push(&command, Usage::Command, repeated),
-                None => items
-                    .iter()
-                    .fold(false, |used, it| self.walk(it, usage, repeated) | used),
-            },
-            _ => self.walk_mapping(node, usage, repeated),
+        let Value::List(items) = &node.value else {
+            return self.walk_mapping(node, usage, repeated);
+        };
+        if let Some(command) = argument_list(items, usage) {
+            self.read.push(command.span());
+            return self.push(&command, Usage::Command, repeated);
+        }
+        let first = self.blocks.len();
+        let walk = |used, item: &'y Rc<Node>| self.walk(item, usage, repeated) | used;
+        let is_used = items.iter().fold(false, walk);
+        // The arguments of a Salt state are a list.
+        let has_test = |item: &Rc<Node>| SALT_TESTS.iter().any(|key| item.get(key).is_some());
+        if items.iter().all(|it| it.entries().len() <= 1) && items.iter().any(has_test) {
+            self.restrict(first, &[Condition::Branch(node.span.start())]);
+        }
+        is_used
+    }
+
+    /// Adds conditions to the blocks from this index on.
+    fn restrict(&mut self, first: usize, conditions: &[Condition]) {
+        for block in &mut self.blocks[first..] {
+            block.conditions.extend_from_slice(conditions);
         }
     }
 
@@ -115,27 +156,49 @@ impl<'y> Walker<'y> {
             None => repeated,
         };
         let (mut is_used, first) = (false, self.blocks.len());
-        let entries = node.entries().iter().map(|it| (it.key.as_str(), &it.value));
-        for (key, value) in entries.filter(|(key, _)| !LOOP_KEYS.contains(key)) {
+        for entry in node.entries() {
+            let (key, value) = (entry.key.as_str(), &entry.value);
+            if LOOP_KEYS.contains(&key) {
+                continue;
+            }
+            let module = modules::command(entry, self.skipped);
+            if let Some(command) = module.or_else(|| salt_id(entry)) {
+                self.read.push(command.span());
+                is_used |= self.push(&command, Usage::Shell, repeated);
+                continue;
+            }
             let usage = match key.rsplit('.').next().unwrap_or_default() {
                 "command" | "argv" => Usage::Command,
                 "cmd" | "name" | "names" if outer != Usage::Other => outer,
                 "shell" | "cmd" | "raw" | "script" | "run" | "runcmd" | "action"
                 | "local_action" => Usage::Shell,
-                key if DESCRIPTION_KEYS.iter().any(|it| key.ends_with(it)) => continue,
+                _ if key.starts_with("cmd.") => Usage::Shell,
+                key if DESCRIPTION_KEYS.iter().any(|it| key.ends_with(it)) => {
+                    let texts = value.literals().filter(|it| !it.text().contains("lookup("));
+                    self.read.extend(texts.map(SpannedText::span));
+                    continue;
+                }
                 _ => Usage::Other,
             };
+            let start = self.blocks.len();
             is_used |= self.walk(value, usage, repeated);
+            if matches!(key, "handlers" | "rescue") {
+                for block in &mut self.blocks[start..] {
+                    let offset = block.text.span().start();
+                    block.conditions.push(Condition::Branch(offset));
+                }
+            }
         }
+        if let Some(list) = list.filter(|_| !is_used) {
+            is_used = self.walk(list, Usage::Other, None);
+        }
+        self.restrict(first, &task_conditions(node));
         if node.get("when").is_some() {
             self.blocks[first..]
                 .iter_mut()
                 .for_each(|it| it.is_conditional = true);
         }
-        match list {
-            Some(list) if !is_used => self.walk(list, Usage::Other, None),
-            _ => is_used,
-        }
+        is_used
     }
 
     /// Adds the block for a string, once for each item if it uses the variable of the loop.
@@ -149,7 +212,7 @@ impl<'y> Walker<'y> {
         };
         let mut is_used = false;
         for item in items {
-            let expanded = substitute(text, |expression| look_up(expression, variable, item));
+            let expanded = substitute(text, |it| look_up(it, variable, item), &mut self.read);
             is_used |= expanded.text() != text.text();
             self.loop_bytes += expanded.text().len().max(text.text().len());
             if self.loop_bytes > MAX_LOOP_BYTES {
@@ -166,24 +229,38 @@ impl<'y> Walker<'y> {
     }
 }
 
-/// Joins a list such as `[pcs, property, set, a=b]` into a command.
-fn argument_list(items: &[Rc<Node>]) -> Option<SpannedText> {
-    let program = items.first()?.literal()?;
-    Program::from_name(program.text()).filter(|_| !program.text().contains(' '))?;
-    let mut command = SpannedText::default();
-    for item in items {
-        let word = item.literal()?;
-        let quote = if word.text().contains('\'') {
-            "\""
-        } else {
-            "'"
-        };
-        let end = word.slice(word.text().len()..word.text().len()).span();
-        command.push(&SpannedText::replaced(quote, word.slice(0..0).span()));
-        command.push(word);
-        command.push(&SpannedText::replaced(format!("{quote} "), end));
-    }
-    Some(command)
+/// Returns the conditions of a task, block or play.
+fn task_conditions(task: &Node) -> Vec<Condition> {
+    let values = |key| task.get(key).into_iter().flat_map(Node::literals);
+    let tests = values("when").chain(values("hosts").filter(|it| it.text() != "all"));
+    let is_on_request = values("tags").any(|it| it.text().contains("never"));
+    tests
+        .chain(values("tags").filter(|_| is_on_request))
+        .map(|it| Condition::Named(it.text().trim().to_owned()))
+        .collect()
+}
+
+/// Returns the id of a Salt state if that is its command.
+fn salt_id(state: &Entry) -> Option<SpannedText> {
+    let function = state.value.entries().first();
+    let name = function.map_or(state.value.as_str(), |it| it.key.as_str());
+    let mut arguments = function.into_iter().flat_map(|it| it.value.items());
+    let is_command = name.starts_with("cmd.")
+        && !arguments.any(|it| it.get("name").or_else(|| it.get("names")).is_some());
+    state.key.literal().filter(|_| is_command).cloned()
+}
+
+/// Joins a list such as `[sudo, pcs, property, set, a=b]` into a command. Elsewhere than in a task, it can be a list of
+/// packages.
+fn argument_list(items: &[Rc<Node>], usage: Usage) -> Option<SpannedText> {
+    let program =
+        |it: &Node| Program::from_name(it.as_str()).filter(|_| !it.as_str().contains(' '));
+    let mut numbered = items.iter().enumerate();
+    let (at, program) = numbered.find_map(|(at, it)| Some((at, program(it)?)))?;
+    let words: Option<Vec<_>> = items.iter().map(|it| it.literal().cloned()).collect();
+    let words = words?;
+    let is_call = usage != Usage::Other || program.effect(&words[at + 1..]) == Effect::Changes;
+    is_call.then(|| SpannedText::join(&words.iter().map(modules::quoted).collect::<Vec<_>>()))
 }
 
 /// Evaluates `item`, `item.key` or `item['key']`.
@@ -202,10 +279,11 @@ fn look_up<'y>(expression: &str, variable: &str, item: &'y Node) -> Option<&'y S
 }
 
 /// Replaces the expressions that `look_up` can evaluate. A value gets the span of its expression, unless it is most of
-/// the command.
+/// the command. Adds the spans of the values to `read`.
 fn substitute<'y>(
     text: &SpannedText,
     look_up: impl Fn(&str) -> Option<&'y SpannedText>,
+    read: &mut Vec<Span>,
 ) -> SpannedText {
     let all = text.text();
     let (mut expanded, mut copied) = (SpannedText::default(), 0);
@@ -226,6 +304,7 @@ fn substitute<'y>(
             let start = value.span().start();
             expanded.push(&SpannedText::replaced(&all[..at], Span::new(start, start)));
             expanded.push(value);
+            read.push(value.span());
             return expanded;
         }
         let name = all[..at].trim_end().rsplit(' ').next().unwrap_or_default();
@@ -235,6 +314,7 @@ fn substitute<'y>(
         if !is_secret && expanded.text().len() <= MAX_LOOP_BYTES {
             expanded.push(&text.slice(copied..at));
             copied = at + length;
+            read.push(value.span());
             expanded.push(&SpannedText::replaced(
                 value.text(),
                 text.slice(at..copied).span(),
@@ -253,7 +333,10 @@ fn block(text: SpannedText, usage: Usage) -> Block {
         } else {
             BlockKind::Prose
         };
-        return Block::new(text, kind);
+        return Block {
+            conditions: vec![Condition::Quoted(text.span().start())],
+            ..Block::new(text, kind)
+        };
     }
     let (mut script, mut at) = (SpannedText::default(), 0);
     for word in text.text().split_inclusive([' ', '\n']) {

@@ -5,6 +5,7 @@
 
 use std::ops::Range;
 
+use super::Condition;
 use crate::input::draft::SpannedText;
 use crate::input::shell::line_end;
 use crate::text::{Span, SyntaxError};
@@ -20,6 +21,10 @@ pub(super) struct Template<'t> {
     /// The span of the first tag.
     span: Span,
     is_too_deep: bool,
+    /// For each tag: its offset, and the conditions of the text after it.
+    conditions: Vec<(u32, Vec<Condition>)>,
+    /// The tags that run code, such as `{% set %}`.
+    statements: Vec<Range<usize>>,
 }
 
 enum Node {
@@ -33,7 +38,8 @@ enum Control {
     Open,
     NextBranch,
     Close,
-    Other,
+    Comment,
+    Statement,
 }
 
 impl<'t> Template<'t> {
@@ -44,6 +50,8 @@ impl<'t> Template<'t> {
         // For each open condition: the nodes before it, and its finished branches.
         let mut open: Vec<(Vec<Node>, Vec<Vec<Node>>)> = Vec::new();
         let (mut nodes, mut at, mut is_too_deep) = (Vec::new(), 0, false);
+        let conditions = conditions(text, &tags);
+        let mut statements = Vec::new();
         let end = text.text().len();
         let unclosed = std::iter::repeat_n((end..end, Control::Close), MAX_DEPTH);
         for (range, control) in tags.into_iter().chain(unclosed) {
@@ -63,7 +71,8 @@ impl<'t> Template<'t> {
                         nodes.push(Node::Choice(branches));
                     }
                 }
-                (Control::Other, _) => {}
+                (Control::Comment, _) => {}
+                (Control::Statement, _) => statements.push(range),
             }
         }
         Some(Self {
@@ -71,7 +80,19 @@ impl<'t> Template<'t> {
             body: nodes,
             span,
             is_too_deep,
+            conditions,
+            statements,
         })
+    }
+
+    pub(super) fn conditions_at(&self, offset: u32) -> &[Condition] {
+        let next = self.conditions.partition_point(|(at, _)| *at <= offset);
+        self.conditions[..next].last().map_or(&[], |(_, all)| all)
+    }
+
+    pub(super) fn statements(&self) -> impl Iterator<Item = SpannedText> {
+        let ranges = self.statements.iter().cloned();
+        ranges.map(|it| self.text.slice(it))
     }
 
     pub(super) fn variants(&self) -> impl Iterator<Item = SpannedText> {
@@ -111,6 +132,31 @@ impl<'t> Template<'t> {
             }
         }
     }
+}
+
+/// Returns the offset of each tag, and the conditions of the text after it. A loop is no condition.
+fn conditions(text: &SpannedText, tags: &[(Range<usize>, Control)]) -> Vec<(u32, Vec<Condition>)> {
+    let mut open = Vec::new();
+    let after = |(range, control): &(Range<usize>, Control)| {
+        let tag = text.slice(range.clone());
+        let offset = tag.span().start();
+        match control {
+            Control::Open => {
+                let code = tag.text().trim_matches(|c: char| !c.is_alphanumeric());
+                let is_test = code.starts_with("if") || code.starts_with("unless");
+                open.push(is_test.then(|| Condition::Named(code.to_owned())));
+            }
+            Control::NextBranch => {
+                open.pop();
+                open.push(Some(Condition::Branch(offset)));
+            }
+            Control::Close => drop(open.pop()),
+            Control::Comment | Control::Statement => {}
+        }
+        let innermost = open.iter().rev().take(MAX_DEPTH);
+        (offset, innermost.flatten().cloned().collect())
+    };
+    tags.iter().map(after).collect()
 }
 
 /// Returns the number of variants that are needed to cover all branches.
@@ -168,13 +214,13 @@ fn parse_tag(text: &str) -> Option<(usize, Control)> {
         .next()
         .unwrap_or_default();
     let control = match keyword {
-        _ if closing == b"#}" => Control::Other,
+        _ if closing == b"#}" || text.starts_with("<%#") => Control::Comment,
         "if" | "unless" | "for" | "case" | "while" => Control::Open,
         "elif" | "elsif" | "else" | "when" => Control::NextBranch,
         "endif" | "endfor" | "end" => Control::Close,
         _ if is_erb && code == "}" => Control::Close,
         _ if is_erb && (code.ends_with(['|', '{']) || code.ends_with(" do")) => Control::Open,
-        _ => Control::Other,
+        _ => Control::Statement,
     };
     Some((end + closing.len(), control))
 }

@@ -25,6 +25,12 @@ pub(crate) fn is_open(word: &str) -> bool {
         || name.starts_with('[') && name.len() > 1
 }
 
+/// Returns whether an agent is a placeholder that matters. Services have no parameters, so their names do not.
+pub(crate) fn is_open_agent(agent: &str) -> bool {
+    let mut services = ["systemd:", "service:", "lsb:"].iter();
+    is_open(agent) && !services.any(|it| agent.starts_with(it))
+}
+
 /// Returns the note for a command that is only partly checked, because of the [open](is_open) word at `span`.
 pub(crate) fn open_word_note(span: Span) -> SyntaxError {
     SyntaxError {

@@ -23,6 +23,8 @@ pub(super) struct DraftBuilder {
     resources: HashSet<String>,
     pub(super) store: Store,
     gaps: Vec<Gap>,
+    /// Whether pcs has printed the text, rather than being called with it.
+    is_output: bool,
     pub(super) unread: Vec<SyntaxError>,
     pub(super) ignored: Vec<SyntaxError>,
     /// The spans of the commands that were read or rejected, in order.
@@ -33,7 +35,10 @@ pub(super) struct DraftBuilder {
 
 impl Default for DraftBuilder {
     fn default() -> Self {
-        Self::new(Span::new(0, 0), HashSet::new())
+        Self {
+            is_output: false,
+            ..Self::new(Span::new(0, 0), HashSet::new())
+        }
     }
 }
 
@@ -46,6 +51,7 @@ impl DraftBuilder {
             resources: HashSet::new(),
             store: Store::default(),
             gaps: vec![Gap::Ids, Gap::Schema],
+            is_output: true,
             unread: Vec::new(),
             ignored: Vec::new(),
             commands: Vec::new(),
@@ -76,9 +82,14 @@ impl DraftBuilder {
     }
 
     pub(super) fn report_unreadable(&mut self, line: &SpannedText, expected: &str) {
+        let message = if self.is_output {
+            "cannot read this text of `pcs`: what it defines is not checked"
+        } else {
+            "pcs rejects this argument"
+        };
         self.unread.push(SyntaxError {
-            message: "cannot read this text of `pcs`: what it defines is not checked".to_owned(),
-            help: format!("correct the line: cib-lint expects {expected} here"),
+            message: message.to_owned(),
+            help: format!("correct the line: write {expected} here"),
             span: line.span(),
         });
     }

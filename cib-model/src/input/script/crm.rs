@@ -1,7 +1,8 @@
 //! Runs a call of crm, or the lines that crm reads from a here-document or file.
 
 use super::Run;
-use super::statements::{Statement, contains};
+use super::statements::Statement;
+use crate::input::calls::is_listed;
 use crate::input::crmsh::edit::{self, Level};
 use crate::input::draft::SpannedText;
 use crate::input::shell;
@@ -37,7 +38,7 @@ pub(super) fn level_of_file(text: &SpannedText) -> Option<Level> {
         .collect();
     let is_top = |words: &Vec<&str>| match words[..] {
         ["configure" | "resource" | "node"] | ["configure", _, _, ..] => true,
-        ["resource" | "node", verb, _, ..] => contains(VERBS, verb),
+        ["resource" | "node", verb, _, ..] => is_listed(VERBS, verb),
         _ => false,
     };
     let is_edit = |words: &Vec<&str>| match words[..] {
@@ -164,7 +165,7 @@ impl Session {
                 ],
             )
             | (Level::Resource, ["failcount", _, "show", ..]) => {}
-            (_, [verb, ..]) if contains(queries(level), verb) => {}
+            (_, [verb, ..]) if is_listed(queries(level), verb) => {}
             (Level::Top, ["site", "ticket", "show" | "time", _]) => {}
             _ => return self.change(level, words, &texts, run),
         }

@@ -3,8 +3,9 @@
 mod preconditions;
 
 use super::Run;
-use super::statements::{Statement, contains};
+use super::statements::Statement;
 use crate::facts;
+use crate::input::calls::is_listed;
 use crate::input::calls::{Effect, Program};
 use crate::input::draft::{Element, SpannedText};
 use crate::input::pcs::{Arguments, apply_to, parse_move};
@@ -185,7 +186,7 @@ fn check_options(call: &Arguments, words: &[&str], span: Span) -> Outcome {
     };
     match call
         .options()
-        .find(|it| !contains(COMMON, it) && !contains(own, it))
+        .find(|it| !is_listed(COMMON, it) && !is_listed(own, it))
     {
         Some(option) => refuse(
             span,

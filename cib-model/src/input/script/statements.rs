@@ -1,5 +1,6 @@
 //! Classifies the commands of a shell script, and finds out which of them always run.
 
+use crate::input::calls::is_listed;
 use crate::input::calls::{Effect, Program};
 use crate::input::draft::SpannedText;
 use crate::input::shell::{self, Command, Separator};
@@ -127,7 +128,7 @@ pub(super) fn statements(all: &SpannedText) -> Vec<Statement> {
             Kind::Call(program) => {
                 program.effect(&words[1..]) == Effect::Nothing && !is_saving(&words)
             }
-            _ => !contains(HARMLESS, name),
+            _ => !is_listed(HARMLESS, name),
         };
         match command.separator {
             Separator::Or => is_guarded = true,
@@ -155,10 +156,6 @@ fn is_saving(words: &[SpannedText]) -> bool {
         .any(|it| it[0].text() == "cluster" && it[1].text() == "cib")
 }
 
-pub(super) fn contains(list: &str, word: &str) -> bool {
-    list.split_whitespace().any(|it| it == word)
-}
-
 fn classify(command: &Command) -> Kind {
     let words = &command.words;
     if command.substitutions.iter().any(has_change) {
@@ -169,11 +166,11 @@ fn classify(command: &Command) -> Kind {
         return Kind::Call(program);
     }
     let is_query = |(tool, options): &(&str, &str)| {
-        name == *tool && words.iter().any(|it| contains(options, it.text()))
+        name == *tool && words.iter().any(|it| is_listed(options, it.text()))
     };
     let is_assignment = words.iter().all(|it| it.text().contains('='));
-    let is_harmless = contains(HARMLESS, name)
-        || contains(TESTS, name)
+    let is_harmless = is_listed(HARMLESS, name)
+        || is_listed(TESTS, name)
         || is_assignment
         || QUERIES.iter().any(is_query);
     // `CIB_file` and `CIB_shadow` redirect all later calls.
@@ -198,7 +195,7 @@ fn has_change(script: &SpannedText) -> bool {
             return false;
         };
         let writes = |(tool, options): &(&str, &str)| {
-            name.text() == *tool && !arguments.iter().any(|it| contains(options, it.text()))
+            name.text() == *tool && !arguments.iter().any(|it| is_listed(options, it.text()))
         };
         let mut nested = command.substitutions.iter().map(SpannedText::text);
         QUERIES.iter().any(writes)

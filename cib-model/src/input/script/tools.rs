@@ -1,6 +1,6 @@
 //! Rewrites a call of Pacemaker's own tools as the crm or pcs command that has the same effect.
 
-use super::statements::contains;
+use crate::input::calls::is_listed;
 use crate::input::draft::SpannedText;
 
 /// A program, its options, and the command for each combination of them.
@@ -158,16 +158,16 @@ pub(super) fn rewrite(words: &[SpannedText]) -> Option<Vec<SpannedText>> {
 fn parse_options(tool: &Tool, mut rest: &[SpannedText]) -> Option<Vec<(char, SpannedText)>> {
     let has_node = rest
         .iter()
-        .any(|it| contains("-N -U", it.text()) || it.text().starts_with("--node"));
+        .any(|it| is_listed("-N -U", it.text()) || it.text().starts_with("--node"));
     let mut options = Vec::new();
     while let [word, after @ ..] = rest {
         rest = after;
-        if contains(IGNORED, word.text()) {
+        if is_listed(IGNORED, word.text()) {
             continue;
         }
         let (name, attached) = word.split_once('=').unzip();
         let name = name.as_ref().unwrap_or(word).text();
-        let (letter, spellings) = tool.options.iter().find(|it| contains(it.1, name))?;
+        let (letter, spellings) = tool.options.iter().find(|it| is_listed(it.1, name))?;
         let value = match attached {
             None if spellings.ends_with('=') => rest.split_off_first()?.clone(),
             value => value.unwrap_or_default(),

@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use super::expansion::{Context, Variables};
+use super::nesting::Nesting;
 use super::{Command, Line, Separator, Syntax, assigned_name, line_end, quoting, words};
 use crate::input::draft::{SpannedText, values};
 use crate::text::{Span, SyntaxError};
@@ -25,10 +26,7 @@ pub(in crate::input) struct Scanner<'t> {
     syntax: Syntax,
     at: usize,
     variables: Variables<'t>,
-    /// The number of open conditions, loops and functions.
-    depth: usize,
-    /// The open function, and the depth outside of it.
-    function: Option<(String, usize)>,
+    nesting: Nesting,
     /// The number of bytes that searches for closing quotes and delimiters may still read in vain.
     lookahead: usize,
 }
@@ -50,8 +48,7 @@ impl<'t> Scanner<'t> {
             syntax,
             at: 0,
             variables: Variables::default(),
-            depth: 0,
-            function: None,
+            nesting: Nesting::default(),
             lookahead: script.text().len().saturating_mul(MAX_FAILED_SEARCHES),
         }
     }
@@ -105,9 +102,11 @@ impl<'t> Scanner<'t> {
                     continue;
                 }
             };
+            let offset = self.span(self.at..self.at + length).start();
             self.at += length;
             command.separator = separator;
             self.finish(std::mem::take(&mut command), &mut line);
+            self.nesting.pass_operator(rest, offset);
         }
         self.finish(command, &mut line);
         self.at = self.text.len().min(self.at + 1);
@@ -329,10 +328,7 @@ impl<'t> Scanner<'t> {
     }
 
     fn finish(&mut self, mut command: Command, line: &mut Line) {
-        let keywords = self.read_keywords(&command.words);
-        command.words.drain(..keywords);
-        command.is_nested = self.depth > 0;
-        command.function = self.function.as_ref().map(|(name, _)| name.clone());
+        self.nesting.place(&mut command);
         let is_declaration = matches!(command.name(), "export" | "local" | "readonly" | "declare");
         let words = &command.words[usize::from(is_declaration)..];
         if let [word] = words
@@ -341,36 +337,6 @@ impl<'t> Scanner<'t> {
             self.variables.assign(word.text());
         }
         line.commands.push(command);
-    }
-
-    /// Returns the number of leading keywords, and updates the nesting of conditions, loops and functions.
-    fn read_keywords(&mut self, words: &[SpannedText]) -> usize {
-        for (at, word) in words.iter().enumerate() {
-            let next = words.get(at + 1).map_or("", SpannedText::text);
-            let is_function = next == "()" || at > 0 && words[at - 1].text() == "function";
-            match word.text() {
-                "for" | "select" | "case" => {
-                    self.depth += 1;
-                    return words.len();
-                }
-                "if" | "while" | "until" | "{" => self.depth += 1,
-                "fi" | "done" | "esac" | "}" => {
-                    self.depth = self.depth.saturating_sub(1);
-                    self.function.take_if(|(_, depth)| self.depth <= *depth);
-                }
-                "then" | "else" | "elif" | "do" | "!" | "function" | "()" => {}
-                text if is_function
-                    || text.ends_with("()") && !text.contains('=')
-                    || text.ends_with("(){") =>
-                {
-                    let name = text.trim_end_matches(['(', ')', '{']);
-                    self.function.get_or_insert((name.to_owned(), self.depth));
-                    self.depth += usize::from(text.ends_with('{'));
-                }
-                _ => return at,
-            }
-        }
-        words.len()
     }
 }
 

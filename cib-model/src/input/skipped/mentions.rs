@@ -12,12 +12,18 @@ use crate::text::Span;
 /// The number of bytes before and after a program's name that are examined.
 const CONTEXT_BYTES: usize = 1000;
 
-/// Returns the calls in a block outside the `read` spans, which are sorted and do not overlap.
+/// Returns the calls in a block outside the `read` spans.
 pub(in crate::input) fn find_mentions(
     block: &SpannedText,
-    read: &[Span],
+    mut read: Vec<Span>,
     is_guide: bool,
 ) -> Vec<SkippedCall> {
+    read.sort_unstable();
+    read.dedup_by(|next, last| {
+        let overlaps = next.start() <= last.end();
+        *last = if overlaps { last.union(*next) } else { *last };
+        overlaps
+    });
     let text = block.text();
     let (mut skipped, mut done) = (Vec::new(), 0);
     for word in words(text) {
@@ -91,7 +97,9 @@ fn reason(before: &str, arguments: &str, effect: Effect, is_guide: bool) -> Opti
         .iter()
         .any(|it| before.trim_start_matches([' ', '-']).starts_with(it));
     let reason = match effect {
-        _ if !is_call || is_permission || is_description => return None,
+        _ if !is_call || is_permission || is_description && !before.contains("lookup(") => {
+            return None;
+        }
         Effect::Changes => Reason::Form,
         Effect::Loads if !is_example => return Some(Reason::File),
         Effect::Unsupported if !is_example => return Some(Reason::Unsupported),

@@ -12,15 +12,17 @@ pub(in crate::input) enum Reason {
     Variable,
     Unknown(Option<&'static str>),
     Unsupported,
+    /// A module of Ansible or Salt makes the call.
+    Module,
     File,
     /// The call is quoted in a sentence, is printed, or follows a `#`.
     Ambiguous,
 }
 
 impl Reason {
-    /// Returns whether the call may be wrong, as opposed to valid but unchecked.
+    /// Returns whether the call is wrong, as opposed to unchecked.
     pub(in crate::input) fn is_error(self) -> bool {
-        matches!(self, Self::Arguments | Self::Form | Self::Unknown(_))
+        matches!(self, Self::Arguments | Self::Unknown(_))
     }
 
     /// Returns the diagnostic. `name` is the program name as it appears in the text.
@@ -30,7 +32,7 @@ impl Reason {
         let run = "run the commands on a test cluster, then check the output of `cibadmin --query`";
         let (problem, help) = match self {
             Self::Arguments => (
-                format!("cannot read the arguments of this call of {name}"),
+                format!("{tool} rejects the arguments of this call"),
                 format!("compare the command with `{tool} help`"),
             ),
             Self::Form => (
@@ -42,14 +44,18 @@ impl Reason {
                 run.to_owned(),
             ),
             Self::Unknown(suggestion) => (
-                format!("this call of {name} has an unknown subcommand"),
+                format!("{tool} rejects this call, because it has no such subcommand"),
                 suggestion.map_or_else(
                     || format!("compare the command with `{tool} help`"),
-                    |it| format!("write `{it}`"),
+                    |it| format!("did you mean `{it}`?"),
                 ),
             ),
             Self::Unsupported => (
                 format!("cib-lint ignores this call of {name}"),
+                run.to_owned(),
+            ),
+            Self::Module => (
+                format!("cib-lint does not follow this use of the module {name}"),
                 run.to_owned(),
             ),
             Self::File => (
@@ -62,7 +68,11 @@ impl Reason {
             ),
         };
         SyntaxError {
-            message: format!("{problem}: its change is not checked"),
+            message: if self.is_error() {
+                problem
+            } else {
+                format!("{problem}: its change is not checked")
+            },
             help,
             span,
         }

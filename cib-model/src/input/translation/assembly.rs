@@ -5,9 +5,10 @@ use crate::cib::gap::Gap;
 use crate::facts;
 use crate::input::calls::Program;
 use crate::input::document::{Contents, Part};
-use crate::input::draft::{Draft, Repair};
+use crate::input::draft::{Draft, Repair, Repairs};
 use crate::input::skipped::{Reason, SkippedCall};
-use crate::input::{crmsh, embedded, pcs};
+use crate::input::store::{resources_in, tree};
+use crate::input::{ansible, crmsh, embedded, pcs};
 use crate::text::hash::HashSet;
 use crate::text::{Language, SourceFile, Span, SyntaxError};
 
@@ -77,24 +78,11 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
 /// Returns the configurations in one variant of a file, and adds its diagnostics to `notes`.
 fn read(contents: &mut Contents, notes: &mut Draft) -> Vec<(Language, Draft)> {
     let mut repairs = std::mem::take(&mut contents.repairs);
-    let is_crm = |part: &&Part| match part {
-        Part::Call(call) => call.program == Program::Crm,
-        Part::Crm(_) => true,
-        Part::PcsOutput(_) => false,
-    };
-    let (crm, pcs): (Vec<_>, Vec<_>) = contents.parts.iter().partition(is_crm);
-    let mut tools = [
-        (Language::Crm, crmsh::read(&crm, contents, &mut repairs)),
-        (Language::Pcs, pcs::read(&pcs, contents, &mut repairs)),
-    ];
-    tools.sort_by_key(|(_, drafts)| {
-        std::cmp::Reverse(drafts.first().map(|it| it.commands.len() + it.output.len()))
-    });
-    let language = tools[0].0;
-    let drafts = tools
-        .into_iter()
-        .flat_map(|(language, all)| all.into_iter().map(move |it| (language, it)));
-    let mut drafts: Vec<_> = drafts.collect();
+    let (language, mut drafts) =
+        read_parts(contents.parts.iter().collect(), contents, &mut repairs);
+    for text in &contents.role_variables {
+        drafts.extend(ansible::read_example(text).map(|it| (Language::Pcs, it)));
+    }
     drafts.extend(
         contents
             .xml
@@ -108,16 +96,18 @@ fn read(contents: &mut Contents, notes: &mut Draft) -> Vec<(Language, Draft)> {
     }
     // Guides print the file that they load, and scripts build it with `pcs -f`.
     let shows_file = |skipped: &SkippedCall| match skipped.program {
-        Program::Crm => crm.iter().any(|it| matches!(it, Part::Crm(_))),
+        Program::Crm => contents.parts.iter().any(|it| matches!(it, Part::Crm(_))),
         Program::Pcs => contents
             .calls()
             .any(|call| call.arguments.iter().any(|it| it.text() == "-f")),
     };
+    let mut is_all_read = contents.errors.is_empty();
     for skipped in contents
         .skipped
         .iter()
         .filter(|it| it.reason != Reason::File || !shows_file(it))
     {
+        is_all_read &= skipped.reason == Reason::Unsupported;
         notes.commands.push(skipped.command);
         let errors = if skipped.reason.is_error() {
             &mut notes.unread
@@ -125,6 +115,31 @@ fn read(contents: &mut Contents, notes: &mut Draft) -> Vec<(Language, Draft)> {
             &mut notes.ignored
         };
         errors.push(skipped.error.clone());
+    }
+    if let [(_, draft)] = &mut drafts[..]
+        && is_all_read
+        && contents.has_calls
+        && has_own_constraints(draft)
+    {
+        draft.gaps.retain(|gap| *gap != Gap::Constraints);
+    }
+    for parts in contents
+        .without_uncertain_changes()
+        .take(MAX_CONFIGURATIONS)
+    {
+        let (_, others) = read_parts(parts, contents, &mut Repairs::default());
+        // The first reading has all diagnostics.
+        let bare = |(language, draft): (Language, Draft)| {
+            let configuration = draft.configuration;
+            (
+                language,
+                Draft {
+                    configuration,
+                    ..Draft::empty()
+                },
+            )
+        };
+        drafts.extend(others.into_iter().map(bare));
     }
     notes.unread.append(&mut contents.errors);
     if contents.is_structured || contents.calls().next().is_some() {
@@ -141,13 +156,58 @@ fn read(contents: &mut Contents, notes: &mut Draft) -> Vec<(Language, Draft)> {
     drafts
 }
 
+/// Runs the crm and pcs readers. Returns the language of most parts, and the configurations, starting with the main one.
+fn read_parts(
+    parts: Vec<&Part>,
+    contents: &Contents,
+    repairs: &mut Repairs,
+) -> (Language, Vec<(Language, Draft)>) {
+    let is_crm = |part: &&Part| match part {
+        Part::Call(call) => call.program == Program::Crm,
+        Part::Crm(_) => true,
+        Part::PcsOutput(_) => false,
+    };
+    let (crm, pcs): (Vec<_>, Vec<_>) = parts.into_iter().partition(is_crm);
+    let mut tools = [
+        (Language::Crm, crmsh::read(&crm, contents, repairs)),
+        (Language::Pcs, pcs::read(&pcs, contents, repairs)),
+    ];
+    tools.sort_by_key(|(_, drafts)| {
+        std::cmp::Reverse(drafts.first().map(|it| it.commands.len() + it.output.len()))
+    });
+    let language = tools[0].0;
+    let drafts = tools
+        .into_iter()
+        .flat_map(|(language, all)| all.into_iter().map(move |it| (language, it)));
+    (language, drafts.collect())
+}
+
+/// Returns whether a script has the constraints of its resources: it orders or colocates some of them, and no others.
+/// Otherwise another file may add them.
+fn has_own_constraints(draft: &Draft) -> bool {
+    let all = tree::walk(&draft.configuration);
+    let resources = all.iter().filter(|it| tree::is_resource(it));
+    let ids: HashSet<_> = resources.map(|it| it.effective_id()).collect();
+    let mut relations = all
+        .iter()
+        .filter(|it| matches!(it.tag(), "rsc_order" | "rsc_colocation"))
+        .peekable();
+    draft.unread.is_empty()
+        && draft.ignored.is_empty()
+        && relations.peek().is_some()
+        && relations.all(|it| resources_in(it).all(|id| ids.contains(id)))
+}
+
 /// Returns the spans of the secret values in calls, including those that a later call replaces.
 fn secret_values(contents: &Contents) -> impl Iterator<Item = Span> {
     let words = contents.calls().flat_map(|call| &call.arguments);
     let pairs = words.filter_map(|word| word.split_once('='));
-    pairs
-        .filter(|(name, _)| facts::is_secret(name.text()))
-        .map(|(_, value)| value.span())
+    let pairs = pairs.filter(|(name, _)| facts::is_secret(name.text()));
+    let variables = contents
+        .role_variables
+        .iter()
+        .flat_map(ansible::secret_values);
+    pairs.map(|(_, value)| value.span()).chain(variables)
 }
 
 /// Replaces the errors in a block with a single one, if most of its statements have errors.

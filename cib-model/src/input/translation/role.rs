@@ -1,10 +1,13 @@
-//! Translates the variables of the Ansible role `ha_cluster`, which describe a `corosync.conf` besides the CIB.
+//! Translates the variables of the Ansible role `ha_cluster`, which describe a `corosync.conf` and an SBD file besides the CIB.
 
-use super::Translation;
+use super::{Translation, assembly};
 use crate::corosync::CorosyncConf;
+use crate::host::SbdConfig;
 use crate::input::ansible::{self, NamedValue, RoleDraft};
 use crate::input::companions::{Companions, FileId, InFile};
+use crate::input::document::{self, Format};
 use crate::input::draft::SpannedText;
+use crate::input::host_files::{HostFiles, OnHost};
 use crate::text::{Language, SourceFile, Span, SyntaxError};
 
 /// The parts of the variables of the Ansible role `ha_cluster` that a CIB cannot express.
@@ -22,6 +25,8 @@ use crate::text::{Language, SourceFile, Span, SyntaxError};
 pub struct RoleVariables {
     /// The generated `corosync.conf`, and its text with the spans of the variables.
     corosync: Option<(SourceFile, SpannedText)>,
+    /// The same for `/etc/sysconfig/sbd`.
+    sbd: Option<(SourceFile, SpannedText)>,
     ignored_keys: Vec<SyntaxError>,
     /// The spans of the keys and values that were read.
     pub(crate) shown: Vec<Span>,
@@ -31,6 +36,7 @@ pub struct RoleVariables {
 impl RoleVariables {
     /// The id of the generated `corosync.conf`, which is not one of the input files.
     pub const COROSYNC_FILE: FileId = FileId::Companion(usize::MAX);
+    const SBD_FILE: FileId = FileId::Companion(usize::MAX - 1);
 
     /// Returns the keys and values that the role ignores without a message, in source order.
     pub fn ignored_keys(&self) -> &[SyntaxError] {
@@ -55,10 +61,33 @@ impl RoleVariables {
         })
     }
 
+    /// Adds the SBD file that the role writes, unless `hosts` has a real one.
+    pub fn complete_hosts<'c>(&'c self, hosts: &mut HostFiles<'c>) {
+        if let Some((source, _)) = self.sbd.as_ref().filter(|_| hosts.sbd.is_empty()) {
+            hosts.sbd.push(OnHost {
+                file: Self::SBD_FILE,
+                host: "",
+                it: SbdConfig::parse(source),
+            });
+        }
+    }
+
     /// Maps a span of the generated `corosync.conf` to the variables. Returns `None` for settings that pcs adds.
     pub fn original(&self, span: Span) -> Option<Span> {
-        let (_, text) = self.corosync.as_ref().filter(|_| !span.is_none())?;
-        Some(text.slice(span.range()).span()).filter(|it| !it.is_none())
+        self.locate(Self::COROSYNC_FILE, span).map(|(_, span)| span)
+    }
+
+    /// Maps a place in a generated file to the variables, and leaves any other place as it is. Returns `None` for
+    /// settings that the role or pcs adds.
+    pub fn locate(&self, file: FileId, span: Span) -> Option<(FileId, Span)> {
+        let generated = match file {
+            Self::COROSYNC_FILE => &self.corosync,
+            Self::SBD_FILE => &self.sbd,
+            _ => return Some((file, span)),
+        };
+        let (_, text) = generated.as_ref().filter(|_| !span.is_none())?;
+        let span = text.slice(span.range()).span();
+        (!span.is_none()).then_some((FileId::Cib, span))
     }
 }
 
@@ -77,22 +106,48 @@ impl Translation {
     }
 
     pub(super) fn of_role(source: &SourceFile) -> Self {
+        // The tasks beside the role are a further configuration.
+        let tasks = document::split(source, Format::Yaml);
+        let has_tasks = tasks
+            .iter()
+            .any(|it| it.has_configuration() || !it.skipped.is_empty());
         let RoleDraft {
             mut draft,
             corosync,
-            diagnostics,
-        } = ansible::read(source);
+            sbd,
+            mut diagnostics,
+        } = ansible::read(&SpannedText::verbatim(source.text(), 0), has_tasks);
         draft.unread.extend(diagnostics.errors);
         let mut unread = std::mem::take(&mut draft.unread);
         unread.sort_by_key(|error| error.span);
         let mut translation = Self::new(source, Language::Pcs, draft);
         (translation.unread, translation.ignored) = (unread, diagnostics.unchecked);
+        if has_tasks {
+            translation.add_tasks(assembly::translate(source, tasks));
+            diagnostics.shown.extend(&translation.statements);
+        }
         translation.role = Some(Box::new(RoleVariables {
             corosync: corosync.map(|it| (SourceFile::new("corosync.conf", it.text()), it)),
+            sbd: sbd.map(|it| (SourceFile::new("sbd", it.text()), it)),
             ignored_keys: diagnostics.ignored,
             shown: diagnostics.shown,
             values: diagnostics.values,
         }));
         translation
+    }
+
+    fn add_tasks(&mut self, mut tasks: Self) {
+        for (all, more) in [
+            (&mut self.unread, &mut tasks.unread),
+            (&mut self.ignored, &mut tasks.ignored),
+        ] {
+            all.append(more);
+            all.sort_by_key(|error| error.span);
+        }
+        self.statements = std::mem::take(&mut tasks.statements);
+        self.secrets = std::mem::take(&mut tasks.secrets);
+        self.branches = std::mem::take(&mut tasks.branches);
+        self.alternatives = std::mem::take(&mut tasks.alternatives);
+        self.alternatives.insert(0, tasks);
     }
 }

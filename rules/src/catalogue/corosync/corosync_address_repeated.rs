@@ -93,7 +93,7 @@ fn check(cx: &mut Context<'_>) {
                             .related(first.address.value_span, "also used here")
                             .help("give every node a different address for every link"),
                     );
-                } else if !address.value.is_empty() {
+                } else if !address.value.is_empty() && !address.is_hidden() {
                     known.push((member, link));
                 }
             }

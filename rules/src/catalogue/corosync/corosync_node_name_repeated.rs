@@ -75,7 +75,7 @@ fn check(cx: &mut Context<'_>) {
         let members = conf.it.members();
         let names: Vec<_> = members
             .iter()
-            .filter_map(|member| Some((member, member.name()?)))
+            .filter_map(|member| Some((member, member.name().filter(|name| !name.is_hidden())?)))
             .collect();
         for (at, (member, name)) in names.iter().enumerate() {
             let mut before = names.iter().take(at);

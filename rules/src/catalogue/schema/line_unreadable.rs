@@ -11,14 +11,11 @@ pub(crate) static RULE: Rule = Rule {
     severity: Severity::Error,
     since: "0.1.0",
     summary: "A line of a configuration in the syntax of `crm` or `pcs` cannot be read",
-    why: "`crm` rejects such a command, and `crm configure load` then rejects the whole file. What \
-          the command defines does not exist in the cluster: a fence device can lack its monitor, \
-          or a resource its constraint. In the output of `pcs`, such a line was damaged in a copy. \
-          In a script, the rule also reports every call of `crm` or `pcs` that cib-lint cannot \
-          follow, because that call could make any change. A valid command whose change cib-lint \
-          does not apply, such as `pcs node standby`, is an info. In variables of the Ansible role \
-          `ha_cluster`, the rule reports invalid YAML and values that make the role fail; an item \
-          that depends on Jinja is an info.",
+    why: "`crm` or `pcs` rejects such a command, and `crm configure load` then rejects the whole file. What \
+          the command defines does not exist in the cluster: a fence device can lack its monitor, or a \
+          resource its constraint. In the output of `pcs`, such a line was damaged in a copy. In variables of \
+          the Ansible role `ha_cluster`, the rule reports invalid YAML and values that make the role fail. In \
+          flags and settings, this id also stands for `command-not-checked`.",
     remedy: "Correct the line at the reported place. cib-lint still checks the other lines, but \
              reports less about what the unreadable line could define.",
     references: &["https://crmsh.github.io/man/"],

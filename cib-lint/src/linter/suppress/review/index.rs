@@ -9,7 +9,7 @@ use crate::report::ReportedFinding;
 #[derive(Default)]
 pub(super) struct SettingsIndex<'c> {
     /// Every allow, by rule and literal subject.
-    exact: HashMap<(&'c str, &'c str), Vec<usize>>,
+    exact: HashMap<(&'c str, &'c str), Vec<(usize, &'c Allow)>>,
     /// The allows whose subject has wildcards, by rule.
     patterns: HashMap<&'c str, Vec<(usize, &'c Allow)>>,
 }
@@ -18,8 +18,12 @@ impl<'c> SettingsIndex<'c> {
     pub(super) fn new(allows: &'c [Allow]) -> Self {
         let mut index = Self::default();
         for (at, allow) in allows.iter().enumerate() {
-            let (rule, subject) = (allow.rule.id, allow.subject.as_str());
-            index.exact.entry((rule, subject)).or_default().push(at);
+            let (rule, subject) = (allow.rule.original_id(), allow.subject.as_str());
+            index
+                .exact
+                .entry((rule, subject))
+                .or_default()
+                .push((at, allow));
             if subject.contains(['*', '?', '[']) {
                 index.patterns.entry(rule).or_default().push((at, allow));
             }
@@ -30,11 +34,14 @@ impl<'c> SettingsIndex<'c> {
     /// Returns the indexes of the allows that cover a finding, in no particular order.
     pub(super) fn covering(&self, finding: &ReportedFinding) -> Vec<usize> {
         let (rule, subject) = (finding.rule, &finding.subject);
-        let exact = self.exact.get(&(rule.id, &*subject.id));
-        let patterns = self.patterns.get(rule.id).into_iter().flatten();
-        let patterns = patterns.filter(|(_, allow)| allow.covers(rule, subject));
-        let exact = exact.into_iter().flatten().copied();
-        exact.chain(patterns.map(|(at, _)| *at)).collect()
+        let exact = self.exact.get(&(rule.original_id(), &*subject.id));
+        let patterns = self.patterns.get(rule.original_id());
+        let all = exact.into_iter().chain(patterns).flatten();
+        let covering = all.filter(|(_, allow)| {
+            allow.covers(rule, subject)
+                || allow.rule.covers(rule) && allow.subject.as_str() == &*subject.id
+        });
+        covering.map(|(at, _)| *at).collect()
     }
 }
 
@@ -70,7 +77,7 @@ impl<'c> CommentSweep<'c> {
         let open = self.open.iter().copied();
         open.filter(|at| {
             let comment = &comments[*at];
-            comment.rule.id == finding.rule.id && span.end() <= comment.covers.end()
+            comment.rule.covers(finding.rule) && span.end() <= comment.covers.end()
         })
         .collect()
     }

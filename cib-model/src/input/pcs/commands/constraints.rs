@@ -4,7 +4,7 @@ pub(super) mod removed;
 
 use super::call::{Arguments, split_at_keywords};
 use super::{expressions, roles};
-use crate::input::draft::{Element, SpannedText};
+use crate::input::draft::{Element, SpannedText, values};
 use crate::input::pcs::builder::DraftBuilder;
 use crate::input::pcs::config::operand::Operand;
 use crate::input::pcs::pairs::implied;
@@ -204,6 +204,15 @@ fn add_colocation(
     let Some((resource, with)) = sides else {
         return report_unreadable(kind, words, "`ID with ID`", state);
     };
+    // A misspelt score makes the resource before it look like a role.
+    let is_other = |it: &&SpannedText| !roles::is_role(it.text()) && !values::is_unknown(it.text());
+    if with.detail.as_ref().filter(is_other).is_some()
+        && options
+            .iter()
+            .any(|it| it.text().starts_with("with-rsc-role="))
+    {
+        return state.report_unreadable(&with.id, "a score, such as `INFINITY`,");
+    }
     let (resource, with) = (
         roles::normalize_operand(resource),
         roles::normalize_operand(with),

@@ -11,7 +11,7 @@ use crate::input::calls::Call;
 use crate::input::draft::{SpannedText, values};
 use crate::input::pcs::builder::DraftBuilder;
 use crate::text::hash::{HashMap, HashSet};
-use crate::text::{Span, SyntaxError, quote_value};
+use crate::text::{Span, SyntaxError, quote_value, suggest};
 
 /// The limit for the definitions of one id.
 const MAX_ALTERNATIVES: usize = 100;
@@ -90,7 +90,9 @@ impl Replay {
         let is_known = apply_command(&arguments, state);
         // Further errors in a command follow from the first.
         let error = state.unread.drain(known_errors..).next();
-        let error = error.or_else(|| (!is_known).then(|| call.unknown_form_error()));
+        let error = error.or_else(|| {
+            (!is_known).then(|| misspelt_keyword(call).unwrap_or_else(|| call.unknown_form_error()))
+        });
         if let ["resource" | "stonith", "create" | "update", id, ..] = words[..]
             && (open.is_some() || error.is_some())
             && let Some(resource) = state.store.resource(id)
@@ -129,7 +131,7 @@ impl Replay {
         if index > 0 && is_certain && was_certain || index > MAX_ALTERNATIVES {
             state_at(&mut self.states, 0).unread.push(SyntaxError {
                 message: format!(
-                    "an earlier command creates {}, too: this command is not checked",
+                    "pcs rejects this command: an earlier one creates {}, too",
                     quote_value(id.text())
                 ),
                 help: "remove one of the two commands, or give one resource another name"
@@ -157,6 +159,25 @@ impl Replay {
             .extend(unknown.map(not_created_error));
         index
     }
+}
+
+/// Returns the error for a call that is valid once its third or fourth word is corrected.
+fn misspelt_keyword(call: &Call) -> Option<SyntaxError> {
+    const KEYWORDS: &str = "add avoids create defaults delete prefers remove rule set update";
+    (2..4).find_map(|at| {
+        let mut arguments = Arguments::new(&call.arguments);
+        let word = arguments.words.get(at)?.clone();
+        let keyword = suggest(word.text(), KEYWORDS.split(' '))?;
+        arguments.words[at] = SpannedText::replaced(keyword, word.span());
+        apply_command(&arguments, &mut DraftBuilder::default()).then(|| SyntaxError {
+            message: format!(
+                "pcs rejects {}; did you mean `{keyword}`?",
+                quote_value(word.text())
+            ),
+            help: format!("write `{keyword}`"),
+            span: word.span(),
+        })
+    })
 }
 
 fn state_at(states: &mut Vec<DraftBuilder>, index: usize) -> &mut DraftBuilder {
@@ -213,14 +234,7 @@ fn take_open_words(words: &mut Vec<SpannedText>) -> Option<Span> {
     let texts: Vec<_> = words.iter().map(SpannedText::text).take(4).collect();
     let (first_setting, mut span) = match texts[..] {
         ["resource" | "stonith", "create", _, agent] => {
-            // Services have no parameters, so their names do not matter.
-            let is_service = ["systemd:", "service:", "lsb:"]
-                .iter()
-                .any(|it| agent.starts_with(it));
-            (
-                4,
-                (values::is_open(agent) && !is_service).then(|| words[3].span()),
-            )
+            (4, values::is_open_agent(agent).then(|| words[3].span()))
         }
         ["resource" | "stonith", "update" | "meta", ..] => (3, None),
         ["property", "set", ..] | ["resource", "defaults", ..] => (2, None),

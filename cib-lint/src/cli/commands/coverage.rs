@@ -1,0 +1,89 @@
+//! Records how much of each file a run has checked.
+
+use std::collections::{BTreeSet, HashSet};
+
+use cib_model::text::truncated_list;
+use cib_rules::reading;
+
+use super::check::LintResults;
+use crate::cli::input::{Input, Inputs};
+use crate::cli::settings::scope::SettingsScope;
+use crate::input::Note;
+use crate::linter::selector::RuleSelector;
+use crate::linter::suppress::review::Review;
+use crate::report::not_checked::Cause;
+use crate::text::phrases::count;
+use crate::text::sanitize::plain;
+
+/// The maximum number of files that the summary names.
+const MAX_NAMES: usize = 10;
+
+/// The files of a run.
+pub(super) struct Coverage {
+    /// The names of the files that were found in a folder.
+    found: HashSet<String>,
+    read: usize,
+    unread: usize,
+    clusters: usize,
+}
+
+impl Coverage {
+    pub(super) fn new(inputs: &Inputs) -> Self {
+        let files = inputs.clusters.iter().flatten();
+        let found = files
+            .clone()
+            .filter(|it| matches!(it.input, Input::Found(_)));
+        Self {
+            found: found.map(|it| it.source.name().to_owned()).collect(),
+            read: files.count(),
+            unread: inputs.notes.iter().map(Note::unchecked_files).sum(),
+            clusters: inputs.clusters.len(),
+        }
+    }
+
+    /// Lets unread commands pass if nobody has asked for their file, or if their rule is ignored by name.
+    pub(super) fn pass_partial_files(&self, scopes: &[SettingsScope], checked: &mut LintResults) {
+        let is_ignored = |scope: &SettingsScope| {
+            let mut ignored = scope.args.ignore.iter().chain(&scope.args.never);
+            ignored.any(|it| matches!(it, RuleSelector::Rule(rule) if rule.covers(reading::COMMAND_NOT_CHECKED)))
+        };
+        let files = checked.sources.iter().zip(&checked.scopes);
+        let ignoring = files.filter(|(_, scope)| is_ignored(&scopes[**scope]));
+        let ignoring: HashSet<_> = ignoring.map(|(source, _)| source.name()).collect();
+        for entry in &mut checked.review.not_checked {
+            if entry.cause == Cause::Command
+                && (self.found.contains(&entry.file) || ignoring.contains(&*entry.file))
+            {
+                entry.cause = Cause::Partial;
+            }
+        }
+    }
+
+    /// Returns the numbers of files that were checked fully, in part and not at all. One cluster that was read
+    /// completely needs no summary.
+    pub(super) fn summary(&self, review: &Review) -> Option<String> {
+        let entries = review.not_checked.iter();
+        let entries = entries
+            .filter(|it| matches!(it.cause, Cause::Syntax | Cause::Command | Cause::Partial));
+        let has_passed = entries.clone().any(|it| it.cause == Cause::Partial);
+        if !has_passed && (self.found.is_empty() || self.clusters < 2) {
+            return None;
+        }
+        let partial: BTreeSet<_> = entries.map(|it| &it.file).collect();
+        let names = truncated_list(
+            partial.iter().map(|it| format!("`{}`", plain(it))),
+            MAX_NAMES,
+        );
+        Some(format!(
+            "checked {} fully, {} in part, and {} not at all{}",
+            count(self.read.saturating_sub(partial.len()), "file"),
+            partial.len(),
+            self.unread,
+            if partial.is_empty() {
+                names
+            } else {
+                format!("; in part: {names}")
+            },
+        ))
+    }
+}

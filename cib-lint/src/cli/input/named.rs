@@ -1,0 +1,129 @@
+//! Sorts files that were named together into clusters. A hook or a glob can pass the files of several.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use cib_model::corosync::CorosyncConf;
+use cib_model::input::FileKind;
+
+use super::{InputFile, folder};
+use crate::input::{Note, is_document, names};
+use crate::text::sanitize::plain;
+
+/// Splits the files into clusters. Each CIB gets the files in and below its folder, and a script is checked on its own.
+pub(super) fn split(files: Vec<InputFile>, notes: &mut Vec<Note>) -> Vec<Vec<InputFile>> {
+    if files.len() < 2 {
+        return vec![files];
+    }
+    let is_cib: Vec<_> = files
+        .iter()
+        .map(|it| FileKind::is_read_as_cib(&it.source))
+        .collect();
+    let has_several = is_cib.iter().filter(|it| **it).count() > 1;
+    let is_alone: Vec<_> = files
+        .iter()
+        .map(|it| has_several && is_document(&it.source))
+        .collect();
+    let cibs = files
+        .iter()
+        .enumerate()
+        .filter(|(at, _)| is_cib[*at] && !is_alone[*at]);
+    let homes: BTreeSet<_> = cibs.map(|(_, cib)| parent(cib).to_owned()).collect();
+    let mut groups: Vec<(Option<PathBuf>, Vec<InputFile>)> = Vec::new();
+    for (file, is_alone) in files.into_iter().zip(is_alone) {
+        let folder = parent(&file);
+        let nearest = folder.ancestors().find(|it| homes.contains(*it));
+        let home = match nearest.or(homes
+            .first()
+            .filter(|_| homes.len() == 1)
+            .map(PathBuf::as_path))
+        {
+            _ if is_alone => file.input.path(),
+            Some(home) if home == folder || !has_cib(folder) => Some(home),
+            _ if homes.is_empty() => None,
+            _ => {
+                let name = plain(file.source.name());
+                notes.push(Note::Choice(format!(
+                    "`{name}` is checked without a CIB; name it with the CIB of its cluster alone"
+                )));
+                Some(folder)
+            }
+        };
+        let home = home.map(Path::to_owned);
+        match groups.iter_mut().rev().find(|(known, _)| *known == home) {
+            Some((_, group)) => group.push(file),
+            None => groups.push((home, vec![file])),
+        }
+    }
+    groups
+        .into_iter()
+        .flat_map(|(_, files)| split_by_nodes(files))
+        .collect()
+}
+
+/// Separates the `corosync.conf` files that have no node in common, unless a CIB says that they belong together.
+fn split_by_nodes(files: Vec<InputFile>) -> Vec<Vec<InputFile>> {
+    if files.iter().any(|it| FileKind::is_read_as_cib(&it.source)) {
+        return vec![files];
+    }
+    let mut clusters: Vec<(BTreeSet<String>, Vec<InputFile>)> = Vec::new();
+    let (confs, others): (Vec<_>, Vec<_>) = files
+        .into_iter()
+        .partition(|it| FileKind::of(&it.source) == Some(FileKind::Corosync));
+    for file in confs {
+        let nodes = nodes(&CorosyncConf::parse(&file.source));
+        match clusters
+            .iter_mut()
+            .find(|(known, _)| !known.is_disjoint(&nodes))
+        {
+            Some((_, cluster)) => cluster.push(file),
+            None => clusters.push((nodes, vec![file])),
+        }
+    }
+    let mut clusters: Vec<_> = clusters.into_iter().map(|(_, files)| files).collect();
+    clusters.resize_with(clusters.len().max(1), Vec::new);
+    for file in others {
+        let is_near = |cluster: &Vec<InputFile>| {
+            cluster
+                .first()
+                .is_some_and(|conf| parent(&file).starts_with(parent(conf)))
+        };
+        let at = clusters.iter().position(is_near).unwrap_or_default();
+        clusters[at].push(file);
+    }
+    clusters
+}
+
+/// Returns the names and addresses of the nodes. Without a node list, the name of the cluster stands for them.
+fn nodes(conf: &CorosyncConf<'_>) -> BTreeSet<String> {
+    let names = conf.entries().iter().filter(|it| {
+        it.key.ends_with("_addr")
+            || it.key == "name" && conf.section_of(it).is_some_and(|it| it.name == "node")
+    });
+    let mut names: BTreeSet<_> = names.map(|it| it.value.to_owned()).collect();
+    if names.is_empty() {
+        names.insert(
+            conf.value("totem.cluster_name")
+                .map_or("", |it| it.value)
+                .to_owned(),
+        );
+    }
+    names
+}
+
+fn parent(file: &InputFile) -> &Path {
+    let folder = file
+        .input
+        .path()
+        .and_then(Path::parent)
+        .unwrap_or(Path::new(""));
+    folder.strip_prefix(".").unwrap_or(folder)
+}
+
+/// Returns whether a folder has a CIB of its own, even if that was not named.
+fn has_cib(folder: &Path) -> bool {
+    let files = folder::files_in(&Path::new(".").join(folder)).unwrap_or_default();
+    files
+        .iter()
+        .any(|it| names::is_named_like_cib(it) && !names::is_backup(it))
+}

@@ -1,0 +1,107 @@
+//! Finds the values that a command replaces only if it runs.
+//!
+//! A command certainly replaces the value of an earlier one if it has no condition that the earlier one lacks. Otherwise
+//! the cluster can keep the earlier value, so that configuration is checked too.
+
+use super::{Contents, Part};
+use crate::input::calls::is_listed;
+use crate::input::draft::SpannedText;
+use crate::text::hash::{HashMap, HashSet};
+
+/// The subcommands that change or remove what exists.
+const REPLACING: &str = "property defaults rsc_defaults op_defaults set update meta param utilization attribute enable \
+    manage start online ready unstandby unmaintenance maintenance clear unmove unmigrate unban delete remove rm erase";
+/// The subcommands that add something. Their arguments can be words of [`REPLACING`].
+const ADDING: &str = "create add primitive order colocation location";
+
+/// Something that must be true for a command to run.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub(in crate::input) enum Condition {
+    /// The branch that starts at this offset is taken.
+    Branch(u32),
+    /// An expression or host, which means the same wherever it is written.
+    Named(String),
+    /// Someone runs the text at this offset, which is only printed or saved.
+    Quoted(u32),
+}
+
+impl Contents {
+    /// Gives these conditions to the parts that have none yet.
+    pub(super) fn record_conditions(&mut self, conditions: &[Condition]) {
+        for part in &self.parts[self.conditions.len()..] {
+            // A script saves definitions in order to load them.
+            let applies = |it: &&Condition| {
+                matches!(part, Part::Call(_)) || !matches!(it, Condition::Quoted(_))
+            };
+            self.conditions
+                .push(conditions.iter().filter(applies).cloned().collect());
+        }
+    }
+
+    /// Returns, for each branch with a value that need not be replaced, the parts without the uncertain replacements.
+    pub(in crate::input) fn without_uncertain_changes(&self) -> impl Iterator<Item = Vec<&Part>> {
+        let parts = move || self.parts.iter().zip(&self.conditions);
+        let mut branches: Vec<&[Condition]> = Vec::new();
+        let mut listed = HashSet::default();
+        // For each id and option: the conditions of the parts that have named it since the last uncertain change.
+        let mut earlier: HashMap<&str, Vec<&[Condition]>> = HashMap::default();
+        let is_relevant = parts().any(|(part, own)| !own.is_empty() && part.replaces());
+        for (part, own) in parts().filter(|_| is_relevant) {
+            let (replaces, names) = (part.replaces(), part.names());
+            for name in names.iter().filter(|_| replaces) {
+                let known = earlier.get_mut(name).into_iter();
+                let uncertain = known.flat_map(|it| it.extract_if(.., |it| !implies(it, own)));
+                branches.extend(uncertain.filter(|it| listed.insert(*it)));
+            }
+            // `erase` removes everything.
+            for name in names.into_iter().chain(["erase"]) {
+                let known = earlier.entry(name).or_default();
+                known.extend(Some(&own[..]).filter(|it| known.last() != Some(it)));
+            }
+        }
+        branches.into_iter().map(move |branch| {
+            let kept = parts().filter(|(part, own)| implies(branch, own) || !part.replaces());
+            kept.map(|(part, _)| part).collect()
+        })
+    }
+}
+
+fn implies(given: &[Condition], others: &[Condition]) -> bool {
+    others.iter().all(|it| given.contains(it))
+}
+
+impl Part {
+    fn texts(&self) -> impl Iterator<Item = &str> {
+        let texts = match self {
+            Self::Call(call) => &call.arguments[..],
+            Self::Crm(text) => &text.lines,
+            Self::PcsOutput(lines) => lines,
+        };
+        texts.iter().map(SpannedText::text)
+    }
+
+    fn replaces(&self) -> bool {
+        let replaces = |words: &[&str]| {
+            let has = |list| words.iter().any(|it| is_listed(list, it));
+            has("delete remove") || has(REPLACING) && !has(ADDING)
+        };
+        match self {
+            Self::Call(call) => replaces(&call.subcommands()),
+            Self::Crm(_) => self
+                .texts()
+                .any(|line| replaces(&line.split_whitespace().take(2).collect::<Vec<_>>())),
+            Self::PcsOutput(_) => false,
+        }
+    }
+
+    /// Returns the words that can be ids or the names of options.
+    fn names(&self) -> Vec<&str> {
+        let words = self.texts().flat_map(str::split_whitespace);
+        let names = words.filter_map(|it| it.split('=').next());
+        let is_keyword = |word: &str| {
+            word != "erase" && is_listed(REPLACING, word)
+                || is_listed("configure resource stonith node \\", word)
+        };
+        names.filter(|it| !is_keyword(it)).collect()
+    }
+}
