@@ -38,6 +38,7 @@ fn folder_run_checks_every_document_and_counts_the_files() {
             "tasks/main.yml",
             b"- pcs_property: name=stonith-enabled value=false\n",
         ),
+        ("checks/corosync.conf", b"check_service corosync\n"),
         ("tasks/packages.yml", b"packages:\n  - pcs\n  - corosync\n"),
         (
             "lib/build.py",
@@ -50,7 +51,7 @@ fn folder_run_checks_every_document_and_counts_the_files() {
         4,
         "{result:?}"
     );
-    let summary = "checked 5 files fully, 1 in part, and 2 not at all; in part: `./scripts/vip.sh`";
+    let summary = "checked 5 files fully, 1 in part, and 3 not at all; in part: `./scripts/vip.sh`";
     assert!(result.stderr.contains(summary), "{result:?}");
     assert_eq!(result.code, 1);
     assert_eq!(sandbox.run(&["--fix", "--exit-zero", "."]).code, 0);

@@ -9,7 +9,7 @@ use crate::input::detect::other_formats::OtherFormat;
 use crate::input::document::{self, Contents, Format};
 use crate::input::draft::values;
 use crate::input::skipped::Reason;
-use crate::input::translation::has_xml;
+use crate::input::translation::{Translation, has_xml};
 use crate::libvirt::daemon;
 use crate::text::SourceFile;
 use crate::xml::Root;
@@ -44,7 +44,7 @@ impl FileKind {
     /// ```
     pub fn of(source: &SourceFile) -> Option<Self> {
         // A guide or script can quote any of these files.
-        Self::from_content(source).filter(|_| contents(source).is_none())
+        Self::from_content(source).filter(|_| !Translation::reads(source))
     }
 
     fn from_content(source: &SourceFile) -> Option<Self> {

@@ -85,6 +85,9 @@ impl Translation {
     /// # Ok::<(), cib_model::XmlError>(())
     /// ```
     pub fn of(source: &SourceFile) -> Option<Self> {
+        if source.is_translated.get() == Some(&false) {
+            return None;
+        }
         if ansible::is_role_file(source) {
             return Some(Self::of_role(source));
         }
@@ -169,9 +172,11 @@ impl Translation {
 
     /// Returns whether a text is in crm or pcs syntax, and so can be translated.
     pub fn reads(source: &SourceFile) -> bool {
-        ansible::is_role_file(source)
-            || pcs::is_json(source.content())
-            || detect::contents(source).is_some()
+        *source.is_translated.get_or_init(|| {
+            ansible::is_role_file(source)
+                || pcs::is_json(source.content())
+                || detect::contents(source).is_some()
+        })
     }
 
     pub(crate) fn new(original: &SourceFile, language: Language, draft: Draft) -> Self {

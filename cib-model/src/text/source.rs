@@ -19,6 +19,8 @@ pub struct SourceFile {
     index: OnceLock<LineIndex>,
     /// The ranges that must not be shown, computed on first use.
     hidden: OnceLock<HiddenRanges>,
+    /// Whether the text has crm or pcs syntax. Finding that out means reading all of it.
+    pub(crate) is_translated: OnceLock<bool>,
 }
 
 /// The byte ranges of a source file that must not be shown. Both lists are sorted.
@@ -61,6 +63,7 @@ impl SourceFile {
             reader_release: None,
             index: OnceLock::new(),
             hidden: OnceLock::new(),
+            is_translated: OnceLock::new(),
         }
     }
 

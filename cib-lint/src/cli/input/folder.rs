@@ -12,7 +12,7 @@ use super::archive::Archive;
 use super::copies::{self, Copies};
 use super::found::FoundFile;
 use super::{Input, InputError, InputFile, unreadable};
-use crate::input::{Note, host, names};
+use crate::input::{InputRejection, Note, host, names};
 use crate::report::not_checked::{Cause, NotChecked};
 use crate::text::sanitize::plain;
 
@@ -93,6 +93,7 @@ pub(super) fn read(mut paths: Vec<PathBuf>, depth: Discovery) -> Folder {
     let older = take_older_inputs(&mut paths);
     let mut folder = Folder::default();
     let (mut texts, mut outputs, mut archives) = (Vec::new(), Vec::new(), Vec::new());
+    let has_cib_name = paths.iter().any(|it| names::is_named_like_cib(it));
     for path in paths {
         if is_archive(&path) {
             archives.push(path);
@@ -119,6 +120,11 @@ pub(super) fn read(mut paths: Vec<PathBuf>, depth: Discovery) -> Folder {
                 folder.notes.push(Note::skipped(&name, message));
             }
             Ok(FoundFile::Cluster(_) | FoundFile::Report | FoundFile::Other) => {}
+            // Other programs use these names too.
+            Err(InputError::InputRejection(InputRejection::UnknownKind { name })) if depth == Discovery::Searched && !has_cib_name => {
+                let message = format!("not checked: `{name}` has the name of a cluster file, but other content");
+                folder.notes.push(Note::skipped(&path_name(&path), message));
+            }
             Err(error) => folder
                 .notes
                 .push(Note::unreadable(&path_name(&path), error)),

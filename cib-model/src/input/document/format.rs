@@ -86,10 +86,20 @@ impl Format {
             Self::ReStructuredText
         } else if has_line("[source") {
             Self::AsciiDoc
+        } else if is_article(text) {
+            Self::Markdown
         } else {
             Self::Plain
         }
     }
+}
+
+/// Returns whether a text without markup quotes a libvirt domain beside its commands.
+fn is_article(text: &str) -> bool {
+    let mut lines = text.lines().map(str::trim_start);
+    !text.contains("<cib")
+        && lines.clone().any(|it| it.starts_with("<domain"))
+        && lines.any(|it| it.contains("crm configure ") || it.contains("pcs "))
 }
 
 /// Returns whether a file is in a programming language, in which `primitive = ...` is an assignment.
