@@ -107,6 +107,13 @@ fn accepting_unfollowed_commands_does_not_accept_wrong_ones() {
 }
 
 #[test]
+fn guide_with_drbd_settings_is_checked_in_part() {
+    let guide = "```\nresource r0 {\n  meta-disk internal;\n}\n```\n\n```\npcs property set no-quorum-policy=stop\n```\n";
+    let result = Sandbox::new(&[("a.md", guide.as_bytes())]).run(&["a.md"]);
+    assert!(result.stderr.contains("in part: `a.md`"), "{result:?}");
+}
+
+#[test]
 fn reports_are_written_if_nothing_is_found() {
     let sandbox = Sandbox::new(&[("notes.txt", b"nothing")]);
     let result = sandbox.run(&["--format", "json", "--output", "sarif:r.sarif", "."]);

@@ -159,3 +159,11 @@ fn output_of_crm_has_no_variables() {
     let found = rules("a.crm", &format!("{text}{options}"));
     assert!(found.contains(&"fence-address-invalid"), "{found:?}");
 }
+
+#[test]
+fn script_for_pcs_0_9_may_have_surplus_words() {
+    let order = "pcs constraint order start a then start b option kind=Optional\n";
+    assert_eq!(rules("a.sh", order), ["line-unreadable"]);
+    let old = format!("pcs resource create b systemd:b --clone\n{order}");
+    assert_eq!(rules("a.sh", &old), ["command-not-checked"]);
+}

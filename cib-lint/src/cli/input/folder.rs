@@ -121,8 +121,12 @@ pub(super) fn read(mut paths: Vec<PathBuf>, depth: Discovery) -> Folder {
             }
             Ok(FoundFile::Cluster(_) | FoundFile::Report | FoundFile::Other) => {}
             // Other programs use these names too.
-            Err(InputError::InputRejection(InputRejection::UnknownKind { name })) if depth == Discovery::Searched && !has_cib_name => {
-                let message = format!("not checked: `{name}` has the name of a cluster file, but other content");
+            Err(InputError::InputRejection(InputRejection::UnknownKind { name }))
+                if depth == Discovery::Searched && !has_cib_name =>
+            {
+                let message = format!(
+                    "not checked: `{name}` has the name of a cluster file, but other content"
+                );
                 folder.notes.push(Note::skipped(&path_name(&path), message));
             }
             Err(error) => folder
@@ -191,6 +195,7 @@ fn is_certainly_cluster_file(path: &Path, source: &SourceFile) -> bool {
     ];
     names::is_named_like_configuration(path)
         || match FileKind::of(source) {
+            _ if source.content().starts_with("<?php") => false,
             Some(FileKind::Cib) => CIB_MARKERS.iter().any(|sign| source.text().contains(sign)),
             Some(_) => true,
             None => host::kind(source).is_some() || path.extension().is_some_and(|it| it == "xml"),

@@ -11,13 +11,14 @@ use super::InputError;
 use crate::input::{self, InputRejection, content, host, names, reports};
 
 /// The texts that show that a file configures a cluster.
-const DEFINITIONS: [&str; 6] = [
+const DEFINITIONS: [&str; 7] = [
     "pcs resource create",
     "pcs stonith create",
     "pcs property set",
     "crm configure primitive",
     "totem {",
     "meta-disk internal",
+    "usage-count ",
 ];
 
 /// The classification of a file found in a folder.
@@ -76,7 +77,7 @@ impl FoundFile {
 
 /// Returns false for a text that no reader can recognize. Most files of a repository end here, without being parsed.
 fn may_be_relevant(source: &SourceFile) -> bool {
-    const WORDS: &str = "meta-disk pcs PCS crm CRM cib pacemaker ha_cluster totem quorum nodelist primitive ocf: stonith class= rsc_ \
+    const WORDS: &str = "meta-disk usage-count pcs PCS crm CRM cib pacemaker ha_cluster totem quorum nodelist primitive ocf: stonith class= rsc_ \
         fencing Constraints: Properties: -inf inf: listen_ auth_ unix_sock";
     source.content().starts_with('<')
         || HostFileKind::of(source).is_some()

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use cib_model::cluster::{Membership, ResolvedPrimitive};
-use cib_model::input::{Companions, FileId, HostFiles};
+use cib_model::input::{Companions, FileId, HostFiles, Translation};
 use cib_model::text::{quote_value, truncated_list};
 use cib_model::value::DateTime;
 use cib_model::{Cluster, SourceFile};
@@ -42,7 +42,7 @@ pub(crate) fn script(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
     )
 }
 
-/// Returns the entries for the templates and excerpts among the related files, which were read from `sources`.
+/// Returns the entries for the templates and excerpts of related files, which were read from `sources`.
 pub(crate) fn templates(
     sources: &[SourceFile],
     companions: &Companions<'_>,
@@ -51,6 +51,7 @@ pub(crate) fn templates(
     const COROSYNC: &str =
         "how the settings of corosync fit together, because some are left out or computed";
     const HOST: &str = "the settings of a template with conditions or loops are not checked";
+    const QUOTED: &str = "the DRBD or SBD settings in it are not checked";
     let excerpts = companions
         .corosync
         .iter()
@@ -60,6 +61,16 @@ pub(crate) fn templates(
         .templates
         .iter()
         .map(|file| (*file, Cause::Partial, HOST));
+    let quotes_host_file = |source: &SourceFile| {
+        let mut markers = ["meta-disk ", "after-sb-0pri ", "SBD_DEVICE="].iter();
+        markers.any(|it| source.text().contains(it)) && Translation::reads(source)
+    };
+    let quoting = sources
+        .iter()
+        .enumerate()
+        .filter(|(_, source)| quotes_host_file(source));
+    let quoting = quoting.map(|(at, _)| (FileId::Companion(at), Cause::Partial, QUOTED));
+    let templates = templates.chain(quoting);
     let entries = excerpts
         .chain(templates)
         .filter_map(|(file, cause, message)| match file {

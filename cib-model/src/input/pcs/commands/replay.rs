@@ -20,6 +20,7 @@ const MAX_ALTERNATIVES: usize = 100;
 pub(in crate::input::pcs) fn replay(calls: &[&Call], is_guide: bool) -> Vec<DraftBuilder> {
     let mut replay = Replay {
         is_guide,
+        is_for_old_pcs: calls.iter().any(|call| needs_old_pcs(call)),
         ..Replay::default()
     };
     for call in calls {
@@ -32,6 +33,8 @@ pub(in crate::input::pcs) fn replay(calls: &[&Call], is_guide: bool) -> Vec<Draf
 struct Replay {
     states: Vec<DraftBuilder>,
     is_guide: bool,
+    /// Whether the commands need pcs 0.9, which skips the words of a constraint that it does not understand.
+    is_for_old_pcs: bool,
     /// For each created resource: the state with its latest definition, and whether that call always runs.
     created: HashMap<String, (usize, bool)>,
     /// The commands that have added something since the last removal.
@@ -112,6 +115,13 @@ impl Replay {
         match (open.or(cause.map(SpannedText::span)), error) {
             (Some(span), _) => state.ignored.push(values::open_word_note(span)),
             (None, Some(error)) if call.is_in_prose => state.ignored.push(error),
+            (None, Some(error)) if is_known && self.is_for_old_pcs && words[0] == "constraint" => {
+                state.ignored.push(SyntaxError {
+                    message: "only pcs 0.9 may accept this argument: the constraint is not checked"
+                        .to_owned(),
+                    ..error
+                });
+            }
             (None, error) => state.unread.extend(error),
         }
     }
@@ -158,6 +168,15 @@ impl Replay {
             .ignored
             .extend(unknown.map(not_created_error));
         index
+    }
+}
+
+fn needs_old_pcs(call: &Call) -> bool {
+    let mut words = call.arguments.iter().map(SpannedText::text);
+    match call.subcommands()[..] {
+        ["resource", "create", ..] => words.any(|it| matches!(it, "--clone" | "--master")),
+        ["resource", verb, ..] => verb == "master",
+        _ => false,
     }
 }
 
