@@ -9,7 +9,7 @@ pub use crate::linter::selector::RuleSelector as Choice;
 #[cfg(feature = "write")]
 #[doc(hidden)]
 pub use crate::system::atomic_write as write;
-#[cfg(feature = "diff")]
+#[cfg(feature = "text-diff")]
 #[doc(hidden)]
 pub use crate::system::diff;
 #[cfg(feature = "manual")]
@@ -22,7 +22,7 @@ pub use crate::system::signals as interrupt;
 #[doc(hidden)]
 pub use crate::system::{cibadmin as live, crm_resource as installed, process as program};
 
-#[cfg(feature = "fencing")]
+#[cfg(feature = "reports")]
 impl crate::fencing::FencingReport {
     #[doc(hidden)]
     pub fn to_be_shown(

@@ -17,23 +17,42 @@
 //! assert_eq!(finding.rule.id, "fencing-disabled");
 //! assert_eq!(finding.primary.start.line, 3);
 //! ```
+//!
+//! # The types to start with
+//!
+//! | type | what it is |
+//! |---|---|
+//! | [`Config`], [`Linter`] | the rules and the release to check for; runs the rules, and applies fixes |
+//! | [`Review`], [`Report`], [`ReportedFinding`] | the result, with what was accepted or not checked; its findings |
+//! | [`Allow`], [`Baseline`] | ways to accept findings |
+//! | [`Project`] | a loaded cluster, for the other reports |
+//! | [`render`] | the output formats |
+//!
+//! # Features
+//!
+//! | feature | adds |
+//! |---|---|
+//! | `reports` | the modules `fencing`, `status` and `compare` |
+//! | `html` | the HTML report |
+//! | `archives` | the module `input`, which sorts files and support archives into clusters |
+//! | `cli` (default) | the command, and all other features |
 
 #[cfg(feature = "cli")]
 pub mod cli;
-#[cfg(feature = "fencing")]
+#[cfg(feature = "reports")]
 pub mod compare;
 mod compat;
 pub mod drill;
 pub mod explain;
-#[cfg(feature = "fencing")]
+#[cfg(feature = "reports")]
 pub mod fencing;
-#[cfg(feature = "input")]
+#[cfg(feature = "archives")]
 pub mod input;
 mod linter;
 pub mod needs;
 pub mod render;
 mod report;
-#[cfg(feature = "fencing")]
+#[cfg(feature = "reports")]
 pub mod status;
 #[doc(hidden)]
 pub mod system;

@@ -8,7 +8,7 @@ pub mod atomic_write;
 pub mod cibadmin;
 #[cfg(feature = "live")]
 pub mod crm_resource;
-#[cfg(feature = "diff")]
+#[cfg(feature = "text-diff")]
 pub mod diff;
 #[cfg(feature = "cli")]
 pub(crate) mod git;

@@ -7,5 +7,5 @@ pub(crate) mod phrases;
 pub(crate) mod sanitize;
 pub(crate) mod stable_hash;
 pub(crate) mod terminal;
-#[cfg(feature = "fencing")]
+#[cfg(feature = "reports")]
 pub(crate) mod xml;

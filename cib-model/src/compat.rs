@@ -3,6 +3,7 @@
 mod methods;
 
 #[doc(hidden)]
+#[cfg(feature = "simulation")]
 pub use crate::change::{Change, ChangeTarget as Values, Commands};
 #[doc(hidden)]
 pub use crate::cib::{
@@ -47,10 +48,10 @@ pub use crate::facts::{
     ParameterValueError as Unfit, ReadBoolean,
 };
 #[doc(hidden)]
-pub use crate::input::{
-    Companions, EncodingError, FileId, FileKind, InFile, OtherFormat as Lookalike, SourceError,
-    Translation, comments_with,
-};
+pub use crate::input::{Companions, EncodingError, FileId, FileKind, InFile, SourceError};
+#[doc(hidden)]
+#[cfg(feature = "readers")]
+pub use crate::input::{OtherFormat as Lookalike, Translation, comments_with};
 #[doc(hidden)]
 pub use crate::libvirt::{
     DaemonProblem, DaemonProblemKind, DaemonValue, Domain, DomainText, LibvirtUri, LibvirtdConf,

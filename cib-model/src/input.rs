@@ -22,33 +22,54 @@
 //! # Ok::<(), cib_model::XmlError>(())
 //! ```
 
+#[cfg(feature = "readers")]
 mod ansible;
+#[cfg(feature = "readers")]
 mod calls;
+#[cfg(feature = "readers")]
 pub(crate) mod comments;
 pub(crate) mod companions;
+#[cfg(feature = "readers")]
 mod crmsh;
 pub(crate) mod decode;
 pub(crate) mod detect;
+#[cfg(feature = "readers")]
 mod document;
+#[cfg(feature = "readers")]
 mod draft;
+#[cfg(feature = "readers")]
 mod embedded;
 mod host_files;
+#[cfg(feature = "readers")]
 mod paste;
+#[cfg(feature = "readers")]
 mod pcs;
+#[cfg(feature = "readers")]
 mod script;
+#[cfg(feature = "readers")]
 mod shell;
+#[cfg(feature = "readers")]
 mod skipped;
+#[cfg(feature = "readers")]
 mod store;
+#[cfg(feature = "readers")]
 pub(crate) mod translation;
+#[cfg(feature = "readers")]
 mod yaml;
 
+#[cfg(feature = "readers")]
 pub(crate) use calls::is_introduction;
+#[cfg(feature = "readers")]
 pub use comments::comments_with;
 pub use companions::{Companions, FileId, InFile};
 pub use decode::{EncodingError, SourceError, read_limited};
 pub use detect::FileKind;
+#[cfg(feature = "readers")]
 pub use detect::other_formats::OtherFormat;
 pub use host_files::{DrbdResource, HostFiles, OnHost, Unit};
+#[cfg(feature = "readers")]
 pub(crate) use script::{Cleanup, MAX_STEPS, Operation, Places, Step};
+#[cfg(feature = "readers")]
 pub use translation::Translation;
+#[cfg(feature = "readers")]
 pub use translation::role::RoleVariables;

@@ -13,6 +13,52 @@
 //! # Ok::<(), cib_model::XmlError>(())
 //! ```
 //!
+//! # Query effective values
+//!
+//! [`Cluster`] resolves defaults, templates and inheritance:
+//!
+//! ```
+//! use cib_model::{Cluster, SourceFile, parse};
+//!
+//! let source = SourceFile::new("cib.xml", r#"<configuration>
+//!   <resources><primitive id="web" class="systemd" type="nginx"/></resources>
+//!   <rsc_defaults><meta_attributes id="defaults">
+//!     <nvpair id="sticky" name="resource-stickiness" value="100"/>
+//!   </meta_attributes></rsc_defaults>
+//! </configuration>"#);
+//! let parsed = parse(&source)?;
+//! let cluster = Cluster::new(&parsed, None);
+//! let web = cluster.resource("web").unwrap();
+//! let stickiness = cluster.meta(web, "resource-stickiness").unwrap();
+//! assert_eq!(stickiness.value.as_str(), "100");
+//! assert_eq!(source.position(stickiness.value.span().start()).line, 4);
+//! # Ok::<(), cib_model::XmlError>(())
+//! ```
+//!
+//! # The types to start with
+//!
+//! | type | what it is |
+//! |---|---|
+//! | [`SourceFile`], [`Span`] | a text with its name, and a place in it |
+//! | [`Parsed`], [`Cib`] | the document as it is written |
+//! | [`Cluster`] | what Pacemaker makes of it |
+//! | [`cluster::ClusterNode`], [`cluster::ClusterResource`] | a node; a primitive, group, clone or bundle |
+//! | [`cluster::ResolvedPrimitive`], [`cluster::FenceDevice`] | a primitive with its template applied; one that fences |
+//! | [`cib::Setting`] | an effective value, and where it is written |
+//! | [`Version`] | a release of Pacemaker |
+//!
+//! # Features
+//!
+//! All are on by default. To read only XML, turn them off with `default-features = false`.
+//!
+//! | feature | adds |
+//! |---|---|
+//! | `compression` | files compressed with bzip2, gzip, xz or zstd |
+//! | `readers` | crm and pcs text, scripts, playbooks and guides, and the masking of what was not read in them |
+//! | `simulation` | the modules `drill`, `diff` and `change`; includes `readers` |
+//!
+//! # Modules
+//!
 //! The modules are layers, and each uses only those before it:
 //!
 //! | module | subject |
@@ -32,13 +78,27 @@
 //! | [`drill`] | simulation of failures |
 //! | [`change`] | suggested changes, and the crm and pcs commands for them |
 
+// Without a feature, the code that only its modules call is unused.
+#![cfg_attr(
+    not(all(feature = "compression", feature = "simulation")),
+    allow(
+        dead_code,
+        unused_imports,
+        unused_variables,
+        reason = "the build with all features checks this"
+    )
+)]
+
+#[cfg(feature = "simulation")]
 pub mod change;
 pub mod cib;
 pub mod cluster;
 mod compat;
 pub mod connection;
 pub mod corosync;
+#[cfg(feature = "simulation")]
 pub mod diff;
+#[cfg(feature = "simulation")]
 pub mod drill;
 pub mod facts;
 pub mod host;

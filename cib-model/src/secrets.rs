@@ -22,12 +22,16 @@ mod keywords;
 mod lines;
 mod messages;
 mod prefilter;
+#[cfg(feature = "readers")]
 mod role;
 mod settings;
+#[cfg(feature = "readers")]
 mod statements;
 mod tag;
+#[cfg(feature = "readers")]
 mod translated;
 mod uri;
+#[cfg(feature = "readers")]
 mod withheld;
 
 use std::borrow::Cow;

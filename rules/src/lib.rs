@@ -18,6 +18,39 @@
 //! assert_eq!(context.take_findings().len(), 1);
 //! # Ok::<(), cib_model::XmlError>(())
 //! ```
+//!
+//! # Write a rule
+//!
+//! A rule needs a [`Rule`] for its texts, the [`Context`] for the cluster, and a [`Finding`](finding::Finding) with its
+//! [`Subject`]. To run it in the crate `cib-lint`, add it to `Config::rules`.
+//!
+//! ```
+//! use cib_rules::finding::Finding;
+//! use cib_rules::{Area, Category, Context, Rule, Severity, Subject};
+//!
+//! static RULE: Rule = Rule {
+//!     id: "resource-name-upper-case",
+//!     area: Area::Primitives,
+//!     category: Category::Safety,
+//!     severity: Severity::Info,
+//!     since: "0.1.0",
+//!     summary: "The id of a resource has a capital letter",
+//!     why: "Our scripts expect lower case.",
+//!     remedy: "Rename the resource.",
+//!     references: &[],
+//!     bad: &[],
+//!     good: &[],
+//!     check,
+//! };
+//!
+//! fn check(cx: &mut Context<'_>) {
+//!     let ids = cx.cluster.cib.primitives().filter_map(|primitive| primitive.id.as_ref());
+//!     for id in ids.filter(|id| id.as_str().contains(char::is_uppercase)) {
+//!         let subject = Subject::new("resource", id.as_str());
+//!         cx.report(Finding::new(subject, id.span(), "the id has a capital letter"));
+//!     }
+//! }
+//! ```
 
 mod catalogue;
 mod compat;

@@ -19,7 +19,7 @@ pub(crate) const VERBOSE: &str = "verbose";
 pub(crate) const INSTALLED_AGENTS: &str = "installed-agents";
 
 /// The flag that limits the unpacked size of an archive.
-#[cfg(feature = "input")]
+#[cfg(feature = "archives")]
 pub(crate) const UNPACK_LIMIT: &str = "unpack-limit";
 
 /// Returns a hint on how many findings can be fixed, and with which flags. `None` if no finding can.

@@ -34,7 +34,7 @@ impl Identity {
             || have_nodes && self.nodes.is_disjoint(&other.nodes)
     }
 
-    #[cfg(feature = "input")]
+    #[cfg(feature = "archives")]
     pub(crate) fn has_node(&self, name: &str) -> bool {
         // Support tools name the folder of a node after its short or full host name.
         let short = |name: &str| name.split('.').next().unwrap_or_default().to_lowercase();

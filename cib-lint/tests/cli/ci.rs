@@ -50,7 +50,9 @@ impl Runner {
         let path = format!("{}:/usr/bin:/bin", self.0.path("bin").display());
         command.env("PATH", path).current_dir(self.0.0.path());
         command.env("BUILT", env!("CARGO_BIN_EXE_cib-lint"));
-        command.env("CIB_LINT_GIT", REPOSITORY);
+        command
+            .env("CIB_LINT_GIT", REPOSITORY)
+            .env("CIB_LINT_REV", "abc123");
         let result: RunResult = command.output().unwrap().into();
         (result.code == 0, result.stdout)
     }
@@ -86,7 +88,7 @@ fn run_github_job(workflow: &Yaml<'_>, cib: &str) -> (bool, Option<usize>, Strin
 }
 
 fn expected_cargo_arguments() -> String {
-    format!("install --locked --git {REPOSITORY} cib-lint\n")
+    format!("install --locked --git {REPOSITORY} --rev abc123 cib-lint\n")
 }
 
 /// Simulates a GitLab job, with the same result as [`run_github_job`]. GitLab joins the lines into one script, and also

@@ -31,7 +31,7 @@ fn folder_run_checks_every_document_and_counts_the_files() {
         ),
         ("scripts/vip.sh", UNFOLLOWED.as_bytes()),
         (
-            "docs/guide.md",
+            "notes/guide.md",
             b"# Lab\n\n```\npcs property set stonith-enabled=false\n```\n",
         ),
         (

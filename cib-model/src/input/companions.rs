@@ -4,6 +4,7 @@ use std::net::IpAddr;
 
 use crate::corosync::CorosyncConf;
 use crate::input::detect::FileKind;
+#[cfg(feature = "readers")]
 use crate::input::translation::Translation;
 use crate::libvirt::{Domain, LibvirtdConf};
 use crate::text::{SourceFile, Span};
@@ -76,6 +77,7 @@ impl<'c> Companions<'c> {
                     Ok(it) => companions.domains.push(InFile { file, it }),
                     Err(it) => companions.malformed.push(InFile { file, it }),
                 },
+                #[cfg(feature = "readers")]
                 None if source.text().contains('{') => {
                     for embedded in Translation::of(source)
                         .iter()

@@ -48,8 +48,7 @@ use std::io::{self, Read as _};
 use std::ops::Range;
 
 use crate::corosync;
-use crate::input::detect::FileKind;
-use crate::input::translation::Translation;
+use crate::input::detect::{FileKind, is_translated};
 use crate::libvirt::daemon;
 use crate::text::compression::{self, UnpackError, is_archive};
 use crate::text::encoding::{is_binary, latin1};
@@ -178,6 +177,12 @@ impl SourceFile {
             return Err(SourceError::UnreadCompression { format, unpacker });
         }
         let bytes = match compression {
+            #[cfg(not(feature = "compression"))]
+            Some(compression) => {
+                let (format, unpacker) = (compression.name(), compression.unpacker());
+                return Err(SourceError::UnreadCompression { format, unpacker });
+            }
+            #[cfg(feature = "compression")]
             Some(compression) => {
                 let unpacked = compression.unpack(&bytes);
                 unpacked.map_err(|error| SourceError::from_unpack_error(compression, error))?
@@ -328,7 +333,7 @@ fn ignores_encoding(bytes: &[u8]) -> bool {
     let text = latin1(bytes);
     corosync::recognises(&text)
         || daemon::recognises(&text)
-        || Translation::reads(&SourceFile::new("", text))
+        || is_translated(&SourceFile::new("", text))
 }
 
 /// Returns the range of the encoding name in the XML declaration.

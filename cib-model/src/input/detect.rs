@@ -1,15 +1,10 @@
 //! Detects the type of an input file from its content.
 
+#[cfg(feature = "readers")]
 pub(crate) mod other_formats;
 
 use crate::corosync;
 use crate::host::HostFileKind;
-use crate::input::ansible;
-use crate::input::detect::other_formats::OtherFormat;
-use crate::input::document::{self, Contents, Format};
-use crate::input::draft::values;
-use crate::input::skipped::Reason;
-use crate::input::translation::{Translation, has_xml};
 use crate::libvirt::daemon;
 use crate::text::SourceFile;
 use crate::xml::Root;
@@ -44,7 +39,7 @@ impl FileKind {
     /// ```
     pub fn of(source: &SourceFile) -> Option<Self> {
         // A guide or script can quote any of these files.
-        Self::from_content(source).filter(|_| !Translation::reads(source))
+        Self::from_content(source).filter(|_| !is_translated(source))
     }
 
     fn from_content(source: &SourceFile) -> Option<Self> {
@@ -54,13 +49,11 @@ impl FileKind {
                 // libvirt wraps a running domain in a `<domstatus>` element.
                 Some("domain" | "domstatus") => Some(Self::Domain),
                 Some(tag) if root::is_part(tag, text) => Some(Self::Cib),
-                Some(_) if root::is_page(text) => {
-                    OtherFormat::of(source).is_none().then_some(Self::Cib)
-                }
+                Some(_) if root::is_page(text) => (!is_other_format(source)).then_some(Self::Cib),
                 Some(tag) if Root::of_tag(tag) == Root::Unknown => {
                     root::configuration_in(text).map(|_| Self::Cib)
                 }
-                None if OtherFormat::of(source).is_some() => None,
+                None if is_other_format(source) => None,
                 _ => Some(Self::Cib),
             };
         }
@@ -93,46 +86,17 @@ impl FileKind {
     }
 }
 
-/// Splits a file into its contents. Returns `None` if it has nothing to translate, or is better read as a whole: as XML,
-/// or as the settings of a daemon.
-pub(super) fn contents(source: &SourceFile) -> Option<Vec<Contents>> {
-    let (format, text) = (Format::of(source)?, source.content());
-    let other = OtherFormat::of(source);
-    // A placeholder such as `<resources>` alone is not XML.
-    let is_xml = || has_xml(text) && ["</", "/>", "<cib"].iter().any(|it| text.contains(it));
-    let is_host_file = || !format.is_guide() && HostFileKind::of(source).is_some();
-    if other == Some(OtherFormat::Diff) || is_host_file() || format == Format::Plain && is_xml() {
-        return None;
-    }
-    let variants = document::split(source, format);
-    let has_cib = format.is_guide() && (text.contains("<cib") || text.contains("&lt;cib"));
-    let is_corosync_conf = source.name().ends_with("corosync.conf");
-    let is_readable = |contents: &Contents| {
-        let mut lines = contents
-            .corosync
-            .iter()
-            .flatten()
-            .map(|line| source.slice(*line));
-        let is_template = lines.any(|it| {
-            !it.starts_with('#')
-                && values::is_unknown(it)
-                && (it.contains('}') || it.contains("%>"))
-        });
-        let has_files = !contents.corosync.is_empty() || !contents.xml.is_empty();
-        let has_errors = !contents.errors.is_empty()
-            || contents.skipped.iter().any(|it| {
-                it.reason.is_error() || matches!(it.reason, Reason::Form | Reason::Module)
-            });
-        contents.has_configuration()
-            || contents
-                .role_variables
-                .iter()
-                .any(ansible::configures_cluster)
-            || has_files
-                && !has_cib
-                && (is_template || contents.is_structured || contents.is_guide && !is_corosync_conf)
-            || has_errors && contents.is_structured && !has_cib
-    };
-    (other == Some(OtherFormat::PcsCommands) || variants.iter().any(is_readable))
-        .then_some(variants)
+/// Returns whether a text is in crm or pcs syntax. Without the readers, none is.
+pub(super) fn is_translated(source: &SourceFile) -> bool {
+    #[cfg(feature = "readers")]
+    return super::translation::Translation::reads(source);
+    #[cfg(not(feature = "readers"))]
+    false
+}
+
+fn is_other_format(source: &SourceFile) -> bool {
+    #[cfg(feature = "readers")]
+    return other_formats::OtherFormat::of(source).is_some();
+    #[cfg(not(feature = "readers"))]
+    root::is_page(source.content())
 }

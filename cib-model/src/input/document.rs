@@ -15,11 +15,13 @@ mod literal;
 mod markdown;
 mod modules;
 mod playbook;
+mod readable;
 mod session;
 mod template;
 
 use conditions::Condition;
 pub(super) use format::Format;
+pub(super) use readable::contents;
 
 use super::calls::Call;
 use super::crmsh::CrmText;

@@ -28,7 +28,7 @@ use super::embedded::EmbeddedCorosync;
 use crate::cib::gap::Gap;
 use crate::cib::{Parsed, parse};
 use crate::input::draft::values;
-use crate::input::{ansible, detect, paste, pcs, script};
+use crate::input::{ansible, document, paste, pcs, script};
 use crate::text::{Language, SourceFile, Span, SyntaxError};
 use crate::xml::{XmlError, root};
 
@@ -94,7 +94,7 @@ impl Translation {
         if pcs::is_json(source.content()) {
             return Some(pcs::translate_json(source));
         }
-        Some(assembly::translate(source, detect::contents(source)?))
+        Some(assembly::translate(source, document::contents(source)?))
     }
 
     /// Applies a script of crm or pcs commands to an existing configuration. Returns `None` if `script` is not a script
@@ -175,7 +175,7 @@ impl Translation {
         *source.is_translated.get_or_init(|| {
             ansible::is_role_file(source)
                 || pcs::is_json(source.content())
-                || detect::contents(source).is_some()
+                || document::contents(source).is_some()
         })
     }
 

@@ -3,9 +3,8 @@
 use std::borrow::Cow;
 use std::ops::Range;
 
-use super::{exit_reasons, host, merge_ranges, role, secrets_in_file, translated, withheld};
+use super::{exit_reasons, host, merge_ranges, secrets_in_file};
 use crate::host::HostFileKind;
-use crate::input::Translation;
 use crate::text::SourceFile;
 use crate::text::source::HiddenRanges;
 
@@ -47,23 +46,15 @@ impl SourceFile {
 }
 
 fn find_hidden(source: &SourceFile) -> HiddenRanges {
-    let translation = Translation::of(source);
-    if let Some(translation) = &translation
-        && let Some(variables) = translation.role()
-    {
-        return role::hidden(source, translation, variables);
+    #[cfg(feature = "readers")]
+    if let Some(translation) = crate::input::Translation::of(source) {
+        return super::translated::hidden(source, &translation);
     }
-    match translation {
-        Some(translation) => HiddenRanges {
-            secrets: translated::secrets(source, &translation),
-            withheld: withheld::ranges(source.text(), &translation),
-        },
-        None => HiddenRanges {
-            secrets: secrets_in_file(source),
-            withheld: match HostFileKind::of(source) {
-                Some(kind) => host::withheld(kind, source),
-                None => exit_reasons::withheld(source.text()),
-            },
+    HiddenRanges {
+        secrets: secrets_in_file(source),
+        withheld: match HostFileKind::of(source) {
+            Some(kind) => host::withheld(kind, source),
+            None => exit_reasons::withheld(source.text()),
         },
     }
 }

@@ -4,17 +4,12 @@
 
 use std::ops::Range;
 
-use super::{has_secret, merge_ranges, translated};
+use super::{has_secret, merge_ranges};
 use crate::input::{RoleVariables, Translation};
+use crate::text::Span;
 use crate::text::source::HiddenRanges;
-use crate::text::{SourceFile, Span};
 
-pub(super) fn hidden(
-    source: &SourceFile,
-    translation: &Translation,
-    role: &RoleVariables,
-) -> HiddenRanges {
-    let text = source.text();
+pub(super) fn hidden(text: &str, translation: &Translation, role: &RoleVariables) -> HiddenRanges {
     let values = role.values.iter().filter(|it| {
         let written = text.get(it.span.range()).unwrap_or_default();
         has_secret(&it.name, &it.text) || has_secret(&it.name, written)
@@ -22,17 +17,10 @@ pub(super) fn hidden(
     // The translation also has the exact range of a password in a URI.
     let parts = translation.source().secrets().iter();
     let parts = parts.filter_map(|it| translation.original(Span::from_range(it)));
-    let mut secrets: Vec<_> = values
-        .map(|it| it.span)
-        .chain(parts)
-        .map(Span::range)
-        .collect();
-    if !translation.alternatives().is_empty() {
-        secrets.extend(translated::secrets(source, translation));
-    }
+    let secrets = values.map(|it| it.span).chain(parts).map(Span::range);
     let shown = merge_ranges(role.shown.iter().map(|it| it.range()).collect());
     HiddenRanges {
-        secrets: merge_ranges(secrets),
+        secrets: merge_ranges(secrets.collect()),
         withheld: withheld(text, shown),
     }
 }

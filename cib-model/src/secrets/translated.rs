@@ -2,13 +2,29 @@
 
 use std::ops::Range;
 
-use super::{lines, merge_ranges, settings, statements};
+use super::{lines, merge_ranges, role, settings, statements, withheld};
 use crate::input::Translation;
+use crate::text::source::HiddenRanges;
 use crate::text::{SourceFile, Span};
+
+pub(super) fn hidden(source: &SourceFile, translation: &Translation) -> HiddenRanges {
+    if let Some(variables) = translation.role() {
+        let mut hidden = role::hidden(source.text(), translation, variables);
+        // The alternatives are the tasks beside the role.
+        if !translation.alternatives().is_empty() {
+            hidden.secrets = merge_ranges([hidden.secrets, secrets(source, translation)].concat());
+        }
+        return hidden;
+    }
+    HiddenRanges {
+        secrets: secrets(source, translation),
+        withheld: withheld::ranges(source.text(), translation),
+    }
+}
 
 /// Returns the byte ranges of the secrets in the translated configuration, in commands that were not applied, and after
 /// a secret name on any line.
-pub(super) fn secrets(source: &SourceFile, translation: &Translation) -> Vec<Range<usize>> {
+fn secrets(source: &SourceFile, translation: &Translation) -> Vec<Range<usize>> {
     let text = source.text();
     // Map secrets back from the translation, because only the reader knows where a terminal wrapped a line inside one.
     let mut found = Vec::new();

@@ -1,12 +1,16 @@
 //! Detects compressed data by its content, and decompresses it in memory.
 
+#[cfg(feature = "compression")]
 mod streams;
 
 use std::fmt;
 use std::io::{BufReader, ErrorKind, Read};
 
+#[cfg(feature = "compression")]
 use bzip2::bufread::BzDecoder;
+#[cfg(feature = "compression")]
 use flate2::bufread::GzDecoder;
+#[cfg(feature = "compression")]
 use streams::{MultiStreamReader, ZstdDecoder};
 
 use crate::text::encoding::is_binary;
@@ -78,6 +82,18 @@ impl Compression {
         }
     }
 
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Self::Bzip2 => "bzip2",
+            Self::Gzip => "gzip",
+            Self::Xz => "xz",
+            Self::Zstd => "zstd",
+        }
+    }
+}
+
+#[cfg(feature = "compression")]
+impl Compression {
     /// Decompresses all streams of a file and concatenates them, as the command-line tools do.
     pub(crate) fn unpack(self, packed: &[u8]) -> Result<Vec<u8>, UnpackError> {
         self.unpack_up_to(limits::UNPACKED, packed)
@@ -160,12 +176,7 @@ impl Compression {
 
 impl fmt::Display for Compression {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Bzip2 => "bzip2",
-            Self::Gzip => "gzip",
-            Self::Xz => "xz",
-            Self::Zstd => "zstd",
-        })
+        f.write_str(self.name())
     }
 }
 

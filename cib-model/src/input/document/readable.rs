@@ -1,0 +1,54 @@
+//! Decides whether a file has anything for the crm and pcs readers.
+
+use super::{Contents, Format, split};
+use crate::host::HostFileKind;
+use crate::input::ansible;
+use crate::input::detect::other_formats::OtherFormat;
+use crate::input::draft::values;
+use crate::input::skipped::Reason;
+use crate::input::translation::has_xml;
+use crate::text::SourceFile;
+
+/// Splits a file into its contents. Returns `None` if it has nothing to translate, or is better read as a whole: as XML,
+/// or as the settings of a daemon.
+pub(in crate::input) fn contents(source: &SourceFile) -> Option<Vec<Contents>> {
+    let (format, text) = (Format::of(source)?, source.content());
+    let other = OtherFormat::of(source);
+    // A placeholder such as `<resources>` alone is not XML.
+    let is_xml = || has_xml(text) && ["</", "/>", "<cib"].iter().any(|it| text.contains(it));
+    let is_host_file = || !format.is_guide() && HostFileKind::of(source).is_some();
+    if other == Some(OtherFormat::Diff) || is_host_file() || format == Format::Plain && is_xml() {
+        return None;
+    }
+    let variants = split(source, format);
+    let has_cib = format.is_guide() && (text.contains("<cib") || text.contains("&lt;cib"));
+    let is_corosync_conf = source.name().ends_with("corosync.conf");
+    let is_readable = |contents: &Contents| {
+        let mut lines = contents
+            .corosync
+            .iter()
+            .flatten()
+            .map(|line| source.slice(*line));
+        let is_template = lines.any(|it| {
+            !it.starts_with('#')
+                && values::is_unknown(it)
+                && (it.contains('}') || it.contains("%>"))
+        });
+        let has_files = !contents.corosync.is_empty() || !contents.xml.is_empty();
+        let has_errors = !contents.errors.is_empty()
+            || contents.skipped.iter().any(|it| {
+                it.reason.is_error() || matches!(it.reason, Reason::Form | Reason::Module)
+            });
+        contents.has_configuration()
+            || contents
+                .role_variables
+                .iter()
+                .any(ansible::configures_cluster)
+            || has_files
+                && !has_cib
+                && (is_template || contents.is_structured || contents.is_guide && !is_corosync_conf)
+            || has_errors && contents.is_structured && !has_cib
+    };
+    (other == Some(OtherFormat::PcsCommands) || variants.iter().any(is_readable))
+        .then_some(variants)
+}
