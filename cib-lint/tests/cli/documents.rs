@@ -110,7 +110,10 @@ fn accepting_unfollowed_commands_does_not_accept_wrong_ones() {
 fn guide_with_drbd_settings_is_checked_in_part() {
     let guide = "```\nresource r0 {\n  meta-disk internal;\n}\n```\n\n```\npcs property set no-quorum-policy=stop\n```\n";
     let result = Sandbox::new(&[("a.md", guide.as_bytes())]).run(&["a.md"]);
-    assert!(result.stderr.contains("in part: `a.md`"), "{result:?}");
+    assert!(
+        result.stderr.contains("a.md: read in part: the DRBD"),
+        "{result:?}"
+    );
 }
 
 #[test]

@@ -64,7 +64,7 @@ const CERTAIN_IN_SCRIPT: [&str; 7] = [
     "test -x /usr/sbin/corosync || exit 1\nCALL",
 ];
 
-const UNCERTAIN_IN_SCRIPT: [&str; 17] = [
+const UNCERTAIN_IN_SCRIPT: [&str; 18] = [
     "if [ -n \"$A\" ]; then CALL; fi",
     "if [ -n \"$A\" ]; then\n  :\nelse\n  CALL\nfi",
     "if a; then :; elif b; then CALL; fi",
@@ -74,6 +74,7 @@ const UNCERTAIN_IN_SCRIPT: [&str; 17] = [
     "[ -n \"$A\" ] && { sleep 1; CALL; }",
     "[ -n \"$A\" ] && ( sleep 1; CALL )",
     "is_lab || CALL",
+    "trap \"CALL\" ERR",
     "unused_N() {\n  CALL\n}",
     "maybe_N() { CALL; }\nif a; then maybe_N; fi",
     "early_N() {\n  a && return\n  CALL\n}\nearly_N",

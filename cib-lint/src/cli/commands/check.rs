@@ -258,7 +258,7 @@ fn print_not_checked(review: &Review, format: Format, is_quiet: bool, status: u8
             ));
         }
         lines.push(format!(
-            "the check is incomplete, because it leaves out {}; to accept one, write `# cib-lint: allow(RULE) REASON` above it",
+            "the check is incomplete, because it leaves out {}; to go on, accept each finding with a reason",
             count(commands.count(), "command")
         ));
     }

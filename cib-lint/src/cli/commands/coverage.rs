@@ -59,14 +59,14 @@ impl Coverage {
         }
     }
 
-    /// Returns the numbers of files that were checked fully, in part and not at all. One cluster that was read
-    /// completely needs no summary.
+    /// Returns the numbers of files that were checked fully, in part and not at all. Named files, and one cluster that
+    /// was read completely, need no summary.
     pub(super) fn summary(&self, review: &Review) -> Option<String> {
         let entries = review.not_checked.iter();
         let entries = entries
             .filter(|it| matches!(it.cause, Cause::Syntax | Cause::Command | Cause::Partial));
         let has_passed = entries.clone().any(|it| it.cause == Cause::Partial);
-        if !has_passed && (self.found.is_empty() || self.clusters < 2) {
+        if self.found.is_empty() || self.clusters < 2 && !has_passed {
             return None;
         }
         let partial: BTreeSet<_> = entries.map(|it| &it.file).collect();

@@ -25,13 +25,21 @@ pub(crate) fn unchecked_lines(entries: &[NotChecked]) -> Vec<String> {
     use super::Cause;
 
     let line = |cause| {
-        let mut entries = entries.iter().filter(|it| it.cause == cause);
+        let mut entries = entries
+            .iter()
+            .filter(|it| it.cause == cause && it.position.is_none());
         let first = entries.next()?;
         Some(match entries.count() {
             0 => first.to_string(),
             more => format!("{first} (also in {})", count(more, "more file")),
         })
     };
-    let causes = [Cause::Status, Cause::Nodes, Cause::Agent, Cause::Excerpt];
+    let causes = [
+        Cause::Status,
+        Cause::Nodes,
+        Cause::Agent,
+        Cause::Excerpt,
+        Cause::Partial,
+    ];
     causes.into_iter().filter_map(line).collect()
 }

@@ -212,6 +212,11 @@ impl Reader<'_> {
                         at + 1
                     };
                     let script = SpannedText::join(&command.words[at..end]);
+                    let is_for_exit = command.words.iter().any(|it| it.text() == "EXIT");
+                    if command.name() == "trap" && !is_for_exit {
+                        self.conditions
+                            .push(Condition::Quoted(script.span().start()));
+                    }
                     self.read_nested(&script, BlockKind::Script, true);
                 }
                 None => self.read_data(command, is_optional),
