@@ -384,11 +384,11 @@ impl Linter {
             move |rule| {
                 (rule.check)(&mut context);
                 let found = context.take_findings().into_iter();
-                let found = found.map(|it| {
+                let found = found.map(|finding| {
                     if context.advises {
-                        (*rule, it)
+                        (*rule, finding)
                     } else {
-                        (*rule, help::strip_details(it))
+                        (*rule, help::strip_details(finding))
                     }
                 });
                 found.collect::<RuleFindings>()

@@ -423,8 +423,8 @@ impl NameCheck {
         // In a rule expression, `attribute` names the value just as `name` does in an nvpair. An ACL permission has
         // `attribute` but no value.
         let has_value = tag.attributes.iter().any(|it| it.is_named(text, "value"));
-        let is_name = |it: &&Attribute| {
-            it.is_named(text, "name") || has_value && it.is_named(text, "attribute")
+        let is_name = |attribute: &&Attribute| {
+            attribute.is_named(text, "name") || has_value && attribute.is_named(text, "attribute")
         };
         let mut names = tag.attributes.iter().filter(is_name);
         Self {

@@ -99,14 +99,14 @@ fn node_count(resources: usize) -> usize {
 /// The CIB is realistic and contains a few mistakes. The same number always gives the same text.
 pub fn cib(resources: usize) -> String {
     let nodes = node_count(resources);
-    let mut it = CibBuilder::default();
+    let mut builder = CibBuilder::default();
     for node in 0..nodes {
-        it.add_fence_device(node);
+        builder.add_fence_device(node);
     }
     for number in 0..resources.saturating_sub(nodes) / 10 {
-        it.add_ten_resources(number, nodes);
+        builder.add_ten_resources(number, nodes);
     }
-    it.finish(nodes)
+    builder.finish(nodes)
 }
 
 /// Accumulates the sections of a generated CIB.

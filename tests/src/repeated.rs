@@ -30,8 +30,8 @@ pub enum Nodes {
 /// the text is not XML.
 pub fn cib(text: &str, times: usize, nodes: Nodes) -> Option<String> {
     let document = Document::parse(text).ok()?;
-    let sections = document.descendants().filter(|it| {
-        let tag = it.tag_name().name();
+    let sections = document.descendants().filter(|node| {
+        let tag = node.tag_name().name();
         SECTIONS.contains(&tag) || nodes == Nodes::Own && NODE_SECTIONS.contains(&tag)
     });
     let sections: Vec<_> = sections.collect();

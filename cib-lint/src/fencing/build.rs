@@ -30,8 +30,8 @@ use crate::linter::project::Project;
 /// Returns the fencing report for each file of a cluster, in order. An entry is `None` if the file is not a CIB, cannot
 /// be parsed, or lists no nodes. For other settings, use [`Project::load_each`].
 pub fn of_files(sources: &[SourceFile], pacemaker: Option<Version>) -> Vec<Option<FencingReport>> {
-    Project::load_each(sources, &Config::for_release(pacemaker), |it| {
-        FencingReport::new(it.cluster, it.companions)
+    Project::load_each(sources, &Config::for_release(pacemaker), |project| {
+        FencingReport::new(project.cluster, project.companions)
     })
 }
 

@@ -95,8 +95,9 @@ impl Timeouts {
         }
         // Nodes and devices can share a value, and `Delivery` repeats `msgwait` for each device.
         let mut seen = HashSet::default();
-        let values = chain.values.iter().filter(|it| {
-            it.timer != Timer::Delivery && seen.insert((&it.name, it.value.milliseconds()))
+        let values = chain.values.iter().filter(|timeout| {
+            timeout.timer != Timer::Delivery
+                && seen.insert((&timeout.name, timeout.value.milliseconds()))
         });
         let timeouts = values.map(|value| {
             let value_ms = value.value.milliseconds();

@@ -50,9 +50,9 @@ impl Linter {
             let (alone, unused) = (&RelatedFiles::default(), &mut CibInfo::default());
             let original = |place| alternative.original(place);
             let own = self.lint_derived(&parsed, alone, alternative.language(), unused, original);
-            found.extend(own.into_iter().filter(|(rule, it)| {
-                !spans.contains(&(rule.id, it.primary.span))
-                    && !messages.contains(&(rule.id, it.message.clone()))
+            found.extend(own.into_iter().filter(|(rule, finding)| {
+                !spans.contains(&(rule.id, finding.primary.span))
+                    && !messages.contains(&(rule.id, finding.message.clone()))
             }));
         }
     }

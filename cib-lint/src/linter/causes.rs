@@ -104,9 +104,9 @@ impl<'f, F: Fn(&SourceFile, &[&'static Rule]) -> Option<RuleFindings>> Trials<'f
 /// Returns the warnings and errors that have a correction. Findings with the same one need only one trial.
 fn possible_causes(found: &RuleFindings) -> Vec<Found<'_>> {
     let mut causes: BTreeMap<Span, Found<'_>> = BTreeMap::new();
-    for it in found.iter().filter(|it| severity(it) > Severity::Info) {
-        if let Some(edit) = correction(it).first() {
-            causes.entry(edit.span).or_insert(it);
+    for finding in found.iter().filter(|it| severity(it) > Severity::Info) {
+        if let Some(edit) = correction(finding).first() {
+            causes.entry(edit.span).or_insert(finding);
         }
     }
     causes.into_values().collect()
@@ -114,7 +114,7 @@ fn possible_causes(found: &RuleFindings) -> Vec<Found<'_>> {
 
 fn record(links: &mut Links, cause: Found<'_>, resolved: &[Found<'_>]) {
     let id = |(rule, it): Found<'_>| FindingId::new(rule, &it.subject, &it.message);
-    for it in resolved {
+    for consequence in resolved {
         // Another mistake in the replaced text disappears too, but is not a consequence.
         let (own, other) = (&cause.1.primary, &it.1.primary);
         let covers = |edit: &Edit| {

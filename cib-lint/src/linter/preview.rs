@@ -85,8 +85,10 @@ impl<'p, 'c> Previewer<'p, 'c> {
         if linter.previews == Previews::None {
             return;
         }
-        let shown_severity = |it: &(&'static Rule, Finding)| {
-            linter.configured_severity(it.0).unwrap_or(severity(it))
+        let shown_severity = |entry: &(&'static Rule, Finding)| {
+            linter
+                .configured_severity(entry.0)
+                .unwrap_or(severity(entry))
         };
         let all = found.iter_mut().flat_map(|own| own.iter_mut().enumerate());
         let mut all: Vec<_> = all

@@ -94,11 +94,11 @@ impl Effect {
             .remove(&(ActionKind::Stop, false))
             .unwrap_or_default();
         let is_intended = outages.iter().any(|id| is_disabled(new, id));
-        let actions = actions.into_iter().map(|it| ServiceAction {
-            action: it.kind.name(),
-            resource: it.resource.clone(),
-            from: it.from.clone(),
-            to: it.to.clone(),
+        let actions = actions.into_iter().map(|planned| ServiceAction {
+            action: planned.kind.name(),
+            resource: planned.resource.clone(),
+            from: planned.from.clone(),
+            to: planned.to.clone(),
         });
         Self {
             is_disruptive: !clauses.is_empty(),

@@ -35,8 +35,8 @@ pub fn of_files(
     pacemaker: Option<Version>,
     options: &StatusOptions,
 ) -> Vec<Option<StatusReport>> {
-    Project::load_each(sources, &Config::for_release(pacemaker), |it| {
-        StatusReport::new(it.cluster, options).ok()
+    Project::load_each(sources, &Config::for_release(pacemaker), |project| {
+        StatusReport::new(project.cluster, options).ok()
     })
 }
 
@@ -165,14 +165,14 @@ impl Builder<'_, '_> {
             .active
             .iter()
             .filter(|it| is_counted(it))
-            .map(|it| PlacedInstance {
-                resource: self.value(it.resource),
-                instance: it.instance,
-                node: Some(self.value(it.node)),
+            .map(|active| PlacedInstance {
+                resource: self.value(active.resource),
+                instance: active.instance,
+                node: Some(self.value(active.node)),
                 host: None,
                 is_blocked: false,
                 bundle: None,
-                role: match it.role {
+                role: match active.role {
                     value::Role::Promoted => Role::Promoted,
                     value::Role::Unpromoted => Role::Unpromoted,
                     value::Role::Started | value::Role::Stopped => Role::Started,
@@ -181,8 +181,8 @@ impl Builder<'_, '_> {
         let services = self.snapshot.services.iter();
         let stopped = services
             .filter(|it| !it.instances.iter().any(is_counted))
-            .map(|it| PlacedInstance {
-                resource: self.value(it.id()),
+            .map(|device| PlacedInstance {
+                resource: self.value(device.id()),
                 instance: None,
                 host: None,
                 is_blocked: false,
@@ -250,12 +250,12 @@ impl Builder<'_, '_> {
     /// Converts a root cause and its consequences.
     fn problem(&self, group: &[Diagnosis<'_>], is_simulated: bool) -> Problem {
         let (root, explanation) = (&group[0], &group[0].explanation);
-        let consequences = group[1..].iter().filter_map(|it| {
+        let consequences = group[1..].iter().filter_map(|diagnosis| {
             Some(Consequence {
-                resource: self.resource(&it.subject)?,
-                state: it.state,
-                message: self.message(&it.explanation.message),
-                line: it.explanation.line,
+                resource: self.resource(&diagnosis.subject)?,
+                state: diagnosis.state,
+                message: self.message(&diagnosis.explanation.message),
+                line: diagnosis.explanation.line,
             })
         });
         Problem {

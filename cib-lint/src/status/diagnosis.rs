@@ -95,12 +95,13 @@ impl<'v> Investigator<'_, 'v> {
             return vec![self.failed(service, failed)];
         }
         let needs_promotion = self.is_promotable(service) && !snapshot.is_promoted(service);
-        let lost = service.instances.iter().find_map(|it| {
-            let is_needed = !snapshot.runs(service) || needs_promotion && it.role == Role::Promoted;
+        let lost = service.instances.iter().find_map(|instance| {
+            let is_needed =
+                !snapshot.runs(service) || needs_promotion && instance.role == Role::Promoted;
             snapshot
-                .lost_with(it)
+                .lost_with(instance)
                 .filter(|_| is_needed)
-                .map(|node| (it, node))
+                .map(|node| (instance, node))
         });
         if let Some((instance, node)) = lost {
             return vec![self.lost(service, instance, node)];

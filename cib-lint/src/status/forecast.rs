@@ -47,18 +47,18 @@ impl<'v> Forecast<'v> {
                 };
             }
         };
-        let fenced = plan.fenced.iter().map(|it| Fencing {
-            node: it.node,
-            is_guest: it.is_guest,
-            reason: it.reason.to_string(),
-            resource: match it.reason {
+        let fenced = plan.fenced.iter().map(|fenced| Fencing {
+            node: fenced.node,
+            is_guest: fenced.is_guest,
+            reason: fenced.reason.to_string(),
+            resource: match fenced.reason {
                 FencingReason::OperationFailed { resource, .. }
                 | FencingReason::TicketLost { resource }
                 | FencingReason::GuestFailed { resource } => Some(resource),
-                FencingReason::ConnectionLost => Some(it.node),
+                FencingReason::ConnectionLost => Some(fenced.node),
                 _ => None,
             },
-            lost_host: match it.reason {
+            lost_host: match fenced.reason {
                 FencingReason::HostFenced { host } => Some(host),
                 _ => None,
             },
@@ -87,9 +87,9 @@ impl<'v> Forecast<'v> {
             .filter(|it| it.kind == ActionKind::Start);
         let starts = starts.map(|it| (it.resource, it.to));
         let passing: foldhash::HashSet<_> = starts.filter(|it| passing.contains(it)).collect();
-        let lasting = self.actions.iter().filter(|it| {
-            !matches!(it.kind, ActionKind::Start | ActionKind::Stop)
-                || !passing.contains(&(it.resource, it.from.or(it.to)))
+        let lasting = self.actions.iter().filter(|action| {
+            !matches!(action.kind, ActionKind::Start | ActionKind::Stop)
+                || !passing.contains(&(action.resource, action.from.or(action.to)))
         });
         lasting.collect()
     }
@@ -135,8 +135,9 @@ pub(super) fn evident_fencing<'v>(snapshot: &Snapshot<'v>) -> Vec<Fencing<'v>> {
     let open = snapshot.failures.iter().filter(|failure| {
         let mut active = snapshot.active.iter();
         failure.reaction == Some(OnFail::Fence)
-            && active.any(|it| {
-                (it.resource, it.node) == (failure.resource, failure.node) && it.failure.is_some()
+            && active.any(|instance| {
+                (instance.resource, instance.node) == (failure.resource, failure.node)
+                    && instance.failure.is_some()
             })
     });
     let open: Vec<_> = open.collect();
@@ -165,14 +166,14 @@ pub(super) fn describe_actions(
     actions: &[&PlanAction<'_>],
 ) -> Vec<String> {
     let mut actions = actions.to_vec();
-    actions.sort_by_cached_key(|it| {
-        let service = snapshot.service_of(it.resource);
+    actions.sort_by_cached_key(|action| {
+        let service = snapshot.service_of(action.resource);
         (
-            it.kind != ActionKind::Demote,
-            it.kind == ActionKind::Promote,
-            it.kind,
-            it.from,
-            it.to,
+            action.kind != ActionKind::Demote,
+            action.kind == ActionKind::Promote,
+            action.kind,
+            action.from,
+            action.to,
             service,
         )
     });

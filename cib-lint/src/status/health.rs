@@ -32,10 +32,10 @@ impl Health {
         let snapshot = investigator.snapshot;
         let outages = Outages::count(investigator, groups);
         let mut alarms = groups.iter().flatten().filter(|it| it.is_alarm);
-        let is_outage = alarms.any(|it| match it.subject {
+        let is_outage = alarms.any(|alarm| match alarm.subject {
             // The failed stop of a fence device gets its node fenced, which is an alarm of its own.
             Subject::Service(index) => {
-                !snapshot.services[index].is_fence_device() && it.state != State::Degraded
+                !snapshot.services[index].is_fence_device() && alarm.state != State::Degraded
             }
             _ => true,
         });

@@ -88,8 +88,9 @@ impl<'v> Remedies<'_, 'v> {
         let mut edits = Vec::new();
         for failure in &service.failures {
             let mut working = self.snapshot.working(service).chain(&service.parts);
-            if working.any(|it| {
-                (it.resource, it.node) == (failure.resource, failure.node) && it.failure.is_none()
+            if working.any(|instance| {
+                (instance.resource, instance.node) == (failure.resource, failure.node)
+                    && instance.failure.is_none()
             }) {
                 edits.push(removal(failure.failure.operation.place));
             } else {
@@ -152,10 +153,13 @@ impl<'v> Remedies<'_, 'v> {
         advice: &str,
     ) -> Remedy {
         let cluster = self.snapshot.cluster;
-        let holders = self.snapshot.ancestry(service.resource).take_while(|it| {
-            let own = cluster.own_meta_of(it, setting.name);
-            own.is_some_and(|own| std::ptr::eq(own.pair, setting.pair))
-        });
+        let holders = self
+            .snapshot
+            .ancestry(service.resource)
+            .take_while(|ancestor| {
+                let own = cluster.own_meta_of(ancestor, setting.name);
+                own.is_some_and(|own| std::ptr::eq(own.pair, setting.pair))
+            });
         let holder = holders.last();
         let value = match setting.name {
             "target-role" => "Started",

@@ -66,9 +66,9 @@ impl Risks {
                     let message = format!("if {node} fails, {stopped} cannot run anywhere");
                     risks.messages.push(message);
                 }
-                running.retain(|it| {
-                    let needs_promotion = !forecast.nodes_of(*it, true).is_empty();
-                    let mut roles = after[*it].iter().map(|(_, role)| *role);
+                running.retain(|index| {
+                    let needs_promotion = !forecast.nodes_of(*index, true).is_empty();
+                    let mut roles = after[*index].iter().map(|(_, role)| *role);
                     roles.any(|role| !needs_promotion || role == InstanceRole::Promoted)
                 });
             }

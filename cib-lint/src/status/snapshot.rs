@@ -208,9 +208,9 @@ impl<'v> Snapshot<'v> {
                 let all = service.instances.iter().chain(&service.parts);
                 let mut carriers =
                     all.filter(|it| it.resource == container || it.resource == guest);
-                let responsible = carriers.find_map(|it| {
-                    let failed = it.failure.map(|_| guest);
-                    self.lost_with(it).or(failed).map(str::to_owned)
+                let responsible = carriers.find_map(|carrier| {
+                    let failed = carrier.failure.map(|_| guest);
+                    self.lost_with(carrier).or(failed).map(str::to_owned)
                 });
                 // Pacemaker also fences a guest that is connected, but whose container is not known to run.
                 let is_active = |id| {
@@ -308,11 +308,11 @@ impl<'v> Snapshot<'v> {
         // After a failed live migration, the state on the other node is unknown too.
         let mut failures = service.instances.iter().filter_map(|it| it.failure);
         let is_split = failures.any(|it| it.task.starts_with("migrate_"));
-        service.instances.iter().filter(move |it| {
+        service.instances.iter().filter(move |instance| {
             !is_split
-                && it.failure.is_none()
-                && it.pending != Some("start")
-                && self.lost_with(it).is_none()
+                && instance.failure.is_none()
+                && instance.pending != Some("start")
+                && self.lost_with(instance).is_none()
         })
     }
 
@@ -345,9 +345,9 @@ pub(super) fn execution_date(cluster: &Cluster<'_>) -> Option<i64> {
 }
 
 fn services<'v>(cluster: &'v Cluster<'v>) -> Vec<Service<'v>> {
-    let resources = cluster.resources().iter().filter(|it| {
-        cluster.resolved(it).is_some()
-            || it.kind() == "bundle" && cluster.first_primitive(it).is_none()
+    let resources = cluster.resources().iter().filter(|resource| {
+        cluster.resolved(resource).is_some()
+            || resource.kind() == "bundle" && cluster.first_primitive(resource).is_none()
     });
     let services = resources.map(|resource| Service {
         resource,

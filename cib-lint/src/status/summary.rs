@@ -94,10 +94,15 @@ pub(super) fn of_cluster(
     if let Some(cause) = cause.as_ref().filter(|_| down > 0) {
         return format!("{down} of {all} {} down: {cause}", verb(down, "is", "are"));
     }
-    let stopping = groups.iter().flatten().filter_map(|it| match it.subject {
-        Subject::Service(index) if it.is_alarm && it.state == State::Stopping => Some(index),
-        _ => None,
-    });
+    let stopping = groups
+        .iter()
+        .flatten()
+        .filter_map(|diagnosis| match diagnosis.subject {
+            Subject::Service(index) if diagnosis.is_alarm && diagnosis.state == State::Stopping => {
+                Some(index)
+            }
+            _ => None,
+        });
     let stops = stopping.map(|it| investigator.forecast.nodes_of(it, false).is_empty());
     let subject = verb(total, "it is", "some are");
     let cause = match stops.max() {
@@ -143,8 +148,8 @@ pub(super) fn of_resource<'v>(
     let snapshot = investigator.snapshot;
     let (id, indexes) = (quote_value(resource.id()), snapshot.services_in(resource));
     let outage = groups.iter().find_map(|group| {
-        let own = group.iter().find(|it| {
-            matches!(it.subject, Subject::Service(index) if indexes.contains(&index) && is_outage(investigator, index, it.state))
+        let own = group.iter().find(|diagnosis| {
+            matches!(diagnosis.subject, Subject::Service(index) if indexes.contains(&index) && is_outage(investigator, index, diagnosis.state))
         })?;
         Some((own, &group[0].explanation.summary))
     });
@@ -211,9 +216,9 @@ pub(super) fn next(
     let (snapshot, forecast) = (investigator.snapshot, investigator.forecast);
     let fenced = forecast.fenced.iter();
     let mut lines: Vec<_> = fenced
-        .map(|it| {
-            let (node, reason) = (quote_value(it.node), &it.reason);
-            match Outlook::new(snapshot, it.node).summary() {
+        .map(|fencing| {
+            let (node, reason) = (quote_value(fencing.node), &fencing.reason);
+            match Outlook::new(snapshot, fencing.node).summary() {
                 Some(obstacle) => {
                     format!("{node} must be fenced, because {reason}, but {obstacle}")
                 }

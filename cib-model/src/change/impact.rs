@@ -52,21 +52,19 @@ impl Impact {
     /// Returns the usual effects on services of an object that differs from the one in `old`.
     pub fn of_difference(old: &Cluster<'_>, change: &diff::Change) -> Vec<Self> {
         let id = &change.id;
-        let impacts =
-            change
-                .properties
-                .iter()
-                .filter_map(|it| match (change.object, it.property) {
-                    (ObjectKind::Primitive, _) if is_in_digest(it) => of_definition(old, id),
-                    (_, PropertyKind::Operation) => of_operation(old, id),
-                    (ObjectKind::Node, _) | (_, PropertyKind::Utilization) => Some(Self::Placement),
-                    (object, _) if object.is_constraint() => {
-                        let is_device = |id: &String| old.fence_device(id).is_some();
-                        (change.references.is_empty() || !change.references.iter().all(is_device))
-                            .then_some(Self::Placement)
-                    }
-                    _ => of_setting(old, id, &it.name, it.new.as_deref()),
-                });
+        let impacts = change.properties.iter().filter_map(|changed| {
+            match (change.object, changed.property) {
+                (ObjectKind::Primitive, _) if is_in_digest(changed) => of_definition(old, id),
+                (_, PropertyKind::Operation) => of_operation(old, id),
+                (ObjectKind::Node, _) | (_, PropertyKind::Utilization) => Some(Self::Placement),
+                (object, _) if object.is_constraint() => {
+                    let is_device = |id: &String| old.fence_device(id).is_some();
+                    (change.references.is_empty() || !change.references.iter().all(is_device))
+                        .then_some(Self::Placement)
+                }
+                _ => of_setting(old, id, &changed.name, changed.new.as_deref()),
+            }
+        });
         impacts.collect()
     }
 }

@@ -144,11 +144,11 @@ impl<'c> Cluster<'c> {
             .uncolocated(&needs)
             .into_iter()
             .filter(|it| it.is_likely);
-        let addresses = self.addresses_apart().into_iter().filter_map(|it| {
+        let addresses = self.addresses_apart().into_iter().filter_map(|apart| {
             let first = |of| self.primitives_within(of).first().copied();
             Some(Partners {
-                dependent: first(it.address)?,
-                provider: first(it.promotion.resource)?,
+                dependent: first(apart.address)?,
+                provider: first(apart.promotion.resource)?,
                 is_promoted: true,
             })
         });
@@ -194,10 +194,10 @@ impl<'c> Cluster<'c> {
             .iter()
             .filter(|it| !self.is_mention(it))
             .filter_map(check);
-        needs.extend(inferred.filter(|(it, is_local)| {
+        needs.extend(inferred.filter(|(need, is_local)| {
             // A resource that deliberately starts before an address only refers to it.
-            let is_meant = *is_local || !matches!(it.order, NeedOrder::Reversed);
-            is_meant && self.is_plausible(it) && seen.insert((it.taker.at, it.giver.at))
+            let is_meant = *is_local || !matches!(need.order, NeedOrder::Reversed);
+            is_meant && self.is_plausible(need) && seen.insert((need.taker.at, need.giver.at))
         }));
         let tops = |taker, giver| (self.outermost(taker).at, self.outermost(giver).at);
         let mut seen: HashSet<_> = needs
@@ -233,11 +233,11 @@ impl<'c> Cluster<'c> {
             .iter()
             .filter_map(|it| Some(checker.check_need(it, known.providers(it).first()?)));
         // An address that follows the service is meant for its clients.
-        let is_own = |it: &Need<'_, 'c>| {
+        let is_own = |need: &Need<'_, 'c>| {
             matches!(
                 checker
                     .colocations
-                    .check_colocation(it.giver, it.taker, false),
+                    .check_colocation(need.giver, need.taker, false),
                 NeedPlace::Ensured
             )
         };

@@ -67,17 +67,19 @@ impl<'c> Cluster<'c> {
 
     /// Returns a parameter that depends on no rule and has no placeholder.
     pub fn literal_parameter(&self, of: &ResolvedPrimitive<'c>, name: &str) -> Option<Setting<'c>> {
-        self.parameter(of, name).filter(|it| {
-            !it.conditional && !it.is_hidden() && !placeholder::is_unknown(it.value.as_str())
+        self.parameter(of, name).filter(|setting| {
+            !setting.conditional
+                && !setting.is_hidden()
+                && !placeholder::is_unknown(setting.value.as_str())
         })
     }
 
     /// Iterates over the fence devices that write to an SBD disk, and are not stopped.
     pub fn sbd_fence_devices(&self) -> impl Iterator<Item = &FenceDevice<'c>> {
         let devices = self.fence_devices().iter();
-        devices.filter(|it| {
-            it.known.is_some_and(FenceAgent::leaves_message)
-                && self.is_stopped(&it.resource).is_none()
+        devices.filter(|device| {
+            device.known.is_some_and(FenceAgent::leaves_message)
+                && self.is_stopped(&device.resource).is_none()
         })
     }
 

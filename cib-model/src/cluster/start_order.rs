@@ -47,10 +47,10 @@ impl<'c> Cluster<'c> {
 impl<'c> StartOrder<'_, 'c> {
     /// Returns whether `then` waits for `first`, directly or not, or is in the same group or clone.
     pub fn follows(&self, first: &ResolvedPrimitive<'c>, then: &ResolvedPrimitive<'c>) -> bool {
-        let vertex = |it: &ResolvedPrimitive<'c>| {
+        let vertex = |primitive: &ResolvedPrimitive<'c>| {
             Some(
                 self.cluster
-                    .outermost(self.cluster.resource(it.id())?)
+                    .outermost(self.cluster.resource(primitive.id())?)
                     .number(),
             )
         };

@@ -226,9 +226,9 @@ impl<'c> Cluster<'c> {
 
     /// Returns whether the status section records that a remote node has been fenced.
     pub(crate) fn was_fenced(&self, name: &str) -> bool {
-        self.node_statuses().iter().any(|it| {
-            let fenced = it.state.node_fenced.as_ref();
-            it.name == name && fenced.is_some_and(|it| !matches!(it.as_str(), "" | "0"))
+        self.node_statuses().iter().any(|status| {
+            let fenced = status.state.node_fenced.as_ref();
+            status.name == name && fenced.is_some_and(|it| !matches!(it.as_str(), "" | "0"))
         })
     }
 
@@ -244,8 +244,8 @@ impl<'c> Cluster<'c> {
         let has_controller = state.is_controller_online() == Some(true);
         let word = |attr: &'c Option<Attr<'c>>| attr.as_ref().map_or("", Attr::as_str);
         let (join, expected) = (word(&state.join), word(&state.expected));
-        let online = |it| {
-            if it {
+        let online = |is_online| {
+            if is_online {
                 Membership::Online
             } else {
                 Membership::Offline

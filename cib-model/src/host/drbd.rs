@@ -75,22 +75,22 @@ impl<'c> Statement<'c> {
 
     /// Returns the first statement with this keyword at any depth, except inside a connection.
     pub fn find(&self, keyword: &str) -> Option<&Self> {
-        self.children().find_map(|it| match it {
-            _ if it.keyword.text == keyword => Some(it),
-            _ if it.is_connection() => None,
-            _ => it.find(keyword),
+        self.children().find_map(|child| match child {
+            _ if child.keyword.text == keyword => Some(child),
+            _ if child.is_connection() => None,
+            _ => child.find(keyword),
         })
     }
 
     /// Iterates over the names of the hosts in a `connection` or `connection-mesh`.
     pub fn connected_hosts(&self) -> impl Iterator<Item = Word<'c>> {
         let paths = self.sections("path").flat_map(Self::children);
-        self.children().chain(paths).flat_map(|it| {
-            let count = match it.keyword.text {
-                "hosts" => it.values.len(),
+        self.children().chain(paths).flat_map(|statement| {
+            let count = match statement.keyword.text {
+                "hosts" => statement.values.len(),
                 keyword => usize::from(keyword == "host"),
             };
-            it.values.iter().take(count).copied()
+            statement.values.iter().take(count).copied()
         })
     }
 

@@ -53,9 +53,9 @@ impl Program {
         let last = arguments.iter().skip(MAX_WORDS).next_back();
         let words = arguments.iter().take(MAX_WORDS).chain(last);
         // crm splits a command that is quoted as a whole, but pcs does not.
-        let words = words.map(|it| match self {
-            Self::Crm if arguments.len() <= 2 => it.text().to_owned(),
-            _ => it.text().replace(char::is_whitespace, "_"),
+        let words = words.map(|word| match self {
+            Self::Crm if arguments.len() <= 2 => word.text().to_owned(),
+            _ => word.text().replace(char::is_whitespace, "_"),
         });
         Effect::classify(self, &words.collect::<Vec<_>>().join(" "))
     }

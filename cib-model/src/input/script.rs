@@ -52,10 +52,12 @@ pub(super) fn apply(
 ) -> Option<Applied> {
     let all = script_text(script)?;
     let statements = statements::statements(&all);
-    let first = statements.iter().find_map(|it| match it.kind {
-        Kind::Call(program) => Some(program),
-        _ => None,
-    });
+    let first = statements
+        .iter()
+        .find_map(|statement| match statement.kind {
+            Kind::Call(program) => Some(program),
+            _ => None,
+        });
     let crm_level = if is_shell(&all, &statements) {
         None
     } else {
@@ -88,8 +90,8 @@ pub(super) fn apply(
     } else if let Some(level) = crm_level {
         crm::run_input(&all, level, &mut run);
     } else {
-        for it in &statements {
-            run.statement(it);
+        for statement in &statements {
+            run.statement(statement);
         }
     }
     run.commit(statements.last().map_or(Span::NONE, |it| it.span));
@@ -233,8 +235,8 @@ impl Run<'_> {
         }
         let problem = "it contains a variable or placeholder";
         let word = words.iter().find(|word| is_placeholder(word));
-        word.map_or(Ok(()), |it| {
-            refuse(it.span(), problem, "write the value itself")
+        word.map_or(Ok(()), |word| {
+            refuse(word.span(), problem, "write the value itself")
         })
     }
 }

@@ -156,9 +156,10 @@ struct Collection {
 ///
 /// `{{` can start a key or value, as in a Salt state. YAML would read a mapping there.
 pub(super) fn parse_template(source: &SpannedText) -> Result<Vec<Rc<Node>>, SyntaxError> {
-    let weight = |it: &Measured| {
-        1 + it.node.entries().len()
-            + it.node
+    let weight = |measured: &Measured| {
+        1 + measured.node.entries().len()
+            + measured
+                .node
                 .literal()
                 .map_or(0, |it| it.text().len() / BYTES_PER_WEIGHT)
     };

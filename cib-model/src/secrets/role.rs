@@ -10,9 +10,9 @@ use crate::text::Span;
 use crate::text::source::HiddenRanges;
 
 pub(super) fn hidden(text: &str, translation: &Translation, role: &RoleVariables) -> HiddenRanges {
-    let values = role.values.iter().filter(|it| {
-        let written = text.get(it.span.range()).unwrap_or_default();
-        has_secret(&it.name, &it.text) || has_secret(&it.name, written)
+    let values = role.values.iter().filter(|value| {
+        let written = text.get(value.span.range()).unwrap_or_default();
+        has_secret(&value.name, &value.text) || has_secret(&value.name, written)
     });
     // The translation also has the exact range of a password in a URI.
     let parts = translation.source().secrets().iter();

@@ -47,9 +47,9 @@ pub(crate) fn constraint_ends<'v, 'c>(
     cluster: &'v Cluster<'c>,
     need: &Need<'v, 'c>,
 ) -> [&'v ClusterResource<'c>; 2] {
-    let outermost = |it: &'v ClusterResource<'c>| {
-        let outermost = cluster.outermost(it);
-        cluster.resource(outermost.id()).unwrap_or(it)
+    let outermost = |resource: &'v ClusterResource<'c>| {
+        let outermost = cluster.outermost(resource);
+        cluster.resource(outermost.id()).unwrap_or(resource)
     };
     let (taker, giver) = (outermost(need.taker), outermost(need.giver));
     if taker.is(giver) {

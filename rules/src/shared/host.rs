@@ -68,9 +68,9 @@ pub(crate) fn drbd_resources<'c>(
         .map(|(it, name)| (name.value.as_str(), (it, name.value.span())))
         .collect();
     let resources = cx.hosts.drbd_resources().into_iter();
-    let with_manager = |it: DrbdResource<'c, 'c>| {
-        let manager = managers.get(it.name()).copied();
-        (it, manager)
+    let with_manager = |drbd: DrbdResource<'c, 'c>| {
+        let manager = managers.get(drbd.name()).copied();
+        (drbd, manager)
     };
     resources.map(with_manager).collect()
 }

@@ -186,8 +186,8 @@ pub fn assert_merge_preserves_base(data: &[u8]) {
 
 /// Returns the resources that contain no fence device.
 fn non_fencing_resources<'a, 'c>(cib: &'a Cib<'c>) -> impl Iterator<Item = &'a Resource<'c>> {
-    let fences = |it: &&Resource<'_>| {
-        let classes = it.primitives().filter_map(|it| it.class.as_ref());
+    let fences = |resource: &&Resource<'_>| {
+        let classes = resource.primitives().filter_map(|it| it.class.as_ref());
         classes.into_iter().any(|class| class.as_str() == "stonith")
     };
     cib.resources().filter(move |it| !fences(it))

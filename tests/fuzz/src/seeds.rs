@@ -26,11 +26,11 @@ fn main() -> io::Result<()> {
         cibs.clone().filter(|it| has_automatic_fix(it)),
     )?;
     write(&folder.join("merge"), cibs.clone().step_by(4))?;
-    let archives = examples.iter().step_by(32).flat_map(|it| {
-        let texts = join_files(it, "a/");
+    let archives = examples.iter().step_by(32).flat_map(|example| {
+        let texts = join_files(example, "a/");
         let supportconfig = format!(
             "#==[ Command ]===#\n# /usr/sbin/cibadmin -Q\n{}",
-            cases::unmark(it.xml).0
+            cases::unmark(example.xml).0
         );
         [texts, supportconfig]
     });
@@ -73,8 +73,8 @@ fn join_files(example: &Example, folder: &str) -> String {
 fn has_automatic_fix(cib: &str) -> bool {
     let linter = Linter::new(Config::default());
     let source = SourceFile::new("t", cib);
-    linter.lint(&source).findings().any(|it| {
-        let fix = it.fix.as_ref();
+    linter.lint(&source).findings().any(|finding| {
+        let fix = finding.fix.as_ref();
         fix.is_some_and(|fix| fix.safety != Safety::Manual)
     })
 }

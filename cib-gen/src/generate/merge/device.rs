@@ -45,9 +45,9 @@ impl<'c> Merge<'_, 'c> {
         let parameters = parameters.filter(|it| !self.has_parameter(own, device, it));
         let mut lacking: Vec<_> = parameters.map(|it| format!("`{}`", it.name)).collect();
         let monitor = primitive_monitor(own.resource.primitive);
-        if !monitor.is_some_and(|it| {
-            same_duration(it.interval.as_ref(), &device.monitor.interval)
-                && same_duration(it.timeout.as_ref(), &device.monitor.timeout)
+        if !monitor.is_some_and(|operation| {
+            same_duration(operation.interval.as_ref(), &device.monitor.interval)
+                && same_duration(operation.timeout.as_ref(), &device.monitor.timeout)
         }) {
             lacking.push("the monitor".to_owned());
         }

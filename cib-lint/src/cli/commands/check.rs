@@ -68,11 +68,11 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
             let config = scopes[job.scope].linter.config();
             let clusters = jobs.len() * project::cibs(&job.files).count();
             let options = super::status::options(config);
-            for reports in Project::load_each(&job.files, config, |it| {
+            for reports in Project::load_each(&job.files, config, |project| {
                 Some((
-                    FencingReport::for_display(it.cluster, it.companions),
-                    DrillReport::quick(it.cluster, clusters),
-                    StatusReport::new(it.cluster, &options).ok(),
+                    FencingReport::for_display(project.cluster, project.companions),
+                    DrillReport::quick(project.cluster, clusters),
+                    StatusReport::new(project.cluster, &options).ok(),
                 ))
             }) {
                 let (picture, drill, status) = reports.unwrap_or_default();

@@ -158,10 +158,10 @@ pub(super) fn read(mut paths: Vec<PathBuf>, depth: Discovery) -> Folder {
         }
     }
     let first = |copies: &Copies| copies.names.first().cloned().unwrap_or_default();
-    folder.notes.extend(copies.iter().map(|it| {
+    folder.notes.extend(copies.iter().map(|group| {
         Note::Copies(
-            NotChecked::new(Cause::Skipped, first(it), it),
-            it.names.len(),
+            NotChecked::new(Cause::Skipped, first(group), group),
+            group.names.len(),
         )
     }));
     for path in &archives {

@@ -50,10 +50,10 @@ pub(super) fn add_to(cluster: &mut Folder, path: &Path) {
                 continue;
             }
             let mut paths = folder::files_in(&inner).unwrap_or_default();
-            paths.retain(|it| {
+            paths.retain(|file| {
                 is_drop_ins
-                    || it.ends_with("corosync.conf")
-                    || host::is_usual_path(&it.to_string_lossy())
+                    || file.ends_with("corosync.conf")
+                    || host::is_usual_path(&file.to_string_lossy())
             });
             // A link in a copy of `/etc` can point to the file of this machine.
             paths.retain(|it| !it.is_symlink());

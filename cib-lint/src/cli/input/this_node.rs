@@ -65,9 +65,9 @@ fn read_below(root: &Path, cib: &SourceFile, run: Run<'_>) -> NodeFiles {
     node.add_file(&root.join("etc/corosync/corosync.conf"));
     // The package installs an example, and corosync can run with a file in another place.
     let name = cluster.option("cluster-name").map(|it| it.value.as_str());
-    node.files.retain(|it| {
+    node.files.retain(|file| {
         name.is_some()
-            && CorosyncConf::parse(&it.source)
+            && CorosyncConf::parse(&file.source)
                 .value("totem.cluster_name")
                 .map(|it| it.value)
                 == name
@@ -120,8 +120,8 @@ fn read_below(root: &Path, cib: &SourceFile, run: Run<'_>) -> NodeFiles {
 fn paths(root: &Path, cluster: &Cluster<'_>) -> Vec<PathBuf> {
     let with_extensions = |folder: PathBuf, extensions: &[&str]| {
         let mut files = super::folder::files_in(&folder).unwrap_or_default();
-        files.retain(|it| {
-            it.extension()
+        files.retain(|path| {
+            path.extension()
                 .and_then(OsStr::to_str)
                 .is_some_and(|it| extensions.contains(&it))
         });
@@ -210,8 +210,8 @@ mod tests {
             fs::write(path, text).unwrap();
         }
         let node = read_below(root.path(), &SourceFile::new("<live>", CIB), run);
-        let names = node.files.iter().map(|it| {
-            it.source
+        let names = node.files.iter().map(|file| {
+            file.source
                 .name()
                 .replace(&*root.path().to_string_lossy(), "")
         });

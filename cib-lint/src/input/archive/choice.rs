@@ -27,15 +27,18 @@ pub(super) struct ChosenCib {
 /// Returns the CIBs to check.
 pub(super) fn choose(texts: &[DecodedFile], marks: &NodeMarkers) -> Vec<ChosenCib> {
     let mut candidates = Candidate::all(texts, marks);
-    candidates.sort_by_key(|it| {
-        let is_current = it.state >= CibSource::Saved;
+    candidates.sort_by_key(|candidate| {
+        let is_current = candidate.state >= CibSource::Saved;
         let quality = (
             is_current,
-            is_current && it.is_from_node,
-            it.state,
-            it.version(),
+            is_current && candidate.is_from_node,
+            candidate.state,
+            candidate.version(),
         );
-        (Reverse((quality, it.is_from_controller)), it.at)
+        (
+            Reverse((quality, candidate.is_from_controller)),
+            candidate.at,
+        )
     });
     let (whole, broken): (Vec<_>, Vec<_>) = candidates.iter().partition(|it| it.content.is_some());
     // The first CIB of each cluster is its best one.
@@ -53,9 +56,9 @@ pub(super) fn choose(texts: &[DecodedFile], marks: &NodeMarkers) -> Vec<ChosenCi
         notes: notes(cluster, !broken.is_empty()),
     });
     // The linter shows what is wrong with a broken CIB. It gets related files only if there is no other CIB.
-    let broken = broken.iter().map(|it| ChosenCib {
-        cib: it.at,
-        folders: Vec::from_iter(clusters.is_empty().then(|| it.folder.to_owned())),
+    let broken = broken.iter().map(|malformed| ChosenCib {
+        cib: malformed.at,
+        folders: Vec::from_iter(clusters.is_empty().then(|| malformed.folder.to_owned())),
         notes: Vec::new(),
     });
     choices.chain(broken).collect()
@@ -124,16 +127,20 @@ fn notes(cluster: &[&Candidate<'_>], has_broken: bool) -> Vec<Note> {
             describe_version_difference(other, chosen),
         ))
     }));
-    let others = cluster[1..].iter().filter(|it| {
-        let is_worth_a_note = match it.state {
+    let others = cluster[1..].iter().filter(|candidate| {
+        let is_worth_a_note = match candidate.state {
             CibSource::Copy => true,
             // Every report includes the output of crm or pcs, but a `*.crm` file is the user's own.
-            CibSource::CrmOrPcs => chosen.state == CibSource::CrmOrPcs || is_crm_file(it.name),
+            CibSource::CrmOrPcs => {
+                chosen.state == CibSource::CrmOrPcs || is_crm_file(candidate.name)
+            }
             // Other versions already have a note.
-            CibSource::Saved => chosen.state == CibSource::Saved && it.epoch() == chosen.epoch(),
+            CibSource::Saved => {
+                chosen.state == CibSource::Saved && candidate.epoch() == chosen.epoch()
+            }
             CibSource::SchedulerInput | CibSource::Live => false,
         };
-        is_worth_a_note && !it.has_same_configuration(chosen)
+        is_worth_a_note && !candidate.has_same_configuration(chosen)
     });
     notes.extend(others.map(|other| {
         let message = format!(

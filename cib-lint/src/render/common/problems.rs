@@ -126,11 +126,11 @@ pub(crate) fn merge_similar(problems: Vec<Problem<'_>>) -> Vec<Problem<'_>> {
         |it| Some((kind(it), it.first.wording()?)),
         Problem::merge,
     );
-    let loose = |it: &Problem<'_>| {
-        let finding = it.first.finding;
+    let loose = |problem: &Problem<'_>| {
+        let finding = problem.first.finding;
         names(finding)
             .next()
-            .map(|_| (kind(it), wording(&finding.message, finding, |_| true)))
+            .map(|_| (kind(problem), wording(&finding.message, finding, |_| true)))
     };
     let problems = merge_by_key(problems, MIN_LOOSE_GROUP, loose, Problem::merge);
     // An info is cut to one line, which often ends before the difference.
@@ -145,10 +145,10 @@ pub(crate) fn by_urgency(mut problems: Vec<Problem<'_>>) -> Vec<Problem<'_>> {
     problems.sort_by_cached_key(|problem| {
         let all = problem.members().chain(&problem.consequences);
         let worst = all.filter(|it| it.finding.severity == problem.severity);
-        let ranks = worst.filter_map(|it| {
+        let ranks = worst.filter_map(|member| {
             order
                 .iter()
-                .position(|category| *category == it.finding.rule.category)
+                .position(|category| *category == member.finding.rule.category)
         });
         (
             Reverse(problem.severity),

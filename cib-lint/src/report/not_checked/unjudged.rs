@@ -88,8 +88,10 @@ pub(crate) fn templates(
 /// Returns an entry if resources of these agent classes use agents without known metadata.
 pub(crate) fn agents(file: &str, cluster: &Cluster<'_>, classes: &[&str]) -> Option<NotChecked> {
     let primitives = cluster.primitives().iter();
-    let unknown = primitives.filter(|it| {
-        it.known_agent().is_none() && it.agent().is_some() && classes.contains(&it.class())
+    let unknown = primitives.filter(|primitive| {
+        primitive.known_agent().is_none()
+            && primitive.agent().is_some()
+            && classes.contains(&primitive.class())
     });
     let names: BTreeSet<_> = unknown.map(ResolvedPrimitive::agent_name).collect();
     let noun = match names.len() {

@@ -41,10 +41,10 @@ pub(super) fn by_root_cause<'v>(
         group
     });
     let mut groups: Vec<_> = groups.collect();
-    groups.sort_by_key(|it| {
+    groups.sort_by_key(|group| {
         (
-            !it[0].is_alarm,
-            matches!(it[0].explanation.cause, Cause::Pending | Cause::Unknown),
+            !group[0].is_alarm,
+            matches!(group[0].explanation.cause, Cause::Pending | Cause::Unknown),
         )
     });
     groups

@@ -58,8 +58,10 @@ impl<'v> Investigator<'_, 'v> {
         }
         let has_failed = !service.bans_on(&node.name).is_empty()
             || service.at_threshold.iter().any(|it| node.is_named(it));
-        let forced_standby = self.snapshot.failures.iter().find(|it| {
-            node.is_named(it.node) && it.reaction == Some(OnFail::Standby) && !it.is_expired
+        let forced_standby = self.snapshot.failures.iter().find(|failed| {
+            node.is_named(failed.node)
+                && failed.reaction == Some(OnFail::Standby)
+                && !failed.is_expired
         });
         match condition {
             NodeCondition::Unclean(_) => Some(Obstacle::Unclean),
@@ -96,11 +98,11 @@ impl<'v> Investigator<'_, 'v> {
             let mut locations = cluster.cib.locations().filter(|location| {
                 let mut ancestry = self.snapshot.ancestry(service.resource);
                 !location.rules.is_empty()
-                    && ancestry.any(|it| {
+                    && ancestry.any(|ancestor| {
                         location
                             .rsc
                             .as_ref()
-                            .is_some_and(|id| id.as_str() == it.id())
+                            .is_some_and(|id| id.as_str() == ancestor.id())
                     })
             });
             let obstacle = locations.find_map(|it| self.attribute_obstacle(it, node));
@@ -169,8 +171,8 @@ impl<'v> Investigator<'_, 'v> {
                 .map(|it| self.snapshot.services_in(it))
                 .into_iter()
                 .flatten();
-            let stopped = others.find(|it| {
-                let other = &self.snapshot.services[*it];
+            let stopped = others.find(|index| {
+                let other = &self.snapshot.services[*index];
                 !other.resource.is(service.resource) && !self.snapshot.runs(other)
             });
             origin = origin.or(stopped);

@@ -135,11 +135,11 @@ impl<'v> Investigator<'_, 'v> {
             .working(service)
             .filter(|it| self.has_score(service, it));
         let bans = candidates.map(|instance| {
-            let ban = cluster.cib.locations().find(|it| {
-                is_manual(it)
-                    && it.rsc.as_ref().map(Attr::as_str) == Some(clone)
-                    && it.node.as_ref().map(Attr::as_str) == Some(instance.node)
-                    && it
+            let ban = cluster.cib.locations().find(|location| {
+                is_manual(location)
+                    && location.rsc.as_ref().map(Attr::as_str) == Some(clone)
+                    && location.node.as_ref().map(Attr::as_str) == Some(instance.node)
+                    && location
                         .score
                         .as_ref()
                         .is_some_and(|it| it.get().is_ok_and(Score::is_ban))

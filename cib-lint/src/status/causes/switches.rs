@@ -69,29 +69,29 @@ impl<'v> Investigator<'_, 'v> {
             flag.filter(|(is_on, _)| *is_on == value)
                 .map(|(_, setting)| setting)
         };
-        let (summary, setting, remedy) = if let Some(option) =
-            cluster.switched_on("maintenance-mode")
-        {
-            let summary = "the cluster is in maintenance mode".to_owned();
-            (summary, option, self.remedies.end_maintenance_mode(option))
-        } else if let Some(setting) =
-            meta("maintenance", true).or_else(|| meta("is-managed", false))
-        {
-            let remedy = self.remedies.manage(service, setting);
-            (format!("{id} is unmanaged"), setting, remedy)
-        } else {
-            let (node, setting) = service.instances.iter().find_map(|it| {
-                let setting = cluster.recorded_attribute(cluster.node(it.node)?, "maintenance")?;
-                let is_on = Boolean::read(setting.value.as_str()) == Ok(true);
-                (is_on && !setting.conditional).then_some((it.node, setting))
-            })?;
-            let summary = format!("{} is in maintenance mode", quote_value(node));
-            (
-                summary,
-                setting,
-                self.remedies.end_node_maintenance(node, setting),
-            )
-        };
+        let (summary, setting, remedy) =
+            if let Some(option) = cluster.switched_on("maintenance-mode") {
+                let summary = "the cluster is in maintenance mode".to_owned();
+                (summary, option, self.remedies.end_maintenance_mode(option))
+            } else if let Some(setting) =
+                meta("maintenance", true).or_else(|| meta("is-managed", false))
+            {
+                let remedy = self.remedies.manage(service, setting);
+                (format!("{id} is unmanaged"), setting, remedy)
+            } else {
+                let (node, setting) = service.instances.iter().find_map(|instance| {
+                    let setting =
+                        cluster.recorded_attribute(cluster.node(instance.node)?, "maintenance")?;
+                    let is_on = Boolean::read(setting.value.as_str()) == Ok(true);
+                    (is_on && !setting.conditional).then_some((instance.node, setting))
+                })?;
+                let summary = format!("{} is in maintenance mode", quote_value(node));
+                (
+                    summary,
+                    setting,
+                    self.remedies.end_node_maintenance(node, setting),
+                )
+            };
         let (source, line) = self.setting_source(setting);
         let consequence = if is_needed {
             "Pacemaker leaves it as it is"

@@ -44,9 +44,9 @@ impl<'v> Investigator<'_, 'v> {
             .collect();
         failures.reverse();
         let mut explanation = Explanation::from_failures(service.id(), &failures);
-        let fencing = self.forecast.fenced.iter().find(|it| {
-            let failed = it.resource.and_then(|it| self.snapshot.service_of(it));
-            !it.is_guest && failed == self.snapshot.service_of(service.id())
+        let fencing = self.forecast.fenced.iter().find(|fenced| {
+            let failed = fenced.resource.and_then(|it| self.snapshot.service_of(it));
+            !fenced.is_guest && failed == self.snapshot.service_of(service.id())
         });
         if let Some(fencing) = fencing {
             self.add_outlook(fencing.node, &mut explanation);
@@ -108,8 +108,12 @@ impl<'v> Investigator<'_, 'v> {
     /// Explains a disabled service that keeps running, although the failure of its stop has expired.
     pub(super) fn unstopped(&self, service: &Service<'v>) -> Option<(State, Explanation<'v>)> {
         let mut failures = service.failures.iter();
-        let stop = failures.find(|it| {
-            it.failure.task == "stop" && service.instances.iter().any(|own| own.node == it.node)
+        let stop = failures.find(|recorded| {
+            recorded.failure.task == "stop"
+                && service
+                    .instances
+                    .iter()
+                    .any(|own| own.node == recorded.node)
         })?;
         self.disabled(service)?;
         let mut explanation = Explanation::from_failures(service.id(), &[stop]);

@@ -75,12 +75,12 @@ impl Moment {
             .active
             .iter()
             .filter(|it| it.pending != Some("start"));
-        let instances = started.map(|it| {
+        let instances = started.map(|active| {
             let instance = Instance {
-                is_promoted: it.role == Role::Promoted && it.pending != Some("promote"),
-                is_failed_start: it.failure.is_some_and(|it| it.task == "start"),
+                is_promoted: active.role == Role::Promoted && active.pending != Some("promote"),
+                is_failed_start: active.failure.is_some_and(|it| it.task == "start"),
             };
-            (place(it.resource, it.node), instance)
+            (place(active.resource, active.node), instance)
         });
         let actions = cluster.histories().into_iter().filter_map(|history| {
             let last = history.last_action()?;
@@ -96,18 +96,18 @@ impl Moment {
             .failures
             .iter()
             .filter(|it| !it.is_masked_probe)
-            .map(|it| {
+            .map(|recorded| {
                 let mut message = format!(
                     "{} on {} {}",
-                    wording::failure_summary(it),
-                    quote_value(it.node),
-                    wording::result(it)
+                    wording::failure_summary(recorded),
+                    quote_value(recorded.node),
+                    wording::result(recorded)
                 );
                 secrets.hide_in_message(&mut message);
                 let key = (
-                    place(it.resource, it.node),
-                    it.failure.operation.time(),
-                    it.failure.task.to_owned(),
+                    place(recorded.resource, recorded.node),
+                    recorded.failure.operation.time(),
+                    recorded.failure.task.to_owned(),
                 );
                 (key, message)
             });
@@ -115,8 +115,9 @@ impl Moment {
         Some(Self {
             file,
             time: execution_date(cluster),
-            version: [&cib.admin_epoch, &cib.epoch, &cib.num_updates].map(|it| {
-                it.as_ref()
+            version: [&cib.admin_epoch, &cib.epoch, &cib.num_updates].map(|counter| {
+                counter
+                    .as_ref()
                     .and_then(|it| it.as_str().parse().ok())
                     .unwrap_or_default()
             }),
@@ -160,10 +161,10 @@ fn nodes(snapshot: &Snapshot<'_>, secrets: &Secrets<'_>) -> BTreeMap<String, Nod
                 _ => Presence::Online,
             },
             fencing: fencing.map(|it| redact(secrets, &it.reason)),
-            is_just_fenced: origin.is_some_and(|it| {
+            is_just_fenced: origin.is_some_and(|origin| {
                 ["stonith", "fenc"]
                     .iter()
-                    .any(|word| it.as_str().contains(word))
+                    .any(|word| origin.as_str().contains(word))
             }),
         };
         (redact(secrets, &node.name), state)

@@ -38,36 +38,36 @@ impl Cib<'_> {
     /// Returns all resource sets, each with the constraint that contains it.
     pub fn scoped_resource_sets(&self) -> Vec<ScopedResourceSet<'_>> {
         let mut scoped = Vec::new();
-        for it in self.locations() {
+        for location in self.locations() {
             scoped.extend(scoped_sets(
                 "rsc_location",
-                it.id.as_ref(),
-                it.place,
-                &it.resource_sets,
+                location.id.as_ref(),
+                location.place,
+                &location.resource_sets,
             ));
         }
-        for it in self.colocations() {
+        for colocation in self.colocations() {
             scoped.extend(scoped_sets(
                 "rsc_colocation",
-                it.id.as_ref(),
-                it.place,
-                &it.resource_sets,
+                colocation.id.as_ref(),
+                colocation.place,
+                &colocation.resource_sets,
             ));
         }
-        for it in self.orders() {
+        for order in self.orders() {
             scoped.extend(scoped_sets(
                 "rsc_order",
-                it.id.as_ref(),
-                it.place,
-                &it.resource_sets,
+                order.id.as_ref(),
+                order.place,
+                &order.resource_sets,
             ));
         }
-        for it in self.tickets() {
+        for ticket in self.tickets() {
             scoped.extend(scoped_sets(
                 "rsc_ticket",
-                it.id.as_ref(),
-                it.place,
-                &it.resource_sets,
+                ticket.id.as_ref(),
+                ticket.place,
+                &ticket.resource_sets,
             ));
         }
         scoped
@@ -76,8 +76,8 @@ impl Cib<'_> {
     /// Returns all references from constraints to resources, templates and tags.
     pub fn constraint_refs(&self) -> Vec<ConstraintRef<'_>> {
         let mut refs = Vec::new();
-        for it in self.locations() {
-            let id = it.id.as_ref();
+        for location in self.locations() {
+            let id = location.id.as_ref();
             refs.extend(constraint_ref(
                 "rsc_location",
                 id,
@@ -85,8 +85,8 @@ impl Cib<'_> {
                 it.role.as_ref(),
             ));
         }
-        for it in self.colocations() {
-            let id = it.id.as_ref();
+        for colocation in self.colocations() {
+            let id = colocation.id.as_ref();
             let ends = [
                 (it.rsc.as_ref(), it.rsc_role.as_ref()),
                 (it.with_rsc.as_ref(), it.with_rsc_role.as_ref()),
@@ -96,19 +96,19 @@ impl Cib<'_> {
                     .filter_map(|(end, role)| constraint_ref("rsc_colocation", id, end, role)),
             );
         }
-        for it in self.orders() {
-            let ends = [it.first.as_ref(), it.then.as_ref()];
+        for order in self.orders() {
+            let ends = [order.first.as_ref(), order.then.as_ref()];
             refs.extend(
                 ends.into_iter()
                     .filter_map(|end| constraint_ref("rsc_order", it.id.as_ref(), end, None)),
             );
         }
-        for it in self.tickets() {
+        for ticket in self.tickets() {
             refs.extend(constraint_ref(
                 "rsc_ticket",
-                it.id.as_ref(),
-                it.rsc.as_ref(),
-                it.rsc_role.as_ref(),
+                ticket.id.as_ref(),
+                ticket.rsc.as_ref(),
+                ticket.rsc_role.as_ref(),
             ));
         }
         for scoped in self.scoped_resource_sets() {

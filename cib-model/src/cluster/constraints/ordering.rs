@@ -426,9 +426,9 @@ impl<'v, 'c> OrderingsBuilder<'v, 'c> {
         then: &[OrderedAction<'v, 'c>],
     ) {
         let inverse = |side: &[OrderedAction<'v, 'c>]| -> Vec<_> {
-            let inverse = side.iter().map(|it| OrderedAction {
-                action: it.action.inverse(),
-                ..*it
+            let inverse = side.iter().map(|ordered| OrderedAction {
+                action: ordered.action.inverse(),
+                ..*ordered
             });
             inverse.collect()
         };

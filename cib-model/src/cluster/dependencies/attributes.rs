@@ -96,11 +96,11 @@ impl<'c> Cluster<'c> {
             .resources()
             .iter()
             .filter(|it| self.is_promotable(it) == Some(true));
-        replicas.filter_map(|it| self.resolved(it)).any(|it| {
-            let needs = facts::agent_needs(&it.checked_agent_name());
+        replicas.filter_map(|it| self.resolved(it)).any(|replica| {
+            let needs = facts::agent_needs(&replica.checked_agent_name());
             let sets = needs.into_iter().flat_map(|it| it.sets);
-            let mut names = sets.flat_map(|pieces| self.expand_name_pattern(it, pieces));
-            name.strip_prefix(it.id())
+            let mut names = sets.flat_map(|pieces| self.expand_name_pattern(replica, pieces));
+            name.strip_prefix(replica.id())
                 .is_some_and(|rest| rest.starts_with('-'))
                 || names.any(|(set, _)| set == name)
         })

@@ -48,8 +48,8 @@ impl<'c> Cluster<'c> {
             .filter(|it| self.container_of(it).is_none() && !is_collective(it));
         let describe = |top, only: usize, cause| {
             let first = |kind| {
-                self.primitives_within(top).into_iter().find(|it| {
-                    let primitive = self.resolved(it);
+                self.primitives_within(top).into_iter().find(|member| {
+                    let primitive = self.resolved(member);
                     primitive
                         .is_some_and(|it| self.kind_of(it) == kind && self.is_stopped(it).is_none())
                 })
@@ -73,8 +73,8 @@ impl<'c> Cluster<'c> {
                 confined.extend(describe(top, only, *cause));
             }
         }
-        confined.sort_by_key(|it| {
-            let primitive = self.resolved(it.service);
+        confined.sort_by_key(|entry| {
+            let primitive = self.resolved(entry.service);
             primitive.is_some_and(|it| self.kind_of(it) == ResourceKind::Address)
         });
         confined

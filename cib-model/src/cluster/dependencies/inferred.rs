@@ -53,9 +53,9 @@ impl<'c> Cluster<'c> {
             let may_need_address =
                 kind != ResourceKind::Helper && self.is_promotable(taker) == Some(false);
             for setting in searchable_parameters(primitive) {
-                let named = |it| Requirement {
+                let named = |requirement| Requirement {
                     named: Some(setting),
-                    ..it
+                    ..requirement
                 };
                 for path in paths_in(setting.value.as_str()) {
                     let thing = if path.starts_with("/dev/") {
@@ -141,10 +141,10 @@ impl<'c> Cluster<'c> {
                 .iter()
                 .filter(|it| replicated.contains_key(&it.resource.at))
             {
-                let then = ordering.then.iter().filter(|it| {
+                let then = ordering.then.iter().filter(|ordered| {
                     let is_used = first.action == OrderAction::Promote
-                        || colocated.contains(&(it.resource.at, first.resource.at));
-                    it.action == OrderAction::Start && is_used
+                        || colocated.contains(&(ordered.resource.at, first.resource.at));
+                    ordered.action == OrderAction::Start && is_used
                 });
                 links.extend(then.map(|it| (it.resource, first.resource.at, true)));
             }
@@ -186,11 +186,11 @@ fn searchable_parameters<'p, 'c>(
             .filter_map(Piece::parameter)
             .any(|it| it == name)
     };
-    of.all_parameters().iter().copied().filter(move |it| {
-        !it.conditional
-            && !it.is_hidden()
-            && !facts::is_secret(it.name)
-            && !names_own_supply(it.name)
+    of.all_parameters().iter().copied().filter(move |setting| {
+        !setting.conditional
+            && !setting.is_hidden()
+            && !facts::is_secret(setting.name)
+            && !names_own_supply(setting.name)
     })
 }
 

@@ -145,8 +145,8 @@ impl<'v, 'c> OrderGraph<'v, 'c> {
         then: &ClusterResource<'c>,
     ) -> Option<OrderedAction<'v, 'c>> {
         let (first, then) = (self.ancestor_indexes(first), self.ancestor_indexes(then));
-        let starts = |it: &&OrderedAction<'v, 'c>, of: &[usize]| {
-            it.action == OrderAction::Start && of.contains(&it.resource.at)
+        let starts = |ordered: &&OrderedAction<'v, 'c>, of: &[usize]| {
+            ordered.action == OrderAction::Start && of.contains(&ordered.resource.at)
         };
         let steps = then.iter().map(|at| (*at, OrderAction::Start));
         let orderings = steps.filter_map(|step| self.before.get(&step)).flatten();

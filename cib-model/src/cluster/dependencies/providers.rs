@@ -31,8 +31,8 @@ impl<'c> Cluster<'c> {
     pub(super) fn supplies(&self) -> Vec<Supply<'_, 'c>> {
         let mut supplies = Vec::new();
         for (giver, primitive, needs) in self.resources_with_needs() {
-            for it in needs.gives {
-                let values = self.dependency_names(primitive, &it.source);
+            for given in needs.gives {
+                let values = self.dependency_names(primitive, &given.source);
                 supplies.extend(values.into_iter().map(|(value, _)| Supply {
                     giver,
                     is_promoted: it.promoted,
@@ -63,8 +63,8 @@ impl<'c> Cluster<'c> {
             if self.outermost(taker).is_clone() && self.waits_for_dependencies(primitive) {
                 continue;
             }
-            for it in needs.takes {
-                let values = self.dependency_names(primitive, &it.source);
+            for taken in needs.takes {
+                let values = self.dependency_names(primitive, &taken.source);
                 requirements.extend(values.into_iter().map(|(value, named)| Requirement {
                     taker,
                     thing: it.source.thing,

@@ -39,8 +39,8 @@ impl<'c> Cluster<'c> {
     /// Returns whether a `Filesystem` resource mounts an export such as `server:/path` or `//server/share`.
     pub(super) fn is_network_mount(&self, of: &ResolvedPrimitive<'c>) -> bool {
         let device = self.parameter(of, "device").filter(|_| is_filesystem(of));
-        device.is_some_and(|it| {
-            it.value.as_str().contains(":/") || it.value.as_str().starts_with("//")
+        device.is_some_and(|device| {
+            device.value.as_str().contains(":/") || device.value.as_str().starts_with("//")
         })
     }
 
@@ -96,8 +96,8 @@ impl<'c> Cluster<'c> {
             return Vec::new();
         }
         let mut mounts = self.mounts_by_source();
-        mounts.retain(|(_, (it, _))| {
-            self.resolved(it)
+        mounts.retain(|(_, (mount, _))| {
+            self.resolved(mount)
                 .is_some_and(|it| self.local_filesystem(it).is_some())
         });
         let colocations = ColocationGraph::new(self);
@@ -185,8 +185,10 @@ impl<'c> Cluster<'c> {
     fn is_address(&self, resource: &ClusterResource<'c>) -> bool {
         let mut within = self.primitives_within(resource).into_iter().peekable();
         within.peek().is_some()
-            && within.all(|it| {
-                let agent = self.resolved(it).map(ResolvedPrimitive::checked_agent_name);
+            && within.all(|member| {
+                let agent = self
+                    .resolved(member)
+                    .map(ResolvedPrimitive::checked_agent_name);
                 let needs = agent.and_then(|agent| facts::agent_needs(&agent));
                 let mut gives = needs.into_iter().flat_map(|needs| needs.gives);
                 gives.any(|it| it.source.thing.name == "address")

@@ -77,12 +77,12 @@ impl<'c> Cluster<'c> {
             .collect();
         let unclear = unclear_constraints(self);
         let placed_by_rule = self.placed_by_rule();
-        found.retain(|it| {
+        found.retain(|missing| {
             let Partners {
                 dependent,
                 provider,
                 is_promoted,
-            } = it.partners;
+            } = missing.partners;
             // A rule on an attribute of the agent is the usual way to place the address of a replica.
             let is_unclear = unclear.contains_key(&top(dependent))
                 || is_promoted && placed_by_rule.contains(&top(dependent));

@@ -76,9 +76,10 @@ impl<'c> Cluster<'c> {
                 }
                 let mut reported = HashSet::default();
                 let gaps = self.unordered_in(&partition, &orders, dependents, &providers);
-                found.extend(gaps.into_iter().filter(|it| {
-                    let [top, other] = [it.dependent, it.provider].map(|it| self.outermost(it).at);
-                    !explained.contains(&(it.dependent.at, thing.name))
+                found.extend(gaps.into_iter().filter(|gap| {
+                    let [top, other] =
+                        [gap.dependent, gap.provider].map(|it| self.outermost(it).at);
+                    !explained.contains(&(gap.dependent.at, thing.name))
                         && !unclear.contains_key(&top)
                         && !unclear.contains_key(&other)
                         && reported.insert(top)
@@ -137,8 +138,9 @@ impl<'c> Cluster<'c> {
 
     /// Returns the `needs` for storage whose start is ordered, but whose stop is not.
     pub fn unordered_stops<'n, 'v>(&'v self, needs: &'n [Need<'v, 'c>]) -> Vec<&'n Need<'v, 'c>> {
-        let is_asymmetrical = |it: &Order<'_>| {
-            it.symmetrical
+        let is_asymmetrical = |order: &Order<'_>| {
+            order
+                .symmetrical
                 .as_ref()
                 .is_some_and(|it| Boolean::read(it.as_str()) == Ok(false))
         };
@@ -173,11 +175,12 @@ impl<'c> Cluster<'c> {
     ) -> Vec<Unordered<'v, 'c>> {
         let has_provider =
             |before: BTreeSet<usize>| providers.iter().any(|it| before.contains(&it.resource.at));
-        let (waiting, early): (Vec<&Member<'_, '_>>, Vec<_>) = dependents.iter().partition(|it| {
-            orders
-                .resources_before(it.resource)
-                .is_none_or(has_provider)
-        });
+        let (waiting, early): (Vec<&Member<'_, '_>>, Vec<_>) =
+            dependents.iter().partition(|member| {
+                orders
+                    .resources_before(member.resource)
+                    .is_none_or(has_provider)
+            });
         // If another resource waits for the providers, they may exist only for that one.
         let is_only_user = waiting.is_empty();
         let gaps = early.into_iter().filter_map(|dependent| {
@@ -186,8 +189,9 @@ impl<'c> Cluster<'c> {
                 .iter()
                 .find_map(|it| Some((it, Some(partition.colocation(resource, it.resource)?))));
             let (provider, colocation) = direct.or(providers.first().map(|it| (it, None)))?;
-            let is_reversed = providers.iter().any(|it| {
-                let [first, then] = [resource, it.resource].map(|it| (it.at, OrderAction::Start));
+            let is_reversed = providers.iter().any(|provider| {
+                let [first, then] =
+                    [resource, provider.resource].map(|it| (it.at, OrderAction::Start));
                 orders.is_before(first, then, false) != Some(false)
             });
             let binds = dependent.facts.is_some_and(|it| it.binds);
@@ -248,8 +252,8 @@ fn providers_for<'v, 'c>(
     }
     let neighbours = set.neighbours.iter().map(|it| &partition.sets[*it]);
     // A clone does not use the storage or address of a single service that follows it.
-    let shared = neighbours.filter(|it| {
-        it.is_clone || kind == ResourceKind::Address && !it.has(ResourceKind::Service)
+    let shared = neighbours.filter(|neighbour| {
+        neighbour.is_clone || kind == ResourceKind::Address && !neighbour.has(ResourceKind::Service)
     });
     shared
         .flat_map(|it| it.of(kind))

@@ -104,8 +104,8 @@ impl<'c> StepDevice<'_, 'c> {
         if self.is_watchdog {
             return Some(true);
         }
-        let may = self.device.map_or(Some(false), |it| {
-            cluster.may_be_used_by_any(it, member_subset)
+        let may = self.device.map_or(Some(false), |device| {
+            cluster.may_be_used_by_any(device, member_subset)
         });
         all([self.is_usable(), may])
     }

@@ -156,8 +156,10 @@ impl<'c> Cluster<'c> {
                 Verdict::unmet_if(self.is_globally_unique(&top)?, meta("globally-unique"))
             }
             Demand::Notify => {
-                let may_be_on = |it: Setting<'_>| {
-                    it.conditional || it.is_hidden() || Boolean::read(it.value.as_str()) == Ok(true)
+                let may_be_on = |setting: Setting<'_>| {
+                    setting.conditional
+                        || setting.is_hidden()
+                        || Boolean::read(setting.value.as_str()) == Ok(true)
                 };
                 let is_meant = meta("notify").is_some_and(may_be_on)
                     || self.has_invalid_or_misspelled_flag(&top, "notify");

@@ -184,8 +184,9 @@ impl<'c> Cluster<'c> {
                 .and_then(|it| it.1.rsplit_once('_'))
             {
                 Some((task, interval)) => may_ignore(
-                    all.find(|it| {
-                        it.action() == task && interval.parse() == Ok(it.period().milliseconds())
+                    all.find(|operation| {
+                        operation.action() == task
+                            && interval.parse() == Ok(operation.period().milliseconds())
                     }),
                     task,
                 ),

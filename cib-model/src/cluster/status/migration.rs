@@ -31,23 +31,31 @@ impl<'c> Replay<'c> {
         is_target_online: bool,
     ) -> Option<Migration> {
         let migrate_to = self.migration?;
-        let changes_state = |it: &LrmOperation<'_>| {
-            matches!(it.task(), "start" | "stop" | "migrate_to" | "migrate_from")
+        let changes_state = |operation: &LrmOperation<'_>| {
+            matches!(
+                operation.task(),
+                "start" | "stop" | "migrate_to" | "migrate_from"
+            )
         };
         let mut on_source = source.results().iter();
         let source_moved_on =
             on_source.any(|it| changes_state(it) && it.call() > migrate_to.call());
         let on_target = target.map(History::results).unwrap_or_default();
-        let migrate_from = on_target.iter().rev().find(|it| {
-            let from = it.migrate_source.as_ref();
-            it.task() == "migrate_from" && from.is_some_and(|it| it.as_str() == source.node.name)
+        let migrate_from = on_target.iter().rev().find(|operation| {
+            let from = operation.migrate_source.as_ref();
+            operation.task() == "migrate_from"
+                && from.is_some_and(|it| it.as_str() == source.node.name)
         });
-        let mut results = on_target.iter().filter(|it| {
-            changes_state(it) || it.task() == "monitor" && it.reported() == Some(exit::NOT_RUNNING)
+        let mut results = on_target.iter().filter(|operation| {
+            changes_state(operation)
+                || operation.task() == "monitor" && operation.reported() == Some(exit::NOT_RUNNING)
         });
-        let target_moved_on = results.any(|it| match migrate_from {
-            Some(migrate_from) => it.call() > migrate_from.call(),
-            None => it.is_pending() || migrate_to.time().is_some() && it.time() > migrate_to.time(),
+        let target_moved_on = results.any(|result| match migrate_from {
+            Some(migrate_from) => result.call() > migrate_from.call(),
+            None => {
+                result.is_pending()
+                    || migrate_to.time().is_some() && result.time() > migrate_to.time()
+            }
         });
         let target_may_run = is_target_online && !target_moved_on;
         if !migrate_to.has_succeeded() {

@@ -112,8 +112,8 @@ impl<'c> Cluster<'c> {
             .filter_map(|it| self.resolved(it));
         let mut primitives =
             primitives.filter(|it| it.class() != "stonith" && self.is_stopped(it).is_none());
-        primitives.try_fold(Duration::ZERO, |sum, it| {
-            Some(sum.plus(self.action_timeout(it, action)?.0))
+        primitives.try_fold(Duration::ZERO, |sum, primitive| {
+            Some(sum.plus(self.action_timeout(primitive, action)?.0))
         })
     }
 }

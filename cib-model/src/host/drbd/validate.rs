@@ -71,8 +71,8 @@ fn validate(section: &Statement<'_>, is_version_9: bool, errors: &mut Vec<Syntax
     let keywords = facts::drbd_keywords_in(kind);
     let mut seen = HashSet::new();
     // `drbdsetup show` prints keywords that start with `_`.
-    let is_checked = |it: &&Statement<'_>| {
-        it.keyword.text.starts_with(char::is_alphabetic) && !keywords.is_empty()
+    let is_checked = |statement: &&Statement<'_>| {
+        statement.keyword.text.starts_with(char::is_alphabetic) && !keywords.is_empty()
     };
     for statement in section.children().filter(is_checked) {
         let keyword = statement.keyword;

@@ -124,11 +124,11 @@ pub(super) fn choose(scopes: Vec<Scope>, diagnostics: &mut Diagnostics) -> Scope
     let chosen = by_size.max_by_key(|it| it.cluster_variables().count());
     let chosen = chosen.cloned().unwrap_or_default();
     for other in scopes {
-        let is_own = |it: &&Variable| {
+        let is_own = |variable: &&Variable| {
             chosen
                 .variables
-                .get(it.name)
-                .is_none_or(|own| own.key != it.key)
+                .get(variable.name)
+                .is_none_or(|own| own.key != variable.key)
         };
         let own = other
             .cluster_variables()

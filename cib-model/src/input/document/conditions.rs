@@ -30,8 +30,8 @@ impl Contents {
     pub(super) fn record_conditions(&mut self, conditions: &[Condition]) {
         for part in &self.parts[self.conditions.len()..] {
             // A script saves definitions in order to load them.
-            let applies = |it: &&Condition| {
-                matches!(part, Part::Call(_)) || !matches!(it, Condition::Quoted(_))
+            let applies = |condition: &&Condition| {
+                matches!(part, Part::Call(_)) || !matches!(condition, Condition::Quoted(_))
             };
             self.conditions
                 .push(conditions.iter().filter(applies).cloned().collect());

@@ -26,11 +26,11 @@ pub(super) fn read(mut lines: Vec<SpannedText>, kind: BlockKind, contents: &mut 
         content.next().unwrap_or_default(),
     );
     if kind == BlockKind::Plain && !contents.is_guide {
-        let mut sentences = texts().filter(|it| {
-            it.starts_with(char::is_alphabetic)
-                && !it.contains('=')
-                && it.matches(' ').count() > 3
-                && is_sentence(it)
+        let mut sentences = texts().filter(|line| {
+            line.starts_with(char::is_alphabetic)
+                && !line.contains('=')
+                && line.matches(' ').count() > 3
+                && is_sentence(line)
         });
         contents.is_guide = sentences.nth(GUIDE_SENTENCES - 1).is_some();
     }

@@ -54,13 +54,13 @@ pub(super) fn asciidoc_blocks(text: &SpannedText) -> Vec<Block> {
         };
         // Old versions of AsciiDoc accept a closing line of another length.
         let before = lines.clone();
-        let last = lines.find(|(_, it)| {
-            it.starts_with(&delimiter[..3])
-                && it
+        let last = lines.find(|(_, closing)| {
+            closing.starts_with(&delimiter[..3])
+                && closing
                     .trim_end()
                     .bytes()
                     .all(|byte| delimiter.as_bytes()[0] == byte)
-                && it.trim_end().len() >= delimiter.len().min("----".len())
+                && closing.trim_end().len() >= delimiter.len().min("----".len())
         });
         if last.is_none() && is_rule(b'/') {
             // A comment that is never closed is a typo, and must not hide the rest of the guide.

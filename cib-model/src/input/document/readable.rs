@@ -29,15 +29,15 @@ pub(in crate::input) fn contents(source: &SourceFile) -> Option<Vec<Contents>> {
             .iter()
             .flatten()
             .map(|line| source.slice(*line));
-        let is_template = lines.any(|it| {
-            !it.starts_with('#')
-                && values::is_unknown(it)
-                && (it.contains('}') || it.contains("%>"))
+        let is_template = lines.any(|line| {
+            !line.starts_with('#')
+                && values::is_unknown(line)
+                && (line.contains('}') || line.contains("%>"))
         });
         let has_files = !contents.corosync.is_empty() || !contents.xml.is_empty();
         let has_errors = !contents.errors.is_empty()
-            || contents.skipped.iter().any(|it| {
-                it.reason.is_error() || matches!(it.reason, Reason::Form | Reason::Module)
+            || contents.skipped.iter().any(|skipped| {
+                skipped.reason.is_error() || matches!(skipped.reason, Reason::Form | Reason::Module)
             });
         contents.has_configuration()
             || contents

@@ -145,8 +145,8 @@ impl DraftBuilder {
             let mut known = HashSet::new();
             let mut all = section.extract_if(|_| true);
             all.reverse();
-            all.retain(|it| {
-                it.effective_id().is_empty() || known.insert(it.effective_id().to_owned())
+            all.retain(|element| {
+                element.effective_id().is_empty() || known.insert(element.effective_id().to_owned())
             });
             self.store.section(section.tag(), section.span());
             for element in all.into_iter().rev() {

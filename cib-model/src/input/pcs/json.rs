@@ -41,8 +41,9 @@ pub(in crate::input) fn translate(source: &SourceFile) -> Translation {
         let read = values::with_object(text, start, |document| {
             if document.has("primitives") {
                 resources::read(document, &mut state);
-                let is_device = |it: &Object<'_, '_>| {
-                    it.object("agent_name")
+                let is_device = |primitive: &Object<'_, '_>| {
+                    primitive
+                        .object("agent_name")
                         .and_then(|agent| agent.text("standard"))
                         .is_some_and(|it| it.text() == "stonith")
                 };

@@ -80,8 +80,9 @@ fn problems(configuration: &Element) -> BTreeSet<Problem<'_>> {
         }
     }
     // The ids of nodes and ACL targets are plain text in the schema.
-    let defining = all.iter().filter(|it| {
-        !REFERENCE_ELEMENTS.contains(&it.tag()) && !matches!(it.tag(), "node" | "acl_target")
+    let defining = all.iter().filter(|element| {
+        !REFERENCE_ELEMENTS.contains(&element.tag())
+            && !matches!(element.tag(), "node" | "acl_target")
     });
     for id in defining.filter_map(|it| it.text("id")) {
         if !ids.insert(id.to_owned()) {
@@ -103,9 +104,11 @@ fn problems(configuration: &Element) -> BTreeSet<Problem<'_>> {
         }
         let mut known = HashSet::new();
         let mut operations = tree::section(element, "operations");
-        if !operations.all(|it| {
-            let interval = it.text("interval").map(|it| it.trim_end_matches('s'));
-            known.insert((it.text("name"), interval))
+        if !operations.all(|operation| {
+            let interval = operation
+                .text("interval")
+                .map(|it| it.trim_end_matches('s'));
+            known.insert((operation.text("name"), interval))
         }) {
             problems.insert(Problem::RepeatedOperation(element.effective_id()));
         }

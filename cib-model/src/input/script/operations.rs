@@ -126,9 +126,9 @@ impl Run<'_> {
     /// Records a transient attribute for the following steps.
     pub(super) fn record_attribute(&mut self, nodes: &[SpannedText], (name, value): &Pair) {
         for node in nodes {
-            self.status.extract_if(|it| {
-                it.text("uname") == Some(node.text())
-                    && tree::walk(it)
+            self.status.extract_if(|state| {
+                state.text("uname") == Some(node.text())
+                    && tree::walk(state)
                         .iter()
                         .any(|it| it.text("name") == Some(name.text()))
             });

@@ -83,10 +83,10 @@ impl Statement {
             .iter()
             .take(3)
             .filter_map(|it| it.text().split(' ').next());
-        words.any(|it| {
-            Program::from_name(it).is_some()
-                || QUERIES.iter().any(|(name, _)| *name == it)
-                    && (it != "systemctl" || self.text.contains(" pacemaker"))
+        words.any(|word| {
+            Program::from_name(word).is_some()
+                || QUERIES.iter().any(|(name, _)| *name == word)
+                    && (word != "systemctl" || self.text.contains(" pacemaker"))
         })
     }
 
@@ -110,9 +110,10 @@ pub(super) fn statements(all: &SpannedText) -> Vec<Statement> {
             .drain(..skip_wrappers(&command.words))
             .collect();
         let host = wrappers.iter().skip_while(|it| it.text() != "ssh").nth(1);
-        let host = host.map(|it| {
-            it.split_once('@')
-                .map_or_else(|| it.clone(), |(_, host)| host)
+        let host = host.map(|login| {
+            login
+                .split_once('@')
+                .map_or_else(|| login.clone(), |(_, host)| host)
         });
         let kind = command
             .error
@@ -201,10 +202,10 @@ fn has_change(script: &SpannedText) -> bool {
         QUERIES.iter().any(writes)
             || Program::from_name(name.text())
                 .is_some_and(|it| it.effect(arguments) != Effect::Nothing)
-            || nested.any(|it| {
+            || nested.any(|script| {
                 ["pcs", "crm", "cibadmin"]
                     .iter()
-                    .any(|tool| it.contains(tool))
+                    .any(|tool| script.contains(tool))
             })
     })
 }

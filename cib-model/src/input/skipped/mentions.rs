@@ -48,8 +48,8 @@ pub(in crate::input) fn find_mentions(
             continue;
         };
         let last = calls::operands(program, written).take(2).last();
-        done = last.map_or(word.end, |it| {
-            it.as_ptr().addr() - text.as_ptr().addr() + it.len()
+        done = last.map_or(word.end, |operand| {
+            operand.as_ptr().addr() - text.as_ptr().addr() + operand.len()
         });
         skipped.push(SkippedCall {
             program,

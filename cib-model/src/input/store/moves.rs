@@ -55,9 +55,9 @@ impl Store {
             format!("cli-prefer-{resource}"),
             format!("cli-ban-{resource}-on-"),
         );
-        self.remove_constraints(resource, |it| {
-            let id = it.effective_id();
-            let target = id.strip_prefix(&ban).or(it.text("node"));
+        self.remove_constraints(resource, |constraint| {
+            let id = constraint.effective_id();
+            let target = id.strip_prefix(&ban).or(constraint.text("node"));
             (id == prefer || id.starts_with(&ban)) && (node.is_none() || node == target)
         });
     }

@@ -16,11 +16,11 @@ impl Store {
 
     /// Checks that a node exists, as far as that is known. A remote or guest node may have no entry among the nodes.
     pub(in crate::input) fn check_node(&self, node: &SpannedText) -> Outcome {
-        let is_named = |it: &Element| {
-            let name = match it.tag() {
-                "node" => it.text("uname"),
-                "primitive" if it.text("type") == Some("remote") => it.text("id"),
-                "nvpair" if it.text("name") == Some("remote-node") => it.text("value"),
+        let is_named = |element: &Element| {
+            let name = match element.tag() {
+                "node" => element.text("uname"),
+                "primitive" if element.text("type") == Some("remote") => element.text("id"),
+                "nvpair" if element.text("name") == Some("remote-node") => element.text("value"),
                 _ => None,
             };
             name == Some(node.text())

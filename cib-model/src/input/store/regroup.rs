@@ -66,15 +66,17 @@ impl Store {
         let slots = ids
             .iter()
             .filter_map(|id| self.resources.slot_of(id.text()));
-        let is_refused = slots.filter_map(|slot| self.resources.get(slot)).any(|it| {
-            let mut inner = it.elements().filter(|inner| is_resource(inner)).peekable();
-            match it.tag() {
-                // pcs refuses a move that would leave another group empty.
-                "group" => !has_id(it, group) && inner.all(is_moved),
-                "primitive" => false,
-                _ => is_moved(it) || inner.any(is_moved),
-            }
-        });
+        let is_refused = slots
+            .filter_map(|slot| self.resources.get(slot))
+            .any(|top| {
+                let mut inner = top.elements().filter(|inner| is_resource(inner)).peekable();
+                match top.tag() {
+                    // pcs refuses a move that would leave another group empty.
+                    "group" => !has_id(top, group) && inner.all(is_moved),
+                    "primitive" => false,
+                    _ => is_moved(top) || inner.any(is_moved),
+                }
+            });
         if is_refused {
             return Vec::new();
         }

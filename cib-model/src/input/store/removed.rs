@@ -27,8 +27,9 @@ impl Store {
 
     /// Removes an object that is no resource. crm calls the fencing levels `fencing_topology`.
     pub(in crate::input) fn remove_object(&mut self, id: &str) {
-        self.remove_constraints(id, |it| {
-            it.text("id") == Some(id) || super::resources_in(it).any(|name| name == id)
+        self.remove_constraints(id, |constraint| {
+            constraint.text("id") == Some(id)
+                || super::resources_in(constraint).any(|name| name == id)
         });
         self.sections
             .retain(|it| it.tag() != "fencing-topology" || id != "fencing_topology");
@@ -47,10 +48,10 @@ impl Store {
     /// Applies `resource unclone` to a clone or its child. A member of a cloned group leaves both the group and the
     /// clone.
     pub(in crate::input) fn unclone(&mut self, id: &str) {
-        let is_clone = |it: &Element| {
-            let mut inner = it.elements().filter(|inner| is_resource(inner));
-            matches!(it.tag(), "clone" | "master")
-                && (has_id(it, id) || inner.any(|inner| has_id(inner, id)))
+        let is_clone = |element: &Element| {
+            let mut inner = element.elements().filter(|inner| is_resource(inner));
+            matches!(element.tag(), "clone" | "master")
+                && (has_id(element, id) || inner.any(|inner| has_id(inner, id)))
         };
         let Some(slot) = self.resources.slot_of(id) else {
             return;

@@ -230,9 +230,9 @@ fn summarize_errors(block: Span, translation: &mut Translation) {
         .map(|it| it.span.start())
         .collect();
     let example = unread[first].span.start();
-    let is_shown = |it: &Span| {
-        let next = others.get(others.partition_point(|at| *at < it.start()));
-        it.start() <= example || next.is_none_or(|at| *at > it.end())
+    let is_shown = |statement: &Span| {
+        let next = others.get(others.partition_point(|at| *at < statement.start()));
+        statement.start() <= example || next.is_none_or(|at| *at > statement.end())
     };
     let shown: Vec<_> = statements[from..to]
         .iter()

@@ -114,8 +114,8 @@ fn check(cx: &mut Context<'_>) {
 
 /// Returns the pairs of resources that colocations keep on different nodes, in both orders.
 fn anti_colocated_pairs<'c>(cluster: &Cluster<'c>) -> HashSet<(&'c str, &'c str)> {
-    let bans = cluster.cib.colocations().filter(|it| {
-        let score = it.score.as_ref().and_then(|score| score.get().ok());
+    let bans = cluster.cib.colocations().filter(|colocation| {
+        let score = colocation.score.as_ref().and_then(|score| score.get().ok());
         score.is_some_and(Score::is_ban)
     });
     let pairs =

@@ -114,9 +114,12 @@ fn weakest_connection<'h, 'c>(
                 && nodes.iter().any(|it| is_same_host(host.text, &it.name))
         })
     };
-    let weakest = resource.connections().min_by_key(|it| {
-        match it.option("fencing").map_or("dont-care", |it| it.1.text()) {
-            "dont-care" if it.connection.is_some_and(is_inside) => 0,
+    let weakest = resource.connections().min_by_key(|connection| {
+        match connection
+            .option("fencing")
+            .map_or("dont-care", |it| it.1.text())
+        {
+            "dont-care" if connection.connection.is_some_and(is_inside) => 0,
             "dont-care" => 2,
             _ => 1,
         }

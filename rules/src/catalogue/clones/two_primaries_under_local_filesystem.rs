@@ -94,9 +94,9 @@ fn check(cx: &mut Context<'_>) {
         let mut within = cluster
             .primitives_within(pair.dependent.resource)
             .into_iter();
-        let migrates = |it| {
+        let migrates = |member| {
             cluster
-                .resolved(it)
+                .resolved(member)
                 .is_some_and(|it| cluster.allows_migration(it))
         };
         if cluster.outermost(pair.dependent.resource).is_clone() || within.any(migrates) {

@@ -103,8 +103,9 @@ fn check(cx: &mut Context<'_>) {
             let after = placement_after(&drill, &event)?;
             let within = cluster.primitives_within(&cluster.outermost(pair.primary.resource));
             let mut within = within.into_iter();
-            let moved = within.find(|it| {
-                is_user_service(cluster, it) && has_moved_or_stopped(it.id(), &before, &after)
+            let moved = within.find(|member| {
+                is_user_service(cluster, member)
+                    && has_moved_or_stopped(member.id(), &before, &after)
             })?;
             let follows = match running_instances(&after, moved.id()).first() {
                 None => "stops with it",
@@ -112,8 +113,8 @@ fn check(cx: &mut Context<'_>) {
                 Some((_, InstanceRole::Unpromoted)) => "is not promoted any more",
                 Some(_) => "moves to another node with it",
             };
-            is_true_for_all_scores(&drill, &event, |it| {
-                has_moved_or_stopped(moved.id(), &before, it)
+            is_true_for_all_scores(&drill, &event, |outcome| {
+                has_moved_or_stopped(moved.id(), &before, outcome)
             })
             .then_some((accessory.id(), node, follows))
         });

@@ -142,10 +142,10 @@ fn follower_stickiness<'c>(cluster: &Cluster<'c>, of: &ClusterResource<'c>) -> O
         return None;
     }
     let members = cluster.primitives_within(of).into_iter();
-    let scores = members.filter_map(|it| {
+    let scores = members.filter_map(|member| {
         Score::read(
             cluster
-                .certain_meta(it, "resource-stickiness")?
+                .certain_meta(member, "resource-stickiness")?
                 .value
                 .as_str(),
         )

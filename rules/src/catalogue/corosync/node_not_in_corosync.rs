@@ -114,8 +114,9 @@ fn is_listed_under_other_name(cx: &Context<'_>, members: &[Member<'_, '_>], node
     let Some(name) = same.and_then(Member::name) else {
         return false;
     };
-    let is_so = |it: &&Member<'_, '_>| {
-        it.name()
+    let is_so = |member: &&Member<'_, '_>| {
+        member
+            .name()
             .is_some_and(|it| it.value.eq_ignore_ascii_case(name.value))
     };
     cx.cluster.node(name.value).is_none() || members.iter().filter(is_so).count() > 1

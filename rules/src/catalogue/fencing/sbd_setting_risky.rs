@@ -144,23 +144,23 @@ fn watchdog_rivals(hosts: &HostFiles<'_>) -> Vec<Finding> {
         .unit_states
         .iter()
         .filter(|it| it.it.unit == "watchdog.service" && it.it.state.text == "enabled");
-    let daemons = daemons.map(|it| {
+    let daemons = daemons.map(|unit| {
         (
-            it.file,
-            it.it.state.span,
+            unit.file,
+            unit.it.state.span,
             "the watchdog daemon",
             "disable `watchdog.service`",
         )
     });
-    let manager = hosts.units_named("system.conf").filter_map(|it| {
-        it.settings("[Manager]", &["RuntimeWatchdogSec"])
+    let manager = hosts.units_named("system.conf").filter_map(|unit| {
+        unit.settings("[Manager]", &["RuntimeWatchdogSec"])
             .next_back()
     });
     let manager = manager.filter(|it| matches!(it.1.timeout(), Some(UnitTimeout::After(_))));
-    let manager = manager.map(|(file, it)| {
+    let manager = manager.map(|(file, setting)| {
         (
             file.file,
-            it.value.span,
+            setting.value.span,
             "systemd",
             "remove `RuntimeWatchdogSec`",
         )

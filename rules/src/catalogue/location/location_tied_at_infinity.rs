@@ -67,9 +67,9 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let resource = cluster.resource(name.as_str());
-        let is_one = resource.is_some_and(|it| {
+        let is_one = resource.is_some_and(|resource| {
             matches!(
-                it.element,
+                resource.element,
                 ResourceElement::Primitive(_) | ResourceElement::Group(_)
             )
         });

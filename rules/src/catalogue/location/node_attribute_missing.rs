@@ -79,11 +79,11 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let mut misnamed = HashSet::new();
-    for it in cluster.misnamed_attributes() {
+    for misnamed in cluster.misnamed_attributes() {
         let (used, set, setter) = (
-            quote_value(it.used.as_str()),
-            quote_value(&it.set),
-            it.setter,
+            quote_value(misnamed.used.as_str()),
+            quote_value(&misnamed.set),
+            misnamed.setter,
         );
         if !misnamed.insert(it.used.as_str()) {
             continue;

@@ -61,22 +61,22 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let confined = cluster.confined_services();
     // The instances of a template unit are one service.
-    let agent = |it: &Confined<'_, '_>| {
-        let name = cluster.resolved(it.service)?.agent_name();
+    let agent = |entry: &Confined<'_, '_>| {
+        let name = cluster.resolved(entry.service)?.agent_name();
         name.split('@').next().map(str::to_owned)
     };
     let mut nodes_by_agent: HashMap<_, HashSet<&str>> = HashMap::default();
-    for it in &confined {
+    for entry in &confined {
         nodes_by_agent
-            .entry(agent(it))
+            .entry(agent(entry))
             .or_default()
-            .insert(&it.node.name);
+            .insert(&entry.node.name);
     }
     let mut reported = HashSet::default();
-    for it in &confined {
+    for entry in &confined {
         // Several nodes each have their own instance of this service.
         let has_twin = nodes_by_agent
-            .get(&agent(it))
+            .get(&agent(entry))
             .is_some_and(|nodes| nodes.len() > 1);
         if !has_twin && reported.insert(it.cause.number()) {
             cx.report(finding(cluster, it));

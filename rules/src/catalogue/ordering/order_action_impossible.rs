@@ -64,8 +64,9 @@ fn check(cx: &mut Context<'_>) {
         };
         let written = orderings.iter().filter(|ordering| !ordering.is_inverse);
         let cluster = cx.cluster;
-        let never = |it: &&OrderedAction<'_, '_>| {
-            it.action.needs_promotion() && cluster.is_intentionally_unpromotable(it.resource)
+        let never = |ordered: &&OrderedAction<'_, '_>| {
+            ordered.action.needs_promotion()
+                && cluster.is_intentionally_unpromotable(ordered.resource)
         };
         // One finding for each order constraint, however many resources it names.
         let found = written.clone().find_map(|ordering| {

@@ -92,9 +92,9 @@ fn is_weaker(one: &Ordering<'_, '_>, other: &Ordering<'_, '_>) -> bool {
 
 fn finding(idle: &Ordering<'_, '_>, decides: &Ordering<'_, '_>) -> Finding {
     let name = |it: &Ordering<'_, '_>| quote_value(it.order.id.as_ref().map_or("", Attr::as_str));
-    let place = |it: &Ordering<'_, '_>| {
-        let id = it.order.id.as_ref();
-        id.map_or(it.order.place.tag, Attr::span)
+    let place = |ordering: &Ordering<'_, '_>| {
+        let id = ordering.order.id.as_ref();
+        id.map_or(ordering.order.place.tag, Attr::span)
     };
     let message = if is_weaker(idle, decides) {
         format!(

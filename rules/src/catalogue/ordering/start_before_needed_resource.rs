@@ -173,8 +173,11 @@ fn finding_by_kind<'c>(cluster: &Cluster<'c>, it: &Unordered<'_, 'c>) -> Finding
         format!("add an order constraint: start {first}, then start {then}")
     };
     let colocation = it.colocation.filter(|_| !it.is_reversed);
-    let span = colocation.map_or(it.dependent.span(), |it| {
-        it.id.as_ref().map_or(it.place.tag, Attr::span)
+    let span = colocation.map_or(it.dependent.span(), |colocation| {
+        colocation
+            .id
+            .as_ref()
+            .map_or(colocation.place.tag, Attr::span)
     });
     Finding::for_resource(it.dependent, span, message)
         .related(it.provider.span(), format!("the {noun}"))

@@ -59,8 +59,12 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let id = order.id.as_ref().map_or("", Attr::as_str);
-        let does = |it: OrderedAction<'_, '_>| {
-            format!("{} {}", quote_value(it.resource.id()), it.action.verb())
+        let does = |ordered: OrderedAction<'_, '_>| {
+            format!(
+                "{} {}",
+                quote_value(ordered.resource.id()),
+                ordered.action.verb()
+            )
         };
         let message = format!(
             "the order constraint {} can block a shutdown: {} only after {}",

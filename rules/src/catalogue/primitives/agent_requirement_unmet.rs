@@ -64,13 +64,13 @@ fn check(cx: &mut Context<'_>) {
 fn finding<'c>(cluster: &Cluster<'c>, unmet: &UnmetRequirement<'_, 'c>) -> Option<Finding> {
     let (resource, requirement) = (unmet.resource, unmet.requirement);
     let (problem, help) = describe(unmet)?;
-    let cause = unmet.cause.map(|it| {
+    let cause = unmet.cause.map(|setting| {
         format!(
             "with {}, ",
-            match it.value.as_str() {
-                value if value.contains('/') || cib_model::facts::is_secret(it.name) =>
-                    quote_value(it.name),
-                value => quote_value(&format!("{}={value}", it.name)),
+            match setting.value.as_str() {
+                value if value.contains('/') || cib_model::facts::is_secret(setting.name) =>
+                    quote_value(setting.name),
+                value => quote_value(&format!("{}={value}", setting.name)),
             }
         )
     });

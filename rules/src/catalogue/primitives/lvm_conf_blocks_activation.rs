@@ -110,11 +110,14 @@ fn never_activated<'c>(cx: &Context<'c>, conf: &'c Conf<'c>) -> Vec<Finding> {
     let managed = cluster.volume_groups();
     // An agent that cib-lint does not know may activate the group.
     let is_unclear = !cluster.knows_resources()
-        || cluster.primitives().iter().any(|it| {
-            let is_lvm = it
+        || cluster.primitives().iter().any(|primitive| {
+            let is_lvm = primitive
                 .agent()
                 .is_some_and(|it| it.as_str().to_lowercase().contains("lvm"));
-            is_lvm && !managed.iter().any(|group| group.resource.id() == it.id())
+            is_lvm
+                && !managed
+                    .iter()
+                    .any(|group| group.resource.id() == primitive.id())
         });
     let mounts = cluster
         .primitives()

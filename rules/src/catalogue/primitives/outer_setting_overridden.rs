@@ -57,14 +57,14 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    check_setting(cx, "maintenance", "is not in maintenance", |it| {
-        Boolean::read(it).ok()
+    check_setting(cx, "maintenance", "is not in maintenance", |value| {
+        Boolean::read(value).ok()
     });
-    check_setting(cx, "is-managed", "is still managed", |it| {
-        Boolean::read(it).ok().map(|it| !it)
+    check_setting(cx, "is-managed", "is still managed", |value| {
+        Boolean::read(value).ok().map(|it| !it)
     });
-    check_setting(cx, "target-role", "is not stopped", |it| {
-        Role::read(it).ok().map(|it| it == Role::Stopped)
+    check_setting(cx, "target-role", "is not stopped", |value| {
+        Role::read(value).ok().map(|it| it == Role::Stopped)
     });
 }
 
@@ -103,8 +103,8 @@ fn check_setting(
         {
             continue;
         }
-        let owner = owner.map_or("the resource defaults".to_owned(), |it| {
-            format!("the {} {}", it.kind(), quote_value(it.id()))
+        let owner = owner.map_or("the resource defaults".to_owned(), |owner| {
+            format!("the {} {}", owner.kind(), quote_value(owner.id()))
         });
         let id = quote_value(resource.id());
         let message = format!("{id} {state}: its `{name}` overrides that of {owner}");

@@ -47,8 +47,8 @@ fn check(cx: &mut Context<'_>) {
     let primitives = cx.cluster.primitives();
     let real = primitives.iter().filter(|it| runs_real_service(it)).count();
     // OpenStack uses a dummy resource only to trigger unfencing.
-    let unfences = |it: &ResolvedPrimitive<'_>| {
-        let requires = cx.cluster.meta(it, "requires");
+    let unfences = |primitive: &ResolvedPrimitive<'_>| {
+        let requires = cx.cluster.meta(primitive, "requires");
         requires.is_some_and(|requires| requires.value.as_str() == "unfencing")
     };
     let pretending = primitives.iter().filter(|it| has_test_agent(it));

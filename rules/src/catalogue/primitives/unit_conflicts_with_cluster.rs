@@ -150,8 +150,8 @@ fn oneshot(unit: &Unit<'_>) -> Option<Finding> {
         .filter(|it| it.1.value.text == "oneshot")?;
     let remains = unit.settings("[Service]", &["RemainAfterExit"]).next_back();
     let has_unit_file = unit.files.iter().any(|it| it.it.drop_in().is_none());
-    let ends = remains.map_or(has_unit_file, |it| {
-        Boolean::read(it.1.value.text) == Ok(false)
+    let ends = remains.map_or(has_unit_file, |setting| {
+        Boolean::read(setting.1.value.text) == Ok(false)
     });
     let message = format!(
         "{} is inactive as soon as it has started: its monitor fails",

@@ -132,10 +132,10 @@ fn may_run_on(cluster: &Cluster<'_>, meant: &str, node: &str) -> bool {
     let mut primitives = resources.flat_map(|resource| cluster.primitives_within(resource));
     primitives.any(|member| {
         // A guest node cannot run fence devices, remote nodes or other guest nodes.
-        let able = cluster.resolved(member).filter(|it| {
-            it.class() != "stonith"
-                && !it.is_agent("ocf", Some("pacemaker"), "remote")
-                && cluster.own_meta(it, "remote-node").is_none()
+        let able = cluster.resolved(member).filter(|primitive| {
+            primitive.class() != "stonith"
+                && !primitive.is_agent("ocf", Some("pacemaker"), "remote")
+                && cluster.own_meta(primitive, "remote-node").is_none()
         });
         able.is_some_and(|it| cluster.placement(it, node).is_allowed() == Some(true))
     })

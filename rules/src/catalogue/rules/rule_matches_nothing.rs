@@ -122,9 +122,9 @@ impl<'c> UsedAgentsAndOperations<'c> {
             ];
             for left_out in 0..8_u8 {
                 let mut part = whole;
-                for (at, it) in part.iter_mut().enumerate() {
+                for (at, field) in part.iter_mut().enumerate() {
                     if left_out & (1 << at) != 0 {
-                        *it = None;
+                        *field = None;
                     }
                 }
                 agents.insert(part);

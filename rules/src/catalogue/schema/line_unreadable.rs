@@ -15,7 +15,7 @@ pub(crate) static RULE: Rule = Rule {
           the command defines does not exist in the cluster: a fence device can lack its monitor, or a \
           resource its constraint. In the output of `pcs`, such a line was damaged in a copy. In variables of \
           the Ansible role `ha_cluster`, the rule reports invalid YAML and values that make the role fail. In \
-          flags and settings, this id also stands for `command-not-checked`.",
+          flags and settings, this id also covers `command-not-checked`.",
     remedy: "Correct the line at the reported place. cib-lint still checks the other lines, but \
              reports less about what the unreadable line could define.",
     references: &["https://crmsh.github.io/man/"],

@@ -101,7 +101,7 @@ impl<'v> Investigator<'_, 'v> {
             let message = format!("{} {state}", names_are(&nodes));
             Explanation::new(cause, &message, &message)
         };
-        let settings = group.iter().filter_map(|(node, it)| match it {
+        let settings = group.iter().filter_map(|(node, obstacle)| match obstacle {
             Obstacle::Standby(setting) | Obstacle::Maintenance(setting) => Some((*node, *setting)),
             _ => None,
         });
@@ -194,7 +194,7 @@ impl<'v> Investigator<'_, 'v> {
         group: &[(&'v str, Obstacle<'v>)],
         nodes: &str,
     ) -> Explanation<'v> {
-        let locations = group.iter().filter_map(|(_, it)| match it {
+        let locations = group.iter().filter_map(|(_, obstacle)| match obstacle {
             Obstacle::Ban(location) | Obstacle::Constraint(location) => Some(*location),
             _ => None,
         });

@@ -45,8 +45,9 @@ impl Graph {
         for (at, ordering) in orderings.iter().enumerate() {
             let sides = || ordering.first.iter().chain(&ordering.then);
             // An action that is never scheduled blocks the actions that wait for it, but cannot close a loop.
-            let happens = |it: &OrderedAction<'_, '_>| {
-                !it.action.needs_promotion() || cluster.is_promotable(it.resource) == Some(true)
+            let happens = |ordered: &OrderedAction<'_, '_>| {
+                !ordered.action.needs_promotion()
+                    || cluster.is_promotable(ordered.resource) == Some(true)
             };
             // Nor can an order that mixes starting and stopping, because no resource does both at the same time.
             let is_upward = |it: &OrderedAction<'_, '_>| it.action.is_upward();

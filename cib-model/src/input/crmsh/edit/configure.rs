@@ -135,9 +135,9 @@ fn define(store: &mut Store, definition: Definition, span: Span) -> Outcome {
 
 /// Returns the pairs of an nvset that is merged into an existing one.
 fn plain_pairs(set: &Element, span: Span) -> Outcome<Vec<Pair>> {
-    let pair = |it: &Element| {
-        let value = it.value("value").filter(|it| !it.is_empty())?;
-        Some((it.value("name")?.clone(), value.clone()))
+    let pair = |nvpair: &Element| {
+        let value = nvpair.value("value").filter(|it| !it.is_empty())?;
+        Some((nvpair.value("name")?.clone(), value.clone()))
     };
     let pairs: Option<Vec<_>> = set.elements().map(pair).collect();
     pairs
@@ -256,11 +256,12 @@ fn set(store: &mut Store, path: &SpannedText, value: &SpannedText) -> Outcome {
     };
     let parts: Vec<_> = rest.text().split('.').collect();
     let is_operation = |it: &Element, name| it.tag() == "op" && it.text("name") == Some(name);
-    let is_target = |it: &Element| match parts[..] {
-        [name] => it.tag() == "nvpair" && it.text("name") == Some(name),
-        [name, _] => is_operation(it, name),
+    let is_target = |element: &Element| match parts[..] {
+        [name] => element.tag() == "nvpair" && element.text("name") == Some(name),
+        [name, _] => is_operation(element, name),
         [name, interval, _] => {
-            it.tag() == "op" && it.effective_id() == format!("{}-{name}-{interval}", id.text())
+            element.tag() == "op"
+                && element.effective_id() == format!("{}-{name}-{interval}", id.text())
         }
         _ => false,
     };

@@ -62,9 +62,9 @@ impl Replay {
         if is_removal && !self.is_guide {
             self.additions.clear();
         }
-        let is_addition = words.iter().take(3).any(|it| {
+        let is_addition = words.iter().take(3).any(|word| {
             matches!(
-                *it,
+                *word,
                 "create" | "add" | "constraint" | "clone" | "master" | "promotable"
             )
         });

@@ -20,8 +20,8 @@ pub(super) fn check(store: &Store, call: &Arguments, words: &[&str], span: Span)
         }
         ["constraint", _, "delete" | "remove", ..] => {}
         ["constraint", ..] if !call.has("--force") => {
-            let is_cloned = |it: &&SpannedText| {
-                let parent = store.parent(it.text());
+            let is_cloned = |id: &&SpannedText| {
+                let parent = store.parent(id.text());
                 let outer = parent.and_then(|it| store.parent(it.effective_id()));
                 outer.or(parent).is_some_and(|it| it.tag() != "group")
             };
@@ -161,13 +161,13 @@ fn check_operation_change(store: &Store, call: &Arguments, words: &[&str]) -> Ou
         }
         ["op", "delete" | "remove", _, name, ref options @ ..] => {
             // pcs requires all attributes of the operation, or none.
-            let is_match = |it: &Element| {
-                let own = it
+            let is_match = |operation: &Element| {
+                let own = operation
                     .attributes
                     .iter()
                     .filter(|it| !matches!(&*it.name, "id" | "name"));
                 let mut own = own.map(|it| format!("{}={}", it.name, it.value.text()));
-                it.text("name") == Some(name)
+                operation.text("name") == Some(name)
                     && (options.is_empty() || own.all(|it| options.contains(&&*it)))
             };
             if !tree::section(of_kind(store, &all[2], "primitive")?, "operations").any(is_match) {
@@ -190,8 +190,11 @@ fn of_kind<'e>(store: &'e Store, id: &SpannedText, tag: &str) -> Outcome<&'e Ele
 fn exist(store: &Store, section: &'static str, kind: &str, ids: &[SpannedText]) -> Outcome {
     for id in ids {
         let has_id = |it: &Element| it.effective_id() == id.text();
-        let has_rule = |it: &Element| {
-            it.children.len() == 1 && it.elements().any(|it| it.tag() == "rule" && has_id(it))
+        let has_rule = |constraint: &Element| {
+            constraint.children.len() == 1
+                && constraint
+                    .elements()
+                    .any(|it| it.tag() == "rule" && has_id(it))
         };
         if !store.elements(section).any(|it| has_id(it) || has_rule(it)) {
             return missing(kind, id);

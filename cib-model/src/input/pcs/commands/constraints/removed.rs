@@ -10,9 +10,9 @@ pub(super) fn remove_by_id(ids: &[SpannedText], state: &mut DraftBuilder) {
         ids.iter().any(|known| known.text() == id)
     };
     for id in ids {
-        state.store.remove_constraints(id.text(), |it| {
-            is_named(it)
-                || it
+        state.store.remove_constraints(id.text(), |constraint| {
+            is_named(constraint)
+                || constraint
                     .elements()
                     .any(|inner| inner.tag() == "rule" && is_named(inner))
         });
@@ -24,12 +24,16 @@ pub(super) fn remove_by_type(kind: &SpannedText, words: &[SpannedText], state: &
     let is_listed = |value: Option<&SpannedText>| {
         value.is_some_and(|value| words.iter().any(|word| word.text() == value.text()))
     };
-    let is_target = |it: &Element| match (kind.text(), it.tag()) {
+    let is_target = |constraint: &Element| match (kind.text(), constraint.tag()) {
         ("colocation", "rsc_colocation") => {
-            is_listed(it.value("with-rsc")) && is_listed(it.value("rsc"))
+            is_listed(constraint.value("with-rsc")) && is_listed(constraint.value("rsc"))
         }
-        ("order", "rsc_order") => is_listed(it.value("first")) || is_listed(it.value("then")),
-        ("ticket", "rsc_ticket") => is_listed(it.value("ticket")) && is_listed(it.value("rsc")),
+        ("order", "rsc_order") => {
+            is_listed(constraint.value("first")) || is_listed(constraint.value("then"))
+        }
+        ("ticket", "rsc_ticket") => {
+            is_listed(constraint.value("ticket")) && is_listed(constraint.value("rsc"))
+        }
         _ => false,
     };
     if kind.text() == "location" {
@@ -49,14 +53,14 @@ pub(super) fn remove_replaced_locations(new: &Element, state: &mut DraftBuilder)
     let resource = new.value("rsc").or_else(|| new.value("rsc-pattern"));
     state
         .store
-        .remove_constraints(resource.map_or("", SpannedText::text), |it| {
+        .remove_constraints(resource.map_or("", SpannedText::text), |constraint| {
             let is_same = |name: &&str| {
                 let [known, new] =
-                    [it, new].map(|element| element.value(name).map(SpannedText::text));
+                    [constraint, new].map(|element| element.value(name).map(SpannedText::text));
                 known == new
             };
-            it.tag() == "rsc_location"
-                && it.value("node").is_some()
+            constraint.tag() == "rsc_location"
+                && constraint.value("node").is_some()
                 && ["node", "rsc", "rsc-pattern"].iter().all(is_same)
         });
 }
