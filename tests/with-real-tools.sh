@@ -14,7 +14,7 @@ PATH=$PATH:/usr/sbin:/sbin:${CARGO_HOME:-${HOME:-/root}/.cargo}/bin
 packages=(pacemaker pacemaker-cli-utils corosync cluster-glue resource-agents
     libvirt-daemon libvirt-daemon-driver-lxc libvirt-clients crmsh pcs fence-agents fence-virt fence-virtd
     booth-pacemaker resource-agents-paf sbd drbd-utils
-    openssh-client openssh-server netcat-openbsd libxml2-utils iproute2 procps util-linux graphviz chromium gcc libc6-dev valgrind)
+    openssh-client openssh-server netcat-openbsd libxml2-utils iproute2 procps util-linux graphviz jq chromium gcc libc6-dev valgrind)
 policy=/usr/sbin/policy-rc.d
 scratch=$(mktemp -d)
 made_policy=

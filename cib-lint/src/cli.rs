@@ -83,6 +83,7 @@ fn dispatch(args: Args) -> u8 {
         Some(Command::Status(options)) => commands::status::run(options, color),
         Some(Command::Needs(options)) => commands::needs::run(&options, color),
         Some(Command::Drill(options)) => commands::drill::run(&options, color),
+        Some(Command::Export(options)) => commands::export::run(&options),
         Some(Command::Explain(options)) => commands::catalogue::explain(&options, color),
         Some(Command::Rules(options)) => commands::catalogue::rules(&options, color),
         Some(Command::Init(init)) => commands::init::init(&init),

@@ -25,6 +25,8 @@ pub mod compare;
 mod compat;
 pub mod drill;
 pub mod explain;
+#[cfg(feature = "cli")]
+mod export;
 #[cfg(feature = "fencing")]
 pub mod fencing;
 #[cfg(feature = "input")]

@@ -2,6 +2,11 @@
 
 mod alternatives;
 mod causes;
+#[cfg_attr(
+    not(feature = "cli"),
+    allow(dead_code, reason = "only the settings file defines checks")
+)]
+pub(crate) mod checks;
 mod continuation;
 pub(crate) mod fix;
 pub(crate) mod preview;
@@ -21,6 +26,7 @@ use cib_model::cib::WellFormed;
 use cib_model::cluster::Upgrade;
 use cib_model::facts::{Agent, Platform, Profile, Schema};
 use cib_model::input::{FileId, FileKind, Translation};
+use cib_model::resolved::Model;
 use cib_model::schema::ValidationReport;
 use cib_model::secrets::Secrets;
 use cib_model::text::Language;
@@ -28,7 +34,7 @@ use cib_model::value::DateTime;
 use cib_model::xml::{Root, XmlRecovery};
 use cib_model::{Cluster, Parsed, SourceFile, Span, Version, parse};
 use cib_rules::finding::Finding;
-use cib_rules::{Context, Rule, Severity, reading};
+use cib_rules::{Context, ProfileOverride, Rule, Severity, reading};
 use foldhash::HashSet;
 use preview::{Previewer, Previews};
 use read_errors::{
@@ -37,7 +43,7 @@ use read_errors::{
 use related::RelatedFiles;
 use survey::CibInfo;
 
-use crate::linter::selector::RuleSelector;
+use crate::linter::selector::{RuleSelector, is_own_id};
 use crate::linter::suppress::allow::Allow;
 use crate::linter::suppress::review::{Origin, Review};
 use crate::linter::threads::Processors;
@@ -78,6 +84,10 @@ pub struct Config {
     pub severities: Vec<(RuleSelector, Severity)>,
     /// The findings to accept instead of reporting them.
     pub allows: Vec<Allow>,
+    /// The team's own checks. One runs if [`rules`](Self::rules) has its rule.
+    pub(crate) checks: Vec<checks::Check>,
+    /// The team's replacements for values of the profiles.
+    pub(crate) overrides: Vec<ProfileOverride>,
 }
 
 impl Default for Config {
@@ -96,6 +106,8 @@ impl Default for Config {
             rules: cib_rules::ALL.to_vec(),
             severities: Vec::new(),
             allows: Vec::new(),
+            checks: Vec::new(),
+            overrides: Vec::new(),
         }
     }
 }
@@ -341,7 +353,7 @@ impl Linter {
             if parsed.root == Root::Unknown {
                 return Err(parsed.root_tag);
             }
-            Ok(self.run_rules(&parsed, validate, related, Language::Xml, survey))
+            Ok(self.run_rules(&parsed, validate, related, Language::Xml, survey, &|_| true))
         };
         threads::with_background(threads, own, || {
             validate();
@@ -356,6 +368,7 @@ impl Linter {
         related: &RelatedFiles<'_>,
         language: Language,
         survey: &mut CibInfo,
+        is_written: &dyn Fn(Span) -> bool,
     ) -> Vec<RuleFindings> {
         let mut findings = Vec::new();
         for malformed in &related.companions.malformed {
@@ -402,8 +415,38 @@ impl Linter {
         }
         Previewer::new(self, &cluster, related, language)
             .add_all(&mut found, survey.links.as_mut());
+        findings.extend(self.run_checks(&cluster, related, is_written, survey));
         found.push(findings);
         found
+    }
+
+    /// Runs the team's own checks, and records the values that they cannot decide.
+    fn run_checks(
+        &self,
+        cluster: &Cluster<'_>,
+        related: &RelatedFiles<'_>,
+        is_written: &dyn Fn(Span) -> bool,
+        survey: &mut CibInfo,
+    ) -> RuleFindings {
+        let (mut model, mut findings) = (None, Vec::new());
+        for check in self
+            .config
+            .checks
+            .iter()
+            .filter(|it| self.is_enabled(it.rule.id))
+        {
+            let model = model.get_or_insert_with(|| Model::new(cluster, is_written));
+            let companions = &related.companions;
+            let outcome = check.run(&checks::Input {
+                cluster,
+                model,
+                companions,
+                is_written,
+            });
+            survey.add_undecided(check.rule, &outcome.unknown, cluster, companions);
+            findings.extend(outcome.findings.into_iter().map(|it| (check.rule, it)));
+        }
+        findings
     }
 
     /// Runs some rules on an edited copy of a CIB, without advice.
@@ -445,6 +488,7 @@ impl Linter {
         context.upgrade = target.map(|target| Upgrade::new(cluster.parsed(), target).on(platform));
         context.now = self.config.now;
         context.profiles = &self.config.profiles;
+        context.overrides = &self.config.overrides;
         context.drills_all = self.config.drill;
         context
     }
@@ -509,7 +553,9 @@ impl Linter {
         let related = completed.as_ref().unwrap_or(related);
         let mut found = self.lint_derived(&parsed, related, language, survey, original);
         if let Some(variables) = translation.role() {
-            found.retain_mut(|(_, finding)| role::map_to_variables(finding, variables));
+            found.retain_mut(|(rule, finding)| {
+                role::map_to_variables(finding, variables) || is_own_id(rule.id)
+            });
             if self.config.commands.is_none() {
                 for (_, it) in &mut found {
                     role::remove_command(it);
@@ -552,10 +598,17 @@ impl Linter {
             schema, pacemaker, ..
         } = self.config;
         let validation = ValidationReport::new(parsed, schema, pacemaker);
-        let found = self.run_rules(parsed, || &validation, related, language, survey);
-        let found = found.into_iter().flatten();
-        let mapped =
-            found.filter_map(|(rule, finding)| Some((rule, map_to_original(finding, &original)?)));
+        let found = self.run_rules(parsed, || &validation, related, language, survey, &|span| {
+            original(span).is_some()
+        });
+        let mapped = found.into_iter().flatten().filter_map(|(rule, finding)| {
+            // A team's check also applies to what the text only implies.
+            let start = is_own_id(rule.id).then(|| Span::new(0, 0));
+            Some((
+                rule,
+                map_to_original(finding, |span| original(span).or(start))?,
+            ))
+        });
         mapped.collect()
     }
 

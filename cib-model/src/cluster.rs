@@ -102,6 +102,7 @@ pub use options::values::OptionValue;
 pub use options::{
     BOOTSTRAP_OPTIONS, DEFAULT_FENCING_TIMEOUT, NoQuorumPolicy, OptionSetting, WatchdogTimeout,
 };
+pub(crate) use resources::DEFAULT_TIMEOUT;
 pub use resources::ResolvedPrimitive;
 pub use resources::bundles::Replica;
 pub use resources::operations::OperationValue;

@@ -482,6 +482,11 @@ pub fn old_meta(of: MetaOf, name: &str) -> Option<&'static OldMeta> {
     OLD_META.iter().find(|old| old.of == of && old.name == name)
 }
 
+/// Returns the old and the new name of each renamed meta-attribute.
+pub(crate) fn renamed_metas() -> impl Iterator<Item = (&'static str, &'static str)> {
+    OLD_META.iter().filter_map(|old| Some((old.name, old.to?)))
+}
+
 /// Returns whether Pacemaker before 2.0 read this operation option from the operation's instance attributes.
 pub fn was_operation_option(name: &str) -> bool {
     OPERATION_OPTIONS.contains(&name)

@@ -44,6 +44,7 @@ pub mod facts;
 pub mod host;
 pub mod input;
 pub mod libvirt;
+pub mod resolved;
 pub mod schema;
 pub mod secrets;
 pub mod text;

@@ -15,6 +15,7 @@ use cib_model::value::DateTime;
 
 use crate::context::cache::QueryCache;
 use crate::finding::Finding;
+use crate::overrides::ProfileOverride;
 
 /// The input of a rule's check function, and the collector of its findings.
 #[derive(Debug)]
@@ -33,6 +34,8 @@ pub struct Context<'c> {
     pub now: Option<DateTime>,
     /// The profiles whose vendor recommendations are checked.
     pub profiles: &'c [&'static Profile],
+    /// The values that replace those of the profiles. If several cover a recommendation, the last wins.
+    pub overrides: &'c [ProfileOverride],
     /// Whether rules simulate failures even in large clusters.
     pub drills_all: bool,
     /// Whether the output uses more of a finding than its span, severity and message. If not, rules may omit the rest.
@@ -59,6 +62,7 @@ impl<'c> Context<'c> {
             upgrade: None,
             now: None,
             profiles: &[],
+            overrides: &[],
             drills_all: false,
             advises: true,
             shows_commands: true,

@@ -26,6 +26,7 @@ pub mod finding;
 mod fix;
 mod host_lists;
 mod node_names;
+mod overrides;
 mod references;
 mod rule;
 mod severity;
@@ -36,6 +37,7 @@ pub use compat::*;
 pub use context::Context;
 pub use finding::{Label, Subject};
 pub use fix::{Fix, Safety};
+pub use overrides::ProfileOverride;
 pub use rule::{Area, Category, Example, Rule};
 pub use severity::Severity;
 

@@ -42,7 +42,7 @@ pub struct Rule {
 impl Rule {
     /// Returns whether the rule reports findings only if a profile is selected.
     pub fn requires_profile(&self) -> bool {
-        self.bad.iter().all(|example| !example.profiles.is_empty())
+        !self.bad.is_empty() && self.bad.iter().all(|example| !example.profiles.is_empty())
     }
 }
 

@@ -49,8 +49,15 @@ fn samples_are_up_to_date() {
             return;
         };
         let page = read(&path);
-        if page.contains("$ python3") && shell.run("command -v python3 || true").is_empty() {
-            skip_unless_required(&path, "python3");
+        let mut programs = [("$ python3", "python3"), ("| jq", "jq")].into_iter();
+        let missing = programs.find(|(call, program)| {
+            page.contains(call)
+                && shell
+                    .run(&format!("command -v {program} || true"))
+                    .is_empty()
+        });
+        if let Some((_, program)) = missing {
+            skip_unless_required(&path, program);
             continue;
         }
         assert_up_to_date(&path, &regenerate(&page, &mut shell));

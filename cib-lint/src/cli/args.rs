@@ -11,7 +11,7 @@ pub(super) use commands::{
     ClusterArgs, Command, DrillArgs, ExplainArgs, FencingArgs, InitArgs, NeedsArgs, RulesArgs,
 };
 pub(super) use values::{Color, FailOn, FencingFormat, Format, TableFormat, Target, Tool, schema};
-use values::{category, now, output, parse_severity_override, profile, target};
+use values::{category, now, output, parse_severity_override, profile, selector, target};
 
 use super::output::{Stream, default_format};
 use crate::input::UNPACK_LIMIT;
@@ -131,12 +131,12 @@ pub(super) struct LintArgs {
     #[arg(long, value_name = "FILE", help_heading = REPORT)]
     pub(super) baseline: Option<PathBuf>,
     /// Run only these rules, categories or areas, such as `fence-race,safety,area:fencing`
-    #[arg(long, value_name = "RULES", value_delimiter = ',', help_heading = RULES)]
+    #[arg(long, value_name = "RULES", value_delimiter = ',', value_parser = selector, help_heading = RULES)]
     pub(super) select: Vec<RuleSelector>,
     /// Do not run these rules, categories or areas
     ///
     /// A rule still runs if --select names its id.
-    #[arg(long, value_name = "RULES", value_delimiter = ',', help_heading = RULES)]
+    #[arg(long, value_name = "RULES", value_delimiter = ',', value_parser = selector, help_heading = RULES)]
     pub(super) ignore: Vec<RuleSelector>,
     /// Rules from `--ignore` that stay off even if `select` names them, because `select` came from the settings file.
     #[arg(skip)]

@@ -4,6 +4,7 @@ pub(super) mod catalogue;
 pub(super) mod check;
 pub(super) mod diff;
 pub(super) mod drill;
+pub(super) mod export;
 pub(super) mod fencing;
 mod fix;
 pub(super) mod init;

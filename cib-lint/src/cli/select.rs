@@ -3,10 +3,11 @@
 use cib_rules::{Area, Category, Rule};
 
 use super::args::LintArgs;
+use crate::linter::checks::Check;
 use crate::linter::selector::RuleSelector;
 
-/// Returns the rules that the arguments select, in catalogue order.
-pub(super) fn rules(args: &LintArgs) -> Vec<&'static Rule> {
+/// Returns the rules that the arguments select, in catalogue order, followed by the team's own checks.
+pub(super) fn rules(args: &LintArgs, checks: &[Check]) -> Vec<&'static Rule> {
     let chosen: Vec<RuleSelector> = match args.target {
         Some(_) => vec![RuleSelector::Category(Category::Upgrade)],
         None => args
@@ -17,6 +18,7 @@ pub(super) fn rules(args: &LintArgs) -> Vec<&'static Rule> {
             .collect(),
     };
     let mut rules = cib_rules::ALL.to_vec();
+    rules.extend(checks.iter().map(|check| check.rule));
     rules.retain(|rule| {
         let is_named = args.select.iter().any(|choice| choice.names_directly(rule));
         let is_wanted = |choices: &[RuleSelector]| choices.is_empty() || covers(choices, rule);

@@ -1,6 +1,7 @@
 //! The settings file `cib-lint.toml`. `docs/cib-lint/settings.md` describes it.
 
 mod apply;
+mod checks;
 pub(super) mod scope;
 
 use std::collections::BTreeMap;
@@ -8,16 +9,20 @@ use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 pub(super) use apply::apply;
+use checks::Standard;
 use cib_model::input::SourceError;
+use cib_model::text::suggest;
 use cib_model::{SourceFile, Span};
 use cib_rules::Severity;
 use clap::ValueEnum as _;
 use glob::Pattern;
 use serde::Deserialize;
+use serde::de::IgnoredAny;
 use toml::Spanned;
 
 use super::args::{FailOn, SettingsArgs, Tool};
-use crate::linter::selector::RuleSelector;
+use crate::linter::checks::Check;
+use crate::linter::selector::{OWN, RuleSelector, UnknownChoice};
 use crate::linter::suppress::allow::Allow;
 use crate::text::sanitize::plain;
 
@@ -31,6 +36,9 @@ pub(super) struct Settings {
     /// The folder that relative paths in the file are resolved against.
     folder: PathBuf,
     pub(super) allows: Vec<Allow>,
+    pub(super) standard: Standard,
+    /// The files that `checks` names.
+    included: Vec<PathBuf>,
     file: File,
 }
 
@@ -50,6 +58,10 @@ struct File {
     agents: Vec<PathBuf>,
     baseline: Option<PathBuf>,
     allow: Vec<AllowTable>,
+    checks: Vec<Spanned<PathBuf>>,
+    // `Standard` reads these two, with the span of each key.
+    check: IgnoredAny,
+    r#override: IgnoredAny,
 }
 
 #[derive(Debug, Deserialize)]
@@ -96,24 +108,24 @@ fn find_nearest(start: &Path) -> Option<PathBuf> {
 
 impl Settings {
     pub(super) fn read(path: &Path) -> Result<Self, SettingsError> {
-        let name = path.display().to_string();
-        let shown = || plain(&name).into_owned();
-        let bytes = fs::File::open(path).and_then(cib_model::input::read_limited);
-        let bytes = bytes.map_err(|reason| SettingsError::Unreadable {
-            name: shown(),
-            reason,
-        })?;
-        let source = decode(&name, bytes).map_err(|reason| SettingsError::NotText {
-            name: shown(),
-            reason,
-        })?;
-        let file: File = toml::from_str(source.text()).map_err(|error| {
-            let span = error.span().unwrap_or_default();
-            invalid_setting(&source, &span, &use_toml_terms(error.message()))
-        })?;
+        let source = read_source(path)?;
+        let file: File =
+            toml::from_str(source.text()).map_err(|error| toml_error(&source, &error))?;
+        let folder = path.parent().unwrap_or(Path::new("")).to_owned();
+        let (mut standard, mut included) = (Standard::default(), Vec::new());
+        for name in &file.checks {
+            let path = folder.join(name.get_ref());
+            let other = read_source(&path)
+                .map_err(|error| invalid_setting(&source, &name.span(), &error.to_string()))?;
+            standard.read(&other, true)?;
+            included.push(path);
+        }
+        standard.read(&source, false)?;
         Ok(Self {
-            allows: read_allows(&file.allow, &source)?,
-            folder: path.parent().unwrap_or(Path::new("")).to_owned(),
+            allows: read_allows(&file.allow, &source, &standard.checks)?,
+            folder,
+            standard,
+            included,
             file,
             source,
         })
@@ -127,6 +139,50 @@ impl Settings {
     ) -> Result<T, SettingsError> {
         read(text.get_ref())
             .map_err(|message| invalid_setting(&self.source, &text.span(), &message))
+    }
+}
+
+fn read_source(path: &Path) -> Result<SourceFile, SettingsError> {
+    let name = path.display().to_string();
+    let shown = || plain(&name).into_owned();
+    let bytes = fs::File::open(path).and_then(cib_model::input::read_limited);
+    let bytes = bytes.map_err(|reason| SettingsError::Unreadable {
+        name: shown(),
+        reason,
+    })?;
+    decode(&name, bytes).map_err(|reason| SettingsError::NotText {
+        name: shown(),
+        reason,
+    })
+}
+
+/// Returns the checks for `explain` and `rules`, which have no cluster: those of `config`, or of the current folder.
+pub(super) fn own_checks(config: Option<&Path>) -> Result<Vec<Check>, SettingsError> {
+    let path = config
+        .map(Path::to_owned)
+        .or_else(|| find_nearest(Path::new(".")));
+    path.map_or(Ok(Vec::new()), |path| {
+        Ok(Settings::read(&path)?.standard.checks)
+    })
+}
+
+/// Parses a selector, which can also name these checks.
+pub(super) fn selector(name: &str, checks: &[Check]) -> Result<RuleSelector, String> {
+    let mut rules = checks.iter().map(|check| check.rule);
+    let ids = rules.clone().map(|rule| rule.id);
+    if let Some(rule) = rules.find(|rule| rule.id == name) {
+        return Ok(RuleSelector::Rule(rule));
+    }
+    match (
+        RuleSelector::own(name),
+        suggest(name, ids.clone()).or_else(|| suggest(&format!("{OWN}/{name}"), ids)),
+    ) {
+        (Some(all), _) if all.to_string() == OWN => Ok(all),
+        (Some(_), None) => Err(format!("the settings have no check `{name}`")),
+        (_, nearest) => name.parse().map_err(|error: UnknownChoice| {
+            let nearest = nearest.map(str::to_owned).or(error.nearest);
+            UnknownChoice { nearest, ..error }.to_string()
+        }),
     }
 }
 
@@ -144,10 +200,14 @@ fn decode(name: &str, bytes: Vec<u8>) -> Result<SourceFile, SourceError> {
 }
 
 /// Validates all `[[allow]]` entries, so that one run names every reason that is missing after `init`.
-fn read_allows(tables: &[AllowTable], source: &SourceFile) -> Result<Vec<Allow>, SettingsError> {
+fn read_allows(
+    tables: &[AllowTable],
+    source: &SourceFile,
+    checks: &[Check],
+) -> Result<Vec<Allow>, SettingsError> {
     let (mut allows, mut errors) = (Vec::new(), Vec::new());
     for table in tables {
-        match table.read(source) {
+        match table.read(source, checks) {
             Ok(allow) => allows.push(allow),
             Err(error) => errors.push(error),
         }
@@ -160,17 +220,19 @@ fn read_allows(tables: &[AllowTable], source: &SourceFile) -> Result<Vec<Allow>,
 }
 
 impl AllowTable {
-    fn read(&self, source: &SourceFile) -> Result<Allow, SettingsError> {
+    fn read(&self, source: &SourceFile, checks: &[Check]) -> Result<Allow, SettingsError> {
         let invalid_setting =
             |text: &Spanned<String>, message: &str| invalid_setting(source, &text.span(), message);
-        let choice: RuleSelector = (self.rule.get_ref().parse()).map_err(
-            |error: crate::linter::selector::UnknownChoice| {
-                invalid_setting(&self.rule, &error.to_string())
-            },
-        )?;
-        let RuleSelector::Rule(rule) = choice else {
-            let message = "name one rule; `ignore` is for categories and areas";
-            return Err(invalid_setting(&self.rule, message));
+        let choice = selector(self.rule.get_ref(), checks)
+            .map_err(|error| invalid_setting(&self.rule, &error))?;
+        let rule = match choice {
+            RuleSelector::Rule(rule) if rule.id != OWN => rule,
+            _ => {
+                return Err(invalid_setting(
+                    &self.rule,
+                    "name one rule; `ignore` is for categories and areas",
+                ));
+            }
         };
         let subject = Pattern::new(self.subject.get_ref()).map_err(|error| {
             invalid_setting(
@@ -192,12 +254,14 @@ impl AllowTable {
     }
 }
 
-/// Replaces serde's terms in an error message with those of TOML.
-fn use_toml_terms(message: &str) -> String {
-    message
+/// Converts an error of the TOML parser, and replaces serde's terms with those of TOML.
+fn toml_error(source: &SourceFile, error: &toml::de::Error) -> SettingsError {
+    let message = error
+        .message()
         .replace("invalid type: map", "invalid type: table")
         .replace("expected a map", "expected a table")
-        .replace("expected a sequence", "expected an array")
+        .replace("expected a sequence", "expected an array");
+    invalid_setting(source, &error.span().unwrap_or_default(), &message)
 }
 
 fn span(range: &std::ops::Range<usize>) -> Span {

@@ -42,7 +42,8 @@ fn is_json(head: &str) -> bool {
 /// Recognizes the formats `markdown`, `github`, `fancy` and `concise` by their first line.
 fn is_text(head: &str) -> bool {
     let line = head.lines().next().unwrap_or_default();
-    let is_rule = |id: &str| cib_rules::find(id).is_some();
+    let is_rule =
+        |id: &str| cib_rules::find(id).is_some() || crate::linter::selector::is_own_id(id);
     let is_concise = |severity: &str| {
         let rule = line
             .split_once(&format!(": {severity}["))

@@ -1,5 +1,6 @@
 //! Adapts findings to the variables of the Ansible role `ha_cluster`.
 
+use cib_model::Span;
 use cib_model::input::{FileId, RoleVariables};
 use cib_rules::finding::Finding;
 use cib_rules::{Label, Subject};
@@ -21,7 +22,7 @@ pub(super) fn map_to_variables(finding: &mut Finding, role: &RoleVariables) -> b
             return true;
         }
         let span = role.original(label.span);
-        (label.file, label.span) = (FileId::Cib, span.unwrap_or(label.span));
+        (label.file, label.span) = (FileId::Cib, span.unwrap_or(Span::new(0, 0)));
         span.is_some()
     };
     finding.related.retain_mut(map);

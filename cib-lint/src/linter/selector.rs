@@ -31,11 +31,41 @@ pub struct UnknownChoice {
 /// The prefix that selects an area.
 const AREA_PREFIX: &str = "area:";
 
+/// The selector for all of a team's own checks, and the part of their ids before the `/`.
+pub(crate) const OWN: &str = "own";
+
+/// Returns whether an id has the form of a team's own check, such as `own/fence-monitor`.
+pub(crate) fn is_own_id(id: &str) -> bool {
+    let is_word = |word: &str| {
+        !word.is_empty()
+            && word
+                .bytes()
+                .all(|it| it.is_ascii_lowercase() || it.is_ascii_digit())
+    };
+    id.split_once('/')
+        .is_some_and(|(prefix, name)| prefix == OWN && name.split('-').all(is_word))
+}
+
 impl RuleSelector {
+    /// Returns the selector for `own` or `own/ID`. It has a rule of which only the id matters.
+    #[cfg(feature = "cli")]
+    pub(crate) fn own(name: &str) -> Option<Self> {
+        let name = name.strip_suffix("/*").unwrap_or(name);
+        (name == OWN || is_own_id(name)).then(|| {
+            let id = name.to_owned().leak();
+            Self::Rule(Box::leak(Box::new(Rule {
+                id,
+                ..*cib_rules::reading::XML_SYNTAX
+            })))
+        })
+    }
+
     /// Returns whether the selector matches the rule.
     pub fn covers(self, rule: &Rule) -> bool {
         match self {
-            Self::Rule(chosen) => chosen.id == rule.id,
+            Self::Rule(chosen) => chosen.id == rule.id || chosen.id == OWN && is_own_id(rule.id),
+            // The category and area of a team's own check are only labels for reports.
+            _ if is_own_id(rule.id) => false,
             Self::Category(category) => category == rule.category,
             Self::Area(area) => area == rule.area,
         }
@@ -44,7 +74,7 @@ impl RuleSelector {
     /// Returns whether the selector names the rule itself, rather than its category or area.
     #[cfg(feature = "cli")]
     pub(crate) fn names_directly(self, rule: &Rule) -> bool {
-        matches!(self, Self::Rule(_)) && self.covers(rule)
+        matches!(self, Self::Rule(chosen) if chosen.id == rule.id)
     }
 }
 

@@ -1,13 +1,16 @@
 //! Collects information about a CIB besides its findings.
 
+use cib_model::input::Companions;
 use cib_model::secrets::Secrets;
 use cib_model::text::{Language, SyntaxError};
 use cib_model::{Cluster, SourceFile, Span};
+use cib_rules::Rule;
+use foldhash::HashSet;
 
 use super::{Config, Linter};
 use crate::report::identity::Identity;
 use crate::report::links::Links;
-use crate::report::not_checked::{NotChecked, syntax, unjudged};
+use crate::report::not_checked::{Cause, NotChecked, syntax, unjudged};
 
 /// The identity of a cluster, and the parts of its CIB that were not checked.
 #[derive(Default)]
@@ -37,6 +40,32 @@ impl CibInfo {
     ) {
         for flaw in flaws {
             self.add_unread(flaw.span, &flaw.message);
+        }
+    }
+
+    /// Records the reasons why one of the team's own checks could not decide.
+    pub(super) fn add_undecided(
+        &mut self,
+        rule: &Rule,
+        reasons: &[String],
+        cluster: &Cluster<'_>,
+        companions: &Companions<'_>,
+    ) {
+        let more = match reasons.iter().collect::<HashSet<_>>().len() {
+            0 => return,
+            1 => String::new(),
+            all => format!(" (and {} more)", all - 1),
+        };
+        // Without a CIB, the cluster is a placeholder that has no name.
+        let sources = companions.corosync.iter().map(|conf| conf.it.source);
+        let mut names = [cluster.parsed().source]
+            .into_iter()
+            .chain(sources)
+            .map(SourceFile::name);
+        if let Some(file) = names.find(|name| !name.is_empty()) {
+            let message = format!("`{}`, because {}{more}", rule.id, reasons[0]);
+            self.unjudged
+                .push(NotChecked::new(Cause::Check, file, message));
         }
     }
 

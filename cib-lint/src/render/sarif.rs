@@ -18,8 +18,10 @@ use properties::RuleProperties;
 use serde::Serialize;
 
 use super::common::fingerprint::Fingerprints;
+use crate::linter::selector::is_own_id;
 use crate::linter::suppress::review::{Allowed, Review};
 use crate::report::{FileReport, Location, Report, ReportedFinding};
+use crate::text::markdown;
 use crate::text::sanitize::TOOL;
 
 const SCHEMA: &str = "https://json.schemastore.org/sarif-2.1.0.json";
@@ -240,6 +242,14 @@ impl Descriptor {
             let links = links.map(|link| format!("- {open}{link}{close}"));
             links.collect::<Vec<_>>().join("\n")
         };
+        // The texts of a team's own check are not Markdown.
+        let markdown = |text: &str| {
+            if is_own_id(rule.id) {
+                markdown::inline(text)
+            } else {
+                text.to_owned()
+            }
+        };
         Self {
             id: rule.id,
             short_description: message(rule.summary),
@@ -248,8 +258,8 @@ impl Descriptor {
                 text: escaped(&format!("{}\n\n{}", rule.remedy, links("", ""))),
                 markdown: escaped(&format!(
                     "{}\n\n{}\n\n{}",
-                    rule.why,
-                    rule.remedy,
+                    markdown(rule.why),
+                    markdown(rule.remedy),
                     links("<", ">")
                 )),
             },

@@ -45,6 +45,8 @@ pub enum Cause {
     Nodes,
     /// There is no metadata for an agent.
     Agent,
+    /// One of the team's own checks needs a value that is unknown.
+    Check,
 }
 
 impl Cause {
@@ -62,6 +64,7 @@ impl Cause {
             Self::Status => "status",
             Self::Nodes => "nodes",
             Self::Agent => "agent",
+            Self::Check => "check",
         }
     }
 
@@ -88,7 +91,7 @@ impl NotChecked {
         let lead = match self.cause {
             Cause::Input | Cause::Skipped => "",
             Cause::Syntax => "could not be read: ",
-            Cause::Status | Cause::Nodes | Cause::Agent => "not checked: ",
+            Cause::Status | Cause::Nodes | Cause::Agent | Cause::Check => "not checked: ",
         };
         let message = plain(&self.message);
         match &self.help {

@@ -23,7 +23,7 @@ use crate::text::hash::{HashMap, HashSet};
 use crate::value::{Duration, Role, Scalar as _};
 
 /// The timeout of an operation if none is configured (`lib/pengine/pe_actions.c`).
-pub(super) const DEFAULT_TIMEOUT: Duration = Duration::from_seconds(20);
+pub(crate) const DEFAULT_TIMEOUT: Duration = Duration::from_seconds(20);
 
 /// A primitive with its template, parent resources and agent resolved.
 #[derive(Debug, Clone)]

@@ -3,5 +3,6 @@
 mod compare;
 pub(super) mod constant;
 pub(super) mod dates;
+mod describe;
 pub(crate) mod evaluate;
 pub(super) mod nodes;

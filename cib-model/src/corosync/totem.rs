@@ -36,13 +36,8 @@ impl CorosyncConf<'_> {
 
     /// Returns the effective token timeout in milliseconds, after which a node counts as lost: `token`, plus
     /// `token_coefficient` for each node beyond two.
-    ///
-    /// The default of `token` is 1000 before corosync 3.1, and 3000 in later releases.
     pub fn token(&self) -> u64 {
-        let is_short = self.generation() == Generation::Older
-            || self.release().is_some_and(|it| it < LONGER_TOKEN_SINCE);
-        let default = if is_short { 1000 } else { 3000 };
-        let token = self.timeout("totem.token").unwrap_or(default);
+        let token = self.timeout("totem.token").unwrap_or(self.default_token());
         let coefficient = self.number("totem.token_coefficient").unwrap_or(650);
         let members = self.members();
         let first = members
@@ -50,6 +45,13 @@ impl CorosyncConf<'_> {
             .filter(|member| member.value("ring0_addr").is_some());
         let beyond = (first.count() as u64).saturating_sub(2);
         token.saturating_add(beyond.saturating_mul(coefficient))
+    }
+
+    /// Returns the default of `token`: 1000 before corosync 3.1, and 3000 in later releases.
+    pub(crate) fn default_token(&self) -> u64 {
+        let is_short = self.generation() == Generation::Older
+            || self.release().is_some_and(|it| it < LONGER_TOKEN_SINCE);
+        if is_short { 1000 } else { 3000 }
     }
 
     /// Returns the effective cipher and hash algorithms.

@@ -4,7 +4,6 @@
 
 mod constraints;
 mod resources;
-mod rules;
 mod values;
 
 use std::collections::BTreeMap;

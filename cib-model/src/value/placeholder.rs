@@ -3,6 +3,9 @@
 /// The text that replaces a masked value.
 pub(crate) const HIDDEN: &str = "****";
 
+/// The start of the id of an element that stands for something that pcs does not print.
+pub(crate) const NOT_SHOWN: &str = "not-shown";
+
 /// Returns whether a value was replaced by asterisks, as `crm_report` does with passwords.
 pub(crate) fn is_masked(value: &str) -> bool {
     value.len() >= HIDDEN.len() && value.bytes().all(|byte| byte == b'*')

@@ -7,19 +7,21 @@ use std::collections::BTreeMap;
 
 use cib_model::cib::Setting;
 use cib_model::cluster::{ClusterResource, SapRole};
-use cib_model::facts::{self, Advice, AdvisedConstraint, AdvisedKind, Given, Layer, Topic};
+use cib_model::facts::{self, Advice, AdvisedConstraint, Given, Layer, Topic};
+use cib_model::resolved::Expectation;
 use cib_model::text::quote_value;
-use cib_model::value::{Boolean, Duration, Integer, Scalar as _};
 use cib_model::{Cluster, Span};
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
 use crate::context::Context;
 use crate::finding::{Finding, Subject};
+use crate::overrides::ProfileOverride;
 
 /// The recommendations that apply to a cluster.
 pub(crate) struct Recommendations<'c> {
     cluster: &'c Cluster<'c>,
     names: Vec<&'static str>,
+    overrides: &'c [ProfileOverride],
     by_agent: HashMap<String, Vec<ClusterResource<'c>>>,
 }
 
@@ -28,6 +30,8 @@ pub(crate) struct Recommendation<T: 'static> {
     pub(crate) row: &'static T,
     pub(crate) selector: &'static str,
     pub(crate) profile: &'static str,
+    /// The team's value, which replaces that of the row.
+    overridden: Option<ProfileOverride>,
 }
 
 impl<'c> Recommendations<'c> {
@@ -47,6 +51,7 @@ impl<'c> Recommendations<'c> {
         Some(Self {
             cluster,
             names,
+            overrides: cx.overrides,
             by_agent,
         })
     }
@@ -67,6 +72,7 @@ impl<'c> Recommendations<'c> {
                     row.name,
                     row.field.map(facts::OperationField::name),
                 );
+                let overridden = self.overrides.iter().rfind(|it| it.covers(row, selector));
                 let new = (
                     rank,
                     at,
@@ -74,6 +80,7 @@ impl<'c> Recommendations<'c> {
                         row,
                         selector,
                         profile,
+                        overridden: overridden.cloned(),
                     },
                 );
                 match best.get_mut(&key) {
@@ -104,6 +111,7 @@ impl<'c> Recommendations<'c> {
                 row,
                 selector,
                 profile,
+                overridden: None,
             })
         });
         holding.collect()
@@ -189,22 +197,23 @@ fn agent_of(cluster: &Cluster<'_>, resource: &ClusterResource<'_>) -> Option<Str
 }
 
 impl Recommendation<Advice> {
+    /// Returns the acceptable values, or `None` if the setting should be absent.
+    fn expectation(&self) -> Option<Expectation> {
+        if let Some(overridden) = &self.overridden {
+            return Some(overridden.expectation.clone());
+        }
+        let mut expectation = Expectation::default();
+        expectation.one_of = self.row.is.iter().map(|&it| it.to_owned()).collect();
+        expectation.min = self.row.least.map(str::to_owned);
+        expectation.max = self.row.most.map(str::to_owned);
+        (!self.row.unset).then_some(expectation)
+    }
+
     /// Returns whether `value` meets the recommendation. An invalid value does not.
     pub(crate) fn is_met_by(&self, value: &str) -> bool {
-        let row = self.row;
-        let equal = |expected: &&&str| match row.kind {
-            AdvisedKind::Boolean => values_equal::<Boolean>(value, expected),
-            AdvisedKind::Time => values_equal::<Duration>(value, expected),
-            AdvisedKind::Number => values_equal::<Integer>(value, expected),
-            AdvisedKind::Word => value.eq_ignore_ascii_case(expected),
-        };
-        let is_one = row.is.is_empty() || row.is.iter().any(|it| equal(&it));
-        is_one
-            && row
-                .least
-                .is_none_or(|least| at_least(row.kind, value, least))
-            && row.most.is_none_or(|most| at_least(row.kind, most, value))
-            && !row.unset
+        self.expectation()
+            .and_then(|it| it.accepts(value, self.row.kind.into()))
+            == Some(true)
     }
 
     /// Returns whether the setting must be set explicitly, because its default does not meet the recommendation.
@@ -221,28 +230,8 @@ impl Recommendation<Advice> {
 
     /// Describes the recommended value for a message, such as "at least `60s`".
     pub(crate) fn describe_value(&self) -> String {
-        let row = self.row;
-        if row.unset {
-            return "leaving it unset".to_owned();
-        }
-        match (row.least, row.most) {
-            (Some(least), _) => format!("at least {}", quote_value(least)),
-            (None, Some(most)) => format!("at most {}", quote_value(most)),
-            (None, None) => {
-                let values: Vec<_> = row.is.iter().map(|value| quote_value(value)).collect();
-                values.join(" or ")
-            }
-        }
-    }
-
-    /// Returns the help text: set the value, or remove the setting.
-    fn help_text(&self, name: &str) -> String {
-        if self.row.unset {
-            return format!("remove {name}");
-        }
-        let value = self.row.least.or(self.row.most);
-        let value = value.or(self.row.is.first().copied()).unwrap_or_default();
-        format!("set {name} to {}", quote_value(value))
+        let phrases = self.expectation().map(|it| it.phrases().join(" and "));
+        phrases.unwrap_or_else(|| "leaving it unset".to_owned())
     }
 
     /// Creates a finding about a value that violates the recommendation.
@@ -253,35 +242,39 @@ impl Recommendation<Advice> {
         value: &str,
         span: Span,
     ) -> Finding {
-        let message = format!(
-            "{name} is {}: the profile `{}` recommends {} ({})",
-            quote_value(value),
-            self.profile,
-            self.describe_value(),
-            vendor_names(&self.row.given)
-        );
-        let help = format!(
-            "{}; see {}",
-            self.help_text(name),
-            source_url(&self.row.given)
-        );
-        Finding::new(subject, span, message).help(help)
+        self.finding(subject, name, &quote_value(value), span)
     }
 
     /// Creates a finding about a recommended setting that is not set.
     pub(crate) fn unset_finding(&self, subject: Subject, name: &str, span: Span) -> Finding {
-        let message = format!(
-            "{name} is not set: the profile `{}` recommends {} ({})",
-            self.profile,
-            self.describe_value(),
-            vendor_names(&self.row.given)
-        );
-        let help = format!(
-            "{}; see {}",
-            self.help_text(name),
-            source_url(&self.row.given)
-        );
-        Finding::new(subject, span, message).help(help)
+        self.finding(subject, name, "not set", span)
+    }
+
+    fn finding(&self, subject: Subject, name: &str, state: &str, span: Span) -> Finding {
+        let (profile, wanted, given) = (self.profile, self.describe_value(), &self.row.given);
+        let action = match self.expectation() {
+            Some(Expectation {
+                min, max, one_of, ..
+            }) => {
+                let value = min.or(max).or(one_of.into_iter().next());
+                format!("set {name} to {}", quote_value(&value.unwrap_or_default()))
+            }
+            None => format!("remove {name}"),
+        };
+        let (demand, help) = match &self.overridden {
+            Some(ProfileOverride { reason, .. }) => (
+                format!("the override of the profile `{profile}` expects {wanted} ({reason})"),
+                action,
+            ),
+            None => (
+                format!(
+                    "the profile `{profile}` recommends {wanted} ({})",
+                    vendor_names(given)
+                ),
+                format!("{action}; see {}", source_url(given)),
+            ),
+        };
+        Finding::new(subject, span, format!("{name} is {state}: {demand}")).help(help)
     }
 }
 
@@ -294,19 +287,4 @@ pub(crate) fn vendor_names(given: &Given) -> String {
 /// Returns the URL of the first source of the recommendation.
 pub(crate) fn source_url(given: &Given) -> &'static str {
     given.by.first().map_or("", |it| it.page)
-}
-
-fn values_equal<T: cib_model::value::Scalar<Value: PartialEq>>(one: &str, other: &str) -> bool {
-    matches!((T::read(one), T::read(other)), (Ok(one), Ok(other)) if one == other)
-}
-
-fn at_least(kind: AdvisedKind, value: &str, least: &str) -> bool {
-    match kind {
-        AdvisedKind::Time => {
-            matches!((Duration::read(value), Duration::read(least)), (Ok(value), Ok(least)) if value >= least)
-        }
-        _ => {
-            matches!((Integer::read(value), Integer::read(least)), (Ok(value), Ok(least)) if value >= least)
-        }
-    }
 }

@@ -12,15 +12,15 @@ use std::path::{Path, PathBuf};
 const LAYERS: [(&str, &str); 4] = [
     (
         "cib-model",
-        "text value xml facts cib schema corosync libvirt host connection input secrets cluster drill diff change compat",
+        "text value xml facts cib schema corosync libvirt host connection input secrets cluster resolved drill diff change compat",
     ),
     (
         "rules",
-        "references severity fix finding node_names host_lists context rule shared catalogue compat",
+        "references severity fix finding node_names host_lists overrides context rule shared catalogue compat",
     ),
     (
         "cib-lint",
-        "text report linter system explain fencing drill needs compare status input render cli compat",
+        "text report linter system explain fencing export drill needs compare status input render cli compat",
     ),
     (
         "cib-gen",

@@ -82,6 +82,20 @@ Examples:
   cib-lint diff --format markdown origin/main:cib.xml cib.xml"
     )]
     Diff(super::diff::DiffArgs),
+    /// Print the effective configuration as JSON, for other tools
+    ///
+    /// Templates, defaults and inheritance are resolved, each value has its source, and secrets are masked.
+    #[command(
+        override_usage = "cib-lint export [OPTIONS] PATH\n       cib-lint export [OPTIONS] --live",
+        after_help = "\
+Exit status:
+  0  the configuration was exported
+  2  usage error, or a file cannot be read
+
+Examples:
+  cib-lint export cib.xml | jq '.resources[].id'"
+    )]
+    Export(ClusterArgs),
     /// Explain a rule, category or area
     #[command(after_help = "\
 Examples:
@@ -117,6 +131,9 @@ pub(in crate::cli) struct ExplainArgs {
     /// Show the examples in the syntax of this tool, where possible
     #[arg(long, alias = "commands", value_name = "TOOL", default_value = "xml")]
     pub(in crate::cli) syntax: Tool,
+    /// Read your own checks from this settings file [default: the nearest `cib-lint.toml` in or above this folder]
+    #[arg(long, value_name = "FILE")]
+    pub(in crate::cli) config: Option<PathBuf>,
 }
 
 #[derive(Debug, clap::Args)]
@@ -136,6 +153,9 @@ pub(in crate::cli) struct RulesArgs {
     /// List only rules that have a fix for --fix, safe or unsafe
     #[arg(long)]
     pub(in crate::cli) fixable: bool,
+    /// Read your own checks from this settings file [default: the nearest `cib-lint.toml` in or above this folder]
+    #[arg(long, value_name = "FILE")]
+    pub(in crate::cli) config: Option<PathBuf>,
     /// Output format
     #[arg(long, default_value = "text")]
     pub(in crate::cli) format: TableFormat,

@@ -40,15 +40,20 @@ pub(super) fn target(text: &str) -> Result<Target, String> {
     ))
 }
 
+/// Parses a selector. Whether `own/ID` exists is known only when the settings have been read.
+pub(super) fn selector(name: &str) -> Result<RuleSelector, String> {
+    RuleSelector::own(name).map_or_else(
+        || name.parse().map_err(|it: UnknownChoice| it.to_string()),
+        Ok,
+    )
+}
+
 /// Parses `RULES=SEVERITY`.
 pub(super) fn parse_severity_override(text: &str) -> Result<(RuleSelector, Severity), String> {
     let (rules, severity) = text
         .split_once('=')
         .ok_or("write RULES=SEVERITY, such as `fence-race=error`")?;
-    let rules = rules
-        .parse()
-        .map_err(|error: UnknownChoice| error.to_string())?;
-    Ok((rules, crate::cli::settings::severity(severity)?))
+    Ok((selector(rules)?, crate::cli::settings::severity(severity)?))
 }
 
 /// Parses `FORMAT:FILE`.

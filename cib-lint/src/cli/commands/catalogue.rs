@@ -8,9 +8,9 @@ use serde::Serialize;
 
 use crate::cli::args::{Color, ExplainArgs, RulesArgs, TableFormat};
 use crate::cli::output::{self, Stream};
-use crate::cli::{CommandResult, EXIT_CLEAN};
+use crate::cli::{CommandResult, EXIT_CLEAN, settings};
 use crate::explain;
-use crate::linter::selector::RuleSelector;
+use crate::linter::selector::{OWN, RuleSelector};
 use crate::render::TerminalOptions;
 use crate::text::sanitize::plain;
 use crate::text::terminal::{Style, wrap_unbroken};
@@ -20,12 +20,15 @@ const MIN_SIMILARITY: f64 = 0.8;
 
 /// Prints the page of a rule, category or area.
 pub(in crate::cli) fn explain(args: &ExplainArgs, color: Color) -> CommandResult {
+    let look = output::terminal_options(Stream::Stdout, color);
+    if RuleSelector::own(&args.rule).is_some() {
+        return explain_own(args, look);
+    }
     // Unlike `--select`, this also accepts an area without its prefix.
     let selector = args.rule.parse();
     let Ok(selector) = selector.or_else(|_| format!("area:{}", args.rule).parse()) else {
         return Err(unknown_name_message(&args.rule).into());
     };
-    let look = output::terminal_options(Stream::Stdout, color);
     let page = match selector {
         RuleSelector::Rule(rule) => {
             let language = Language::from(args.syntax);
@@ -37,6 +40,23 @@ pub(in crate::cli) fn explain(args: &ExplainArgs, color: Color) -> CommandResult
         RuleSelector::Area(it) => {
             group_page(selector, &format!("area {it}"), it.description(), look)
         }
+    };
+    output::print(Stream::Stdout, |out| out.write_all(page.as_bytes()))?;
+    Ok(EXIT_CLEAN)
+}
+
+/// Prints the page of one of the team's own checks, or the list of all.
+fn explain_own(args: &ExplainArgs, look: TerminalOptions) -> CommandResult {
+    let checks = settings::own_checks(args.config.as_deref())?;
+    let page = match settings::selector(&args.rule, &checks)? {
+        RuleSelector::Rule(rule) if rule.id != OWN => {
+            explain::terminal(rule, look.color, look.width)
+        }
+        _ => explain::list(
+            &checks.iter().map(|it| it.rule).collect::<Vec<_>>(),
+            look.color,
+            look.width,
+        ),
     };
     output::print(Stream::Stdout, |out| out.write_all(page.as_bytes()))?;
     Ok(EXIT_CLEAN)
@@ -63,6 +83,12 @@ fn group_page(
 /// Prints the list of the rules that match all filters.
 pub(in crate::cli) fn rules(args: &RulesArgs, color: Color) -> CommandResult {
     let mut rules = cib_rules::ALL.to_vec();
+    match settings::own_checks(args.config.as_deref()) {
+        Ok(checks) => rules.extend(checks.iter().map(|check| check.rule)),
+        // The list of rules helps to correct a settings file.
+        Err(error) if args.config.is_none() => output::print_message(&error),
+        Err(error) => return Err(error.into()),
+    }
     rules.retain(|rule| matches_filters(rule, args));
     if rules.is_empty() && args.format == TableFormat::Text {
         output::print_message(&"no rule matches");

@@ -65,7 +65,7 @@ fn findings(
         return Err(InputError::Nothing.into());
     }
     let linter = Linter::new(Config {
-        rules: select::rules(&LintArgs::default()),
+        rules: select::rules(&LintArgs::default(), &[]),
         now: Some(crate::cli::system_time()),
         ..Config::default()
     })

@@ -3,24 +3,32 @@
 use cib_model::value::Scalar as _;
 use cib_model::{Version, facts};
 
-use super::{Settings, SettingsError, fail_on, severity, tool};
+use super::{Settings, SettingsError, fail_on, selector, severity, tool};
 use crate::cli::args::{LintArgs, schema};
-use crate::linter::selector::{RuleSelector, UnknownChoice};
+use crate::linter::selector::{OWN, RuleSelector};
 use crate::text::sanitize::plain;
 
 /// Adds the settings to the arguments. A flag overrides the setting of the same name. Severities from flags are
 /// appended to those from the file, so that they win.
 pub(in crate::cli) fn apply(settings: &Settings, args: &mut LintArgs) -> Result<(), SettingsError> {
     let file = &settings.file;
-    let choice = |name: &str| {
-        name.parse()
-            .map_err(|error: UnknownChoice| error.to_string())
-    };
+    let choice = |name: &str| selector(name, &settings.standard.checks);
     let choices = |names: &[_]| {
         let choices = names.iter().map(|name| settings.value(name, choice));
         choices.collect::<Result<Vec<RuleSelector>, _>>()
     };
-    let (select, ignore) = (choices(&file.select)?, choices(&file.ignore)?);
+    let (mut select, ignore) = (choices(&file.select)?, choices(&file.ignore)?);
+    // The checks of a file run even if its `select` names only built-in rules.
+    let names_check = |it: &RuleSelector| {
+        settings
+            .standard
+            .checks
+            .iter()
+            .any(|check| it.covers(check.rule))
+    };
+    if !select.is_empty() && !select.iter().any(names_check) {
+        select.extend(RuleSelector::own(OWN));
+    }
     // --category and --target also select rules.
     if args.select.is_empty() && args.category.is_empty() && args.target.is_none() {
         args.never.clone_from(&args.ignore);

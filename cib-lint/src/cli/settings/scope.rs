@@ -8,7 +8,7 @@ use cib_model::SourceFile;
 use cib_model::facts::Profile;
 use cib_model::input::FileKind;
 
-use super::Settings;
+use super::{Settings, Standard};
 use crate::cli::args::{Format, LintArgs, SettingsArgs, Target};
 use crate::cli::input::InputFile;
 use crate::cli::output::{Stream, overwrite};
@@ -63,8 +63,20 @@ pub(in crate::cli) fn assign(
             .filter(|job| job.scope == at)
             .flat_map(|job| &job.files)
             .map(|it| &it.source);
-        SettingsScope::new(args.clone(), path.as_deref(), files, jobs.len() == 1)?.with_rules()
+        SettingsScope::new(args.clone(), path.as_deref(), files, jobs.len() == 1)
     });
+    let scopes = scopes.collect::<Result<Vec<_>, _>>()?;
+    // A flag may name a check that only some of the clusters have.
+    let checks: Vec<_> = scopes
+        .iter()
+        .flat_map(|it| &it.linter.config().checks)
+        .cloned()
+        .collect();
+    let severities = args.severity.iter().map(|(selector, _)| selector);
+    for selector in args.select.iter().chain(&args.ignore).chain(severities) {
+        settings::selector(&selector.to_string(), &checks)?;
+    }
+    let scopes = scopes.into_iter().map(SettingsScope::with_rules);
     Ok((scopes.collect::<Result<_, _>>()?, jobs))
 }
 
@@ -135,8 +147,17 @@ impl SettingsScope {
             return Err(conflict.into());
         }
         overwrite::check(&args, path)?;
+        for included in settings.iter().flat_map(|it| &it.included) {
+            overwrite::check(&args, Some(included))?;
+        }
+        let standard = settings.as_mut().map(|it| std::mem::take(&mut it.standard));
         let allows = settings.as_mut().map(|it| std::mem::take(&mut it.allows));
-        let config = config(&args, allows.unwrap_or_default(), files)?;
+        let config = config(
+            &args,
+            allows.unwrap_or_default(),
+            standard.unwrap_or_default(),
+            files,
+        )?;
         Ok(Self {
             linter: linter(config, &args, is_alone),
             settings: settings.map(|it| it.source),
@@ -148,6 +169,7 @@ impl SettingsScope {
 fn config<'r>(
     args: &LintArgs,
     allows: Vec<Allow>,
+    standard: Standard,
     files: impl Iterator<Item = &'r SourceFile>,
 ) -> Result<Config, Box<dyn Error>> {
     let (target, platform) = match args.target {
@@ -166,9 +188,11 @@ fn config<'r>(
         commands: args.commands.map(Into::into),
         agents: agents::load(&args.settings.agents, files)?,
         drill: args.drill,
-        rules: select::rules(args),
+        rules: select::rules(args, &standard.checks),
         severities: args.severity.clone(),
         allows,
+        checks: standard.checks,
+        overrides: standard.overrides,
     })
 }
 

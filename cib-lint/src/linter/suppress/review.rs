@@ -197,7 +197,7 @@ impl<'c> AllowFilter<'c> {
         report: &mut Report,
         linter: &Linter,
     ) {
-        let Directives { allows, mistakes } = Directives::parse(source);
+        let Directives { allows, mistakes } = Directives::parse(source, &linter.config().checks);
         let Some(report) = report.files.get_mut(file) else {
             return;
         };

@@ -18,8 +18,8 @@ pub(crate) fn unread_lines<'e>(entries: impl IntoIterator<Item = &'e NotChecked>
     lines
 }
 
-/// Returns at most three lines about readable input that could not be checked: one for each cause, however many
-/// clusters there are.
+/// Returns the lines about readable input that could not be checked: one for each cause, however many clusters there
+/// are, and one for each of the team's own checks, up to a limit.
 #[cfg(feature = "cli")]
 pub(crate) fn unchecked_lines(entries: &[NotChecked]) -> Vec<String> {
     use super::Cause;
@@ -33,5 +33,20 @@ pub(crate) fn unchecked_lines(entries: &[NotChecked]) -> Vec<String> {
         })
     };
     let causes = [Cause::Status, Cause::Nodes, Cause::Agent];
-    causes.into_iter().filter_map(line).collect()
+    let mut lines: Vec<_> = causes.into_iter().filter_map(line).collect();
+    let mut checks = entries.iter().filter(|it| it.cause == Cause::Check);
+    lines.extend(
+        checks
+            .by_ref()
+            .take(MAX_UNREAD_LINES)
+            .map(NotChecked::to_string),
+    );
+    match checks.count() {
+        0 => {}
+        more => lines.push(format!(
+            "not checked: {}; `--format json` lists all",
+            count(more, "more check")
+        )),
+    }
+    lines
 }

@@ -162,7 +162,7 @@ impl Order<'_> {
     }
 
     /// Returns whether the order also applies to the opposite actions, in reverse.
-    fn has_inverse(&self, kind: OrderKind) -> bool {
+    pub(crate) fn has_inverse(&self, kind: OrderKind) -> bool {
         kind != OrderKind::Serialize && self.is_symmetrical()
     }
 

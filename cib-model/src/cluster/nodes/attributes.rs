@@ -1,7 +1,7 @@
 //! Permanent node attributes, which are stored in `<nodes>`.
 
 use crate::cib::query::setting::is_hidden;
-use crate::cib::{NvPair, Setting};
+use crate::cib::{AttributeSet, NvPair, Setting};
 use crate::cluster::settings::LayeredSets;
 use crate::cluster::{Cluster, ClusterNode};
 use crate::facts::{SpecialAttributeKind, special_attribute};
@@ -9,17 +9,19 @@ use crate::facts::{SpecialAttributeKind, special_attribute};
 impl<'c> Cluster<'c> {
     /// Returns the value of a permanent node attribute.
     pub fn node_attribute(&self, node: &ClusterNode<'_>, name: &str) -> Option<Setting<'c>> {
-        let element = self.nodes.element(&node.name)?;
-        LayeredSets::new(&element.instance_attributes, None, &self.references)
+        LayeredSets::new(self.attribute_sets(node), None, &self.references)
             .get(name, &self.references)
     }
 
     /// Returns every permanent attribute value of a node that may take effect, including conditional ones.
     pub fn node_attributes(&self, node: &ClusterNode<'_>) -> Vec<Setting<'c>> {
-        let Some(element) = self.nodes.element(&node.name) else {
-            return Vec::new();
-        };
-        LayeredSets::new(&element.instance_attributes, None, &self.references).all(&self.references)
+        LayeredSets::new(self.attribute_sets(node), None, &self.references).all(&self.references)
+    }
+
+    /// Returns the sets with the permanent attributes of a node.
+    pub(crate) fn attribute_sets(&self, node: &ClusterNode<'_>) -> &'c [AttributeSet<'c>] {
+        let element = self.nodes.element(&node.name);
+        element.map_or(&[], |it| &it.instance_attributes)
     }
 
     /// Returns the permanent node attributes of one kind that Pacemaker itself interprets, each with its node. Hidden

@@ -3,10 +3,10 @@
 use std::cmp::Ordering;
 
 use super::compare::compare;
-use crate::cib::{Attr, Condition, Expression, RscExpression, Rule};
+use crate::cib::{Attr, Condition, Expression, Operation, RscExpression, Rule};
 use crate::cluster::{Cluster, ClusterResource, ResolvedPrimitive};
 use crate::text::Span;
-use crate::value::{DateTime, Version};
+use crate::value::{DateTime, Duration, Scalar as _, Version};
 
 /// The first release in which a resource expression without a provider matches OCF agents.
 const MATCHES_ANY_PROVIDER: Version = Version::new(2, 1, 8);
@@ -26,6 +26,8 @@ pub(crate) enum Subject<'e, 'c> {
     Node(&'e dyn Fn(&str) -> AttributeValue<'e>),
     /// A resource, for a meta-attribute. `None` for a cluster option, or a resource that Pacemaker creates.
     Resource(Option<&'e ClusterResource<'c>>),
+    /// An operation of a resource, for `op_defaults`.
+    Operation(&'e ClusterResource<'c>, &'e Operation<'c>),
 }
 
 /// The value of a node attribute.
@@ -87,11 +89,18 @@ impl<'c> Cluster<'c> {
             (Condition::Expression(expression), Subject::Node(lookup)) => {
                 self.evaluate_expression(expression, lookup)
             }
-            (Condition::Resource(wanted), Subject::Resource(Some(resource))) => {
-                Ok(self.matches_agent(self.resolved(resource), wanted))
-            }
+            (
+                Condition::Resource(wanted),
+                Subject::Resource(Some(resource)) | Subject::Operation(resource, _),
+            ) => Ok(self.matches_agent(self.resolved(resource), wanted)),
             (Condition::Resource(_) | Condition::Operation(_), Subject::Node(_)) => Ok(false),
-            (_, Subject::Resource(_)) => Err(Undecided::Unsupported(tag)),
+            (Condition::Operation(wanted), Subject::Operation(_, operation)) => {
+                let (name, interval) = (wanted.name.as_ref(), wanted.interval.as_ref());
+                Ok(name.is_some_and(|it| it.as_str() == operation.action())
+                    && interval
+                        .is_none_or(|it| Duration::read(it.as_str()) == Ok(operation.period())))
+            }
+            (_, Subject::Resource(_) | Subject::Operation(..)) => Err(Undecided::Unsupported(tag)),
         }
     }
 

@@ -73,7 +73,7 @@ impl<'c> Builder<'_, 'c> {
         format!(
             "{} if {}",
             with_role(score, &in_role),
-            self.describe_rule(rule)
+            self.cluster.describe_rule(rule)
         )
     }
 
@@ -232,7 +232,7 @@ impl<'c> Builder<'_, 'c> {
         if let Some(lifetime) = lifetime {
             object.define(
                 "lifetime",
-                self.describe_rules(&lifetime.rules),
+                self.cluster.describe_rules(&lifetime.rules),
                 lifetime.place.tag,
             );
         }

@@ -40,7 +40,7 @@ impl<'c> Builder<'_, 'c> {
                 };
                 match alternative.rules {
                     [] => value,
-                    rules => format!("{value} if {}", self.describe_rules(rules)),
+                    rules => format!("{value} if {}", self.cluster.describe_rules(rules)),
                 }
             });
             let text = texts.collect::<Vec<_>>().join(", else ");

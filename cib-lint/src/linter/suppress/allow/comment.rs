@@ -7,6 +7,8 @@ use cib_model::{SourceFile, Span};
 use cib_rules::finding::Finding;
 use cib_rules::{Rule, Subject};
 
+use crate::linter::checks::Check;
+
 /// The prefix of comments addressed to cib-lint.
 const PREFIX: &str = "cib-lint:";
 
@@ -30,18 +32,18 @@ pub(crate) struct CommentAllow {
 }
 
 impl Directives {
-    pub(crate) fn parse(source: &SourceFile) -> Self {
+    pub(crate) fn parse(source: &SourceFile, checks: &[Check]) -> Self {
         let mut directives = Self::default();
         for comment in comments_with(source, PREFIX) {
             // A comment may also just mention cib-lint further on.
             if comment.text.trim_start().starts_with(PREFIX) {
-                directives.read(source, &comment);
+                directives.read(source, &comment, checks);
             }
         }
         directives
     }
 
-    fn read(&mut self, source: &SourceFile, comment: &Comment<'_>) {
+    fn read(&mut self, source: &SourceFile, comment: &Comment<'_>, checks: &[Check]) {
         let directive = comment.text.trim();
         let whole = span_of(source, directive);
         let Some((rules, reason)) = split_directive(directive) else {
@@ -57,9 +59,12 @@ impl Directives {
             let message = "this comment gives no reason: it allows nothing";
             return self.report_invalid(whole, message, "write the reason after the `)`");
         }
+        let own = checks.iter().map(|check| check.rule);
         for name in rules.split(',').map(str::trim) {
             let place = span_of(source, name);
-            if let Some(rule) = cib_rules::find(name) {
+            if let Some(rule) =
+                cib_rules::find(name).or_else(|| own.clone().find(|it| it.id == name))
+            {
                 self.allows.push(CommentAllow {
                     rule,
                     reason: reason.clone(),
@@ -68,7 +73,14 @@ impl Directives {
                 });
                 continue;
             }
-            let help = match suggest(name, cib_rules::ALL.iter().map(|rule| rule.id)) {
+            let help = match suggest(
+                name,
+                cib_rules::ALL
+                    .iter()
+                    .copied()
+                    .chain(own.clone())
+                    .map(|rule| rule.id),
+            ) {
                 Some(nearest) => format!("did you mean `{nearest}`?"),
                 None => "name a rule that `cib-lint rules` lists".to_owned(),
             };

@@ -8,6 +8,7 @@ use crate::input::pcs::lex::outline::Entry;
 use crate::input::pcs::lex::split::{Annotations, trimmed_from};
 use crate::input::pcs::pairs::{self, Pair};
 use crate::text::Span;
+use crate::value::placeholder::NOT_SHOWN;
 
 /// The attributes of `<op>`. Other names are parameters or meta-attributes, and pcs does not show which.
 pub(in crate::input) const ATTRIBUTES: [&str; 9] = [
@@ -69,7 +70,7 @@ pub(in crate::input::pcs) fn placeholder_operations() -> Element {
         (Some("Master"), "11s"),
         (Some("Slave"), "12s"),
     ] {
-        let mut monitor = Element::new("op", Span::NONE).with_default_id("not-shown");
+        let mut monitor = Element::new("op", Span::NONE).with_default_id(NOT_SHOWN);
         let role = role.map(|role| ("role", role));
         let known = [("name", "monitor"), ("interval", interval)];
         for (name, value) in known.into_iter().chain(role) {

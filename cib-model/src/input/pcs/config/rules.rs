@@ -6,7 +6,7 @@ use crate::input::pcs::lex::outline::Entry;
 use crate::input::pcs::lex::split::{Annotations, after_words, trimmed, trimmed_from, words};
 use crate::input::pcs::pairs::{self, implied};
 use crate::text::Span;
-use crate::value::placeholder::HIDDEN;
+use crate::value::placeholder::{HIDDEN, NOT_SHOWN};
 use crate::value::{Date, Scalar as _, WrittenDate};
 
 const COMPARISONS: [&str; 6] = ["lt", "gt", "lte", "gte", "eq", "ne"];
@@ -204,7 +204,7 @@ fn parse_raw_expression(text: &SpannedText, entry: &Entry, builder: &mut DraftBu
 
 fn unknown_expression() -> Element {
     Element::new("expression", Span::NONE)
-        .with_default_id("not-shown")
+        .with_default_id(NOT_SHOWN)
         .with("attribute", SpannedText::synthetic(HIDDEN))
         .with("operation", SpannedText::synthetic("defined"))
 }
@@ -212,7 +212,7 @@ fn unknown_expression() -> Element {
 /// Returns a placeholder rule whose result is unknown.
 pub(in crate::input::pcs) fn unknown_rule() -> Element {
     let mut rule = Element::new("rule", Span::NONE)
-        .with_default_id("not-shown")
+        .with_default_id(NOT_SHOWN)
         .with("score", SpannedText::synthetic("INFINITY"));
     rule.push(unknown_expression());
     rule

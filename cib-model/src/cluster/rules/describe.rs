@@ -1,7 +1,7 @@
 //! Writes rules on one line, in a syntax close to that of crm and pcs.
 
-use super::{Builder, text};
 use crate::cib::{Attr, Condition, DateExpression, DateParts, Rule};
+use crate::cluster::Cluster;
 
 const DATE_PARTS: [&str; 11] = [
     "years",
@@ -17,16 +17,16 @@ const DATE_PARTS: [&str; 11] = [
     "seconds",
 ];
 
-impl<'c> Builder<'_, 'c> {
+impl<'c> Cluster<'c> {
     /// Describes the rules of an nvset, of which one must be satisfied.
-    pub(super) fn describe_rules(&self, rules: &'c [Rule<'c>]) -> String {
+    pub(crate) fn describe_rules(&self, rules: &'c [Rule<'c>]) -> String {
         let rules: Vec<_> = rules.iter().map(|rule| self.describe_rule(rule)).collect();
         rules.join(" or ")
     }
 
     /// Describes the conditions of a rule, as in `not_defined pingd or pingd lte 0`.
-    pub(super) fn describe_rule(&self, rule: &'c Rule<'c>) -> String {
-        describe(self.cluster.resolved_rule(rule))
+    pub(crate) fn describe_rule(&self, rule: &'c Rule<'c>) -> String {
+        describe(self.resolved_rule(rule))
     }
 }
 
@@ -87,6 +87,10 @@ fn describe_date(date: &DateExpression<'_>) -> String {
             .flat_map(parts),
     );
     words.join(" ")
+}
+
+fn text<'a>(attribute: Option<&'a Attr<'_>>) -> &'a str {
+    attribute.map_or("", Attr::as_str)
 }
 
 fn words<const N: usize>(attributes: [Option<&Attr<'_>>; N]) -> String {

@@ -1,0 +1,216 @@
+//! Reads the `[[check]]` and `[[override]]` tables of a settings file.
+
+mod condition;
+mod entry;
+mod names;
+mod overrides;
+mod requirements;
+
+use cib_model::SourceFile;
+use cib_rules::{Area, Category, ProfileOverride, Rule, Severity};
+use entry::{Entry, Mistake, unknown_name};
+use requirements::SECTIONS;
+use toml::Spanned;
+use toml::de::{DeTable, DeValue};
+
+use super::{SettingsError, invalid_setting, severity, toml_error};
+use crate::linter::checks::selection::{FAMILIES, Selection};
+use crate::linter::checks::setting::Section;
+use crate::linter::checks::{Check, Requirement};
+use crate::linter::selector::{OWN, is_own_id};
+use crate::text::sanitize::{TOOL, plain};
+
+/// The keys of a check, apart from the settings.
+const KEYS: [&str; 10] = [
+    "id",
+    "message",
+    "severity",
+    "help",
+    "agent",
+    "kind",
+    "resource",
+    "node",
+    "constraint",
+    "where",
+];
+
+/// The checks and overrides of a settings file and of the files that it names.
+#[derive(Debug, Default)]
+pub(in crate::cli) struct Standard {
+    pub(in crate::cli) checks: Vec<Check>,
+    pub(in crate::cli) overrides: Vec<ProfileOverride>,
+}
+
+impl Standard {
+    /// Adds the tables of a file. A file that `checks` names may have no other keys.
+    pub(super) fn read(
+        &mut self,
+        source: &SourceFile,
+        is_included: bool,
+    ) -> Result<(), SettingsError> {
+        let document = DeTable::parse(source.text()).map_err(|error| toml_error(source, &error))?;
+        let document = Spanned::new(document.span(), DeValue::Table(document.into_inner()));
+        let result = self.add(Entry::root(&document), source, is_included);
+        result.map_err(|mistake| invalid_setting(source, &mistake.span, &mistake.message))
+    }
+
+    fn add(
+        &mut self,
+        root: Entry<'_>,
+        source: &SourceFile,
+        is_included: bool,
+    ) -> Result<(), Mistake> {
+        if is_included {
+            root.reject_other_keys(&["check", "override"])?;
+        }
+        for table in root.tables("check")? {
+            let check = self.check(table, source)?;
+            self.checks.push(check);
+        }
+        for table in root.tables("override")? {
+            self.overrides.extend(overrides::read(table)?);
+        }
+        Ok(())
+    }
+
+    fn check(&self, table: Entry<'_>, source: &SourceFile) -> Result<Check, Mistake> {
+        let sections = SECTIONS.map(|(key, _)| key);
+        table.reject_other_keys(&[&KEYS[..], &sections].concat())?;
+        let name = table.required("id")?;
+        let id = format!("{OWN}/{}", name.text()?);
+        if !is_own_id(&id) {
+            return Err(name.mistake(
+                "write the id in lower-case letters, digits and `-`, such as `fence-monitor`",
+            ));
+        }
+        if self.checks.iter().any(|it| it.rule.id == id) {
+            return Err(name.mistake(format!("there is already a check `{id}`")));
+        }
+        let mut selection = selection(table)?;
+        let filters = match table.get("where") {
+            Some(filters) => {
+                filters.reject_other_keys(&sections)?;
+                requirements::read(filters, &mut selection)?
+            }
+            None => Vec::new(),
+        };
+        let requirements = requirements::read(table, &mut selection)?;
+        let Some(first) = requirements.first() else {
+            return Err(table.mistake("the check requires nothing; add a setting, or `count = { max = 0 }` to forbid what it selects"));
+        };
+        let message = table.required("message")?.prose()?;
+        let help = table.get("help").map(Entry::prose).transpose()?;
+        let level = table
+            .get("severity")
+            .map(|it| severity(it.text()?).map_err(|error| it.mistake(error)));
+        let line = source.position(super::span(&table.span()).start()).line;
+        let why = format!(
+            "This is your own check, from line {line} of `{}`. {}",
+            plain(source.name()),
+            describe(&filters, &requirements)
+        );
+        // Findings refer to their rule for the rest of the run.
+        let rule = Box::leak(Box::new(Rule {
+            id: id.leak(),
+            area: match (
+                first.setting.section,
+                selection.as_ref().map(|it| it.kinds[0]),
+            ) {
+                (Section::Corosync, _) => Area::Corosync,
+                (Section::Options, _) | (_, None) => Area::ClusterOptions,
+                (_, Some("node")) => Area::Nodes,
+                (_, Some("location")) => Area::Location,
+                (_, Some("colocation")) => Area::Colocation,
+                (_, Some("order")) => Area::Ordering,
+                _ => Area::Primitives,
+            },
+            category: Category::Correctness,
+            severity: level.transpose()?.unwrap_or(Severity::Warning),
+            since: TOOL.1,
+            summary: message.trim_end_matches('.').to_owned().leak(),
+            why: why.leak(),
+            remedy: help.clone().map_or(
+                "Change the configuration, or accept the finding with an allow.",
+                |it| it.leak(),
+            ),
+            references: &[],
+            bad: &[],
+            good: &[],
+            check: |_| {},
+        }));
+        Ok(Check {
+            rule,
+            help,
+            selection,
+            filters,
+            requirements,
+        })
+    }
+}
+
+/// Reads the keys that select objects. Returns `None` if there are none.
+fn selection(table: Entry<'_>) -> Result<Option<Selection>, Mistake> {
+    let mut kinds = Vec::new();
+    let mut families = Vec::new();
+    for entry in table.get("kind").map_or(Ok(Vec::new()), Entry::items)? {
+        let word = entry.text()?;
+        let all = FAMILIES
+            .iter()
+            .flat_map(|(family, kinds)| kinds.iter().map(move |kind| (*family, *kind)));
+        let mut named = all
+            .clone()
+            .filter(|(family, kind)| word == *family || word == *kind)
+            .peekable();
+        let unknown = || {
+            entry.mistake(unknown_name(
+                "kind",
+                word,
+                all.clone().map(|(_, kind)| kind),
+            ))
+        };
+        families.push((named.peek().ok_or_else(unknown)?.0, entry));
+        kinds.extend(named.map(|(_, kind)| kind));
+    }
+    families.extend(table.get("agent").map(|entry| ("resource", entry)));
+    families.extend(
+        FAMILIES
+            .iter()
+            .filter_map(|(family, _)| Some((*family, table.get(family)?))),
+    );
+    let Some(&(family, _)) = families.first() else {
+        return Ok(None);
+    };
+    if let Some((other, entry)) = families.iter().find(|(other, _)| *other != family) {
+        return Err(entry.mistake(format!("a check cannot select both {family}s and {other}s")));
+    }
+    let mut selection = Selection::of(family);
+    if !kinds.is_empty() {
+        selection.kinds = kinds;
+    }
+    let patterns = |key| table.get(key).map_or(Ok(Vec::new()), Entry::patterns);
+    (selection.ids, selection.agents) = (patterns(family)?, patterns("agent")?);
+    table.get("agent").map_or(Ok(()), names::check_agents)?;
+    Ok(Some(selection))
+}
+
+/// Describes a check for `cib-lint explain`.
+fn describe(filters: &[Requirement], requirements: &[Requirement]) -> String {
+    let list = |all: &[Requirement]| {
+        let phrases = all.iter().map(|it| {
+            format!(
+                "`{}` is {}",
+                plain(&requirements::key(&it.setting)),
+                it.condition.describe()
+            )
+        });
+        phrases.collect::<Vec<_>>().join(", and ")
+    };
+    match filters {
+        [] => format!("It requires that {}.", list(requirements)),
+        _ => format!(
+            "Where {}, it requires that {}.",
+            list(filters),
+            list(requirements)
+        ),
+    }
+}
