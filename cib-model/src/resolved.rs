@@ -67,7 +67,7 @@ pub struct Object<'c> {
     /// The meta-attributes of a resource, or the options of an operation.
     pub meta: Values<'c>,
     /// The operations of a primitive, or the sets and rules of a constraint.
-    pub parts: Vec<Object<'c>>,
+    pub parts: Vec<Self>,
     /// Whether the input may lack some of the operations.
     pub lacks_parts: bool,
     /// The ids of the resources that contain this one, from the innermost outwards.

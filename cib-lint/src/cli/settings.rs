@@ -120,7 +120,9 @@ impl Settings {
             standard.read(&other, true)?;
             included.push(path);
         }
+        let shared = standard.checks.len();
         standard.read(&source, false)?;
+        let source = checks::masked(&source, &standard.checks[shared..]);
         Ok(Self {
             allows: read_allows(&file.allow, &source, &standard.checks)?,
             folder,

@@ -78,7 +78,7 @@ impl Check {
                     Ok(false) => {
                         outcome
                             .findings
-                            .extend(self.count_findings(requirement, &selected, input))
+                            .extend(self.count_findings(requirement, &selected, input));
                     }
                     Err(reason) => outcome.unknown.push(reason),
                 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use cib_model::{SourceFile, parse};
 use cib_tests::corpus;
-use cib_tests::differences::{Differences, Known};
+use cib_tests::differences::Differences;
 use cib_tests::release::pacemaker_version;
 use cib_tests::run::Invocation;
 use cib_tests::sample_size::sample_or_full;
@@ -84,7 +84,7 @@ fn values_have_their_source() {
 fn evaluates_rules_about_agents_and_operations() {
     let model = export(DEFAULTS);
     let priority = |id| &resource(&model, id)["meta"]["priority"]["number"];
-    assert_eq!([priority("a"), priority("b")], [7, 3]);
+    assert_eq!([priority("a"), priority("b"), priority("g")], [7, 7, 3]);
     let timeout = |at: usize| &resource(&model, "a")["operations"][at]["meta"]["timeout"]["value"];
     assert_eq!([timeout(0), timeout(1)], ["1min", "20s"]);
 }
@@ -151,12 +151,12 @@ fn compare(bytes: &[u8], per_kind: usize) -> Option<(usize, Option<String>)> {
                 Some("own") => 0,
                 Some(_) => 1,
             };
-            let text = value["value"].as_str().filter(|_| kind != 2);
+            let text = value["value"].as_str();
             kinds[kind].push((resource["id"].as_str().unwrap(), key, name, text));
         }
     }
     let (mut compared, mut difference) = (0, None);
-    for cases in kinds {
+    for (kind, cases) in kinds.iter().enumerate() {
         for &(id, key, name, ours) in cases.iter().step_by(cases.len().div_ceil(per_kind).max(1)) {
             let call = Invocation::new("crm_resource").env("CIB_file", sandbox.path("cib.xml"));
             let call = call.args(["--resource", id, "--get-parameter", name]);
@@ -170,7 +170,8 @@ fn compare(bytes: &[u8], per_kind: usize) -> Option<(usize, Option<String>)> {
             }
             let theirs = (!is_unset).then(|| output.stdout.strip_suffix('\n').unwrap_or_default());
             compared += 1;
-            if ours != theirs {
+            // `crm_resource` prints few of the defaults.
+            if ours != theirs && !(kind == 2 && is_unset) {
                 difference = Some(format!("{key} {name} of {id}: {ours:?}, not {theirs:?}"));
             }
         }
@@ -181,7 +182,6 @@ fn compare(bytes: &[u8], per_kind: usize) -> Option<(usize, Option<String>)> {
 #[test]
 #[expect(clippy::print_stderr, reason = "shows the size of the sample")]
 fn values_match_crm_resource() {
-    const KNOWN: &[Known] = &[];
     if !require("exported values", &[Tool::CrmResource]) {
         return;
     }
@@ -191,11 +191,11 @@ fn values_match_crm_resource() {
         .unwrap()
         .unwrap_or_default();
     for file in files.iter().step_by(sample_or_full(80, 1)) {
-        if let Some((compared, difference)) = compare(&file.bytes, 2) {
+        if let Some((compared, difference)) = compare(&file.bytes, sample_or_full(2, 6)) {
             total = [total[0] + 1, total[1] + compared];
             differences.add(file.path.file_stem().unwrap().to_str().unwrap(), difference);
         }
     }
     eprintln!("compared {} values of {} CIBs", total[1], total[0]);
-    differences.assert_known(KNOWN);
+    differences.assert_known(&[]);
 }

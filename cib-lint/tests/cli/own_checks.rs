@@ -171,16 +171,28 @@ fn checks_see_effective_values() {
 #[test]
 fn unknown_values_are_not_checked() {
     let script = "#!/bin/sh\npcs resource create vip IPaddr2 ip=$IP op monitor interval=$I\n";
+    let switched = "#!/bin/sh\npcs resource create a Dummy op monitor interval=5 enabled=$ON\n";
+    // pcs does not show that `b` may refer to the operations of `a`.
+    let shared = "Resources:
+ Resource: a (class=ocf provider=heartbeat type=Dummy)
+  Operations: monitor interval=10s (a-monitor)
+ Resource: b (class=ocf provider=heartbeat type=Dummy)
+";
     let scores = "node 1: n1\nprimitive a ocf:heartbeat:Dummy\nprimitive b ocf:heartbeat:Dummy\ncolocation c {{ score }}: a b\n";
     for (text, body) in [
         (script, STICKY),
         (script, "params.ip = { like = '10.*' }"),
         (script, "operations.monitor.interval = { max = 10 }"),
+        (switched, "operations.monitor = { absent = false }"),
         (script, "options.no-quorum-policy = 'stop'"),
         (script, "agent = 'fence_kdump'\ncount = 0"),
         (script, "agent = 'fence_kdump'\ncount = 1"),
         (script, "corosync.totem.token = 3000"),
         (scores, "kind = 'colocation'\nobject.score = 0"),
+        (
+            shared,
+            "resource = 'b'\noperations.monitor.interval = { max = 60 }",
+        ),
         (COROSYNC, STICKY),
     ] {
         let sandbox = sandbox(&check(body));
@@ -206,6 +218,7 @@ fn mistakes_have_their_location() {
         ("agent = 1", "4:9: invalid type for `agent`: integer"),
         ("agent = 'stonith:*'", "1:1: the check requires nothing"),
         ("agent = 'IPadr2'\ncount = 0", "4:9: unknown agent `IPadr2`"),
+        ("agent = 'stonit:*'\ncount = 0", "did you mean `stonith:*`?"),
         (
             "options.no-quorum-polcy = 'stop'",
             "4:9: unknown cluster option",
@@ -335,10 +348,16 @@ message = "<img src=x> \u001b[31m\n::error"
 help = "<img src=y>"
 agent = "fence_ipmilan"
 params.password = "swordfish"
+
+[[allow]]
+rule = "own/x"
+subject = "unused"
+reason = "its finding shows this file"
 "#;
     let sandbox = sandbox(settings);
     let formats = "text concise json sarif html markdown github gitlab checkstyle junit".split(' ');
-    let lines = formats.map(|it| format!("--select own --format {it} cluster.crm"));
+    let lines =
+        formats.map(|it| format!("--select own,allow-without-effect --format {it} cluster.crm"));
     for line in lines.chain(["explain own/x".into(), "rules --format json".into()]) {
         let output = run(&sandbox, &line).stdout;
         assert!(output.contains("own/x"), "{line}");

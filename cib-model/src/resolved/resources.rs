@@ -11,6 +11,7 @@ use crate::cluster::{
 };
 use crate::facts::{self, MetaKind, ParameterKind};
 use crate::value::placeholder::NOT_SHOWN;
+use crate::value::{Scalar as _, Timeout};
 
 pub(super) struct Resolver<'c> {
     pub(super) cluster: &'c Cluster<'c>,
@@ -172,9 +173,9 @@ impl<'c> Resolver<'c> {
                 Value::new("promotable", "true", Origin::Own, master.span()),
             );
         }
-        // A resource inherits the defaults of its parents before it gets its own (`get_meta_attributes` in
+        // A resource also inherits the defaults that only its parents get (`get_meta_attributes` in
         // `lib/pengine/complex.c`).
-        for resource in chain.iter().rev() {
+        for resource in chain {
             let (sets, origin) = (
                 self.resource_defaults.clone(),
                 Origin::Defaults("rsc_defaults"),
@@ -284,6 +285,9 @@ impl<'c> Resolver<'c> {
                 meta.add(value.name, value);
             }
         }
+        meta.replace_invalid(|it| {
+            (it.name == "timeout" && Timeout::read(&it.text).is_err()).then_some(DEFAULT_TIMEOUT)
+        });
         meta.add_default("interval", "0");
         meta.add_default("enabled", "true");
         meta.is_partial = !self.knows_defaults;

@@ -215,13 +215,13 @@ impl<'c> Values<'c> {
     }
 
     /// Replaces each invalid value with the default that Pacemaker uses instead, which `fallback` returns.
-    pub(super) fn replace_invalid(
+    pub(super) fn replace_invalid<T: ToString>(
         &mut self,
-        fallback: impl Fn(&Value<'c>) -> Option<&'static str>,
+        fallback: impl Fn(&Value<'c>) -> Option<T>,
     ) {
         for value in self.by_name.values_mut().flatten().filter(|it| it.is_known) {
             if let Some(text) = fallback(value) {
-                (value.text, value.origin) = (text.into(), Origin::Pacemaker);
+                (value.text, value.origin) = (text.to_string().into(), Origin::Pacemaker);
             }
         }
     }

@@ -7,6 +7,7 @@ mod overrides;
 mod requirements;
 
 use cib_model::SourceFile;
+use cib_model::text::{prose_list, quote_value};
 use cib_rules::{Area, Category, ProfileOverride, Rule, Severity};
 use entry::{Entry, Mistake, unknown_name};
 use requirements::SECTIONS;
@@ -107,7 +108,7 @@ impl Standard {
         let why = format!(
             "This is your own check, from line {line} of `{}`. {}",
             plain(source.name()),
-            describe(&filters, &requirements)
+            describe(selection.as_ref(), &filters, &requirements)
         );
         // Findings refer to their rule for the rest of the run.
         let rule = Box::leak(Box::new(Rule {
@@ -193,24 +194,50 @@ fn selection(table: Entry<'_>) -> Result<Option<Selection>, Mistake> {
     Ok(Some(selection))
 }
 
-/// Describes a check for `cib-lint explain`.
-fn describe(filters: &[Requirement], requirements: &[Requirement]) -> String {
-    let list = |all: &[Requirement]| {
-        let phrases = all.iter().map(|it| {
-            format!(
-                "`{}` is {}",
-                plain(&requirements::key(&it.setting)),
-                it.condition.describe()
-            )
-        });
-        phrases.collect::<Vec<_>>().join(", and ")
-    };
-    match filters {
-        [] => format!("It requires that {}.", list(requirements)),
-        _ => format!(
-            "Where {}, it requires that {}.",
-            list(filters),
-            list(requirements)
-        ),
+/// Masks the secrets that the checks of a file compare with, because a report can show the file.
+pub(super) fn masked(source: &SourceFile, checks: &[Check]) -> SourceFile {
+    let mut text = source.text().to_owned();
+    let requirements = checks
+        .iter()
+        .flat_map(|it| it.filters.iter().chain(&it.requirements));
+    for range in requirements.flat_map(|it| it.condition.secrets.clone()) {
+        let bytes = text[range.clone()].bytes();
+        let mask: String = bytes
+            .map(|it| if it == b'\n' { '\n' } else { '*' })
+            .collect();
+        text.replace_range(range, &mask);
     }
+    source.with_text(text)
+}
+
+/// Describes a check for `cib-lint explain`.
+fn describe(
+    selection: Option<&Selection>,
+    filters: &[Requirement],
+    requirements: &[Requirement],
+) -> String {
+    let phrase = |it: &Requirement| {
+        let key = quote_value(&requirements::key(&it.setting));
+        format!("{key} is {}", it.condition.describe())
+    };
+    let mut text = String::from("It requires that ");
+    text += &prose_list(requirements.iter().map(phrase), "and");
+    if let Some(selection) = selection {
+        text.extend([". It selects each ", &prose_list(&selection.kinds, "or")]);
+        for (lead, patterns) in [
+            (" named ", &selection.ids),
+            (" with the agent ", &selection.agents),
+        ] {
+            if !patterns.is_empty() {
+                text.extend([
+                    lead,
+                    &prose_list(patterns.iter().map(|it| quote_value(it.as_str())), "or"),
+                ]);
+            }
+        }
+    }
+    if !filters.is_empty() {
+        text.extend([", where ", &prose_list(filters.iter().map(phrase), "and")]);
+    }
+    text + "."
 }

@@ -1,5 +1,7 @@
 //! Decides whether the values of a setting meet a condition: yes, no or unknown.
 
+use std::ops::Range;
+
 use cib_model::input::FileId;
 use cib_model::resolved::{Expectation, Origin, Value, ValueType};
 use cib_model::secrets::has_secret;
@@ -26,8 +28,8 @@ pub(crate) struct Condition {
     pub(crate) optional: bool,
     /// Whether values from parents and defaults count as not set.
     pub(crate) is_own_only: bool,
-    /// Whether the expected values may be secrets.
-    pub(crate) is_secret: bool,
+    /// The byte ranges of the expected values in the settings file, if they may be secrets.
+    pub(crate) secrets: Vec<Range<usize>>,
 }
 
 pub(super) enum Verdict<'r, 'c> {
@@ -143,7 +145,7 @@ impl Condition {
         match self.absent {
             Some(true) => "not set".to_owned(),
             _ if phrases.is_empty() => "set".to_owned(),
-            _ if self.is_secret => "`****`".to_owned(),
+            _ if !self.secrets.is_empty() => "`****`".to_owned(),
             _ => phrases.join(" and "),
         }
     }
@@ -160,8 +162,8 @@ impl Condition {
             Some(value) if value.is_configured() || self.absent.is_none() => {
                 let is_corosync_number =
                     reading.file != FileId::Cib && value.kind == ValueType::Number;
-                let is_secret =
-                    self.is_secret || !is_corosync_number && has_secret(value.name, &value.text);
+                let is_secret = !self.secrets.is_empty()
+                    || !is_corosync_number && has_secret(value.name, &value.text);
                 let text = quote_value(if is_secret { "****" } else { &value.text });
                 match (value.is_configured(), value.span.is_none()) {
                     (true, _) => text,
@@ -172,7 +174,7 @@ impl Condition {
             _ => "not set".to_owned(),
         };
         match self.describe() {
-            expected if self.is_secret || expected == "set" => format!("is {state}"),
+            expected if !self.secrets.is_empty() || expected == "set" => format!("is {state}"),
             expected => format!("is {state}, expected {expected}"),
         }
     }

@@ -1,12 +1,12 @@
 //! Names the setting that a check is about, and reads its values from the model.
 
-use std::cmp::Ordering;
+mod operations;
 
 use cib_model::Span;
 use cib_model::input::FileId;
-use cib_model::resolved::{Object, Value, ValueType, Values, corosync_values};
+use cib_model::resolved::{Object, Value, Values, corosync_values};
 use cib_model::text::quote_value;
-use cib_model::value::{Role, Scalar as _};
+use cib_model::value::Role;
 use cib_rules::Subject;
 
 use super::Input;
@@ -123,7 +123,7 @@ impl Setting {
         let label = format!("{} of {}", quote_value(name), quote_value(object.id));
         let read = |values| Reading::of(label.clone(), values, name, object.span);
         match self.section {
-            Section::Operations => self.read_operations(object),
+            Section::Operations => operations::read(self, object),
             Section::Params => vec![read(&object.params)],
             Section::Meta => vec![read(&object.meta)],
             _ => {
@@ -162,94 +162,5 @@ impl Setting {
             });
         }
         readings
-    }
-
-    fn read_operations<'c>(&self, resource: &'c Object<'c>) -> Vec<Reading<'c>> {
-        let option = |operation: &'c Object<'c>, name| {
-            operation
-                .meta
-                .get(name)
-                .first()
-                .filter(|it| it.is_known)
-                .map(|it| &*it.text)
-        };
-        let role = |operation| match option(operation, "role").map(Role::read) {
-            Some(Ok(role)) if role != Role::Started => role,
-            _ => Role::Unpromoted,
-        };
-        let compare_interval = |operation, other: &str| {
-            ValueType::Duration.compare(option(operation, "interval")?, other)
-        };
-        let operations = resource.parts.iter().filter(|&operation| {
-            let is_off = option(operation, "enabled")
-                .is_some_and(|it| ValueType::Boolean.equals(it, "false"));
-            // As in Pacemaker, an invalid interval is zero.
-            let is_probe = self.name == "monitor"
-                && option(operation, "interval").is_some()
-                && compare_interval(operation, "0") != Some(Ordering::Greater);
-            operation
-                .definition
-                .get("name")
-                .iter()
-                .any(|it| it.text == self.name)
-                && self
-                    .role
-                    .map_or(role(operation) != Role::Stopped, |it| it == role(operation))
-                && !is_off
-                && !is_probe
-        });
-        let operations: Vec<_> = operations.collect();
-        let in_role = self
-            .role
-            .map(|it| format!(" for the role `{it:?}`"))
-            .unwrap_or_default();
-        let label = format!(
-            "the {} operation of {}{in_role}",
-            quote_value(&self.name),
-            quote_value(resource.id)
-        );
-        if operations.is_empty() {
-            return vec![Reading {
-                lacks_operation: true,
-                gap: resource
-                    .lacks_parts
-                    .then_some("may be in a part that the input lacks"),
-                ..Reading::new(label, Vec::new(), resource.span)
-            }];
-        }
-        // A deep check with a long interval does not make the resource less often monitored.
-        let has_more_frequent = |operation| {
-            let mut others = operations.iter().filter(|it| role(it) == role(operation));
-            option(operation, "interval").is_some_and(|own| {
-                others.any(|it| compare_interval(it, own) == Some(Ordering::Less))
-            })
-        };
-        let readings = operations
-            .iter()
-            .filter_map(|&operation| match self.field.as_deref() {
-                None => Some(Reading::of(
-                    label.clone(),
-                    &operation.definition,
-                    "name",
-                    operation.span,
-                )),
-                Some("interval") if has_more_frequent(operation) => None,
-                Some(field) => {
-                    let values = if ValueType::of_operation(field).is_some()
-                        || operation.params.get(field).is_empty()
-                    {
-                        &operation.meta
-                    } else {
-                        &operation.params
-                    };
-                    Some(Reading::of(
-                        format!("{} of {label}", quote_value(field)),
-                        values,
-                        field,
-                        operation.span,
-                    ))
-                }
-            });
-        readings.collect()
     }
 }

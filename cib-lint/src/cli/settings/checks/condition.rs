@@ -91,7 +91,11 @@ pub(super) fn read(entry: Entry<'_>, known: &Known) -> Result<Condition, Mistake
         }
         _ => {}
     }
-    condition.is_secret = texts.iter().any(|text| has_secret(entry.key(), text));
+    // The `token` of corosync is a number of milliseconds.
+    if known.kind != Some(ValueType::Number) && texts.iter().any(|it| has_secret(entry.key(), it)) {
+        let parts = entry.entries().unwrap_or_else(|_| vec![entry]);
+        condition.secrets = parts.into_iter().map(Entry::span).collect();
+    }
     Ok(condition)
 }
 

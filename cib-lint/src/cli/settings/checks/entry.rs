@@ -127,7 +127,7 @@ impl<'t> Entry<'t> {
             Some(entry) if entry.is_table() => {
                 Err(entry.key_mistake(format!("write `[[{key}]]`, with two brackets")))
             }
-            entry => entry.map_or(Ok(Vec::new()), Self::items),
+            entry => Ok(entry.and_then(|it| it.items().ok()).unwrap_or_default()),
         }
     }
 

@@ -141,20 +141,26 @@ fn check_parameter(name: &str, selection: &Selection) -> Result<(), String> {
     Err(unknown_name("parameter", name, all.iter().map(|it| &**it)))
 }
 
-/// Fails for an agent name that is unknown, but close to a known one.
+/// Fails for a pattern that matches no known agent, if its name, class or provider is close to a known one.
 pub(super) fn check_agents(entry: Entry<'_>) -> Result<(), Mistake> {
+    /// The classes whose agents have no metadata.
+    const SERVICES: [&str; 3] = ["lsb", "service", "systemd"];
     for (item, pattern) in entry.items()?.into_iter().zip(entry.patterns()?) {
-        let name = pattern.as_str();
-        if name.contains(['*', '?', '[']) && !name.contains("::")
-            || facts::agent_names().any(|it| matches_agent(&pattern, it))
-        {
+        let (name, known) = (pattern.as_str(), facts::agent_names);
+        if name.starts_with('*') || known().any(|it| matches_agent(&pattern, it)) {
             continue;
         }
-        let types = facts::agent_names().filter_map(|it| it.rsplit(':').next());
-        if let Some(nearest) = suggest_name(name, facts::agent_names().chain(types)) {
-            let (name, own) = (quote_value(name), quote_value(&format!("{name}*")));
+        let parts = || known().filter_map(|it| it.rsplit_once(':'));
+        let of_prefix = || {
+            let (prefix, rest) = name.rsplit_once(':')?;
+            let nearest = suggest_name(prefix, parts().map(|it| it.0).chain(SERVICES));
+            Some(format!("{}:{rest}", nearest.filter(|it| *it != prefix)?))
+        };
+        let nearest = suggest_name(name, known().chain(parts().map(|it| it.1)));
+        if let Some(nearest) = nearest.map(str::to_owned).or_else(of_prefix) {
+            let [own, name, nearest] = [&format!("*{name}"), name, &nearest].map(quote_value);
             return Err(item.mistake(format!(
-                "unknown agent {name}; did you mean `{nearest}`? If it is your own, write {own}"
+                "unknown agent {name}; did you mean {nearest}? If it is your own, write {own}"
             )));
         }
     }

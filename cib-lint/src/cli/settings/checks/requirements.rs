@@ -62,9 +62,7 @@ pub(super) fn read(
                 )));
             }
         };
-        let mut condition = condition::read(entry, &known)?;
-        // The `token` of corosync is a time.
-        condition.is_secret &= setting.section != Section::Corosync || known.kind.is_none();
+        let condition = condition::read(entry, &known)?;
         requirements.push(Requirement { setting, condition });
     }
     Ok(requirements)
@@ -137,10 +135,10 @@ fn operation_settings(
         });
         name.clone_into(&mut setting.name);
     }
-    if is_condition(operation) {
+    if !operation.is_table() || is_condition(operation) {
         let result = operation.reject_other_keys(&["absent", "custom"]);
         let advice = format!(
-            "name an option of the operation, as in `operations.{}.timeout`, or use only `absent`",
+            "name an option of the operation, as in `operations.{}.timeout`, or require it with `{{ absent = false }}`",
             setting.name
         );
         result.map_err(|mistake| Mistake {
