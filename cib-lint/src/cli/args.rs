@@ -131,6 +131,8 @@ pub(super) struct LintArgs {
     #[arg(long, value_name = "FILE", help_heading = REPORT)]
     pub(super) baseline: Option<PathBuf>,
     /// Run only these rules, categories or areas, such as `fence-race,safety,area:fencing`
+    ///
+    /// `own` means your own checks from the settings file, and `own/ID` one of them.
     #[arg(long, value_name = "RULES", value_delimiter = ',', value_parser = selector, help_heading = RULES)]
     pub(super) select: Vec<RuleSelector>,
     /// Do not run these rules, categories or areas

@@ -178,6 +178,7 @@ fn unknown_values_are_not_checked() {
   Operations: monitor interval=10s (a-monitor)
  Resource: b (class=ocf provider=heartbeat type=Dummy)
 ";
+    let role = "ha_cluster_cluster_name: c\nha_cluster_totem:\n  options:\n    - name: join\n      value: 60\n";
     let scores = "node 1: n1\nprimitive a ocf:heartbeat:Dummy\nprimitive b ocf:heartbeat:Dummy\ncolocation c {{ score }}: a b\n";
     for (text, body) in [
         (script, STICKY),
@@ -193,6 +194,7 @@ fn unknown_values_are_not_checked() {
             shared,
             "resource = 'b'\noperations.monitor.interval = { max = 60 }",
         ),
+        (role, "corosync.quorum.two_node = 1"),
         (COROSYNC, STICKY),
     ] {
         let sandbox = sandbox(&check(body));

@@ -3,7 +3,7 @@
 mod operations;
 
 use cib_model::Span;
-use cib_model::input::FileId;
+use cib_model::input::{FileId, RoleVariables};
 use cib_model::resolved::{Object, Value, Values, corosync_values};
 use cib_model::text::quote_value;
 use cib_model::value::Role;
@@ -148,10 +148,14 @@ impl Setting {
         let (label, mut readings) = (quote_value(&self.name), Vec::new());
         for conf in &input.companions.corosync {
             for (span, values) in corosync_values(&conf.it, &self.name) {
-                readings.push(Reading {
-                    file: conf.file,
-                    ..Reading::of(label.clone(), &values, &self.name, span)
-                });
+                let mut reading = Reading::of(label.clone(), &values, &self.name, span);
+                reading.file = conf.file;
+                // The role lets pcs write the file, which adds settings such as `two_node`.
+                if conf.file == RoleVariables::COROSYNC_FILE {
+                    reading.values.retain(Value::is_configured);
+                    reading.gap = Some("may be set when the role creates `corosync.conf`");
+                }
+                readings.push(reading);
             }
         }
         if readings.is_empty() {
