@@ -183,7 +183,10 @@ impl<'c> Resolver<'c> {
             values.add_sets(cluster, sets, origin, Subject::Resource(Some(resource)));
         }
         values.is_partial |= !self.knows_defaults;
-        let kinds: Vec<_> = chain.iter().map(|it| meta_kind(it)).collect();
+        let mut kinds: Vec<_> = chain.iter().map(|it| meta_kind(it)).collect();
+        // Pacemaker puts the primitive of a bundle into a clone, whose meta-attributes it derives from the bundle.
+        let is_bundled = kinds == [MetaKind::Primitive, MetaKind::Bundle];
+        kinds.extend(is_bundled.then_some(MetaKind::Clone));
         let kind_for = |known: &facts::MetaAttribute| match known.name {
             // The default of a clone applies to its instances.
             "resource-stickiness" => kinds.last().copied(),
@@ -206,6 +209,7 @@ impl<'c> Resolver<'c> {
             };
             let default = match (known.name, known.default_of(kind)) {
                 ("requires" | "clone-max", _) => None,
+                _ if is_bundled && !known.kinds.contains(&MetaKind::Primitive) => None,
                 ("allow-migrate", _) if is_remote => Some("true".to_owned()),
                 ("globally-unique", _) => chain
                     .last()
