@@ -173,6 +173,9 @@ impl<'c> Resolver<'c> {
                 Value::new("promotable", "true", Origin::Own, master.span()),
             );
         }
+        if let [_, parent] = chain {
+            add_implicit_clone(&mut values, parent);
+        }
         // A resource also inherits the defaults that only its parents get (`get_meta_attributes` in
         // `lib/pengine/complex.c`).
         for resource in chain {
@@ -184,7 +187,7 @@ impl<'c> Resolver<'c> {
         }
         values.is_partial |= !self.knows_defaults;
         let mut kinds: Vec<_> = chain.iter().map(|it| meta_kind(it)).collect();
-        // Pacemaker puts the primitive of a bundle into a clone, whose meta-attributes it derives from the bundle.
+
         let is_bundled = kinds == [MetaKind::Primitive, MetaKind::Bundle];
         kinds.extend(is_bundled.then_some(MetaKind::Clone));
         let kind_for = |known: &facts::MetaAttribute| match known.name {
@@ -209,7 +212,7 @@ impl<'c> Resolver<'c> {
             };
             let default = match (known.name, known.default_of(kind)) {
                 ("requires" | "clone-max", _) => None,
-                _ if is_bundled && !known.kinds.contains(&MetaKind::Primitive) => None,
+
                 ("allow-migrate", _) if is_remote => Some("true".to_owned()),
                 ("globally-unique", _) => chain
                     .last()
@@ -307,6 +310,39 @@ impl<'c> Resolver<'c> {
         meta.add("on-fail", Value::default("on-fail", on_fail));
         object.meta = object.meta.with_types(ValueType::of_operation);
         object
+    }
+}
+
+/// Adds the meta-attributes of the clone that Pacemaker creates around the primitive of a bundle (`lib/pengine/bundle.c`).
+/// They override those of the bundle.
+fn add_implicit_clone<'c>(values: &mut Values<'c>, parent: &ClusterResource<'c>) {
+    let ResourceElement::Bundle(bundle) = parent.element else {
+        return;
+    };
+    let per_host = bundle
+        .container()
+        .and_then(|it| it.replicas_per_host.as_ref()?.as_str().parse().ok());
+    let per_host = per_host.unwrap_or(1_u32).max(1);
+    let mut implied = vec![
+        ("ordered", true.to_string()),
+        ("clone-max", bundle.replicas().to_string()),
+        ("clone-node-max", per_host.to_string()),
+        ("globally-unique", (per_host > 1).to_string()),
+    ];
+    if let Some(promoted) = bundle.promoted().filter(|it| *it > 0) {
+        implied.extend([
+            ("promotable", true.to_string()),
+            ("promoted-max", promoted.to_string()),
+        ]);
+    }
+    let origin = Origin::Parent(parent.id());
+    for (name, text) in implied {
+        values
+            .by_name
+            .entry(name)
+            .or_default()
+            .retain(|it| it.origin != origin);
+        values.add(name, Value::new(name, text, origin, parent.span()));
     }
 }
 
