@@ -44,6 +44,8 @@ pub mod compare;
 mod compat;
 pub mod drill;
 pub mod explain;
+#[cfg(feature = "cli")]
+mod export;
 #[cfg(feature = "reports")]
 pub mod fencing;
 #[cfg(feature = "archives")]

@@ -5,6 +5,7 @@ pub(super) mod check;
 mod coverage;
 pub(super) mod diff;
 pub(super) mod drill;
+pub(super) mod export;
 pub(super) mod fencing;
 mod fix;
 pub(super) mod init;

@@ -1,6 +1,7 @@
 //! Adapts findings to the variables of the Ansible role `ha_cluster`.
 
-use cib_model::input::RoleVariables;
+use cib_model::Span;
+use cib_model::input::{FileId, RoleVariables};
 use cib_rules::finding::Finding;
 use cib_rules::{Label, Subject};
 
@@ -18,7 +19,7 @@ pub(super) fn ignored_keys(role: &RoleVariables) -> impl Iterator<Item = Finding
 pub(super) fn map_to_variables(finding: &mut Finding, role: &RoleVariables) -> bool {
     let map = |label: &mut Label| {
         let place = role.locate(label.file, label.span);
-        (label.file, label.span) = place.unwrap_or((label.file, label.span));
+        (label.file, label.span) = place.unwrap_or((FileId::Cib, Span::new(0, 0)));
         place.is_some()
     };
     finding.related.retain_mut(map);

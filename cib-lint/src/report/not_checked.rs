@@ -51,6 +51,8 @@ pub enum Cause {
     Partial,
     /// A file may be only a part of a configuration, so the checks that need all of it did not run.
     Excerpt,
+    /// One of the team's own checks needs a value that is unknown.
+    Check,
 }
 
 impl Cause {
@@ -71,6 +73,7 @@ impl Cause {
             Self::Command => "command",
             Self::Partial => "partial",
             Self::Excerpt => "excerpt",
+            Self::Check => "check",
         }
     }
 
@@ -98,7 +101,9 @@ impl NotChecked {
             Cause::Input | Cause::Skipped => "",
             Cause::Syntax => "could not be read: ",
             Cause::Command | Cause::Partial => "read in part: ",
-            Cause::Status | Cause::Nodes | Cause::Agent | Cause::Excerpt => "not checked: ",
+            Cause::Status | Cause::Nodes | Cause::Agent | Cause::Excerpt | Cause::Check => {
+                "not checked: "
+            }
         };
         let message = plain(&self.message);
         match &self.help {

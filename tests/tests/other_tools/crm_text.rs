@@ -16,7 +16,7 @@ use cib_tests::tools::Tool;
 use super::shown::{CachedPrinter, FindingCounts, count_findings, parallel_filter_map, sample};
 
 /// Rules whose findings may differ in crm output, and why that is correct.
-const REASONS: [(&str, &str); 6] = [
+const REASONS: [(&str, &str); 7] = [
     ("password-in-clear", "crmsh hides passwords"),
     ("feature-set-too-new", NO_CIB_ATTRIBUTES),
     ("remote-tls-port-anonymous", NO_CIB_ATTRIBUTES),
@@ -25,12 +25,11 @@ const REASONS: [(&str, &str); 6] = [
         "invalid-value",
         "a document may turn its check off, and the text does not say so",
     ),
-    (
-        "resource-stopped",
-        "crmsh before 4.0 does not print bundles",
-    ),
+    ("resource-stopped", NO_BUNDLES),
+    ("default-timeout-below-advised", NO_BUNDLES),
 ];
 
+const NO_BUNDLES: &str = "crmsh before 4.0 does not print bundles";
 const NO_CIB_ATTRIBUTES: &str = "the text does not have the attributes of `cib`";
 
 /// Returns the rules whose findings differ between the two results.
