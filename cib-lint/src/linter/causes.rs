@@ -116,13 +116,13 @@ fn record(links: &mut Links, cause: Found<'_>, resolved: &[Found<'_>]) {
     let id = |(rule, it): Found<'_>| FindingId::new(rule, &it.subject, &it.message);
     for consequence in resolved {
         // Another mistake in the replaced text disappears too, but is not a consequence.
-        let (own, other) = (&cause.1.primary, &it.1.primary);
+        let (own, other) = (&cause.1.primary, &consequence.1.primary);
         let covers = |edit: &Edit| {
             edit.span.start() <= other.span.start() && other.span.end() <= edit.span.end()
         };
         if own.file != other.file || own.span == other.span || !correction(cause).iter().any(covers)
         {
-            links.add_cause(id(it), id(cause));
+            links.add_cause(id(consequence), id(cause));
         }
     }
 }

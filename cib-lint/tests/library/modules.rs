@@ -9,13 +9,13 @@ fn rules(name: &str, text: &str) -> Vec<&'static str> {
     report.findings().map(|it| it.rule.id).collect()
 }
 
-fn xml(name: &str, text: &str) -> String {
-    let translation = Translation::of(&SourceFile::new(name, text)).unwrap();
+fn xml(name: &str, text: &str) -> Option<String> {
+    let translation = Translation::of(&SourceFile::new(name, text))?;
     assert!(
         translation.unread().is_empty() && translation.ignored().is_empty(),
         "{translation:?}"
     );
-    translation.source().text().to_owned()
+    Some(translation.source().text().to_owned())
 }
 
 #[test]
@@ -65,10 +65,8 @@ fn module_is_its_command() {
             "stonith level add 1 n f",
         ),
     ] {
-        assert_eq!(
-            xml("a.yml", &format!("- {task}\n")),
-            xml("a.sh", &format!("pcs {command}\n"))
-        );
+        let expected = xml("a.sh", &format!("pcs {command}\n")).unwrap();
+        assert_eq!(xml("a.yml", &format!("- {task}\n")), Some(expected));
     }
 }
 

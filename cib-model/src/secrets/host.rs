@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use super::{keywords, merge_ranges};
 use crate::host::{HostFileKind, UnitState};
-use crate::text::SourceFile;
+use crate::text::{SourceFile, Span};
 
 /// Returns the byte ranges of the secrets that are specific to this kind of file, including commented-out ones.
 pub(super) fn secrets(kind: HostFileKind, text: &str) -> Vec<Range<usize>> {
@@ -41,7 +41,7 @@ pub(super) fn withheld(kind: HostFileKind, source: &SourceFile) -> Vec<Range<usi
         let lines = states
             .iter()
             .map(|it| source.line_span(it.state.span.start()));
-        merge_ranges(lines.map(|it| it.range()).collect())
+        merge_ranges(lines.map(Span::range).collect())
     });
     let (mut found, mut end) = (Vec::new(), 0);
     for line in source.text().split_inclusive('\n') {

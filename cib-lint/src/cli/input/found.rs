@@ -57,20 +57,26 @@ impl FoundFile {
             return Ok(Self::Report);
         }
         let is_template = || host::is_template(path, &source) && !names::is_sidecar(path);
-        Ok(match host::kind(&source) {
-            Some(_) if host::is_installed(path, &source) => Self::Cluster(source),
-            Some(kind) if !kind.is_generic() && is_template() => Self::Document(source),
-            Some(_) => Self::Other,
-            None if input::is_document(&source) => Self::Document(source),
-            None if may_be_skipped && Translation::reads(&source) => Self::Output(source),
-            None if FileKind::of(&source) == Some(FileKind::Corosync) && is_template() => {
+        if let Some(kind) = host::kind(&source) {
+            return Ok(if host::is_installed(path, &source) {
+                Self::Cluster(source)
+            } else if !kind.is_generic() && is_template() {
                 Self::Document(source)
-            }
-            None if !may_be_skipped || input::is_cluster_file(&source) => {
-                Self::Cluster(input::validate(source)?)
-            }
-            None if DEFINITIONS.iter().any(|it| source.text().contains(it)) => Self::Program,
-            None => Self::Other,
+            } else {
+                Self::Other
+            });
+        }
+        let is_example = || FileKind::of(&source) == Some(FileKind::Corosync) && is_template();
+        Ok(if input::is_document(&source) || is_example() {
+            Self::Document(source)
+        } else if may_be_skipped && Translation::reads(&source) {
+            Self::Output(source)
+        } else if !may_be_skipped || input::is_cluster_file(&source) {
+            Self::Cluster(input::validate(source)?)
+        } else if DEFINITIONS.iter().any(|it| source.text().contains(it)) {
+            Self::Program
+        } else {
+            Self::Other
         })
     }
 }

@@ -81,15 +81,18 @@ impl Cib<'_> {
             refs.extend(constraint_ref(
                 "rsc_location",
                 id,
-                it.rsc.as_ref(),
-                it.role.as_ref(),
+                location.rsc.as_ref(),
+                location.role.as_ref(),
             ));
         }
         for colocation in self.colocations() {
             let id = colocation.id.as_ref();
             let ends = [
-                (it.rsc.as_ref(), it.rsc_role.as_ref()),
-                (it.with_rsc.as_ref(), it.with_rsc_role.as_ref()),
+                (colocation.rsc.as_ref(), colocation.rsc_role.as_ref()),
+                (
+                    colocation.with_rsc.as_ref(),
+                    colocation.with_rsc_role.as_ref(),
+                ),
             ];
             refs.extend(
                 ends.into_iter()
@@ -100,7 +103,7 @@ impl Cib<'_> {
             let ends = [order.first.as_ref(), order.then.as_ref()];
             refs.extend(
                 ends.into_iter()
-                    .filter_map(|end| constraint_ref("rsc_order", it.id.as_ref(), end, None)),
+                    .filter_map(|end| constraint_ref("rsc_order", order.id.as_ref(), end, None)),
             );
         }
         for ticket in self.tickets() {

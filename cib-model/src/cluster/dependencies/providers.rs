@@ -35,8 +35,8 @@ impl<'c> Cluster<'c> {
                 let values = self.dependency_names(primitive, &given.source);
                 supplies.extend(values.into_iter().map(|(value, _)| Supply {
                     giver,
-                    is_promoted: it.promoted,
-                    thing: it.source.thing,
+                    is_promoted: given.promoted,
+                    thing: given.source.thing,
                     value,
                 }));
             }
@@ -67,11 +67,11 @@ impl<'c> Cluster<'c> {
                 let values = self.dependency_names(primitive, &taken.source);
                 requirements.extend(values.into_iter().map(|(value, named)| Requirement {
                     taker,
-                    thing: it.source.thing,
+                    thing: taken.source.thing,
                     value,
                     named,
-                    is_anywhere_enough: it.anywhere,
-                    is_needed_in_migration: it.in_migration && self.allows_migration(primitive),
+                    is_anywhere_enough: taken.anywhere,
+                    is_needed_in_migration: taken.in_migration && self.allows_migration(primitive),
                 }));
             }
             requirements.extend(self.disks_of_guest(primitive).map(|path| Requirement {

@@ -42,8 +42,11 @@ pub(in crate::input) fn read(
         } else {
             AclSyntax::New
         },
-        is_guide: contents.is_guide && (has_calls || contents.is_structured),
-        is_dump: is_output && !has_calls && !contents.is_structured,
+        origin: match (has_calls || contents.is_structured, contents.is_guide) {
+            (true, true) => Origin::Guide,
+            (false, _) if is_output => Origin::Dump,
+            _ => Origin::Other,
+        },
         has_complete_options: false,
         is_partial: false,
     };
@@ -73,15 +76,21 @@ pub(in crate::input) fn read(
     drafts
 }
 
+#[derive(PartialEq, Eq)]
+enum Origin {
+    /// The commands are examples, which can be alternatives or undo each other.
+    Guide,
+    /// crm has printed the file, so no shell expands its variables.
+    Dump,
+    Other,
+}
+
 struct Reader<'r> {
     builder: ConfigBuilder,
     /// The diagnostics and statements so far.
     draft: Draft,
     repairs: &'r mut Repairs,
-    /// Whether the commands are examples, which can be alternatives or undo each other.
-    is_guide: bool,
-    /// Whether the file is what crm has printed, in which no shell expands a variable.
-    is_dump: bool,
+    origin: Origin,
     syntax: AclSyntax,
     /// Whether the text has a cluster option set with an id. crm prints sets that way, so it contains all options.
     has_complete_options: bool,
@@ -186,7 +195,7 @@ impl Reader<'_> {
             &words,
             command,
             open.is_some(),
-            !is_optional && !self.is_guide,
+            !is_optional && self.origin != Origin::Guide,
         ) {
             Err(_) if open.is_some() => Ok(()),
             result => result,
@@ -221,7 +230,7 @@ impl Reader<'_> {
                 parse::definitions::parse(&keyword, &mut cursor, span, &context)
         {
             let mut definition = definition?;
-            if self.is_dump {
+            if self.origin == Origin::Dump {
                 restore_dollars(&mut definition.element, words);
             }
             if is_open {
@@ -239,7 +248,7 @@ impl Reader<'_> {
                     resource.push_into("operations", operation);
                 }
             }
-            "erase" if self.is_guide => {}
+            "erase" if self.origin == Origin::Guide => {}
             "erase" => self.builder.clear(),
             "delete" | "rm" if !is_certain => self.builder.set_aside(&words[1..]),
             // Scripts first delete what an earlier run has left, which need not be defined here.
@@ -344,7 +353,7 @@ impl Reader<'_> {
         // In a guide, a resource can be in one group here and in another one there.
         self.draft
             .unread
-            .extend(errors.into_iter().filter(|_| !self.is_guide));
+            .extend(errors.into_iter().filter(|_| self.origin != Origin::Guide));
         Draft {
             configuration,
             gaps,

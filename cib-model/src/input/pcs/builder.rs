@@ -36,26 +36,29 @@ pub(super) struct DraftBuilder {
 impl Default for DraftBuilder {
     fn default() -> Self {
         Self {
+            start: Span::new(0, 0),
+            nodes: Nodes::default(),
+            shared: HashSet::new(),
+            resources: HashSet::new(),
+            store: Store::default(),
+            gaps: vec![Gap::Ids, Gap::Schema],
             is_output: false,
-            ..Self::new(Span::new(0, 0), HashSet::new())
+            unread: Vec::new(),
+            ignored: Vec::new(),
+            commands: Vec::new(),
+            output: Vec::new(),
         }
     }
 }
 
 impl DraftBuilder {
+    /// Creates the builder for the output of pcs.
     pub(super) fn new(start: Span, shared: HashSet<String>) -> Self {
         Self {
             start,
-            nodes: Nodes::default(),
             shared,
-            resources: HashSet::new(),
-            store: Store::default(),
-            gaps: vec![Gap::Ids, Gap::Schema],
             is_output: true,
-            unread: Vec::new(),
-            ignored: Vec::new(),
-            commands: Vec::new(),
-            output: Vec::new(),
+            ..Self::default()
         }
     }
 

@@ -2,6 +2,7 @@
 
 use super::{Command, MAX_BRANCHES, Separator, base_name};
 use crate::input::draft::SpannedText;
+use crate::text::Span;
 
 /// The state between two commands. A branch is identified by the offset at which it starts.
 #[derive(Default)]
@@ -25,7 +26,7 @@ impl Nesting {
         command.function = self.function.as_ref().map(|(name, _)| name.clone());
         let levels = self.levels.iter().rev().take(MAX_BRANCHES);
         command.branches = levels.chain([&self.guard]).flatten().copied().collect();
-        let end = command.span.map(|it| it.end());
+        let end = command.span.map(Span::end);
         match command.separator {
             Separator::Or => self.guard = end,
             Separator::And if !is_step(command) => self.guard = end,

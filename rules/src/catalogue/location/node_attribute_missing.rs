@@ -79,13 +79,13 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let mut misnamed = HashSet::new();
-    for misnamed in cluster.misnamed_attributes() {
+    for attribute in cluster.misnamed_attributes() {
         let (used, set, setter) = (
-            quote_value(misnamed.used.as_str()),
-            quote_value(&misnamed.set),
-            misnamed.setter,
+            quote_value(attribute.used.as_str()),
+            quote_value(&attribute.set),
+            attribute.setter,
         );
-        if !misnamed.insert(it.used.as_str()) {
+        if !misnamed.insert(attribute.used.as_str()) {
             continue;
         }
         let message = format!(
@@ -95,7 +95,7 @@ fn check(cx: &mut Context<'_>) {
         cx.report(
             Finding::new(
                 Subject::new("primitive", setter.id()),
-                it.used.span(),
+                attribute.used.span(),
                 message,
             )
             .related(setter.span(), format!("sets {set}"))

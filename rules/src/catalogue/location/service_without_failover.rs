@@ -78,8 +78,8 @@ fn check(cx: &mut Context<'_>) {
         let has_twin = nodes_by_agent
             .get(&agent(entry))
             .is_some_and(|nodes| nodes.len() > 1);
-        if !has_twin && reported.insert(it.cause.number()) {
-            cx.report(finding(cluster, it));
+        if !has_twin && reported.insert(entry.cause.number()) {
+            cx.report(finding(cluster, entry));
         }
     }
 }

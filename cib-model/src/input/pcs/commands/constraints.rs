@@ -205,8 +205,8 @@ fn add_colocation(
         return report_unreadable(kind, words, "`ID with ID`", state);
     };
     // A misspelt score makes the resource before it look like a role.
-    let is_other = |it: &&SpannedText| !roles::is_role(it.text()) && !values::is_unknown(it.text());
-    if with.detail.as_ref().filter(is_other).is_some()
+    let is_other = |it: &SpannedText| !roles::is_role(it.text()) && !values::is_unknown(it.text());
+    if with.detail.as_ref().is_some_and(is_other)
         && options
             .iter()
             .any(|it| it.text().starts_with("with-rsc-role="))
