@@ -48,8 +48,8 @@ pub use traps::{Trap, TrapKind};
 
 use crate::cib::Parsed;
 use crate::cluster::Cluster;
-pub use crate::drill::reconfigure::ActionKind;
 use crate::drill::reconfigure::Reconfiguration;
+pub use crate::drill::steps::ActionKind;
 use crate::facts::Agent;
 use crate::input::{Operation, Translation};
 use crate::value::{DateTime, Version};

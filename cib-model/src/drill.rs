@@ -2,19 +2,24 @@
 //! scheduler.
 //!
 //! [`Drill::play`] returns where every instance runs after one [`Event`], or why that cannot be predicted. Every
-//! prediction is meant to agree with `crm_simulate`. An event goes through these modules:
+//! prediction is meant to agree with `crm_simulate`. The modules are layers, and each imports only from those before it:
 //!
-//! | module | step |
+//! | module | contents |
 //! |---|---|
-//! | `model` | indexes the nodes, instances and constraints, and detects unsupported features |
-//! | `state` | tracks online nodes and running instances, after a cold start or from the status section |
-//! | `release` | lists how the schedulers of Pacemaker's releases differ |
+//! | `index`, `scores` | the indexes of units and nodes; the node scores of a resource |
+//! | `assumptions`, `outcome` | what a simulation can assume about agents and stickiness; the public events and results |
+//! | `release` | how the schedulers of Pacemaker's releases differ |
+//! | `model` | the nodes, instances and constraints; detects unsupported features |
+//! | `on_fail`, `definitions` | the reaction to a failed operation, and to a changed definition |
+//! | `state` | online nodes and running instances, after a cold start or from the status section |
 //! | `scheduler` | assigns a node and a role to each instance, and traces the scores |
 //! | `transition` | applies the actions that the order constraints allow, until the cluster settles |
-//! | `what_if` | repeats the event with other promotion scores, or with stickiness |
-//! | `plan` | lists the fencing and the actions that the recorded state still requires |
-//! | `reconfigure` | carries a state over to a new configuration, for [`diff`](crate::diff) |
+//! | `steps` | combines the operations of all transitions into actions |
+//! | `simulator` | [`Drill`]: applies an event, and lets the cluster settle |
+//! | `what_if` | repeats an event with other promotion scores, or with stickiness |
 //! | `explain` | finds the reasons why a resource runs where it does |
+//! | `play`, `plan` | assemble an [`Outcome`], and a [`Plan`] |
+//! | `reconfigure` | carries a state over to a new configuration, for [`diff`](crate::diff) |
 //!
 //! ```
 //! use cib_model::drill::{Drill, Event};
@@ -36,9 +41,10 @@
 //! # Ok::<(), cib_model::XmlError>(())
 //! ```
 
-mod events;
+mod assumptions;
+mod definitions;
 mod explain;
-mod hypervisors;
+mod index;
 mod model;
 mod on_fail;
 mod outcome;
@@ -47,69 +53,17 @@ mod play;
 pub(crate) mod reconfigure;
 mod release;
 mod scheduler;
+mod scores;
+mod simulator;
 mod state;
+pub(crate) mod steps;
 mod transition;
 mod what_if;
 
-use std::sync::OnceLock;
-
-pub use hypervisors::LostGuest;
-use model::Model;
 pub use outcome::{
     Alternative, Event, Instance, InstanceRole, NodeScore, NotKnown, Outcome, Placement,
     Possibility, Restart, ScorePart,
 };
 pub use plan::{FencedNode, FencingReason, Plan, PlanAction};
-use state::ClusterState;
-use what_if::promotion_scores::AgentScoresCache;
-
-use crate::cluster::{Cluster, Hypervisor};
-use crate::value::DateTime;
-
-/// A failure simulator for one cluster.
-///
-/// The simulation assumes that fencing works, that the cluster has quorum, and that every start succeeds except that of
-/// the failing resource.
-#[derive(Debug)]
-pub struct Drill<'v, 'c> {
-    cluster: &'v Cluster<'c>,
-    model: Result<Model<'v>, NotKnown<'v>>,
-    initial_state: OnceLock<Result<ClusterState, NotKnown<'v>>>,
-    agent_scores_cache: AgentScoresCache,
-    hypervisors: OnceLock<Vec<Hypervisor<'v>>>,
-}
-
-/// The current time and time zone of the nodes, for evaluating date rules.
-#[derive(Debug, Clone, Copy)]
-struct Clock {
-    now: DateTime,
-    zone: i64,
-}
-
-impl<'v, 'c> Drill<'v, 'c> {
-    /// Creates a drill that starts from the state in the status section or, without one, with all resources stopped.
-    ///
-    /// Results that depend on the current time are reported as [`NotKnown`]; see [`Drill::at`].
-    pub fn new(cluster: &'v Cluster<'c>) -> Self {
-        Self::with_clock(cluster, None)
-    }
-
-    /// Creates a drill that evaluates date rules at the time `now`. `zone` is the UTC offset of the nodes in seconds,
-    /// positive east of Greenwich.
-    pub fn at(cluster: &'v Cluster<'c>, now: DateTime, zone: i64) -> Self {
-        Self::with_clock(cluster, Some(Clock { now, zone }))
-    }
-
-    fn with_clock(cluster: &'v Cluster<'c>, clock: Option<Clock>) -> Self {
-        let model = Model::new(cluster, clock);
-        Self {
-            cluster,
-            agent_scores_cache: AgentScoresCache::new(
-                model.as_ref().map_or(0, |it| it.nodes.len()),
-            ),
-            model,
-            initial_state: OnceLock::new(),
-            hypervisors: OnceLock::new(),
-        }
-    }
-}
+pub use simulator::Drill;
+pub use simulator::hypervisors::LostGuest;

@@ -11,7 +11,7 @@ use relations::Relations;
 
 use super::{ActionKind, Change, ChangeKind, ObjectKind, PropertyChange, PropertyKind};
 use crate::cluster::Cluster;
-use crate::drill::reconfigure::{PlannedAction, Trigger};
+use crate::drill::steps::{PlannedAction, Trigger};
 use crate::text::hash::HashMap;
 
 /// The settings that start or stop resources regardless of scores.

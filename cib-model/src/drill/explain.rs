@@ -7,14 +7,14 @@ mod phrases;
 mod reasons;
 
 use answer::Explainer;
-pub(super) use blocked::remark;
-pub(super) use phrases::parenthesized_names;
+
 use reasons::Reasons;
 
-use super::Drill;
+use super::index::{NodeId, UnitId};
 use super::model::{Model, UnitKind};
 use super::outcome::{Event, NodeScore, NotKnown, Possibility, ScorePart};
 use super::scheduler::trace::selection::TracedResources;
+use super::simulator::Drill;
 use super::state::NodeState;
 use super::what_if::alternatives::alternatives;
 use crate::value::Score;
@@ -43,7 +43,9 @@ impl<'v> Drill<'v, '_> {
     ) -> Result<Vec<NodeScore<'v>>, NotKnown<'v>> {
         let assumptions = result.map(|it| it.assumptions).unwrap_or_default();
         let model = self.model.as_ref().map_err(Clone::clone)?;
-        let units: Vec<usize> = (0..model.units.len())
+        let units: Vec<UnitId> = model
+            .units
+            .ids()
             .filter(|at| model.units[*at].id == resource)
             .flat_map(|at| deciding_primitives(model, at))
             .collect();
@@ -65,12 +67,12 @@ impl<'v> Drill<'v, '_> {
             ),
             restarted: after.log.restarted(model, &after.state),
         };
-        let is_connected = |node: usize| {
+        let is_connected = |node: NodeId| {
             let connection = model.nodes[node].connection;
             connection.is_none_or(|it| after.decision.nodes[it].is_some())
         };
         let score =
-            |node: usize| match after.state.nodes[node] {
+            |node: NodeId| match after.state.nodes[node] {
                 NodeState::Up if !is_connected(node) => Some(unavailable_node_score(
                     model,
                     node,
@@ -88,7 +90,7 @@ impl<'v> Drill<'v, '_> {
                 NodeState::Down => Some(unavailable_node_score(model, node, "the node is down")),
             };
         // A bundle's primitive runs only on bundle nodes, and nothing else does.
-        let nodes = (0..model.nodes.len()).filter(|node| {
+        let nodes = model.nodes.ids().filter(|node| {
             let mut units = traced.queried.iter();
             units.any(|it| model.runs_in_bundle(*it) == model.is_bundle_node(*node))
         });
@@ -97,7 +99,7 @@ impl<'v> Drill<'v, '_> {
 }
 
 /// Returns the primitives whose scores decide where a resource runs.
-fn deciding_primitives(model: &Model<'_>, unit: usize) -> Vec<usize> {
+fn deciding_primitives(model: &Model<'_>, unit: UnitId) -> Vec<UnitId> {
     match &model.units[unit].kind {
         UnitKind::Primitive => vec![unit],
         UnitKind::Group { members } => members.iter().take(1).copied().collect(),
@@ -111,7 +113,7 @@ fn deciding_primitives(model: &Model<'_>, unit: usize) -> Vec<usize> {
 }
 
 /// Returns a `-INFINITY` score for a node that cannot run any resource, with `reason` as its only part.
-fn unavailable_node_score<'v>(model: &Model<'v>, node: usize, reason: &str) -> NodeScore<'v> {
+fn unavailable_node_score<'v>(model: &Model<'v>, node: NodeId, reason: &str) -> NodeScore<'v> {
     let score = Score::MINUS_INFINITY.number();
     NodeScore {
         node: model.nodes[node].name,

@@ -22,11 +22,11 @@ pub(super) use inheritance::Side;
 pub(super) use recovery::{MultipleActive, RecoveryOptions, Requirement};
 pub(super) use tickets::is_granted;
 
-use super::Clock;
+use super::index::{NodeId, PerNode, PerUnit, UnitId};
 use super::outcome::{InstanceRole, NotKnown};
 use super::release::{Change, Release};
-use super::scheduler::AssignmentCache;
-use super::scheduler::scores::Scores;
+
+use super::scores::Scores;
 use crate::cib::{Attr, Colocation, Location, Order, Ticket};
 use crate::cluster::{Cluster, OrderAction};
 use crate::value::{DateTime, Role, Score};
@@ -35,21 +35,28 @@ use crate::value::{DateTime, Role, Score};
 /// too long to simulate.
 const MAX_SCORES: usize = 40_000_000;
 
+/// The current time and time zone of the nodes, for evaluating date rules.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Clock {
+    pub(super) now: DateTime,
+    pub(super) zone: i64,
+}
+
 /// The static model of a cluster: the nodes, resources and constraints, which no event changes.
 #[derive(Debug)]
 pub(super) struct Model<'v> {
     /// The cluster nodes, remote nodes and guest nodes, in document order.
-    pub(super) nodes: Vec<ModelNode<'v>>,
+    pub(super) nodes: PerNode<ModelNode<'v>>,
     /// The index of each node, keyed by its name in lower case.
-    node_indexes: BTreeMap<String, usize>,
+    node_indexes: BTreeMap<String, NodeId>,
     /// All resources, including each clone instance.
-    pub(super) units: Vec<Unit<'v>>,
+    pub(super) units: PerUnit<Unit<'v>>,
     /// The primitives contained in each unit, indexed like `units`.
-    leaves: Vec<Vec<usize>>,
+    leaves: PerUnit<Vec<UnitId>>,
     /// The instances of each primitive, keyed by resource id.
-    pub(super) primitives: BTreeMap<&'v str, Vec<usize>>,
+    pub(super) primitives: BTreeMap<&'v str, Vec<UnitId>>,
     /// The top-level resources, in the order in which the scheduler assigns them.
-    pub(super) top: Vec<usize>,
+    pub(super) top: Vec<UnitId>,
     /// The individual location constraint scores, kept to explain node scores.
     pub(super) location_scores: Vec<LocationScore<'v>>,
     /// Location rules that depend on node attributes set by resources, such as `pingd`.
@@ -57,11 +64,11 @@ pub(super) struct Model<'v> {
     /// Like `dynamic_locations`, for rules about the promoted role.
     pub(super) dynamic_promotions: Vec<DynamicLocation<'v>>,
     /// The scores that node health adds, each with its resource and node.
-    pub(super) health: Vec<(usize, usize, Score)>,
+    pub(super) health: Vec<(UnitId, NodeId, Score)>,
     pub(super) bundles: Vec<ModelBundle>,
     /// Pairs of primitives in which the second runs only while the first does, and restarts with it. An example is a
     /// virtual machine and the connection to its guest node.
-    pub(super) containment: Vec<(usize, usize)>,
+    pub(super) containment: Vec<(UnitId, UnitId)>,
     /// The resource ids in the status section, sorted. Orphans refer to them by index.
     pub(super) history_ids: Vec<&'v str>,
     /// The current time, if it is known.
@@ -69,23 +76,21 @@ pub(super) struct Model<'v> {
     pub(super) colocations: Vec<ModelColocation<'v>>,
     /// The own and inherited colocations of each unit, indexed by [`Side`]. Empty for releases that inherit them during
     /// the assignment.
-    pub(super) all_colocations: Vec<[Vec<usize>; 2]>,
+    pub(super) all_colocations: PerUnit<[Vec<usize>; 2]>,
     pub(super) orderings: Vec<ModelOrdering<'v>>,
-    /// The assignments that earlier scheduler runs can share with later ones.
-    pub(super) assignment_cache: AssignmentCache,
     /// The release whose scheduler is simulated.
     pub(super) release: Release,
     /// For each `node-attribute` used in colocations, a group number per node. Nodes with the same value share a
     /// number.
-    pub(super) attribute_groups: Vec<Vec<usize>>,
+    pub(super) attribute_groups: Vec<PerNode<usize>>,
     /// The resources that depend on a missing ticket. The flag is true if only promotion needs the ticket.
-    pub(super) tickets: Vec<(usize, &'v Ticket<'v>, bool)>,
+    pub(super) tickets: Vec<(UnitId, &'v Ticket<'v>, bool)>,
     /// Promotion scores from permanent node attributes, keyed by primitive and node.
-    pub(super) promotion: BTreeMap<(usize, usize), Score>,
+    pub(super) promotion: BTreeMap<(UnitId, NodeId), Score>,
     /// The value of `placement-strategy`.
     pub(super) strategy: PlacementStrategy,
     /// The Designated Controller (DC), set only if a rule uses `#is_dc`.
-    pub(super) dc: Option<usize>,
+    pub(super) dc: Option<NodeId>,
     /// Whether fencing is enabled.
     pub(super) fencing_enabled: bool,
     /// Whether Pacemaker refuses to start resources because fencing is enabled without a fence device.
@@ -105,9 +110,9 @@ pub(super) struct ModelNode<'v> {
     /// Whether the node is in maintenance mode.
     pub(super) in_maintenance: bool,
     /// The connection resource, if this is a remote or guest node.
-    pub(super) connection: Option<usize>,
+    pub(super) connection: Option<UnitId>,
     /// The virtual machine or container, if this is a guest node.
-    pub(super) container: Option<usize>,
+    pub(super) container: Option<UnitId>,
     /// The node's capacity for each utilization attribute. Empty if the placement strategy ignores utilization.
     pub(super) capacity: Vec<i64>,
 }
@@ -123,7 +128,7 @@ pub(super) struct Unit<'v> {
     pub(super) id: &'v str,
     pub(super) kind: UnitKind,
     /// The enclosing group or clone.
-    pub(super) parent: Option<usize>,
+    pub(super) parent: Option<UnitId>,
     /// The clone instance number, or 0 outside a clone.
     pub(super) number: u32,
     /// Whether the unit is in a globally unique clone, where the instance number is visible to users.
@@ -131,9 +136,9 @@ pub(super) struct Unit<'v> {
     /// Whether the unit is part of a bundle's replica, whose number is `number`.
     pub(super) is_replica: bool,
     /// The resource that this one runs in, or connects to as a guest node (`container`).
-    pub(super) container: Option<usize>,
+    pub(super) container: Option<UnitId>,
     /// The remote or guest node, if this is its connection.
-    pub(super) connects_to: Option<usize>,
+    pub(super) connects_to: Option<NodeId>,
     pub(super) recovery: RecoveryOptions,
     pub(super) priority: Score,
     pub(super) stickiness: Score,
@@ -153,7 +158,7 @@ pub(super) struct Unit<'v> {
     /// The only nodes allowed by `resource-discovery="exclusive"`, if a constraint sets it.
     pub(super) exclusive: Option<exclusive::ExclusiveNodes<'v>>,
     /// The node, score and constraint of each location preference for the promoted role.
-    pub(super) promotion: Vec<(usize, Score, &'v Location<'v>)>,
+    pub(super) promotion: Vec<(NodeId, Score, &'v Location<'v>)>,
     /// The amount of each utilization attribute that the resource requires.
     pub(super) utilization: Vec<i64>,
     /// The colocations in which this resource is the dependent.
@@ -187,10 +192,10 @@ pub(super) enum TargetRole {
 pub(super) enum UnitKind {
     Primitive,
     Group {
-        members: Vec<usize>,
+        members: Vec<UnitId>,
     },
     Clone {
-        instances: Vec<usize>,
+        instances: Vec<UnitId>,
         max_per_node: usize,
         interleave: bool,
         /// The number of instances that must run before resources ordered after the clone can start (`clone-min`).
@@ -203,8 +208,8 @@ pub(super) enum UnitKind {
 /// The score that one location constraint gives a resource on a node.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct LocationScore<'v> {
-    pub(super) unit: usize,
-    pub(super) node: usize,
+    pub(super) unit: UnitId,
+    pub(super) node: NodeId,
     pub(super) score: Score,
     pub(super) location: &'v Location<'v>,
 }
@@ -213,20 +218,20 @@ pub(super) struct LocationScore<'v> {
 #[derive(Debug, Clone)]
 pub(super) struct DynamicLocation<'v> {
     /// The instances of each resource that sets one of the attributes.
-    pub(super) setters: Vec<Vec<usize>>,
+    pub(super) setters: Vec<Vec<UnitId>>,
     /// The node scores for each combination of running setters. Bit `n` of the index is set if setter `n` runs on the
     /// node.
-    pub(super) cases: Vec<Vec<(usize, Score)>>,
+    pub(super) cases: Vec<Vec<(NodeId, Score)>>,
     /// The affected resources. The flag is true if the score applies, and false if the node is merely allowed.
-    pub(super) units: Vec<(usize, bool)>,
+    pub(super) units: Vec<(UnitId, bool)>,
     pub(super) location: Option<&'v Location<'v>>,
 }
 
 /// A colocation between two units, from a constraint or implied by a group.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct ModelColocation<'v> {
-    pub(super) dependent: usize,
-    pub(super) primary: usize,
+    pub(super) dependent: UnitId,
+    pub(super) primary: UnitId,
     pub(super) score: Score,
     pub(super) dependent_role: Option<Role>,
     pub(super) primary_role: Option<Role>,
@@ -253,11 +258,11 @@ impl ModelColocation<'_> {
 #[derive(Debug, Clone)]
 pub(super) struct ModelOrdering<'v> {
     /// The actions that must come first: all of them if `needs_all` is set, otherwise at least one.
-    pub(super) first: Vec<(usize, OrderAction)>,
+    pub(super) first: Vec<(UnitId, OrderAction)>,
     pub(super) needs_all: bool,
     /// Whether one instance of the first clone is enough for all instances of the other (`require-all="false"`).
     pub(super) any_instance_suffices: bool,
-    pub(super) then: usize,
+    pub(super) then: UnitId,
     pub(super) then_action: OrderAction,
     /// Whether the opposite actions are ordered in reverse (`symmetrical`).
     pub(super) is_symmetrical: bool,
@@ -272,10 +277,10 @@ impl<'v> Model<'v> {
     ) -> Result<Self, NotKnown<'v>> {
         unknown::check_supported(cluster)?;
         let mut model = Self {
-            nodes: Vec::new(),
+            nodes: PerNode::default(),
             node_indexes: BTreeMap::new(),
-            units: Vec::new(),
-            leaves: Vec::new(),
+            units: PerUnit::default(),
+            leaves: PerUnit::default(),
             primitives: BTreeMap::new(),
             top: Vec::new(),
             location_scores: Vec::new(),
@@ -287,9 +292,9 @@ impl<'v> Model<'v> {
             history_ids: history_ids(cluster),
             now: clock.map(|it| it.now),
             colocations: Vec::new(),
-            all_colocations: Vec::new(),
+            all_colocations: PerUnit::default(),
             orderings: Vec::new(),
-            assignment_cache: AssignmentCache::default(),
+
             release: Release::new(cluster.version),
             attribute_groups: Vec::new(),
             tickets: Vec::new(),
@@ -301,10 +306,8 @@ impl<'v> Model<'v> {
         };
         resources::add_nodes(&mut model, cluster);
         let unit_map = resources::add_resources(&mut model, cluster, clock)?;
-        model.leaves = (0..model.units.len())
-            .map(|it| model.find_leaves(it))
-            .collect();
-        for (at, unit) in model.units.iter().enumerate() {
+        model.leaves = model.units.ids().map(|it| model.find_leaves(it)).collect();
+        for (at, unit) in model.units.indexed() {
             if matches!(unit.kind, UnitKind::Primitive) {
                 model.primitives.entry(unit.id).or_default().push(at);
             }
@@ -321,26 +324,26 @@ impl<'v> Model<'v> {
         if model.release.behavior.has(Change::StaticInheritance) {
             model.all_colocations = inheritance::all_colocations(&model);
         }
-        model.assignment_cache = AssignmentCache::new(&model);
+
         Ok(model)
     }
 
     /// Returns the primitives contained in a resource, in order. A primitive contains itself.
-    pub(super) fn leaves(&self, unit: usize) -> &[usize] {
+    pub(super) fn leaves(&self, unit: UnitId) -> &[UnitId] {
         &self.leaves[unit]
     }
 
     /// Returns the index of the node with this name, ignoring case.
-    pub(super) fn node_index(&self, name: &str) -> Option<usize> {
+    pub(super) fn node_index(&self, name: &str) -> Option<NodeId> {
         self.node_indexes.get(&name.to_ascii_lowercase()).copied()
     }
 
     /// Returns all instances of the primitive with this id.
-    pub(super) fn instances_of(&self, id: &str) -> &[usize] {
+    pub(super) fn instances_of(&self, id: &str) -> &[UnitId] {
         self.primitives.get(id).map_or(&[], Vec::as_slice)
     }
 
-    fn find_leaves(&self, unit: usize) -> Vec<usize> {
+    fn find_leaves(&self, unit: UnitId) -> Vec<UnitId> {
         if matches!(self.units[unit].kind, UnitKind::Primitive) {
             return vec![unit];
         }
@@ -349,7 +352,7 @@ impl<'v> Model<'v> {
     }
 
     /// Returns the clone that is or contains `unit`.
-    pub(super) fn clone_of(&self, unit: usize) -> Option<usize> {
+    pub(super) fn clone_of(&self, unit: UnitId) -> Option<UnitId> {
         let mut at = Some(unit);
         while let Some(unit) = at {
             if matches!(self.units[unit].kind, UnitKind::Clone { .. }) {
@@ -361,7 +364,7 @@ impl<'v> Model<'v> {
     }
 
     /// Returns each group member with the member that follows it.
-    pub(super) fn group_neighbors(&self) -> impl Iterator<Item = (usize, usize)> {
+    pub(super) fn group_neighbors(&self) -> impl Iterator<Item = (UnitId, UnitId)> {
         let within_groups = self.colocations.iter().filter(|it| {
             it.constraint.is_none()
                 && self.units[it.dependent].container != Some(it.primary)
@@ -371,7 +374,7 @@ impl<'v> Model<'v> {
     }
 
     /// Returns whether the resource is a member of a group.
-    pub(super) fn is_group_member(&self, unit: usize) -> bool {
+    pub(super) fn is_group_member(&self, unit: UnitId) -> bool {
         let parent = self.units[unit].parent;
         parent.is_some_and(|it| matches!(self.units[it].kind, UnitKind::Group { .. }))
     }
@@ -381,8 +384,8 @@ impl<'v> Model<'v> {
     pub(super) fn same_attribute_value(
         &self,
         attribute: Option<usize>,
-        one: usize,
-        other: usize,
+        one: NodeId,
+        other: NodeId,
     ) -> bool {
         match attribute {
             None => one == other,
@@ -393,7 +396,7 @@ impl<'v> Model<'v> {
     }
 
     /// Returns the display name of a resource. A clone is shown under the name of its child, and a bundle under its own.
-    pub(super) fn display_name(&self, unit: usize) -> &'v str {
+    pub(super) fn display_name(&self, unit: UnitId) -> &'v str {
         let resource = &self.units[unit];
         match &resource.kind {
             UnitKind::Clone { instances, .. } if self.bundle(unit).is_none() => {
@@ -405,22 +408,22 @@ impl<'v> Model<'v> {
     }
 
     /// Returns the instance that a promotion score attribute, such as `master-db:1`, refers to.
-    pub(super) fn unit_for_promotion_attribute(&self, attribute: &str) -> Option<usize> {
+    pub(super) fn unit_for_promotion_attribute(&self, attribute: &str) -> Option<UnitId> {
         let (id, number) = promotion_attribute(attribute)?;
-        let mut units = self.units.iter();
-        units.position(|it| it.id == id && it.number.to_string() == number)
+        self.units
+            .find_id(|it| it.id == id && it.number.to_string() == number)
     }
 
     /// Returns the primitives under which an instance's promotion scores are stored: its own in a unique clone,
     /// otherwise those of the first instance.
-    pub(super) fn promotion_score_keys(&self, instances: &[usize], instance: usize) -> &[usize] {
+    pub(super) fn promotion_score_keys(&self, instances: &[UnitId], instance: UnitId) -> &[UnitId] {
         let first = instances.first().copied().unwrap_or(instance);
         let is_unique = self.units[instance].is_unique;
         self.leaves(if is_unique { instance } else { first })
     }
 
     /// Returns whether a unit is part of an anonymous clone, whose instances count as one resource.
-    pub(super) fn is_anonymous(&self, unit: usize) -> bool {
+    pub(super) fn is_anonymous(&self, unit: UnitId) -> bool {
         !self.units[unit].is_unique
             && self
                 .clone_of(unit)
@@ -429,7 +432,7 @@ impl<'v> Model<'v> {
 
     /// Returns the role of an active primitive in the terms of its clone: only a promotable clone has promoted and
     /// unpromoted instances.
-    pub(super) fn role_of(&self, unit: usize, role: InstanceRole) -> InstanceRole {
+    pub(super) fn role_of(&self, unit: UnitId, role: InstanceRole) -> InstanceRole {
         match self.clone_of(unit).map(|clone| &self.units[clone].kind) {
             Some(UnitKind::Clone {
                 promoted: Some(_), ..
@@ -439,7 +442,7 @@ impl<'v> Model<'v> {
     }
 
     /// Returns whether the resource is a globally unique clone.
-    pub(super) fn is_unique_clone(&self, unit: usize) -> bool {
+    pub(super) fn is_unique_clone(&self, unit: UnitId) -> bool {
         let UnitKind::Clone { instances, .. } = &self.units[unit].kind else {
             return false;
         };
@@ -448,7 +451,7 @@ impl<'v> Model<'v> {
     }
 
     /// Returns the members of a group or the instances of a clone.
-    pub(super) fn children(&self, unit: usize) -> &[usize] {
+    pub(super) fn children(&self, unit: UnitId) -> &[UnitId] {
         match &self.units[unit].kind {
             UnitKind::Primitive => &[],
             UnitKind::Group { members } => members,

@@ -1,8 +1,12 @@
 //! The public types of the drill: events and their outcomes.
 
+mod remarks;
+
 use std::fmt;
 
-use super::events::Assumptions;
+pub(super) use remarks::{parenthesized_names, remark};
+
+use super::assumptions::Assumptions;
 use crate::text::Span;
 
 /// An event to simulate, such as a node failure.

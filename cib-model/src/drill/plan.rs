@@ -3,15 +3,15 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use super::Drill;
-use super::events::{explain_unsettled, placement};
 use super::model::Model;
 use super::outcome::{NotKnown, Placement};
-use super::reconfigure::ActionKind;
-use super::reconfigure::steps::Steps;
+use super::simulator::Drill;
+use super::simulator::placement::placement;
+
 use super::scheduler::trace::selection::TracedResources;
 use super::state::{ClusterState, FencingCause, history};
-use super::transition::settle_observed;
+use super::steps::{ActionKind, Steps};
+
 use crate::cluster::UncleanReason;
 
 /// The actions of a cluster until it settles, if all of them succeed.
@@ -102,11 +102,11 @@ impl<'v> Drill<'v, '_> {
         )?;
         let state = state.unwrap_or_else(|| ClusterState::cold_start(model));
         let (mut steps, mut fenced) = (Steps::default(), BTreeMap::new());
-        let settled = settle_observed(
+        let settled = self.settle_observed(
             model,
             &state,
             &TracedResources::default(),
-            |from, transition| {
+            &mut |from, transition| {
                 steps.add_transition(model, from, transition);
                 for (at, cause) in &transition.fenced {
                     let node = &model.nodes[*at];
@@ -117,8 +117,7 @@ impl<'v> Drill<'v, '_> {
                     });
                 }
             },
-        );
-        let settled = settled.map_err(|error| explain_unsettled(model, error))?;
+        )?;
         let actions = steps.into_actions();
         // Resources cannot start before they are probed on a joining node, and may then be found running there.
         if model.fencing_enabled && actions.iter().any(|it| it.to.is_some()) {

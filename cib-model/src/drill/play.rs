@@ -1,11 +1,13 @@
 //! Simulates one event and assembles its [`Outcome`].
 
-use super::Drill;
-use super::events::{Assumptions, fenced_remote, placement};
+use super::assumptions::Assumptions;
 use super::model::Model;
 use super::on_fail::{self, Recovery};
 use super::outcome::{Event, NotKnown, Outcome, Placement, Possibility, Restart};
 use super::scheduler::trace::selection::TracedResources;
+use super::simulator::Drill;
+use super::simulator::events::fenced_remote;
+use super::simulator::placement::placement;
 use super::state::ClusterState;
 use super::transition::Settled;
 use super::transition::restart_cause::RestartCause;
@@ -99,7 +101,7 @@ impl<'v> Drill<'v, '_> {
                 scores: assumptions
                     .agent_scores
                     .filter(|_| !only_preference_matters)
-                    .map(|it| it.describe(model)),
+                    .map(|it| it.describe(|node| model.nodes[node].name)),
                 is_default: assumptions
                     .agent_scores
                     .zip(blamed)

@@ -3,27 +3,20 @@
 //! The cluster first settles with the old configuration. Its state is then carried over to the new one (`transfer`), instances whose
 //! definition has changed are marked (`definitions`, `unfencing`), and the scheduler runs until nothing is left to do (`steps`).
 
-pub(super) mod definitions;
-mod implicit;
 mod nodes;
-pub(super) mod steps;
 mod transfer;
-pub(super) mod unfencing;
+mod unfencing;
 
 use std::collections::BTreeSet;
 
-use definitions::{Definitions, Difference};
-pub use steps::ActionKind;
-use steps::Steps;
-pub(crate) use steps::{PlannedAction, Trigger};
-
-use super::events::explain_unsettled;
-use super::model::{Model, ModelNode};
+use super::definitions::{Definitions, Difference};
+use super::model::{Clock, Model, ModelNode};
 use super::outcome::NotKnown;
 use super::scheduler::trace::selection::TracedResources;
 use super::state::{ClusterState, Condition, FencingCause, history};
-use super::transition::settle_observed;
-use super::{Clock, Drill};
+use super::steps::{ActionKind, PlannedAction, Steps};
+
+use super::simulator::Drill;
 use crate::cluster::{Cluster, OnFail};
 use crate::input::{Cleanup, Operation};
 use crate::text::hash::HashMap;
@@ -162,17 +155,15 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         // With fencing enabled and no fence device, Pacemaker only stops orphans.
         if !model.starts_disabled {
             self.unfenced = unfencing::apply(model, &mut state, &mut definitions, &mut steps)?;
-            let settled = settle_observed(
+            let settled = after.settle_observed(
                 model,
                 &state,
                 &TracedResources::default(),
-                |from, transition| {
+                &mut |from, transition| {
                     steps.add_transition(model, from, transition);
                 },
             );
-            state = settled
-                .map_err(|error| explain_unsettled(model, error))?
-                .state;
+            state = settled?.state;
         }
         for (name, is_connected) in nodes::unseen_remotes(model, new, &state) {
             let is_first = self.already_fenced.insert(name);
@@ -237,12 +228,12 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         let wanted = wanted.map(|it| cluster.outermost(it).id());
         let failures =
             cluster.recorded_failures(self.now.unwrap_or(DateTime::from_epoch_seconds(0)));
-        for (index, unit) in model.units.iter().enumerate() {
+        for (index, unit) in model.units.indexed() {
             let mut parents = std::iter::successors(Some(index), |it| model.units[*it].parent);
             if wanted.is_some_and(|id| parents.all(|it| model.units[it].id != id)) {
                 continue;
             }
-            let nodes = model.nodes.iter().enumerate();
+            let nodes = model.nodes.indexed();
             for (at, node) in
                 nodes.filter(|(_, it)| cleanup.node.as_ref().is_none_or(|name| name == it.name))
             {
@@ -278,7 +269,7 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         definitions: &mut Definitions<'v, 'c>,
     ) -> Result<(), NotKnown<'v>> {
         let old = definitions.old;
-        for (index, unit) in model.units.iter().enumerate() {
+        for (index, unit) in model.units.indexed() {
             let Some(running) = state.running[index] else {
                 continue;
             };

@@ -12,20 +12,22 @@ mod promotion;
 mod propagate;
 mod recovery;
 mod remote;
-pub(super) mod scores;
+
 pub(super) mod trace;
 
 use std::cell::Cell;
 
 pub(super) use cache::AssignmentCache;
-use scores::Scores;
+
 pub(super) use trace::path::PropagatedScore;
 use trace::selection::TracedResources;
 pub(super) use trace::{Cause, ScoreChange, ScoreTrace, TieBreaker};
 
+use super::index::{NodeId, PerNode, PerUnit, UnitId};
 use super::model::{DynamicLocation, Model, TargetRole, UnitKind};
 use super::outcome::InstanceRole;
 use super::release::{Behavior, Change};
+use super::scores::Scores;
 use super::state::ClusterState;
 use crate::value::Score;
 
@@ -36,11 +38,11 @@ const MAX_STEPS: usize = 4_000_000;
 #[derive(Debug)]
 pub(super) struct Decision<'v> {
     /// The node assigned to each primitive.
-    pub(super) nodes: Vec<Option<usize>>,
+    pub(super) nodes: PerUnit<Option<NodeId>>,
     /// The role assigned to each primitive.
-    pub(super) roles: Vec<InstanceRole>,
+    pub(super) roles: PerUnit<InstanceRole>,
     /// The final node scores of each resource. Complete only if resources are traced.
-    pub(super) scores: Vec<Scores>,
+    pub(super) scores: PerUnit<Scores>,
     /// The recorded score changes of the traced resources.
     pub(super) trace: ScoreTrace<'v>,
 }
@@ -59,32 +61,32 @@ struct Scheduler<'p, 'v> {
     behavior: Behavior,
     traced: &'p TracedResources,
     trace: ScoreTrace<'v>,
-    scores: Vec<Scores>,
-    assign_state: Vec<AssignState>,
-    nodes: Vec<Option<usize>>,
-    roles: Vec<InstanceRole>,
+    scores: PerUnit<Scores>,
+    assign_state: PerUnit<AssignState>,
+    nodes: PerUnit<Option<NodeId>>,
+    roles: PerUnit<InstanceRole>,
     /// The score that each primitive had on its node when it was assigned.
-    assigned_scores: Vec<Score>,
+    assigned_scores: PerUnit<Score>,
     /// The priority of each clone instance: first for its assignment, then for its promotion.
-    priorities: Vec<Score>,
+    priorities: PerUnit<Score>,
     /// Marks the instances that must stop, because an interleaved primary has no instance for them.
-    is_dropped: Vec<bool>,
+    is_dropped: PerUnit<bool>,
     /// Marks the resources whose scores are currently being propagated, to break colocation loops.
-    is_propagating: Vec<bool>,
+    is_propagating: PerUnit<bool>,
     /// Nodes whose positive score another resource would have made negative. They end up with a score of 1.
-    clamped_nodes: Vec<usize>,
+    clamped_nodes: Vec<NodeId>,
     /// The remaining utilization capacity of each node.
-    free: Vec<Vec<i64>>,
+    free: PerNode<Vec<i64>>,
     /// The number of resources assigned to each node so far.
-    load: Vec<usize>,
+    load: PerNode<usize>,
     /// The instances of each clone, in the order of assignment or, once roles are chosen, of promotion.
-    sorted: Vec<Vec<usize>>,
+    sorted: PerUnit<Vec<UnitId>>,
     /// The number of attempts to assign each instance. Before 2.1.6, each inherits the clone's colocations once more.
-    attempts: Vec<usize>,
+    attempts: PerUnit<usize>,
     /// For each clone, whether it has fewer instances than available nodes.
-    has_spare_nodes: Vec<bool>,
+    has_spare_nodes: PerUnit<bool>,
     /// The units whose assignment has begun, since the cache last cleared this list.
-    visited: Vec<usize>,
+    visited: Vec<UnitId>,
     /// Whether `load` was needed to break a tie, since the cache last reset this flag.
     has_compared_load: Cell<bool>,
     steps: usize,
@@ -96,22 +98,23 @@ pub(super) enum ScheduleError {
     /// The step limit was reached.
     TooLarge,
     /// The placement of this instance depends on a change that the release has only in part.
-    ReleaseUnsure(usize),
+    ReleaseUnsure(UnitId),
 }
 
 /// Runs the scheduler of the model's release once.
 pub(super) fn schedule<'v>(
     model: &Model<'v>,
+    cache: &AssignmentCache,
     state: &ClusterState,
     traced: &TracedResources,
 ) -> Result<Decision<'v>, ScheduleError> {
-    let decision = schedule_as(model, state, model.release.behavior, traced)?;
+    let decision = schedule_as(model, cache, state, model.release.behavior, traced)?;
     if let Some(behavior) = model.release.alternative {
-        let other = schedule_as(model, state, behavior, &TracedResources::default())?;
-        let differs = |it: &usize| {
+        let other = schedule_as(model, cache, state, behavior, &TracedResources::default())?;
+        let differs = |it: &UnitId| {
             (decision.nodes[*it], decision.roles[*it]) != (other.nodes[*it], other.roles[*it])
         };
-        if let Some(unit) = (0..model.units.len()).find(differs) {
+        if let Some(unit) = model.units.ids().find(differs) {
             return Err(ScheduleError::ReleaseUnsure(unit));
         }
     }
@@ -120,11 +123,11 @@ pub(super) fn schedule<'v>(
 
 fn schedule_as<'v>(
     model: &Model<'v>,
+    cache: &AssignmentCache,
     state: &ClusterState,
     behavior: Behavior,
     traced: &TracedResources,
 ) -> Result<Decision<'v>, ScheduleError> {
-    let units = model.units.len();
     let mut scheduler = Scheduler {
         model,
         state,
@@ -132,19 +135,19 @@ fn schedule_as<'v>(
         traced,
         trace: ScoreTrace::default(),
         scores: model.units.iter().map(|unit| unit.base.clone()).collect(),
-        assign_state: vec![AssignState::Unassigned; units],
-        nodes: vec![None; units],
-        roles: vec![InstanceRole::Stopped; units],
-        assigned_scores: vec![Score::ZERO; units],
+        assign_state: model.units.with_each(AssignState::Unassigned),
+        nodes: model.units.with_each(None),
+        roles: model.units.with_each(InstanceRole::Stopped),
+        assigned_scores: model.units.with_each(Score::ZERO),
         priorities: model.units.iter().map(|unit| unit.priority).collect(),
-        is_dropped: vec![false; units],
-        is_propagating: vec![false; units],
+        is_dropped: model.units.with_each(false),
+        is_propagating: model.units.with_each(false),
         clamped_nodes: Vec::new(),
         free: model.nodes.iter().map(|it| it.capacity.clone()).collect(),
-        load: vec![0; model.nodes.len()],
-        sorted: vec![Vec::new(); units],
-        attempts: vec![0; units],
-        has_spare_nodes: vec![false; units],
+        load: model.nodes.with_each(0),
+        sorted: model.units.with_each(Vec::new()),
+        attempts: model.units.with_each(0),
+        has_spare_nodes: model.units.with_each(false),
         visited: Vec::new(),
         has_compared_load: Cell::new(false),
         steps: MAX_STEPS / model.nodes.len().max(1),
@@ -156,7 +159,7 @@ fn schedule_as<'v>(
         scheduler.assign(*unit, None);
     }
     let order = scheduler.assignment_order();
-    scheduler.assign_in_order(&order);
+    scheduler.assign_in_order(cache, &order);
     if scheduler.steps == 0 {
         return Err(ScheduleError::TooLarge);
     }
@@ -173,7 +176,7 @@ impl<'v> Scheduler<'_, 'v> {
     /// tickets and exclusive discovery.
     fn add_state_scores(&mut self) {
         let model = self.model;
-        for (at, unit) in model.units.iter().enumerate() {
+        for (at, unit) in model.units.indexed() {
             let running = self.state.running[at].filter(|_| self.state.is_sticky(model, at));
             if let Some(running) = running {
                 let before = self.snapshot_scores(at);
@@ -196,7 +199,11 @@ impl<'v> Scheduler<'_, 'v> {
             }
             if let Some(exclusive) = &unit.exclusive {
                 let before = self.snapshot_scores(at);
-                for node in (0..model.nodes.len()).filter(|node| !exclusive.nodes.contains(node)) {
+                for node in model
+                    .nodes
+                    .ids()
+                    .filter(|node| !exclusive.nodes.contains(node))
+                {
                     self.scores[at].ban(node);
                 }
                 self.record_changes(at, before, Cause::Exclusive);
@@ -207,7 +214,7 @@ impl<'v> Scheduler<'_, 'v> {
         }
         self.add_recovery_scores();
         for (unit, ticket, only_promotion) in &model.tickets {
-            for node in (0..model.nodes.len()).filter(|_| !only_promotion) {
+            for node in model.nodes.ids().filter(|_| !only_promotion) {
                 self.ban_recursively(*unit, node, Cause::Ticket(ticket));
             }
         }
@@ -215,8 +222,8 @@ impl<'v> Scheduler<'_, 'v> {
 
     /// Adds the scores of a dynamic location rule, based on where the resources that set its attributes currently run.
     fn add_dynamic_location(&mut self, dynamic_location: &DynamicLocation<'v>) {
-        for node in 0..self.model.nodes.len() {
-            let runs = |unit: &usize| self.state.running[*unit].is_some_and(|it| it.node == node);
+        for node in self.model.nodes.ids() {
+            let runs = |unit: &UnitId| self.state.running[*unit].is_some_and(|it| it.node == node);
             let setters = dynamic_location.setters.iter().enumerate();
             let active = setters.filter(|(_, units)| units.iter().any(runs));
             let idle = dynamic_location
@@ -225,7 +232,7 @@ impl<'v> Scheduler<'_, 'v> {
                 .filter(|it| !it.iter().any(runs));
             let idle = idle.filter_map(|units| units.first());
             // For the explanation, prefer a setter that is allowed on the node to one that never runs there.
-            let is_free = |unit: &&usize| self.model.units[**unit].base.allows(node);
+            let is_free = |unit: &&UnitId| self.model.units[**unit].base.allows(node);
             let idle = idle.clone().find(is_free).or_else(|| idle.clone().next());
             let blamed = match idle {
                 Some(setter) => Cause::Attribute(dynamic_location.location, *setter),
@@ -245,7 +252,7 @@ impl<'v> Scheduler<'_, 'v> {
     }
 
     /// Bans a resource and all its descendants from a node.
-    fn ban_recursively(&mut self, unit: usize, node: usize, cause: Cause<'v>) {
+    fn ban_recursively(&mut self, unit: UnitId, node: NodeId, cause: Cause<'v>) {
         let before = self.snapshot_scores(unit);
         self.scores[unit].ban(node);
         self.record_changes(unit, before, cause);
@@ -261,7 +268,7 @@ impl<'v> Scheduler<'_, 'v> {
     }
 
     /// Assigns a resource to a node. The `preferred` node is chosen unless another has a higher score.
-    fn assign(&mut self, unit: usize, preferred: Option<usize>) -> Option<usize> {
+    fn assign(&mut self, unit: UnitId, preferred: Option<NodeId>) -> Option<NodeId> {
         if !self.count_step() {
             return None;
         }
@@ -303,7 +310,7 @@ impl<'v> Scheduler<'_, 'v> {
 
     /// Returns whether a node can run resources. A remote node also needs its connection resource to run.
     #[inline]
-    fn is_up(&self, node: usize) -> bool {
+    fn is_up(&self, node: NodeId) -> bool {
         self.state.is_up(node)
             && self.model.nodes[node]
                 .connection
@@ -312,7 +319,10 @@ impl<'v> Scheduler<'_, 'v> {
 
     /// Returns whether the scores allow at least one available node.
     fn has_allowed_node(&self, scores: &Scores) -> bool {
-        (0..self.model.nodes.len()).any(|node| scores.allows(node) && self.is_up(node))
+        self.model
+            .nodes
+            .ids()
+            .any(|node| scores.allows(node) && self.is_up(node))
     }
 
     /// Returns whether the simulated release has a change.
@@ -320,11 +330,11 @@ impl<'v> Scheduler<'_, 'v> {
         self.behavior.has(change)
     }
 
-    fn is_assigned(&self, unit: usize) -> bool {
+    fn is_assigned(&self, unit: UnitId) -> bool {
         self.assign_state[unit] == AssignState::Assigned
     }
 
-    fn is_stopped(&self, unit: usize) -> bool {
+    fn is_stopped(&self, unit: UnitId) -> bool {
         self.model.units[unit].target_role == TargetRole::Stopped
     }
 }

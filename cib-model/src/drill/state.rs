@@ -9,37 +9,38 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(super) use fencing::FencingCause;
 pub(super) use strays::{Stray, StrayKind};
 
+use super::assumptions::AgentScores;
+use super::index::{NodeId, PerNode, PerUnit, UnitId, on_any_node};
 use super::model::{Model, ModelNode, UnitKind};
 use super::outcome::InstanceRole;
-use super::what_if::promotion_scores::AgentScores;
 use crate::cluster::NoQuorumPolicy;
 use crate::value::Score;
 
 /// The state of a cluster between two transitions.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct ClusterState {
-    pub(super) nodes: Vec<NodeState>,
+    pub(super) nodes: PerNode<NodeState>,
     /// The node and role of each running primitive, indexed by unit.
-    pub(super) running: Vec<Option<Running>>,
+    pub(super) running: PerUnit<Option<Running>>,
     /// The active resources that `running` has no place for, such as orphans.
     pub(super) strays: Vec<Stray>,
     /// The pairs of resource and node that are banned after a hard error, or by the migration threshold.
-    pub(super) failed: Vec<(usize, usize)>,
+    pub(super) failed: Vec<(UnitId, NodeId)>,
     /// The resources that a failure keeps stopped on all nodes, each with the node that records the failure.
-    pub(super) stopped: Vec<(usize, usize)>,
+    pub(super) stopped: Vec<(UnitId, NodeId)>,
     /// The resources that `shutdown-lock` ties to a node.
-    pub(super) locks: Vec<(usize, usize)>,
+    pub(super) locks: Vec<(UnitId, NodeId)>,
     /// The nodes that the next transition fences.
-    pub(super) to_fence: BTreeMap<usize, FencingCause>,
+    pub(super) to_fence: BTreeMap<NodeId, FencingCause>,
     /// The remote nodes in an unknown state, which are fenced unless their connection can start.
-    pub(super) unconfirmed: BTreeSet<usize>,
+    pub(super) unconfirmed: BTreeSet<NodeId>,
     /// The policy that applies because the cluster has no quorum. `None` with quorum, or if its loss is ignored.
     pub(super) no_quorum: Option<NoQuorumPolicy>,
     /// The current promotion scores, keyed by primitive and node. An anonymous clone uses the primitives of its first
     /// instance.
-    pub(super) promotion: BTreeMap<(usize, usize), Score>,
+    pub(super) promotion: BTreeMap<(UnitId, NodeId), Score>,
     /// The promotion scores from the status section, each with whether the instance was promoted.
-    pub(super) recorded_scores: BTreeMap<(usize, usize), (Score, bool)>,
+    pub(super) recorded_scores: BTreeMap<(UnitId, NodeId), (Score, bool)>,
     /// The promotion scores to use instead of the default ones, in a what-if simulation.
     agent_scores: Option<AgentScores>,
     /// Whether every resource has a stickiness of at least 1, in a what-if simulation.
@@ -60,7 +61,7 @@ pub(super) enum NodeState {
 /// The node and role of a running primitive.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Running {
-    pub(super) node: usize,
+    pub(super) node: NodeId,
     pub(super) role: InstanceRole,
     pub(super) condition: Condition,
 }
@@ -88,7 +89,7 @@ pub(super) enum Condition {
 }
 
 impl Running {
-    pub(super) fn healthy(node: usize, role: InstanceRole) -> Self {
+    pub(super) fn healthy(node: NodeId, role: InstanceRole) -> Self {
         Self {
             node,
             role,
@@ -120,7 +121,7 @@ impl ClusterState {
         let nodes = model.nodes.iter().map(ModelNode::online_state);
         Self {
             nodes: nodes.collect(),
-            running: vec![None; model.units.len()],
+            running: model.units.with_each(None),
             failed: Vec::new(),
             strays: Vec::new(),
             stopped: Vec::new(),
@@ -142,7 +143,7 @@ impl ClusterState {
     }
 
     /// Returns whether the cluster starts and stops a resource. Without a fence device, it manages none.
-    pub(super) fn is_managed(&self, model: &Model<'_>, unit: usize) -> bool {
+    pub(super) fn is_managed(&self, model: &Model<'_>, unit: UnitId) -> bool {
         let is_left_alone =
             |it: Running| it.condition == Condition::Blocked || model.nodes[it.node].in_maintenance;
         model.units[unit].is_managed
@@ -151,7 +152,7 @@ impl ClusterState {
     }
 
     /// Sets the condition of a primitive, unless it is stopped or blocked.
-    pub(super) fn set_condition(&mut self, unit: usize, condition: Condition) {
+    pub(super) fn set_condition(&mut self, unit: UnitId, condition: Condition) {
         if let Some(running) = self.running[unit]
             .as_mut()
             .filter(|it| it.condition != Condition::Blocked)
@@ -161,7 +162,7 @@ impl ClusterState {
     }
 
     /// Returns whether any primitive runs on a node.
-    pub(super) fn is_busy(&self, node: usize) -> bool {
+    pub(super) fn is_busy(&self, node: NodeId) -> bool {
         let strays = self.strays.iter().map(|it| &it.running);
         self.running
             .iter()
@@ -171,23 +172,23 @@ impl ClusterState {
     }
 
     /// Returns whether a node is online, including in standby.
-    pub(super) fn is_online(&self, node: usize) -> bool {
+    pub(super) fn is_online(&self, node: NodeId) -> bool {
         self.nodes[node] != NodeState::Down
     }
 
-    pub(super) fn is_up(&self, node: usize) -> bool {
+    pub(super) fn is_up(&self, node: NodeId) -> bool {
         self.nodes[node] == NodeState::Up
     }
 
     /// Returns whether a resource or any of its descendants is running.
-    pub(super) fn is_running(&self, model: &Model<'_>, unit: usize) -> bool {
+    pub(super) fn is_running(&self, model: &Model<'_>, unit: UnitId) -> bool {
         let mut children = model.children(unit).iter();
         self.running[unit].is_some() || children.any(|child| self.is_running(model, *child))
     }
 
     /// Returns the current node of a primitive, or that of the first running member of a group. Returns `None` for a
     /// clone.
-    pub(super) fn node_of(&self, model: &Model<'_>, unit: usize) -> Option<usize> {
+    pub(super) fn node_of(&self, model: &Model<'_>, unit: UnitId) -> Option<NodeId> {
         match &model.units[unit].kind {
             UnitKind::Primitive => self.running[unit].map(|it| it.node),
             UnitKind::Group { members } => members
@@ -220,9 +221,9 @@ impl ClusterState {
         }
     }
 
-    fn renumber(&mut self, model: &Model<'_>, instances: &[usize]) {
+    fn renumber(&mut self, model: &Model<'_>, instances: &[UnitId]) {
         // Fast path: after most transitions, the instances are already in that order.
-        let position = |node: usize| model.nodes[node].status_position;
+        let position = |node: NodeId| model.nodes[node].status_position;
         let nodes = instances
             .iter()
             .map(|it| self.node_of(model, *it).map(position));
@@ -256,7 +257,7 @@ impl ClusterState {
         }
     }
 
-    fn update_promotion_scores(&mut self, model: &Model<'_>, instances: &[usize]) {
+    fn update_promotion_scores(&mut self, model: &Model<'_>, instances: &[UnitId]) {
         for instance in instances {
             let names = model.promotion_score_keys(instances, *instance);
             for (leaf, &name) in model.leaves(*instance).iter().copied().zip(names) {
@@ -270,13 +271,13 @@ impl ClusterState {
 
     /// Returns the promotion score that the agent would set for an instance. Uses the recorded score if the role is
     /// unchanged, then the highest recorded score for that role on any node, then the assumed score.
-    fn agent_score(&self, name: usize, running: Running) -> Score {
+    fn agent_score(&self, name: UnitId, running: Running) -> Score {
         let is_promoted = running.role == InstanceRole::Promoted;
         let recorded_scores = self.recorded_scores.get(&(name, running.node));
         if let Some((score, _)) = recorded_scores.filter(|(_, was)| *was == is_promoted) {
             return *score;
         }
-        let all = self.recorded_scores.range((name, 0)..=(name, usize::MAX));
+        let all = self.recorded_scores.range(on_any_node(name));
         let alike = all.filter(|(_, (_, was))| *was == is_promoted);
         let known = alike.map(|(_, (score, _))| *score).max();
         let default = if is_promoted {
@@ -284,7 +285,9 @@ impl ClusterState {
         } else {
             DEFAULT_UNPROMOTED_SCORE
         };
-        let tried = self.agent_scores.map(|it| it.score_for(running));
+        let tried = self
+            .agent_scores
+            .map(|it| it.score_for(running.node, is_promoted));
         known.or(tried).unwrap_or(Score::new(default))
     }
 }

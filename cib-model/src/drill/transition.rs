@@ -11,10 +11,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use log::TransitionLog;
 pub(super) use restarts::RestartReason;
 
+use super::index::{NodeId, PerUnit, UnitId};
 use super::model::{Model, ModelOrdering, Requirement, UnitKind};
 use super::outcome::InstanceRole;
 use super::scheduler::trace::selection::TracedResources;
-use super::scheduler::{Decision, ScheduleError, schedule};
+use super::scheduler::{AssignmentCache, Decision, ScheduleError, schedule};
 use super::state::{ClusterState, Condition, FencingCause, Running};
 use crate::cluster::{NoQuorumPolicy, OrderAction};
 use crate::value::{Role, Score};
@@ -27,7 +28,7 @@ const MAX_TRANSITIONS: usize = 25;
 pub(super) enum SettleError {
     Schedule(ScheduleError),
     /// The transition limit was reached. Contains an instance that still changed in the last transition.
-    Endless(Option<usize>),
+    Endless(Option<UnitId>),
 }
 
 /// The reason why an instance cannot start or be promoted on its assigned node.
@@ -40,7 +41,7 @@ pub(super) enum Blocker {
     /// The connection to the remote node cannot start.
     Connection,
     /// This container or address, which the instance needs, cannot start.
-    Container(usize),
+    Container(UnitId),
     /// The cluster has no quorum.
     Quorum,
 }
@@ -49,9 +50,9 @@ pub(super) enum Blocker {
 pub(super) struct Transition {
     pub(super) next: ClusterState,
     /// The restart reason of each instance, or `None` if it does not restart.
-    pub(super) restarts: Vec<Option<RestartReason>>,
-    pub(super) fenced: BTreeMap<usize, FencingCause>,
-    blockers: BTreeMap<usize, Blocker>,
+    pub(super) restarts: PerUnit<Option<RestartReason>>,
+    pub(super) fenced: BTreeMap<NodeId, FencingCause>,
+    blockers: BTreeMap<UnitId, Blocker>,
 }
 
 /// A stable cluster state, with the data that explains how it was reached.
@@ -62,31 +63,24 @@ pub(super) struct Settled<'v> {
     /// is blocked.
     pub(super) decision: Decision<'v>,
     /// The instances whose start or promotion was blocked in `decision`, with the reasons.
-    pub(super) blockers: BTreeMap<usize, Blocker>,
+    pub(super) blockers: BTreeMap<UnitId, Blocker>,
     pub(super) log: TransitionLog<'v>,
 }
 
 /// Runs the scheduler and executes its transitions until the state no longer changes.
+/// Calls `observe` for each transition, with the state before it.
 pub(super) fn settle<'v>(
     model: &Model<'v>,
+    cache: &AssignmentCache,
     from: &ClusterState,
     traced: &TracedResources,
-) -> Result<Settled<'v>, SettleError> {
-    settle_observed(model, from, traced, |_, _| {})
-}
-
-/// Like [`settle`], and calls `observe` for each transition, with the state before it.
-pub(super) fn settle_observed<'v>(
-    model: &Model<'v>,
-    from: &ClusterState,
-    traced: &TracedResources,
-    mut observe: impl FnMut(&ClusterState, &Transition),
+    observe: &mut dyn FnMut(&ClusterState, &Transition),
 ) -> Result<Settled<'v>, SettleError> {
     let mut state = from.clone();
     let (mut last_change, mut last_changed_unit) = (None, None);
     let mut log = TransitionLog::default();
     for _ in 0..MAX_TRANSITIONS {
-        let decision = schedule(model, &state, traced).map_err(SettleError::Schedule)?;
+        let decision = schedule(model, cache, &state, traced).map_err(SettleError::Schedule)?;
         let transition = execute_transition(model, &state, &decision);
         observe(&state, &transition);
         let Transition {
@@ -111,15 +105,15 @@ pub(super) fn settle_observed<'v>(
             });
         }
         let has_changed =
-            |it: &usize| state.running[*it] != next.running[*it] || restarts[*it].is_some();
+            |it: &UnitId| state.running[*it] != next.running[*it] || restarts[*it].is_some();
         // Keep the decision that restarts a related failed resource: it explains more than the later ones.
-        let mut restarted = restarts.iter().enumerate();
+        let mut restarted = restarts.indexed();
         let is_again =
             restarted.any(|(at, it)| *it == Some(RestartReason::Failed) && traced.contains(at));
         if is_again || traced.queried.iter().any(has_changed) {
             last_change = Some((decision, blockers));
         }
-        last_changed_unit = (0..model.units.len()).find(has_changed);
+        last_changed_unit = model.units.ids().find(has_changed);
         state = next;
     }
     Err(SettleError::Endless(last_changed_unit))
@@ -156,7 +150,7 @@ fn execute_transition(
         }
     };
     let mut next = state.clone();
-    for (at, unit) in model.units.iter().enumerate() {
+    for (at, unit) in model.units.indexed() {
         if !matches!(unit.kind, UnitKind::Primitive) {
             continue;
         }
@@ -193,20 +187,20 @@ fn execute_transition(
 struct Actions<'p, 'v> {
     model: &'p Model<'v>,
     state: &'p ClusterState,
-    nodes: &'p [Option<usize>],
-    roles: &'p [InstanceRole],
-    fenced: &'p BTreeMap<usize, FencingCause>,
+    nodes: &'p PerUnit<Option<NodeId>>,
+    roles: &'p PerUnit<InstanceRole>,
+    fenced: &'p BTreeMap<NodeId, FencingCause>,
     /// The instances that cannot stop, because a blocked resource would have to stop first.
-    held: BTreeSet<usize>,
-    starts: Vec<bool>,
-    promotes: Vec<bool>,
-    blockers: BTreeMap<usize, Blocker>,
+    held: BTreeSet<UnitId>,
+    starts: PerUnit<bool>,
+    promotes: PerUnit<bool>,
+    blockers: BTreeMap<UnitId, Blocker>,
 }
 
 impl Actions<'_, '_> {
     /// Blocks the starts of blocked resources, and the starts and promotions that need quorum.
     fn block_impossible(&mut self) {
-        for (leaf, running) in self.state.running.iter().enumerate() {
+        for (leaf, running) in self.state.running.indexed() {
             // An instance of a promotable clone keeps its start, so what follows it keeps running.
             if running.is_some_and(|it| {
                 it.condition == Condition::Blocked && it.role == InstanceRole::Started
@@ -264,7 +258,7 @@ impl Actions<'_, '_> {
                 changed = true;
             }
         }
-        for leaf in 0..self.starts.len() {
+        for leaf in self.starts.ids() {
             let node = self.nodes[leaf].filter(|_| self.starts[leaf]);
             let connection = node.and_then(|node| self.model.nodes[node].connection);
             if connection.is_some_and(|it| !self.starts[it]) {
@@ -318,9 +312,9 @@ impl Actions<'_, '_> {
     fn ordering_applies(
         &self,
         order: &ModelOrdering<'_>,
-        unit: usize,
-        first: usize,
-        then: usize,
+        unit: UnitId,
+        first: UnitId,
+        then: UnitId,
     ) -> bool {
         let is_interleaved = matches!(
             self.model.units[order.then].kind,
@@ -337,7 +331,7 @@ impl Actions<'_, '_> {
     }
 
     /// Returns the node assigned to an instance or, in a bundle, to its container.
-    fn host(&self, leaf: usize) -> Option<usize> {
+    fn host(&self, leaf: UnitId) -> Option<NodeId> {
         let node = self.nodes[leaf]?;
         match self.model.nodes[node].container {
             Some(container) if self.model.is_bundle_node(node) => self.nodes[container],
@@ -347,7 +341,7 @@ impl Actions<'_, '_> {
 
     /// Returns whether an action is unnecessary because the instance already runs on its assigned node in the required
     /// role.
-    fn is_done(&self, action: OrderAction, leaf: usize) -> bool {
+    fn is_done(&self, action: OrderAction, leaf: UnitId) -> bool {
         let running = self.state.running[leaf];
         running.is_some_and(|it| {
             Some(it.node) == self.nodes[leaf]
@@ -356,7 +350,7 @@ impl Actions<'_, '_> {
         })
     }
 
-    fn is_runnable(&self, action: OrderAction, leaf: usize) -> bool {
+    fn is_runnable(&self, action: OrderAction, leaf: UnitId) -> bool {
         match action {
             OrderAction::Start => self.starts[leaf],
             OrderAction::Promote => self.starts[leaf] && self.promotes[leaf],
@@ -366,7 +360,7 @@ impl Actions<'_, '_> {
 
     /// Returns whether the start of a resource is scheduled but unrunnable. Always false for a group, which does not
     /// block its dependents.
-    fn is_blocked(&self, unit: usize) -> bool {
+    fn is_blocked(&self, unit: UnitId) -> bool {
         if matches!(self.model.units[unit].kind, UnitKind::Group { .. }) {
             return false;
         }
@@ -387,14 +381,14 @@ impl Actions<'_, '_> {
 
     /// Returns whether `unit` is a clone without any assigned instance. Its start is still scheduled, which blocks
     /// dependents that were assigned before it, as in a colocation loop.
-    fn is_unassigned_clone(&self, unit: usize) -> bool {
+    fn is_unassigned_clone(&self, unit: UnitId) -> bool {
         let is_clone = matches!(self.model.units[unit].kind, UnitKind::Clone { .. });
         let leaves = self.model.leaves(unit);
         is_clone && leaves.iter().all(|leaf| self.nodes[*leaf].is_none())
     }
 
     /// Returns whether a clone has instances chosen for promotion, and all of those promotions are blocked.
-    fn is_promotion_blocked(&self, unit: usize) -> bool {
+    fn is_promotion_blocked(&self, unit: UnitId) -> bool {
         let leaves = self.model.leaves(unit);
         let promoted = leaves
             .iter()
@@ -406,7 +400,7 @@ impl Actions<'_, '_> {
 
     /// Returns whether the first actions of an ordering are complete or runnable, so that the action of the instance
     /// `then` can run.
-    fn is_ordering_satisfied(&self, order: &ModelOrdering<'_>, then: usize) -> bool {
+    fn is_ordering_satisfied(&self, order: &ModelOrdering<'_>, then: UnitId) -> bool {
         let mut first = order
             .first
             .iter()
@@ -415,7 +409,7 @@ impl Actions<'_, '_> {
         if first.peek().is_none() {
             return true;
         }
-        let mut is_done = |(unit, action): &(usize, OrderAction)| {
+        let mut is_done = |(unit, action): &(UnitId, OrderAction)| {
             let UnitKind::Clone {
                 instances,
                 clone_min,

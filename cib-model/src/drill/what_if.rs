@@ -2,4 +2,4 @@
 
 pub(super) mod alternatives;
 mod avoidable_moves;
-pub(super) mod promotion_scores;
+mod promotion_scores;

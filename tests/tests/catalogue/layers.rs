@@ -8,22 +8,26 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The folder of each crate, and its modules from the bottom layer to the top.
-const LAYERS: [(&str, &str); 4] = [
+/// The folder of each crate or layered module, and its modules from the bottom layer to the top.
+const LAYERS: [(&str, &str); 5] = [
     (
-        "cib-model",
+        "cib-model/src",
         "text value xml facts cib schema corosync libvirt host connection input secrets cluster drill diff change compat",
     ),
     (
-        "rules",
+        "cib-model/src/drill",
+        "index scores assumptions outcome release model on_fail definitions state scheduler transition steps simulator what_if explain play plan reconfigure",
+    ),
+    (
+        "rules/src",
         "references severity fix finding node_names host_lists context rule shared catalogue compat",
     ),
     (
-        "cib-lint",
+        "cib-lint/src",
         "text report linter system explain fencing drill needs compare status input render cli compat",
     ),
     (
-        "cib-gen",
+        "cib-gen/src",
         "agent diagnostic spec inventory base plan generate recover emit probe checklist cli compat",
     ),
 ];
@@ -47,14 +51,14 @@ fn rust_files(folder: &Path) -> Vec<PathBuf> {
         .collect()
 }
 
-/// Returns the first segment of each path that starts at the crate root, outside comments and unit tests. `depth` is the
+/// Returns the first segment of each path that starts with `prefix`, outside comments and unit tests. `depth` is the
 /// number of `super::` that lead to the root. `crate::{A, B}` gives an empty name, which is not a layer.
-fn imports(source: &str, depth: usize) -> Vec<String> {
+fn imports(source: &str, prefix: &str, depth: usize) -> Vec<String> {
     let code = source.split("#[cfg(test)]\nmod tests {").next().unwrap();
     let lines = code
         .lines()
         .filter(|line| !line.trim_start().starts_with("//"));
-    let lines = lines.map(|line| line.replace(&"super::".repeat(depth), "crate::"));
+    let lines = lines.map(|line| line.replace(&"super::".repeat(depth), prefix));
     let first_segment = |path: &str| {
         path.chars()
             .take_while(|c| c.is_alphanumeric() || *c == '_')
@@ -62,7 +66,7 @@ fn imports(source: &str, depth: usize) -> Vec<String> {
     };
     lines
         .flat_map(|line| {
-            line.split("crate::")
+            line.split(prefix)
                 .skip(1)
                 .map(first_segment)
                 .collect::<Vec<_>>()
@@ -76,7 +80,9 @@ fn modules_import_only_from_lower_layers() {
     let mut upward = Vec::new();
     for (folder, layers) in LAYERS {
         let layer = |name: &str| layers.split(' ').position(|layer| layer == name);
-        let root = workspace.join(folder).join("src");
+        let root = workspace.join(folder);
+        let prefix = folder.split_once("/src").unwrap().1.replace('/', "::");
+        let prefix = format!("crate{prefix}::");
         for file in rust_files(&root) {
             let module = file.strip_prefix(&root).unwrap().with_extension("");
             let top = module.iter().next().unwrap().to_str().unwrap();
@@ -85,7 +91,11 @@ fn modules_import_only_from_lower_layers() {
             }
             let name = file.strip_prefix(workspace).unwrap().display();
             assert!(layer(top).is_some(), "add the module of {name} to LAYERS");
-            for import in imports(&fs::read_to_string(&file).unwrap(), module.iter().count()) {
+            for import in imports(
+                &fs::read_to_string(&file).unwrap(),
+                &prefix,
+                module.iter().count(),
+            ) {
                 if layer(&import).is_none() || layer(&import) > layer(top) {
                     upward.push(format!("{name} imports {import}"));
                 }
@@ -98,5 +108,5 @@ fn modules_import_only_from_lower_layers() {
 #[test]
 fn detects_all_forms_of_root_import() {
     let source = "use crate::text::Span;\nuse crate::{Cib, Span};\nuse super::super::xml;\nuse super::near;\n// crate::drill";
-    assert_eq!(imports(source, 2), ["text", "", "xml"]);
+    assert_eq!(imports(source, "crate::", 2), ["text", "", "xml"]);
 }

@@ -2,10 +2,11 @@
 
 use std::cmp::Reverse;
 
-use super::blocked::remark;
 use super::phrases::ReasonFormatter;
 use super::reasons::{Reason, Reasons};
+use crate::drill::index::{NodeId, UnitId};
 use crate::drill::model::Model;
+use crate::drill::outcome::remark;
 use crate::drill::outcome::{Alternative, NodeScore, ScorePart};
 use crate::drill::scheduler::Cause;
 use crate::drill::state::Condition;
@@ -19,20 +20,20 @@ pub(super) struct Explainer<'d, 'v> {
     pub(super) after: &'d Settled<'v>,
     pub(super) reasons: Reasons<'d, 'v>,
     /// The primitives whose scores decide the placement of the resource.
-    pub(super) units: &'d [usize],
+    pub(super) units: &'d [UnitId],
     pub(super) resource: &'d str,
     /// The promotions that could go to another node with different promotion scores.
     pub(super) choices: Vec<Alternative<'v>>,
     /// The primitives that restarted in place, each with its node and the cause of the restart.
-    pub(super) restarted: Vec<(&'v str, usize, Option<&'d RestartCause>)>,
+    pub(super) restarted: Vec<(&'v str, NodeId, Option<&'d RestartCause>)>,
 }
 
 impl<'v> Explainer<'_, 'v> {
     /// Returns the explained score for a node. For a clone, uses the instance assigned to the node, or else the
     /// instance with the highest score there.
-    pub(super) fn explain_node(&self, node: usize) -> Option<NodeScore<'v>> {
+    pub(super) fn explain_node(&self, node: NodeId) -> Option<NodeScore<'v>> {
         let decision = &self.after.decision;
-        let score_of = |unit: usize| decision.scores[unit][node];
+        let score_of = |unit: UnitId| decision.scores[unit][node];
         let mut units = self.units.iter();
         let there = units.find(|it| decision.nodes[**it] == Some(node));
         let unit = *there.or_else(|| self.units.iter().max_by_key(|it| score_of(**it)))?;
@@ -78,7 +79,7 @@ impl<'v> Explainer<'_, 'v> {
     /// Returns a reason that overrides all scores, such as an unmanaged resource, a blocked start or `clone-max`.
     fn overriding_reason(
         &self,
-        (unit, node): (usize, usize),
+        (unit, node): (UnitId, NodeId),
         is_there: bool,
     ) -> Option<ScorePart<'v>> {
         if self.model.starts_disabled {
@@ -114,7 +115,7 @@ impl<'v> Explainer<'_, 'v> {
     }
 
     /// Returns a part that explains why the resource restarted on a node, if it did.
-    fn restart_remark(&self, unit: usize, node: usize) -> Option<ScorePart<'v>> {
+    fn restart_remark(&self, unit: UnitId, node: NodeId) -> Option<ScorePart<'v>> {
         let id = self.model.units[unit].id;
         let mut restarted = self.restarted.iter();
         let (.., by) = restarted.find(|(other, at, _)| *other == id && *at == node)?;
@@ -123,7 +124,7 @@ impl<'v> Explainer<'_, 'v> {
 
     /// Returns a remark if the agent could have the instance on this node promoted instead, by setting other promotion
     /// scores.
-    fn alternative_remark(&self, unit: usize, node: usize) -> Option<ScorePart<'v>> {
+    fn alternative_remark(&self, unit: UnitId, node: NodeId) -> Option<ScorePart<'v>> {
         let id = self.model.units[unit].id;
         let mut choices = self.choices.iter().filter(|it| it.resource == id);
         let is_open = choices.any(|it| it.others.contains(&self.model.nodes[node].name));
@@ -134,7 +135,7 @@ impl<'v> Explainer<'_, 'v> {
     /// reason reduced the score to 1 instead of banning the node.
     fn relevant_reasons(
         &self,
-        unit: usize,
+        unit: UnitId,
         score: Score,
         is_there: bool,
         mut reasons: Vec<Reason<'v>>,
@@ -173,7 +174,7 @@ impl<'v> Explainer<'_, 'v> {
     /// Converts reasons to score parts. Parts with identical text are merged, and their scores added.
     fn merged_parts(
         &self,
-        (unit, node): (usize, usize),
+        (unit, node): (UnitId, NodeId),
         reasons: Vec<Reason<'v>>,
     ) -> Vec<ScorePart<'v>> {
         let formatter = self.formatter(unit, node);
@@ -191,7 +192,7 @@ impl<'v> Explainer<'_, 'v> {
         parts
     }
 
-    fn formatter(&self, unit: usize, node: usize) -> ReasonFormatter<'_, 'v> {
+    fn formatter(&self, unit: UnitId, node: NodeId) -> ReasonFormatter<'_, 'v> {
         ReasonFormatter {
             model: self.model,
             decision: &self.after.decision,

@@ -1,11 +1,11 @@
 //! Describes why an instance cannot start or be promoted on its assigned node.
 
-use super::phrases::{ReasonFormatter, parenthesized_names};
+use super::phrases::ReasonFormatter;
 use crate::cib::Attr;
 use crate::cluster::OrderAction;
-use crate::drill::outcome::ScorePart;
+use crate::drill::outcome::{ScorePart, parenthesized_names, remark};
 use crate::drill::transition::Blocker;
-use crate::text::Span;
+
 use crate::value::Role;
 
 impl<'v> ReasonFormatter<'_, 'v> {
@@ -69,21 +69,6 @@ impl<'v> ReasonFormatter<'_, 'v> {
             parenthesized_names(id.map(Attr::as_str).as_slice())
         );
         remark(&words, id.map(Attr::span), Some(other))
-    }
-}
-
-/// Returns an informational score part with a score of 0.
-pub(in crate::drill) fn remark<'v>(
-    words: &str,
-    span: Option<Span>,
-    follows: Option<&'v str>,
-) -> ScorePart<'v> {
-    ScorePart {
-        words: words.to_owned(),
-        score: 0,
-        span,
-        through: follows,
-        follows,
     }
 }
 

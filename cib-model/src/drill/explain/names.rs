@@ -2,11 +2,12 @@
 
 use super::phrases::ReasonFormatter;
 use super::reasons::Reason;
+use crate::drill::index::UnitId;
 use crate::drill::outcome::InstanceRole;
 
 impl<'v> ReasonFormatter<'_, 'v> {
     /// Returns the nodes assigned to a resource, or only those of its promoted instances.
-    pub(super) fn nodes_of(&self, unit: usize, is_promoted: bool) -> Vec<&'v str> {
+    pub(super) fn nodes_of(&self, unit: UnitId, is_promoted: bool) -> Vec<&'v str> {
         let leaves = self.model.leaves(unit).iter().copied();
         let leaves =
             leaves.filter(|it| !is_promoted || self.decision.roles[*it] == InstanceRole::Promoted);
@@ -31,18 +32,18 @@ impl<'v> ReasonFormatter<'_, 'v> {
         self.name(named.unwrap_or(reason.unit))
     }
 
-    pub(super) fn is_within(&self, unit: usize, ancestor: usize) -> bool {
+    pub(super) fn is_within(&self, unit: UnitId, ancestor: UnitId) -> bool {
         let mut above = std::iter::successors(Some(unit), |it| self.model.units[*it].parent);
         above.any(|it| it == ancestor)
     }
 
     /// Returns the display name of a resource. A clone is shown under the name of its child.
-    pub(super) fn name(&self, unit: usize) -> &'v str {
+    pub(super) fn name(&self, unit: UnitId) -> &'v str {
         self.model.display_name(unit)
     }
 
     /// Returns the name of a resource's group, or its own name if it is not in a group.
-    pub(super) fn group_or_own_name(&self, unit: usize) -> &'v str {
+    pub(super) fn group_or_own_name(&self, unit: UnitId) -> &'v str {
         let group = self.model.units[unit]
             .parent
             .filter(|_| self.model.is_group_member(unit));

@@ -2,22 +2,21 @@
 
 use super::reasons::Reason;
 use crate::cib::Attr;
+use crate::drill::index::{NodeId, UnitId};
 use crate::drill::model::{Model, ModelColocation, TargetRole};
 use crate::drill::outcome::ScorePart;
+use crate::drill::outcome::parenthesized_names;
 use crate::drill::scheduler::{Cause, Decision, TieBreaker};
 use crate::value::{Role, Score};
 
 /// The maximum number of nodes that an explanation lists by name.
 const MAX_NODES: usize = 2;
-/// The maximum length of a list of constraint names. A longer list is abbreviated with a count.
-const MAX_NAMES: usize = 5;
-
 /// Formats the reasons for one resource's scores as text.
 pub(super) struct ReasonFormatter<'d, 'v> {
     pub(super) model: &'d Model<'v>,
     pub(super) decision: &'d Decision<'v>,
     /// The primitive whose scores are explained.
-    pub(super) unit: usize,
+    pub(super) unit: UnitId,
     /// The id of the queried resource: the primitive itself, or its group or clone.
     pub(super) resource: &'d str,
     /// Whether the primitive ran on this node before the event.
@@ -260,7 +259,7 @@ impl<'v> ReasonFormatter<'_, 'v> {
     }
 
     /// Describes why another node with the same score was chosen.
-    fn describe_tie_break(&self, node: usize, tie_breaker: TieBreaker) -> String {
+    fn describe_tie_break(&self, node: NodeId, tie_breaker: TieBreaker) -> String {
         let node = self.model.nodes[node].name;
         let because = match tie_breaker {
             TieBreaker::Current => "it runs there already",
@@ -308,25 +307,4 @@ impl<'v> ReasonFormatter<'_, 'v> {
             self.origin_name(reason)
         )
     }
-}
-
-/// Formats constraint and option names as a list in parentheses, without duplicates. A long list keeps its first and
-/// last names, which are the most informative.
-pub(in crate::drill) fn parenthesized_names(names: &[&str]) -> String {
-    let mut shown: Vec<String> = Vec::new();
-    for name in names {
-        let name = format!("`{name}`");
-        if !shown.contains(&name) {
-            shown.push(name);
-        }
-    }
-    if shown.len() > MAX_NAMES {
-        let left_out = shown.len() - MAX_NAMES + 1;
-        let from = MAX_NAMES / 2;
-        shown.splice(from..from + left_out, [format!("{left_out} more")]);
-    }
-    if shown.is_empty() {
-        return String::new();
-    }
-    format!(" ({})", shown.join(", "))
 }

@@ -3,6 +3,7 @@
 use std::cell::Cell;
 use std::collections::BTreeMap;
 
+use crate::drill::index::{NodeId, UnitId};
 use crate::drill::model::{Model, UnitKind};
 use crate::drill::scheduler::trace::selection::TracedResources;
 use crate::drill::scheduler::{Cause, Decision, PropagatedScore, ScoreChange};
@@ -15,7 +16,7 @@ const MAX_DEPTH: usize = 50;
 #[derive(Debug, Clone)]
 pub(super) struct Reason<'v> {
     /// The resource where the contribution originates.
-    pub(super) unit: usize,
+    pub(super) unit: UnitId,
     pub(super) cause: Cause<'v>,
     /// The contribution to the originating resource's own score on the node.
     pub(super) own: Score,
@@ -26,7 +27,7 @@ pub(super) struct Reason<'v> {
 }
 
 /// Score changes and their causes, keyed by resource and node.
-type ScoreChanges<'v> = BTreeMap<(usize, usize), Vec<(Score, Cause<'v>)>>;
+type ScoreChanges<'v> = BTreeMap<(UnitId, NodeId), Vec<(Score, Cause<'v>)>>;
 
 /// Looks up the reasons behind the scores of one scheduler decision.
 pub(super) struct Reasons<'d, 'v> {
@@ -69,15 +70,15 @@ impl<'d, 'v> Reasons<'d, 'v> {
     }
 
     /// Returns the reasons for a resource's score on a node.
-    pub(super) fn for_assignment(&self, unit: usize, node: usize) -> Vec<Reason<'v>> {
+    pub(super) fn for_assignment(&self, unit: UnitId, node: NodeId) -> Vec<Reason<'v>> {
         self.expand_changes(self.changes_for(unit, node), unit, node)
     }
 
     /// Returns the promotion priority of a clone instance on its node, and the reasons for it.
     pub(super) fn for_promotion(
         &self,
-        leaf: usize,
-        node: usize,
+        leaf: UnitId,
+        node: NodeId,
     ) -> Option<(Score, Vec<Reason<'v>>)> {
         let clone = self.model.clone_of(leaf)?;
         let instance = self.enclosing_instance(clone, leaf)?;
@@ -99,7 +100,7 @@ impl<'d, 'v> Reasons<'d, 'v> {
 
     /// Returns the most direct reasons why a resource is banned from a node. Bans that come from other resources are
     /// returned only if the resource has none of its own.
-    pub(super) fn bans(&self, unit: usize, node: usize) -> Vec<Reason<'v>> {
+    pub(super) fn bans(&self, unit: UnitId, node: NodeId) -> Vec<Reason<'v>> {
         let entries = &self.decision.scores[unit];
         if entries[node].is_none() {
             return vec![direct_reason(
@@ -118,12 +119,12 @@ impl<'d, 'v> Reasons<'d, 'v> {
 
     /// Returns a reason for each other member of the resource's group that has failed on the node and may restart
     /// there.
-    pub(super) fn retried_group_members(&self, unit: usize, node: usize) -> Vec<Reason<'v>> {
+    pub(super) fn retried_group_members(&self, unit: UnitId, node: NodeId) -> Vec<Reason<'v>> {
         let group = self.model.units[unit].parent;
         let members = group.filter(|_| self.model.is_group_member(unit));
         let members = members.map_or(&[][..], |group| self.model.children(group));
         let others = members.iter().filter(|it| **it != unit);
-        let fails = |it: &&usize| {
+        let fails = |it: &&UnitId| {
             let mut changes = self.changes_for(**it, node).iter();
             changes.any(|(_, cause)| matches!(cause, Cause::FailedAndRetried))
         };
@@ -136,8 +137,8 @@ impl<'d, 'v> Reasons<'d, 'v> {
     fn most_direct_bans(
         &self,
         changes: &[(Score, Cause<'v>)],
-        unit: usize,
-        node: usize,
+        unit: UnitId,
+        node: NodeId,
     ) -> Vec<Reason<'v>> {
         let distance = |cause: &Cause<'_>| match cause {
             Cause::Propagated(_) => 1,
@@ -151,7 +152,7 @@ impl<'d, 'v> Reasons<'d, 'v> {
         self.expand_changes(&bans, unit, node)
     }
 
-    fn changes_for(&self, unit: usize, node: usize) -> &[(Score, Cause<'v>)] {
+    fn changes_for(&self, unit: UnitId, node: NodeId) -> &[(Score, Cause<'v>)] {
         let changes = self.placing.get(&(unit, node));
         changes.map_or(&[], Vec::as_slice)
     }
@@ -159,8 +160,8 @@ impl<'d, 'v> Reasons<'d, 'v> {
     fn expand_changes(
         &self,
         changes: &[(Score, Cause<'v>)],
-        unit: usize,
-        node: usize,
+        unit: UnitId,
+        node: NodeId,
     ) -> Vec<Reason<'v>> {
         let reasons = changes.iter().flat_map(|(score, cause)| match cause {
             Cause::Propagated(propagated) => self.propagated_reasons(*score, propagated, node),
@@ -177,7 +178,7 @@ impl<'d, 'v> Reasons<'d, 'v> {
         &self,
         score: Score,
         propagated: &PropagatedScore,
-        node: usize,
+        node: NodeId,
     ) -> Vec<Reason<'v>> {
         let colocations = self
             .decision
@@ -234,7 +235,7 @@ impl<'d, 'v> Reasons<'d, 'v> {
 
     /// Explains a score from a colocation whose primary is already assigned. If the primary of a mandatory colocation
     /// is banned from the node, returns the reasons for that ban.
-    fn colocation_reasons(&self, score: Score, at: usize, node: usize) -> Vec<Reason<'v>> {
+    fn colocation_reasons(&self, score: Score, at: usize, node: NodeId) -> Vec<Reason<'v>> {
         let colocation = &self.model.colocations[at];
         let other = match &self.model.units[colocation.primary].kind {
             UnitKind::Group { members } => members.last().copied().unwrap_or(colocation.primary),
@@ -265,7 +266,7 @@ impl<'d, 'v> Reasons<'d, 'v> {
     }
 
     /// Returns the reasons why all instances of a clone are banned from a node, or nothing if one is allowed.
-    fn instance_bans(&self, clone: usize, node: usize) -> Vec<Reason<'v>> {
+    fn instance_bans(&self, clone: UnitId, node: NodeId) -> Vec<Reason<'v>> {
         let UnitKind::Clone { instances, .. } = &self.model.units[clone].kind else {
             return Vec::new();
         };
@@ -275,13 +276,13 @@ impl<'d, 'v> Reasons<'d, 'v> {
         let mut firsts: Vec<_> = firsts.collect();
         // Prefer an unassigned instance: its bans are the most informative.
         firsts.sort_by_key(|it| self.decision.nodes[*it].is_some());
-        let is_banned = |it: &usize| !self.decision.scores[*it].allows(node);
+        let is_banned = |it: &UnitId| !self.decision.scores[*it].allows(node);
         let first = firsts.first().filter(|_| firsts.iter().all(is_banned));
         first.map_or_else(Vec::new, |it| self.bans(*it, node))
     }
 
     /// Explains why a node cannot take another instance of a clone: a ban of the clone, or else the limit per node.
-    fn instance_limit_reasons(&self, unit: usize, node: usize) -> Vec<Reason<'v>> {
+    fn instance_limit_reasons(&self, unit: UnitId, node: NodeId) -> Vec<Reason<'v>> {
         let clone = self.model.clone_of(unit);
         let bans = clone.map(|clone| self.bans(clone, node));
         let bans = bans.filter(|bans| !bans.is_empty());
@@ -295,13 +296,13 @@ impl<'d, 'v> Reasons<'d, 'v> {
     }
 
     /// Returns the clone instance that is or contains the primitive `leaf`.
-    fn enclosing_instance(&self, clone: usize, leaf: usize) -> Option<usize> {
+    fn enclosing_instance(&self, clone: UnitId, leaf: UnitId) -> Option<UnitId> {
         let mut above = std::iter::successors(Some(leaf), |it| self.model.units[*it].parent);
         above.find(|it| self.model.units[*it].parent == Some(clone))
     }
 }
 
-fn direct_reason(unit: usize, score: Score, cause: Cause<'_>) -> Reason<'_> {
+fn direct_reason(unit: UnitId, score: Score, cause: Cause<'_>) -> Reason<'_> {
     Reason {
         unit,
         cause,

@@ -7,17 +7,18 @@ use super::resources::{ResourceReader, TreePosition};
 use super::{Model, Unit, UnitKind};
 use crate::cib::Bundle;
 use crate::cluster::{Cluster, ClusterResource, Replica};
-use crate::drill::NotKnown;
-use crate::drill::scheduler::scores::Scores;
+use crate::drill::index::{NodeId, UnitId};
+use crate::drill::outcome::NotKnown;
+use crate::drill::scores::Scores;
 use crate::value::{Integer, Score};
 
 /// The units of a bundle.
 #[derive(Debug)]
 pub(in crate::drill) struct ModelBundle {
     /// The clone of the containers.
-    pub(in crate::drill) unit: usize,
+    pub(in crate::drill) unit: UnitId,
     /// The clone of the primitive, if the bundle has one.
-    pub(in crate::drill) inner: Option<usize>,
+    pub(in crate::drill) inner: Option<UnitId>,
     pub(in crate::drill) replicas: Vec<ModelReplica>,
     /// Whether the primitive's agent sets its attributes on the container's host (`container-attribute-target`).
     pub(in crate::drill) has_host_attributes: bool,
@@ -26,10 +27,10 @@ pub(in crate::drill) struct ModelBundle {
 /// The units of one replica of a bundle.
 #[derive(Debug, Clone, Copy)]
 pub(in crate::drill) struct ModelReplica {
-    pub(in crate::drill) container: usize,
-    pub(in crate::drill) address: Option<usize>,
-    pub(in crate::drill) connection: Option<usize>,
-    pub(in crate::drill) primitive: Option<usize>,
+    pub(in crate::drill) container: UnitId,
+    pub(in crate::drill) address: Option<UnitId>,
+    pub(in crate::drill) connection: Option<UnitId>,
+    pub(in crate::drill) primitive: Option<UnitId>,
 }
 
 /// Returns the number of nodes that all bundles provide.
@@ -46,7 +47,7 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
         &mut self,
         resource: &'v ClusterResource<'c>,
         bundle: &Bundle<'c>,
-        at: usize,
+        at: UnitId,
     ) -> Result<UnitKind, NotKnown<'v>> {
         let cluster = self.cluster;
         let is_free = |it: &Replica| {
@@ -137,10 +138,10 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
     fn add_replica(
         &mut self,
         ids: &'v Replica,
-        bundle: usize,
+        bundle: UnitId,
         number: u32,
     ) -> Result<ModelReplica, NotKnown<'v>> {
-        let mut add = |id: &'v String, parent: Option<usize>| {
+        let mut add = |id: &'v String, parent: Option<UnitId>| {
             self.push(Unit {
                 id,
                 parent,
@@ -168,34 +169,36 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
 
 impl Model<'_> {
     /// Returns the bundle whose containers are the instances of `unit`.
-    pub(in crate::drill) fn bundle(&self, unit: usize) -> Option<&ModelBundle> {
+    pub(in crate::drill) fn bundle(&self, unit: UnitId) -> Option<&ModelBundle> {
         self.bundles.iter().find(|it| it.unit == unit)
     }
 
     /// Returns the clone that has the roles of a resource: that of the primitive for a bundle, otherwise the resource itself.
-    pub(in crate::drill) fn role_holder(&self, unit: usize) -> usize {
+    pub(in crate::drill) fn role_holder(&self, unit: UnitId) -> UnitId {
         self.bundle(unit).and_then(|it| it.inner).unwrap_or(unit)
     }
 
     /// Returns whether a node is provided by a bundle's container.
-    pub(in crate::drill) fn is_bundle_node(&self, node: usize) -> bool {
+    pub(in crate::drill) fn is_bundle_node(&self, node: NodeId) -> bool {
         self.nodes[node]
             .container
             .is_some_and(|it| self.units[it].is_replica)
     }
 
     /// Returns whether a unit is the primitive of a bundle, or the clone of its instances.
-    pub(in crate::drill) fn runs_in_bundle(&self, unit: usize) -> bool {
+    pub(in crate::drill) fn runs_in_bundle(&self, unit: UnitId) -> bool {
         let clone = self.clone_of(unit);
         clone.is_some() && self.bundles.iter().any(|it| it.inner == clone)
     }
 
     /// Bans the other resources from the bundle nodes that a rule or a health score has allowed for them.
     pub(super) fn ban_bundle_nodes(&mut self) {
-        let nodes: Vec<_> = (0..self.nodes.len())
+        let nodes: Vec<_> = self
+            .nodes
+            .ids()
             .filter(|it| self.is_bundle_node(*it))
             .collect();
-        for unit in 0..self.units.len() {
+        for unit in self.units.ids() {
             if !nodes.is_empty() && !self.runs_in_bundle(unit) {
                 for node in &nodes {
                     self.units[unit].base.ban(*node);
@@ -207,9 +210,9 @@ impl Model<'_> {
     /// Makes each bundle node run only the primitive of its replica, and that primitive run only there.
     pub(super) fn reserve_bundle_nodes(&mut self) {
         let nodes = self.nodes.len();
-        for node in 0..nodes {
+        for node in self.nodes.ids() {
             if self.is_bundle_node(node) {
-                for unit in &mut self.units {
+                for unit in self.units.iter_mut() {
                     unit.base[node] = None;
                 }
             }

@@ -36,7 +36,7 @@ pub(super) fn add_utilization<'v>(
         }
         amounts
     };
-    for node in &mut model.nodes {
+    for node in model.nodes.iter_mut() {
         let capacities = cluster.node(node.name).map(|it| cluster.capacities(it));
         node.capacity = amounts(capacities.unwrap_or_default());
     }
@@ -57,10 +57,10 @@ pub(super) fn add_utilization<'v>(
         }
     }
     let kinds = kinds.len();
-    for node in &mut model.nodes {
+    for node in model.nodes.iter_mut() {
         node.capacity.resize(kinds, 0);
     }
-    for unit in &mut model.units {
+    for unit in model.units.iter_mut() {
         unit.utilization.resize(kinds, 0);
     }
 }

@@ -5,7 +5,8 @@ use crate::cib::{AttributeSet, Setting};
 use crate::cluster::effective::EffectiveValues;
 use crate::cluster::rules::evaluate::{Environment, Subject};
 use crate::cluster::{BOOTSTRAP_OPTIONS, Cluster, ClusterResource};
-use crate::drill::{Clock, NotKnown};
+use crate::drill::model::Clock;
+use crate::drill::outcome::NotKnown;
 use crate::value::{Boolean, Scalar};
 
 /// The meta-attributes of a resource or, without one, the resource defaults.

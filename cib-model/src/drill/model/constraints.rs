@@ -8,7 +8,9 @@ use super::rules::RuleEvaluator;
 use super::{DynamicLocation, LocationScore, Model, ModelColocation, ModelOrdering, UnitKind};
 use crate::cib::{Attr, Location};
 use crate::cluster::{Cluster, ClusterResource, OrderAction, OrderKind, OrderedAction};
-use crate::drill::{Clock, NotKnown};
+use crate::drill::index::{NodeId, PerUnit, UnitId};
+use crate::drill::model::Clock;
+use crate::drill::outcome::NotKnown;
 use crate::value::{Boolean, Role, Scalar as _, Score};
 
 /// The preference of a bundle's connection for the host of its container. It is finite, because that host may be a remote
@@ -110,8 +112,7 @@ fn add_location<'v, 'c>(
             let score = own.or_else(|| location.score.as_ref()?.get().ok());
             let node = model
                 .nodes
-                .iter()
-                .position(|node| node.name.eq_ignore_ascii_case(name.as_str()));
+                .find_id(|node| node.name.eq_ignore_ascii_case(name.as_str()));
             if let (Some(node), Some(score)) = (node, score) {
                 role_scores.push((role, vec![(node, score)]));
             }
@@ -163,7 +164,7 @@ fn add_location<'v, 'c>(
 
 /// Returns a resource and all its descendants, each with a flag for whether location scores apply to it. In a group,
 /// they apply only to the first member; the other members are merely allowed on the node.
-pub(super) fn location_scope(model: &Model<'_>, unit: usize) -> Vec<(usize, bool)> {
+pub(super) fn location_scope(model: &Model<'_>, unit: UnitId) -> Vec<(UnitId, bool)> {
     let mut all = vec![(unit, true)];
     let replicas = model.bundle(unit).into_iter().flat_map(|it| &it.replicas);
     all.extend(replicas.filter_map(|it| Some((it.address?, true))));
@@ -179,8 +180,8 @@ pub(super) fn location_scope(model: &Model<'_>, unit: usize) -> Vec<(usize, bool
 
 fn apply_location_scores<'v>(
     model: &mut Model<'v>,
-    unit: usize,
-    scores: &[(usize, Score)],
+    unit: UnitId,
+    scores: &[(NodeId, Score)],
     exclusive: Option<&ExclusiveNodes<'v>>,
     location: &'v Location<'_>,
 ) {
@@ -274,7 +275,7 @@ fn add_colocations<'v, 'c>(
 }
 
 /// Returns whether `role` is promoted or unpromoted although the resource is not promotable.
-fn lacks_role(model: &Model<'_>, unit: usize, role: Option<Role>) -> bool {
+fn lacks_role(model: &Model<'_>, unit: UnitId, role: Option<Role>) -> bool {
     let promotable = |kind: &UnitKind| {
         matches!(
             kind,
@@ -292,7 +293,7 @@ fn lacks_role(model: &Model<'_>, unit: usize, role: Option<Role>) -> bool {
 /// its container.
 fn add_implicit_colocations(model: &mut Model<'_>) {
     let mut implicit = Vec::new();
-    for unit in &model.units {
+    for unit in model.units.iter() {
         if let UnitKind::Group { members } = &unit.kind {
             let pairs = members.windows(2);
             implicit.extend(pairs.map(|pair| {
@@ -333,7 +334,7 @@ fn add_implicit_colocations(model: &mut Model<'_>) {
 /// Sorts each resource's colocations as the scheduler does: by the other resource's priority, then its kind (bundle,
 /// promotable clone, clone, group, primitive), then its id.
 fn sort_colocations(model: &mut Model<'_>) {
-    let keys = model.units.iter().enumerate().map(|(at, unit)| {
+    let keys = model.units.indexed().map(|(at, unit)| {
         let kind = match unit.kind {
             _ if model.bundle(at).is_some() => -1,
             UnitKind::Clone {
@@ -345,7 +346,7 @@ fn sort_colocations(model: &mut Model<'_>) {
         };
         (std::cmp::Reverse(unit.priority), kind, unit.id)
     });
-    let keys: Vec<_> = keys.collect();
+    let keys: PerUnit<_> = keys.collect();
     let mut colocations: Vec<usize> = (0..model.colocations.len()).collect();
     colocations.sort_by_key(|at| (keys[model.colocations[*at].primary], std::cmp::Reverse(*at)));
     let mut rank = 0;
@@ -388,7 +389,7 @@ fn add_orderings<'v>(model: &mut Model<'v>, cluster: &'v Cluster<'_>, unit_map: 
         let first: Vec<_> = ordering.first.iter().filter_map(action).collect();
         let require_all = ordering.order.require_all.as_ref();
         for (then, then_action) in ordering.then.iter().filter_map(action) {
-            let mut add = |first: &[(usize, OrderAction)]| {
+            let mut add = |first: &[(UnitId, OrderAction)]| {
                 let is_new = seen.insert((first.to_vec(), then, then_action));
                 if is_new && ordering.kind == OrderKind::Mandatory {
                     orderings.push(ModelOrdering {

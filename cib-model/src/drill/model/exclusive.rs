@@ -2,11 +2,12 @@
 
 use crate::cib::{Attr, Condition, Location};
 use crate::cluster::Cluster;
+use crate::drill::index::NodeId;
 
 /// The only nodes on which a resource may run.
 #[derive(Debug, Clone)]
 pub(in crate::drill) struct ExclusiveNodes<'v> {
-    pub(in crate::drill) nodes: Vec<usize>,
+    pub(in crate::drill) nodes: Vec<NodeId>,
     /// The id of the first exclusive location constraint.
     pub(in crate::drill) constraint: &'v str,
     /// A node attribute that the constraint's rule requires, but that no node has.

@@ -7,7 +7,7 @@ use super::constraints::location_scope;
 use super::unknown::unconditional_value;
 use crate::cib::Setting;
 use crate::cluster::Cluster;
-use crate::drill::NotKnown;
+use crate::drill::outcome::NotKnown;
 use crate::value::{Boolean, Scalar as _, Score, Version};
 
 /// The first release with the `allow-unhealthy-nodes` meta-attribute.
@@ -72,7 +72,7 @@ pub(super) fn add_health_scores<'v>(
         return Ok(());
     };
     let mut scores = Vec::new();
-    for (at, node) in model.nodes.iter().enumerate() {
+    for (at, node) in model.nodes.indexed() {
         let values = health_attributes(cluster, node.name)?.into_values();
         let score = values.fold(strategy.base, |sum, it| sum.plus(strategy.score(it)));
         scores.extend((score != Score::ZERO).then_some((at, score)));

@@ -1,6 +1,7 @@
 //! Lists the colocations of each resource, including those that it inherits, as Pacemaker 2.1.7 and later do.
 
 use super::{Model, UnitKind};
+use crate::drill::index::{PerUnit, UnitId};
 use crate::value::Score;
 
 /// The side of a colocation that a resource is on.
@@ -11,12 +12,12 @@ pub(in crate::drill) enum Side {
 }
 
 /// Returns the own and inherited colocations of each resource, indexed by [`Side`].
-pub(super) fn all_colocations(model: &Model<'_>) -> Vec<[Vec<usize>; 2]> {
+pub(super) fn all_colocations(model: &Model<'_>) -> PerUnit<[Vec<usize>; 2]> {
     let of_unit = |unit| [Side::Dependent, Side::Primary].map(|side| collect(model, unit, side));
-    (0..model.units.len()).map(of_unit).collect()
+    model.units.ids().map(of_unit).collect()
 }
 
-fn collect(model: &Model<'_>, unit: usize, side: Side) -> Vec<usize> {
+fn collect(model: &Model<'_>, unit: UnitId, side: Side) -> Vec<usize> {
     let mut list = model.own_colocations(unit, side).to_vec();
     let parent = model.units[unit].parent;
     let mut candidates = [Some(unit), parent].into_iter().flatten();
@@ -50,7 +51,7 @@ fn collect(model: &Model<'_>, unit: usize, side: Side) -> Vec<usize> {
 
 impl Model<'_> {
     /// Returns the colocations that name the resource itself on the given side.
-    pub(in crate::drill) fn own_colocations(&self, unit: usize, side: Side) -> &[usize] {
+    pub(in crate::drill) fn own_colocations(&self, unit: UnitId, side: Side) -> &[usize] {
         match side {
             Side::Dependent => &self.units[unit].as_dependent,
             Side::Primary => &self.units[unit].as_primary,
@@ -59,7 +60,7 @@ impl Model<'_> {
 
     /// Returns whether a group member gets the colocations of its group: the first member as the dependent, and the
     /// last as the primary.
-    pub(in crate::drill) fn represents_group(&self, member: usize, side: Side) -> bool {
+    pub(in crate::drill) fn represents_group(&self, member: UnitId, side: Side) -> bool {
         let members = self.units[member]
             .parent
             .map_or(&[][..], |it| self.children(it));
@@ -74,8 +75,8 @@ impl Model<'_> {
     /// respect them itself.
     pub(in crate::drill) fn colocations_after_unmanaged(
         &self,
-        group: usize,
-        member: usize,
+        group: UnitId,
+        member: UnitId,
         side: Side,
     ) -> Vec<usize> {
         let own = &self.units[group].as_dependent;

@@ -1,7 +1,7 @@
 //! The meta-attributes that decide how a resource is recovered.
 
 use super::conditional::Meta;
-use crate::drill::NotKnown;
+use crate::drill::outcome::NotKnown;
 use crate::value::{Duration, Score};
 
 /// The settings of a resource that matter after a failure.

@@ -4,8 +4,9 @@ use super::Requirement;
 use super::resources::{ResourceReader, TreePosition};
 use super::unknown::unconditional_value;
 use crate::cluster::{ClusterResource, ResolvedPrimitive};
-use crate::drill::NotKnown;
-use crate::drill::scheduler::scores::Scores;
+use crate::drill::index::UnitId;
+use crate::drill::outcome::NotKnown;
+use crate::drill::scores::Scores;
 use crate::value::{Boolean, Duration, Scalar as _, Score};
 
 impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
@@ -47,7 +48,7 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
         }
         let model = &mut *self.model;
         local.extend(model.nodes.iter().filter_map(|it| it.connection));
-        for (at, node) in model.nodes.iter_mut().enumerate() {
+        for (at, node) in model.nodes.indexed_mut() {
             let Some(connection) = node.connection else {
                 continue;
             };
@@ -63,7 +64,7 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
     fn add_remote(
         &mut self,
         primitive: &ResolvedPrimitive<'c>,
-        unit: usize,
+        unit: UnitId,
     ) -> Result<(), NotKnown<'v>> {
         let interval =
             unconditional_value(self.cluster.parameter(primitive, "reconnect_interval"))?;
@@ -79,7 +80,7 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
         &mut self,
         name: &'v str,
         machine: &ResolvedPrimitive<'c>,
-        container: usize,
+        container: UnitId,
     ) -> Result<(), NotKnown<'v>> {
         if self.cluster.resource(name).is_some() {
             let reason = format!("the guest node `{name}` has the name of a resource");
@@ -102,7 +103,7 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
     }
 
     /// Makes a unit the connection of the node with the same name. A guest node also has a `container`.
-    pub(super) fn connect(&mut self, connection: usize, container: Option<usize>) {
+    pub(super) fn connect(&mut self, connection: UnitId, container: Option<UnitId>) {
         let model = &mut *self.model;
         let node = model.node_index(model.units[connection].id);
         let unit = &mut model.units[connection];
@@ -128,7 +129,7 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
         };
         let model = &mut *self.model;
         let configured = self.cluster.resource(name);
-        let container = model.units.iter().position(|it| it.id == name);
+        let container = model.units.find_id(|it| it.id == name);
         let Some(container) = container else {
             return Ok(());
         };
@@ -150,12 +151,12 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
             return Ok(());
         }
         model.units[unit].container = Some(container);
-        let mut nodes = model.nodes.iter();
-        match nodes
-            .position(|it| it.connection == Some(container) || it.container == Some(container))
+        match model
+            .nodes
+            .find_id(|it| it.connection == Some(container) || it.container == Some(container))
         {
             Some(own) => {
-                for node in (0..model.nodes.len()).filter(|it| *it != own) {
+                for node in model.nodes.ids().filter(|it| *it != own) {
                     model.units[unit].base.ban(node);
                 }
             }

@@ -8,12 +8,14 @@ use super::{
 };
 use crate::cib::Setting;
 use crate::cluster::{Cluster, ClusterResource, NodeKind, ResourceElement};
-use crate::drill::scheduler::scores::Scores;
-use crate::drill::{Clock, NotKnown};
+use crate::drill::index::UnitId;
+use crate::drill::model::Clock;
+use crate::drill::outcome::NotKnown;
+use crate::drill::scores::Scores;
 use crate::value::{Boolean, Integer, Role, Scalar as _, Score};
 
 /// Maps each configured resource to its unit indexes: one, or one per instance inside a clone.
-pub(super) type UnitMap = HashMap<usize, Vec<usize>>;
+pub(super) type UnitMap = HashMap<usize, Vec<UnitId>>;
 
 pub(super) fn add_nodes<'v>(model: &mut Model<'v>, cluster: &'v Cluster<'_>) {
     let nodes = cluster.nodes().unwrap_or_default().iter();
@@ -29,9 +31,7 @@ pub(super) fn add_nodes<'v>(model: &mut Model<'v>, cluster: &'v Cluster<'_>) {
         let position = statuses.iter().position(|it| node.is_named(it.name));
         let status = position.map(|it| &statuses[it]);
         let maintenance = status.and_then(|it| cluster.transient_attribute(it, "maintenance"));
-        let index = model.node_indexes.entry(node.name.to_ascii_lowercase());
-        index.or_insert(model.nodes.len());
-        model.nodes.push(ModelNode {
+        let index = model.nodes.push(ModelNode {
             name: &node.name,
             rank: ranks.get(&*node.name).copied().unwrap_or_default(),
             status_position: position.unwrap_or(statuses.len() + model.nodes.len()),
@@ -43,6 +43,10 @@ pub(super) fn add_nodes<'v>(model: &mut Model<'v>, cluster: &'v Cluster<'_>) {
             connection: None,
             capacity: Vec::new(),
         });
+        model
+            .node_indexes
+            .entry(node.name.to_ascii_lowercase())
+            .or_insert(index);
     }
 }
 
@@ -62,7 +66,7 @@ pub(super) struct ResourceReader<'p, 'v, 'c> {
 /// The position of a unit in the resource tree.
 #[derive(Clone, Copy, Default)]
 pub(super) struct TreePosition {
-    pub(super) parent: Option<usize>,
+    pub(super) parent: Option<UnitId>,
     pub(super) number: u32,
     pub(super) is_unique: bool,
     pub(super) in_clone: bool,
@@ -167,13 +171,11 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
     }
 
     /// Adds a unit to the model, and returns its index.
-    pub(super) fn push(&mut self, unit: Unit<'v>) -> Result<usize, NotKnown<'v>> {
-        let at = self.model.units.len();
-        if (at + 1).saturating_mul(self.model.nodes.len()) > MAX_SCORES {
+    pub(super) fn push(&mut self, unit: Unit<'v>) -> Result<UnitId, NotKnown<'v>> {
+        if (self.model.units.len() + 1).saturating_mul(self.model.nodes.len()) > MAX_SCORES {
             return Err(NotKnown::new("the cluster is too large for a drill"));
         }
-        self.model.units.push(unit);
-        Ok(at)
+        Ok(self.model.units.push(unit))
     }
 
     /// Adds a resource and its descendants, and returns the index of its unit.
@@ -181,7 +183,7 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
         &mut self,
         resource: &'v ClusterResource<'c>,
         position: TreePosition,
-    ) -> Result<usize, NotKnown<'v>> {
+    ) -> Result<UnitId, NotKnown<'v>> {
         let unit = self.read_unit(resource.id(), Some(resource), position)?;
         let parent = position.parent.map(|it| &self.model.units[it]);
         if let Some(parent) = parent.filter(|it| unit.is_managed && !it.is_managed) {
@@ -218,7 +220,7 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
 
     /// Reads promotion scores from permanent node attributes, such as `master-RESOURCE`.
     fn find_promotion_scores(&mut self) {
-        for (node, model_node) in self.model.nodes.iter().enumerate() {
+        for (node, model_node) in self.model.nodes.indexed() {
             let Some(element) = self.cluster.node(model_node.name) else {
                 continue;
             };
@@ -235,7 +237,7 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
     fn add_clone_instances(
         &mut self,
         resource: &'v ClusterResource<'c>,
-        at: usize,
+        at: UnitId,
     ) -> Result<UnitKind, NotKnown<'v>> {
         let nodes = self.model.nodes.len().saturating_sub(self.later_nodes);
         let number =

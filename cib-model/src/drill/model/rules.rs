@@ -10,7 +10,9 @@ use super::{DynamicLocation, ModelNode, promotion_attribute};
 use crate::cib::{Attr, Condition, Rule};
 use crate::cluster::rules::evaluate::{AttributeValue, Environment, Subject, Undecided};
 use crate::cluster::{Cluster, ClusterNode};
-use crate::drill::{Clock, NotKnown};
+use crate::drill::index::{NodeId, PerNode};
+use crate::drill::model::Clock;
+use crate::drill::outcome::NotKnown;
 use crate::value::{Scalar as _, Score};
 
 /// Evaluates rules against permanent node attributes and the transient ones in the status section.
@@ -67,14 +69,14 @@ impl<'v, 'c> RuleEvaluator<'v, 'c> {
     }
 
     /// Returns the Designated Controller (DC), but only if an evaluated rule used `#is_dc`.
-    pub(super) fn dc(&self, nodes: &[ModelNode<'v>]) -> Option<usize> {
+    pub(super) fn dc(&self, nodes: &PerNode<ModelNode<'v>>) -> Option<NodeId> {
         let dc = self
             .cluster
             .cib
             .dc_uuid
             .as_ref()
             .filter(|_| self.uses_is_dc.get())?;
-        nodes.iter().position(|node| {
+        nodes.find_id(|node| {
             let node = self.cluster.node(node.name);
             node.and_then(|node| self.node_id(node)) == Some(dc.as_str())
         })
@@ -160,12 +162,12 @@ impl<'v, 'c> RuleEvaluator<'v, 'c> {
     /// Returns a group number for each node. Nodes with the same value of the attribute share a number.
     pub(super) fn group_by_attribute(
         &self,
-        nodes: &[ModelNode<'v>],
+        nodes: &PerNode<ModelNode<'v>>,
         name: &str,
-    ) -> Result<Vec<usize>, NotKnown<'v>> {
+    ) -> Result<PerNode<usize>, NotKnown<'v>> {
         let mut values = Vec::new();
-        let mut attribute_groups = Vec::new();
-        for node in nodes {
+        let mut attribute_groups = PerNode::default();
+        for node in nodes.iter() {
             let value = match self.cluster.node(node.name) {
                 Some(node) => self.value(name, node)?.map(str::to_ascii_lowercase),
                 None => None,
@@ -182,11 +184,11 @@ impl<'v, 'c> RuleEvaluator<'v, 'c> {
     /// Returns the nodes that match a rule, each with the rule's score.
     pub(super) fn scores(
         &self,
-        nodes: &[ModelNode<'v>],
+        nodes: &PerNode<ModelNode<'v>>,
         rule: &'v Rule<'c>,
-    ) -> Result<Vec<(usize, Score)>, NotKnown<'v>> {
+    ) -> Result<Vec<(NodeId, Score)>, NotKnown<'v>> {
         let mut scores = Vec::new();
-        for (at, node) in nodes.iter().enumerate() {
+        for (at, node) in nodes.indexed() {
             let Some(node) = self.cluster.node(node.name) else {
                 continue;
             };
@@ -226,7 +228,7 @@ impl<'v, 'c> RuleEvaluator<'v, 'c> {
     /// resource sets.
     pub(super) fn dynamic_location(
         &self,
-        nodes: &[ModelNode<'v>],
+        nodes: &PerNode<ModelNode<'v>>,
         rule: &'v Rule<'c>,
     ) -> Result<Option<DynamicLocation<'v>>, NotKnown<'v>> {
         let mut used_setters = Vec::new();

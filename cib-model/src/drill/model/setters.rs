@@ -2,6 +2,7 @@
 
 use super::resources::UnitMap;
 use crate::cluster::{Cluster, ResolvedPrimitive};
+use crate::drill::index::UnitId;
 use crate::value::{Integer, Scalar as _};
 
 /// A node attribute that a resource such as `ocf:pacemaker:ping` sets while it runs.
@@ -9,7 +10,7 @@ use crate::value::{Integer, Scalar as _};
 pub(super) struct AttributeSetter {
     pub(super) name: String,
     /// The instances that set the attribute on their node.
-    pub(super) units: Vec<usize>,
+    pub(super) units: Vec<UnitId>,
     /// The value on nodes where the resource runs.
     pub(super) active: String,
     /// The value on other nodes, or `None` if the attribute is undefined there.
@@ -36,7 +37,7 @@ pub(super) fn find_setters(cluster: &Cluster<'_>, unit_map: &UnitMap) -> Vec<Att
 fn read_setter<'c>(
     cluster: &Cluster<'c>,
     primitive: &ResolvedPrimitive<'c>,
-    units: &[usize],
+    units: &[UnitId],
 ) -> Option<AttributeSetter> {
     let parameter = |name: &str, default: &str| {
         let setting = cluster.parameter(primitive, name);

@@ -3,7 +3,7 @@
 use super::Model;
 use crate::cib::{Rule, Setting};
 use crate::cluster::{Cluster, ClusterResource};
-use crate::drill::NotKnown;
+use crate::drill::outcome::NotKnown;
 use crate::facts;
 
 /// Appends the id of a rule to the reason of a [`NotKnown`].

@@ -1,9 +1,10 @@
 //! Changes the state of nodes while a configuration is replaced.
 
 use crate::cluster::{Cluster, UncleanReason};
-use crate::drill::events::failing_node;
+use crate::drill::index::NodeId;
 use crate::drill::model::Model;
 use crate::drill::outcome::NotKnown;
+use crate::drill::simulator::events::failing_node;
 use crate::drill::state::{ClusterState, FencingCause, NodeState};
 
 /// Brings nodes online. Without a name, it is the only one that is offline.
@@ -13,7 +14,7 @@ pub(super) fn start<'v>(
     state: &mut ClusterState,
 ) -> Result<(), NotKnown<'v>> {
     let is_named =
-        |node: &usize| names.is_empty() || names.iter().any(|it| it == model.nodes[*node].name);
+        |node: &NodeId| names.is_empty() || names.iter().any(|it| it == model.nodes[*node].name);
     let offline: Vec<_> = members(model)
         .filter(|it| !state.is_online(*it))
         .filter(is_named)
@@ -113,8 +114,11 @@ pub(super) fn unseen_remotes<'v>(
         .collect()
 }
 
-fn members(model: &Model<'_>) -> impl Iterator<Item = usize> {
-    (0..model.nodes.len()).filter(|it| model.nodes[*it].connection.is_none())
+fn members(model: &Model<'_>) -> impl Iterator<Item = NodeId> {
+    model
+        .nodes
+        .ids()
+        .filter(|it| model.nodes[*it].connection.is_none())
 }
 
 /// Fails if the online nodes may lack quorum. One of two nodes is taken to have it, as with `two_node`.

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use super::steps::{ActionKind, Steps, Trigger, instance_name};
 use crate::cluster::Cluster;
+use crate::drill::index::{NodeId, PerNode, UnitId};
 use crate::drill::model::{Model, Unit};
 use crate::drill::outcome::InstanceRole;
 use crate::drill::state::{ClusterState, Condition, Running, history};
+use crate::drill::steps::{ActionKind, Steps, Trigger, instance_name};
 
 /// Returns the state for the new model. Records the stops of orphans, that is, of instances that the new configuration lacks.
 pub(super) fn carry_over<'v>(
@@ -16,12 +17,12 @@ pub(super) fn carry_over<'v>(
     steps: &mut Steps<'v>,
 ) -> ClusterState {
     let mut state = ClusterState::cold_start(model);
-    let nodes: Vec<_> = old_model
+    let nodes: PerNode<_> = old_model
         .nodes
         .iter()
         .map(|it| model.node_index(it.name))
         .collect();
-    for (old, new) in nodes.iter().enumerate() {
+    for (old, new) in nodes.indexed() {
         // A state that the old configuration does not explain comes from the status section, and lasts.
         if let Some(new) =
             new.filter(|_| old_state.nodes[old] != old_model.nodes[old].online_state())
@@ -74,7 +75,7 @@ pub(super) fn carry_over<'v>(
         stop_orphans(model, cluster, &orphans, steps);
     }
 
-    let key = |(unit, node): &(usize, usize)| {
+    let key = |(unit, node): &(UnitId, NodeId)| {
         let old = &old_model.units[*unit];
         let mut instances = model.instances_of(old.id).iter().copied();
         Some((
@@ -138,8 +139,8 @@ fn successor(
     model: &Model<'_>,
     state: &ClusterState,
     old: &Unit<'_>,
-    node: usize,
-) -> Option<usize> {
+    node: NodeId,
+) -> Option<UnitId> {
     let unit = history::free_instance(
         model,
         state,

@@ -3,16 +3,15 @@
 //! Every resource that requires unfencing, which is the default in such a cluster, restarts on those nodes
 //! (`pcmk__order_restart_vs_unfence` in `lib/pacemaker/pcmk_sched_fencing.c`).
 
-use super::definitions::{Definitions, Difference};
-use super::steps::Steps;
 use crate::cluster::{Cluster, ResolvedPrimitive};
+use crate::drill::definitions::{
+    Definitions, Difference, UNFENCES_ALL_NODES, provides_unfencing, requires_unfencing,
+};
+use crate::drill::index::NodeId;
 use crate::drill::model::Model;
 use crate::drill::outcome::NotKnown;
 use crate::drill::state::{ClusterState, Condition};
-use crate::value::Version;
-
-/// The first release that unfences all nodes after a parameter changes, instead of only the node that runs the device.
-const UNFENCES_ALL_NODES: Version = Version::new(2, 1, 5);
+use crate::drill::steps::Steps;
 
 /// Marks the instances that restart, and returns the unfenced nodes, each with the device that causes it.
 pub(super) fn apply<'v>(
@@ -22,7 +21,7 @@ pub(super) fn apply<'v>(
     steps: &mut Steps<'v>,
 ) -> Result<Vec<(&'v str, &'v str)>, NotKnown<'v>> {
     let cluster = definitions.new;
-    let mut devices = vec![None; model.nodes.len()];
+    let mut devices = model.nodes.with_each(None);
     for device in cluster
         .primitives()
         .iter()
@@ -32,7 +31,7 @@ pub(super) fn apply<'v>(
             devices[node].get_or_insert(device.id());
         }
     }
-    for (index, unit) in model.units.iter().enumerate() {
+    for (index, unit) in model.units.indexed() {
         let running = state.running[index]
             .filter(|it| state.is_managed(model, index) && it.condition != Condition::Redefined);
         let Some(device) = running.and_then(|it| devices[it.node]) else {
@@ -47,48 +46,10 @@ pub(super) fn apply<'v>(
             steps.unfenced_by.insert(index, device);
         }
     }
-    let nodes = model.nodes.iter().zip(devices);
+    let nodes = model.nodes.iter().zip(devices.iter().copied());
     Ok(nodes
         .filter_map(|(node, device)| Some((node.name, device?)))
         .collect())
-}
-
-/// Marks the instances that restart because the status section shows that an unfencing device has changed.
-pub(in crate::drill) fn apply_recorded(
-    model: &Model<'_>,
-    cluster: &Cluster<'_>,
-    state: &mut ClusterState,
-) {
-    let instances = |has: for<'c> fn(&Cluster<'c>, &ResolvedPrimitive<'c>) -> bool| {
-        let primitives = cluster
-            .primitives()
-            .iter()
-            .filter(move |it| has(cluster, it));
-        primitives
-            .flat_map(|it| model.instances_of(it.id()))
-            .copied()
-    };
-    let devices = instances(provides_unfencing).filter_map(|it| state.running[it]);
-    let changed =
-        devices.filter(|it| matches!(it.condition, Condition::Redefined | Condition::Reloading));
-    let mut nodes: Vec<_> = changed.map(|it| it.node).collect();
-    if nodes.is_empty() || !model.fencing_enabled {
-        return;
-    }
-    // Another node is unfenced again only if it records the definition with which it was unfenced.
-    let statuses = cluster.node_statuses().into_iter();
-    let others = statuses.filter(|it| {
-        cluster.version >= UNFENCES_ALL_NODES
-            && cluster.transient_attribute(it, "#digests-all").is_some()
-    });
-    nodes.extend(others.filter_map(|it| model.node_index(it.name)));
-    for unit in instances(requires_unfencing) {
-        if state.running[unit]
-            .is_some_and(|it| nodes.contains(&it.node) && !it.condition.is_failed())
-        {
-            state.set_condition(unit, Condition::Redefined);
-        }
-    }
 }
 
 fn unfenced_nodes<'v>(
@@ -96,7 +57,7 @@ fn unfenced_nodes<'v>(
     state: &ClusterState,
     definitions: &mut Definitions<'v, '_>,
     device: &'v str,
-) -> Result<Vec<usize>, NotKnown<'v>> {
+) -> Result<Vec<NodeId>, NotKnown<'v>> {
     let Some([old, new]) = definitions.both(device) else {
         return Err(NotKnown::new(format!(
             "`{device}` is a new unfencing device, which can restart every resource"
@@ -107,7 +68,7 @@ fn unfenced_nodes<'v>(
     let has_new_monitor =
         monitor_timeout(definitions.old, old) != monitor_timeout(definitions.new, new);
     let mut nodes = Vec::new();
-    for (index, node) in model.nodes.iter().enumerate() {
+    for (index, node) in model.nodes.indexed() {
         let mut instances = model.instances_of(device).iter();
         let runs_device =
             instances.any(|it| state.running[*it].is_some_and(|running| running.node == index));
@@ -127,14 +88,4 @@ fn unfenced_nodes<'v>(
 fn monitor_timeout<'c>(cluster: &Cluster<'c>, device: &ResolvedPrimitive<'c>) -> Option<&'c str> {
     let monitor = cluster.recurring_monitor(device)?;
     Some(cluster.operation_value(monitor, "timeout")?.text)
-}
-
-fn provides_unfencing<'c>(cluster: &Cluster<'c>, primitive: &ResolvedPrimitive<'c>) -> bool {
-    let provides = cluster.meta(primitive, "provides");
-    primitive.class() == "stonith" && provides.is_some_and(|it| it.value.as_str() == "unfencing")
-}
-
-fn requires_unfencing<'c>(cluster: &Cluster<'c>, primitive: &ResolvedPrimitive<'c>) -> bool {
-    let requires = cluster.meta(primitive, "requires");
-    primitive.class() != "stonith" && requires.is_none_or(|it| it.value.as_str() == "unfencing")
 }

@@ -1,12 +1,13 @@
 //! Assigns the replicas of a bundle, and applies colocations with it.
 
 use super::propagate::Propagation;
-use super::scores::Scores;
 use super::trace::difference;
 use super::{AssignState, Cause, Scheduler};
+use crate::drill::index::{NodeId, UnitId};
 use crate::drill::model::{ModelBundle, ModelColocation, ModelReplica, UnitKind};
 use crate::drill::outcome::InstanceRole;
 use crate::drill::release::Change;
+use crate::drill::scores::Scores;
 use crate::value::{Role, Score};
 
 impl Scheduler<'_, '_> {
@@ -46,7 +47,7 @@ impl Scheduler<'_, '_> {
     }
 
     /// Applies the colocations of a bundle's promoted role to the promotion priority of its primitive on `node`.
-    pub(super) fn apply_bundle_colocations(&mut self, instance: usize, node: usize) {
+    pub(super) fn apply_bundle_colocations(&mut self, instance: UnitId, node: NodeId) {
         let model = self.model;
         let container = model.nodes[node]
             .container
@@ -87,10 +88,10 @@ impl Scheduler<'_, '_> {
     }
 
     /// If a container is on a remote node, limits its connection to the cluster node that connects to that remote node.
-    fn follow_host_connection(&mut self, connection: usize, container: usize) {
+    fn follow_host_connection(&mut self, connection: UnitId, container: UnitId) {
         let host = self.nodes[container].and_then(|it| self.model.nodes[it].connection);
         let Some(host) = host else { return };
-        for node in 0..self.model.nodes.len() {
+        for node in self.model.nodes.ids() {
             if self.nodes[host] != Some(node) {
                 self.ban_recursively(connection, node, Cause::Remote);
             }
@@ -100,7 +101,7 @@ impl Scheduler<'_, '_> {
     /// Updates the node scores of the dependent `unit` according to the hosts of a bundle's containers.
     pub(super) fn colocate_with_bundle(
         &mut self,
-        unit: usize,
+        unit: UnitId,
         bundle: &ModelBundle,
         colocation: &ModelColocation<'_>,
     ) {
@@ -131,7 +132,7 @@ impl Scheduler<'_, '_> {
             };
             let replicas = bundle.replicas.iter().filter(has_role);
             let hosts: Vec<_> = replicas.filter_map(|it| self.nodes[it.container]).collect();
-            for node in (0..self.model.nodes.len()).filter(|it| !hosts.contains(it)) {
+            for node in self.model.nodes.ids().filter(|it| !hosts.contains(it)) {
                 self.scores[unit].ban(node);
             }
         } else {

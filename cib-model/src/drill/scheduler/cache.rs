@@ -7,6 +7,7 @@ use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use super::{AssignState, Scheduler};
+use crate::drill::index::{NodeId, PerUnit, UnitId, on_any_node};
 use crate::drill::model::{Model, PlacementStrategy};
 use crate::drill::outcome::InstanceRole;
 use crate::drill::release::Behavior;
@@ -22,13 +23,13 @@ const MAX_SCORES: usize = 400_000;
 #[derive(Debug, Default)]
 pub(in crate::drill) struct AssignmentCache {
     /// The component of each unit. `None` for a lone primitive, which is quicker to assign than to look up.
-    component_of: Vec<Option<usize>>,
+    component_of: PerUnit<Option<usize>>,
     components: Vec<Component>,
 }
 
 #[derive(Debug)]
 struct Component {
-    units: Vec<usize>,
+    units: Vec<UnitId>,
     /// The most recently used result comes first.
     results: Mutex<VecDeque<Arc<CachedResult>>>,
 }
@@ -46,7 +47,7 @@ struct Input {
     behavior: Behavior,
     is_up: Vec<bool>,
     running: Vec<Option<Running>>,
-    promotion: Vec<((usize, usize), Score)>,
+    promotion: Vec<((UnitId, NodeId), Score)>,
     /// The initial node scores, unit after unit.
     scores: Vec<Option<Score>>,
 }
@@ -54,7 +55,7 @@ struct Input {
 /// The effect of assigning one top-level resource, which includes its unassigned primaries.
 #[derive(Debug, Default)]
 struct Turn {
-    assignments: Vec<(usize, Option<usize>, InstanceRole)>,
+    assignments: Vec<(UnitId, Option<NodeId>, InstanceRole)>,
     steps: usize,
 }
 
@@ -71,7 +72,7 @@ impl AssignmentCache {
     /// Creates an empty cache. It stays unused if anything else can link resources, such as capacities or remote nodes.
     pub(in crate::drill) fn new(model: &Model<'_>) -> Self {
         let mut cache = Self {
-            component_of: vec![None; model.units.len()],
+            component_of: model.units.with_each(None),
             components: Vec::new(),
         };
         let is_separable = model.strategy == PlacementStrategy::Default
@@ -141,8 +142,7 @@ impl Component {
 impl Scheduler<'_, '_> {
     /// Assigns the top-level resources in the given order. Those that come from the cache keep their initial scores, so a
     /// traced run does not use it.
-    pub(super) fn assign_in_order(&mut self, order: &[usize]) {
-        let cache = &self.model.assignment_cache;
+    pub(super) fn assign_in_order(&mut self, cache: &AssignmentCache, order: &[UnitId]) {
         let components = cache
             .components
             .iter()
@@ -179,8 +179,8 @@ impl Scheduler<'_, '_> {
         }
     }
 
-    fn input_of(&self, units: &[usize]) -> Input {
-        let promotion = |unit: &usize| self.state.promotion.range((*unit, 0)..=(*unit, usize::MAX));
+    fn input_of(&self, units: &[UnitId]) -> Input {
+        let promotion = |unit: &UnitId| self.state.promotion.range(on_any_node(*unit));
         let promotable = units
             .iter()
             .filter(|it| self.model.units[**it].number == 0 || self.model.units[**it].is_unique);
@@ -190,9 +190,7 @@ impl Scheduler<'_, '_> {
         }
         Input {
             behavior: self.behavior,
-            is_up: (0..self.model.nodes.len())
-                .map(|it| self.is_up(it))
-                .collect(),
+            is_up: self.model.nodes.ids().map(|it| self.is_up(it)).collect(),
             running: units.iter().map(|it| self.state.running[*it]).collect(),
             promotion: promotable
                 .flat_map(promotion)
@@ -203,7 +201,7 @@ impl Scheduler<'_, '_> {
     }
 
     /// Assigns a top-level resource. Returns the effect, unless it depended on the number of resources on the nodes.
-    fn record(&mut self, unit: usize) -> Option<Turn> {
+    fn record(&mut self, unit: UnitId) -> Option<Turn> {
         let steps = self.steps;
         self.visited.clear();
         self.has_compared_load.set(false);

@@ -3,16 +3,17 @@
 use std::cmp::{Ordering, Reverse};
 
 use super::propagate::Propagation;
-use super::scores::Scores;
 use super::{AssignState, Cause, Scheduler};
+use crate::drill::index::{NodeId, UnitId};
 use crate::drill::model::{PlacementStrategy, UnitKind};
 use crate::drill::release::Change;
+use crate::drill::scores::Scores;
 use crate::value::Score;
 
 impl Scheduler<'_, '_> {
     /// Bans the nodes that lack the capacity for a resource together with its mandatory colocations. If no node has
     /// that much, bans only the nodes that cannot fit the resource alone, and returns the one with the most room.
-    pub(super) fn ban_full_nodes(&mut self, unit: usize) -> Option<usize> {
+    pub(super) fn ban_full_nodes(&mut self, unit: UnitId) -> Option<NodeId> {
         if self.model.strategy == PlacementStrategy::Default {
             return None;
         }
@@ -24,11 +25,11 @@ impl Scheduler<'_, '_> {
                 .zip(utilization)
                 .for_each(|(sum, it)| *sum += it);
         }
-        let has_room = |node: usize, utilization: &[i64]| {
+        let has_room = |node: NodeId, utilization: &[i64]| {
             let mut pairs = self.free[node].iter().zip(utilization);
             pairs.all(|(free, needed)| free >= needed)
         };
-        let nodes = 0..self.model.nodes.len();
+        let nodes = self.model.nodes.ids();
         let allowed = nodes
             .clone()
             .filter(|node| self.is_up(*node) && self.scores[unit].allows(*node));
@@ -49,7 +50,7 @@ impl Scheduler<'_, '_> {
     }
 
     /// Returns the unassigned resources that must run with `unit`, through any chain of mandatory colocations.
-    fn unassigned_colocated(&self, unit: usize) -> Vec<usize> {
+    fn unassigned_colocated(&self, unit: UnitId) -> Vec<UnitId> {
         let mut found = vec![unit];
         let mut at = 0;
         while let Some(one) = found.get(at).copied() {
@@ -81,7 +82,7 @@ impl Scheduler<'_, '_> {
     }
 
     /// Subtracts a resource's utilization from the free capacity of a node. A `sign` of `-1` releases it again.
-    pub(super) fn consume_capacity(&mut self, unit: usize, node: usize, sign: i64) {
+    pub(super) fn consume_capacity(&mut self, unit: UnitId, node: NodeId, sign: i64) {
         let utilization = &self.model.units[unit].utilization;
         let free = self.free[node].iter_mut();
         free.zip(utilization)
@@ -89,7 +90,7 @@ impl Scheduler<'_, '_> {
     }
 
     /// Compares two nodes by their free capacity, if the strategy is `balanced`.
-    pub(super) fn compare_free_capacity(&self, one: usize, other: usize) -> Ordering {
+    pub(super) fn compare_free_capacity(&self, one: NodeId, other: NodeId) -> Ordering {
         if self.model.strategy == PlacementStrategy::Balanced {
             self.compare_capacity(one, other)
         } else {
@@ -98,7 +99,7 @@ impl Scheduler<'_, '_> {
     }
 
     /// Compares two nodes. The one with more free capacity in more attributes sorts first.
-    fn compare_capacity(&self, one: usize, other: usize) -> Ordering {
+    fn compare_capacity(&self, one: NodeId, other: NodeId) -> Ordering {
         let pairs = self.free[one].iter().zip(&self.free[other]);
         let sum: i64 = pairs.map(|(one, other)| (other - one).signum()).sum();
         sum.cmp(&0)
@@ -106,15 +107,15 @@ impl Scheduler<'_, '_> {
 
     /// Returns the top-level resources in assignment order: by priority and then, if utilization is used, by node
     /// scores.
-    pub(super) fn assignment_order(&mut self) -> Vec<usize> {
+    pub(super) fn assignment_order(&mut self) -> Vec<UnitId> {
         let mut top = self.model.top.clone();
         if self.model.strategy == PlacementStrategy::Default {
             return top;
         }
-        let mut nodes: Vec<usize> = Vec::new();
-        for node in 0..self.model.nodes.len() {
-            let rank = |it: usize| self.model.nodes[it].rank;
-            let comes_after = |it: &usize| {
+        let mut nodes: Vec<NodeId> = Vec::new();
+        for node in self.model.nodes.ids() {
+            let rank = |it: NodeId| self.model.nodes[it].rank;
+            let comes_after = |it: &NodeId| {
                 (self.is_up(*it).cmp(&self.is_up(node)))
                     .then(self.compare_free_capacity(node, *it))
                     .then(rank(node).cmp(&rank(*it)))
@@ -123,10 +124,10 @@ impl Scheduler<'_, '_> {
             let at = nodes.iter().position(comes_after).unwrap_or(nodes.len());
             nodes.insert(at, node);
         }
-        let mut keys = vec![None; self.model.units.len()];
+        let mut keys = self.model.units.with_each(None);
         for unit in &top {
             let scores = self.scores_with_primaries(*unit);
-            let score = |node: Option<usize>| {
+            let score = |node: Option<NodeId>| {
                 Reverse(
                     node.and_then(|it| scores[it])
                         .unwrap_or(Score::MINUS_INFINITY),
@@ -149,7 +150,7 @@ impl Scheduler<'_, '_> {
     }
 
     /// Returns the node scores of a resource, with those of its primaries added. A group has those of its last member.
-    fn scores_with_primaries(&mut self, unit: usize) -> Scores {
+    fn scores_with_primaries(&mut self, unit: UnitId) -> Scores {
         let is_group = matches!(self.model.units[unit].kind, UnitKind::Group { .. });
         let last_member = self
             .model

@@ -1,21 +1,22 @@
 //! Assigns clone instances to nodes.
 
-use super::scores::Scores;
 use super::{AssignState, Cause, Scheduler};
+use crate::drill::index::{NodeId, PerNode, UnitId};
 use crate::drill::model::UnitKind;
 use crate::drill::outcome::InstanceRole;
 use crate::drill::release::Change;
+use crate::drill::scores::Scores;
 
 /// The number of a clone's instances that are assigned to each node, and the limit for it.
 #[derive(Clone)]
 struct Distribution {
-    clone: usize,
-    per_node: Vec<usize>,
+    clone: UnitId,
+    per_node: PerNode<usize>,
     max_per_node: usize,
 }
 
 impl Scheduler<'_, '_> {
-    pub(super) fn assign_clone(&mut self, clone: usize) {
+    pub(super) fn assign_clone(&mut self, clone: UnitId) {
         let UnitKind::Clone {
             instances,
             max_per_node,
@@ -46,8 +47,8 @@ impl Scheduler<'_, '_> {
     /// are assigned afterwards.
     pub(super) fn distribute_instances(
         &mut self,
-        clone: usize,
-        instances: &[usize],
+        clone: UnitId,
+        instances: &[UnitId],
         max_per_node: usize,
     ) {
         let available = self.scores[clone]
@@ -58,7 +59,7 @@ impl Scheduler<'_, '_> {
         let even_share = (instances.len() / available.max(1)).max(1);
         let mut distribution = Distribution {
             clone,
-            per_node: vec![0; self.model.nodes.len()],
+            per_node: self.model.nodes.with_each(0),
             max_per_node,
         };
         let sorted = self.sort_instances(instances, instances.len(), |_, _| ());
@@ -97,8 +98,8 @@ impl Scheduler<'_, '_> {
     /// instances that have no node yet, including this one.
     fn keep_instance(
         &mut self,
-        instance: usize,
-        node: usize,
+        instance: UnitId,
+        node: NodeId,
         distribution: &Distribution,
         unplaced: usize,
     ) -> bool {
@@ -125,13 +126,13 @@ impl Scheduler<'_, '_> {
     /// Reserves each better node for another instance, and keeps this one on its node if enough instances are left.
     fn keep_unless_needed_elsewhere(
         &mut self,
-        instance: usize,
-        node: usize,
+        instance: UnitId,
+        node: NodeId,
         distribution: &Distribution,
         unplaced: usize,
     ) -> bool {
         let units = std::iter::once(&instance).chain(self.model.children(instance));
-        let before: Vec<(usize, Scores)> =
+        let before: Vec<(UnitId, Scores)> =
             units.map(|it| (*it, self.scores[*it].clone())).collect();
         let trace_len = self.trace.placing.len();
         let mut reserved = std::borrow::Cow::Borrowed(distribution);
@@ -157,10 +158,10 @@ impl Scheduler<'_, '_> {
     }
 
     /// Bans an instance from the nodes that are full, or where its clone is not allowed.
-    fn ban_occupied_nodes(&mut self, instance: usize, distribution: &Distribution) {
+    fn ban_occupied_nodes(&mut self, instance: UnitId, distribution: &Distribution) {
         for &unit in std::iter::once(&instance).chain(self.model.children(instance)) {
             let before = self.snapshot_scores(unit);
-            for (node, count) in distribution.per_node.iter().enumerate() {
+            for (node, count) in distribution.per_node.indexed() {
                 if *count >= distribution.max_per_node
                     || !self.scores[distribution.clone].allows(node)
                 {
@@ -172,7 +173,7 @@ impl Scheduler<'_, '_> {
     }
 
     /// Undoes the assignment of a resource and its descendants.
-    pub(super) fn unassign(&mut self, unit: usize) {
+    pub(super) fn unassign(&mut self, unit: UnitId) {
         for child in self.model.children(unit) {
             self.unassign(*child);
         }

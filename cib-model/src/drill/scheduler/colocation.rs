@@ -2,6 +2,7 @@
 //! and to the promotion priority of an assigned one.
 
 use super::{AssignState, Scheduler};
+use crate::drill::index::{NodeId, UnitId};
 use crate::drill::model::{ModelColocation, UnitKind};
 use crate::drill::outcome::InstanceRole;
 use crate::drill::release::Change;
@@ -9,7 +10,7 @@ use crate::value::{Role, Score};
 
 impl Scheduler<'_, '_> {
     /// Assigns the primary of a colocation, then applies the colocation to the dependent `unit`.
-    pub(super) fn assign_primary_and_apply(&mut self, unit: usize, colocation: usize) {
+    pub(super) fn assign_primary_and_apply(&mut self, unit: UnitId, colocation: usize) {
         let colocation = &self.model.colocations[colocation];
         self.assign(colocation.primary, None);
         // These colocations are dropped if they leave the dependent without a node.
@@ -25,8 +26,8 @@ impl Scheduler<'_, '_> {
     /// Updates the dependent primitive `unit` according to where `primary` is assigned.
     pub(super) fn apply_colocation(
         &mut self,
-        unit: usize,
-        primary: usize,
+        unit: UnitId,
+        primary: UnitId,
         colocation: &ModelColocation<'_>,
     ) {
         if !self.count_step() || self.assign_state[primary] != AssignState::Assigned {
@@ -54,7 +55,7 @@ impl Scheduler<'_, '_> {
         }
     }
 
-    fn apply_to_scores(&mut self, unit: usize, primary: usize, colocation: &ModelColocation<'_>) {
+    fn apply_to_scores(&mut self, unit: UnitId, primary: UnitId, colocation: &ModelColocation<'_>) {
         let place = self.nodes[primary];
         if place.is_none() && colocation.score < Score::ZERO
             || !self.roles_apply(primary, colocation)
@@ -63,7 +64,7 @@ impl Scheduler<'_, '_> {
         }
         let before = (!colocation.is_mandatory()).then(|| self.scores[unit].clone());
         let against = Score::new(-i64::from(colocation.score.number()));
-        for node in 0..self.model.nodes.len() {
+        for node in self.model.nodes.ids() {
             let is_there = |place| {
                 self.model
                     .same_attribute_value(colocation.attribute, place, node)
@@ -80,7 +81,7 @@ impl Scheduler<'_, '_> {
     }
 
     /// Returns whether the roles of a colocation let it change the node scores of a dependent, which has no role yet.
-    fn roles_apply(&self, primary: usize, colocation: &ModelColocation<'_>) -> bool {
+    fn roles_apply(&self, primary: UnitId, colocation: &ModelColocation<'_>) -> bool {
         let primary_matches =
             specific(colocation.primary_role).map(|role| self.has_role(primary, role));
         if colocation.score < Score::ZERO && !self.has(Change::MatchNegativeRoles) {
@@ -89,7 +90,7 @@ impl Scheduler<'_, '_> {
         specific(colocation.dependent_role).is_none() && primary_matches != Some(false)
     }
 
-    fn has_role(&self, unit: usize, role: Role) -> bool {
+    fn has_role(&self, unit: UnitId, role: Role) -> bool {
         match role {
             Role::Started => true,
             Role::Promoted => self.roles[unit] == InstanceRole::Promoted,
@@ -98,7 +99,12 @@ impl Scheduler<'_, '_> {
         }
     }
 
-    fn apply_to_priority(&mut self, unit: usize, primary: usize, colocation: &ModelColocation<'_>) {
+    fn apply_to_priority(
+        &mut self,
+        unit: UnitId,
+        primary: UnitId,
+        colocation: &ModelColocation<'_>,
+    ) {
         let (Some(node), Some(role @ (Role::Promoted | Role::Unpromoted))) =
             (self.nodes[unit], colocation.dependent_role)
         else {
@@ -125,7 +131,7 @@ impl Scheduler<'_, '_> {
 
     /// Returns whether the dependent of a colocation is interleaved with `clone`, and so depends on one of its
     /// instances rather than on all.
-    fn is_interleaved(&self, colocation: &ModelColocation<'_>, clone: usize) -> bool {
+    fn is_interleaved(&self, colocation: &ModelColocation<'_>, clone: UnitId) -> bool {
         match (
             &self.model.units[colocation.dependent].kind,
             &self.model.units[clone].kind,
@@ -142,7 +148,12 @@ impl Scheduler<'_, '_> {
         }
     }
 
-    fn colocate_with_clone(&mut self, unit: usize, clone: usize, colocation: &ModelColocation<'_>) {
+    fn colocate_with_clone(
+        &mut self,
+        unit: UnitId,
+        clone: UnitId,
+        colocation: &ModelColocation<'_>,
+    ) {
         let role = specific(colocation.primary_role);
         if let Some(role) = role.filter(|_| !self.is_assigned(unit)) {
             self.colocate_with_role(unit, clone, role, colocation);
@@ -153,7 +164,7 @@ impl Scheduler<'_, '_> {
         } else if self.is_interleaved(colocation, clone) {
             self.colocate_interleaved(unit, clone, colocation);
         } else if colocation.score == Score::INFINITY {
-            let mut is_used = vec![false; self.model.nodes.len()];
+            let mut is_used = self.model.nodes.with_each(false);
             for node in self
                 .model
                 .children(clone)
@@ -162,7 +173,7 @@ impl Scheduler<'_, '_> {
             {
                 is_used[node] = true;
             }
-            for node in (0..is_used.len()).filter(|it| !is_used[*it]) {
+            for node in is_used.ids().filter(|it| !is_used[*it]) {
                 self.scores[unit].ban(node);
             }
         } else {
@@ -175,8 +186,8 @@ impl Scheduler<'_, '_> {
     /// Updates the node scores of a dependent according to the instances of `clone` that have a role.
     fn colocate_with_role(
         &mut self,
-        unit: usize,
-        clone: usize,
+        unit: UnitId,
+        clone: UnitId,
         role: Role,
         colocation: &ModelColocation<'_>,
     ) {
@@ -191,7 +202,7 @@ impl Scheduler<'_, '_> {
         // Between two promoted roles, the promotion priority decides later.
         let is_for_promotion =
             role == Role::Promoted && colocation.dependent_role == Some(Role::Promoted);
-        for node in 0..self.model.nodes.len() {
+        for node in self.model.nodes.ids() {
             if colocation.score != Score::INFINITY {
                 for _ in instances.iter().filter(|(_, at)| {
                     self.model
@@ -212,15 +223,15 @@ impl Scheduler<'_, '_> {
     /// Updates the promotion priority of a dependent according to the role of the instance of `clone` on its node.
     fn promote_with_role(
         &mut self,
-        unit: usize,
-        clone: usize,
+        unit: UnitId,
+        clone: UnitId,
         role: Role,
         colocation: &ModelColocation<'_>,
     ) {
         let attribute = colocation
             .attribute
             .filter(|_| self.has(Change::PromotedByAttribute));
-        let is_there = |instance: &usize| {
+        let is_there = |instance: &UnitId| {
             let nodes = self.nodes[*instance].zip(self.nodes[unit]);
             self.has_role(*instance, role)
                 && nodes.is_some_and(|(one, other)| {
@@ -238,8 +249,8 @@ impl Scheduler<'_, '_> {
     /// highest-scoring node that has one. This can be a node where the dependent is banned.
     pub(super) fn colocate_interleaved(
         &mut self,
-        unit: usize,
-        clone: usize,
+        unit: UnitId,
+        clone: UnitId,
         colocation: &ModelColocation<'_>,
     ) {
         let instances = self.sorted[clone].iter();
@@ -248,7 +259,7 @@ impl Scheduler<'_, '_> {
             Some(own) => own == *node,
             None => self.scores[unit][*node].is_some(),
         });
-        let score = |node: usize| {
+        let score = |node: NodeId| {
             let own = self.scores[unit][node].filter(|_| self.is_up(node));
             own.unwrap_or(Score::MINUS_INFINITY)
         };
@@ -261,7 +272,7 @@ impl Scheduler<'_, '_> {
             None if colocation.score == Score::INFINITY => {
                 let was_assigned = self.is_assigned(unit);
                 self.is_dropped[unit] = true;
-                for node in 0..self.model.nodes.len() {
+                for node in self.model.nodes.ids() {
                     self.scores[unit].ban(node);
                 }
                 if was_assigned {

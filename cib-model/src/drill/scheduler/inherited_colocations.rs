@@ -3,23 +3,24 @@
 use std::borrow::Cow;
 
 use super::{AssignState, Scheduler};
+use crate::drill::index::UnitId;
 use crate::drill::model::{Side, UnitKind};
 use crate::drill::release::Change;
 use crate::value::Score;
 
 impl<'p> Scheduler<'p, '_> {
     /// Returns the colocations in which the resource is the dependent, including inherited ones.
-    pub(super) fn colocations_as_dependent(&self, unit: usize) -> Cow<'p, [usize]> {
+    pub(super) fn colocations_as_dependent(&self, unit: UnitId) -> Cow<'p, [usize]> {
         self.colocations(unit, Side::Dependent)
     }
 
     /// Returns the colocations in which the resource is the primary, including inherited ones.
-    pub(super) fn colocations_as_primary(&self, unit: usize) -> Cow<'p, [usize]> {
+    pub(super) fn colocations_as_primary(&self, unit: UnitId) -> Cow<'p, [usize]> {
         self.colocations(unit, Side::Primary)
     }
 
     #[inline]
-    fn colocations(&self, unit: usize, side: Side) -> Cow<'p, [usize]> {
+    fn colocations(&self, unit: UnitId, side: Side) -> Cow<'p, [usize]> {
         if self.has(Change::StaticInheritance) {
             return Cow::from(&self.model.all_colocations[unit][side as usize]);
         }
@@ -32,7 +33,7 @@ impl<'p> Scheduler<'p, '_> {
     }
 
     /// Returns the colocations of a resource in the releases that pass them on when the parent is assigned.
-    fn inherited_so_far(&self, unit: usize, side: Side) -> Cow<'p, [usize]> {
+    fn inherited_so_far(&self, unit: UnitId, side: Side) -> Cow<'p, [usize]> {
         let model = self.model;
         let mut list = Cow::from(model.own_colocations(unit, side));
         let parent = model.units[unit].parent;
@@ -86,7 +87,7 @@ impl<'p> Scheduler<'p, '_> {
     }
 
     /// Returns whether the dependent of a colocation influences the placement of `unit`, the primary or an instance of it.
-    pub(super) fn has_influence_on(&self, colocation: usize, unit: usize) -> bool {
+    pub(super) fn has_influence_on(&self, colocation: usize, unit: UnitId) -> bool {
         let dependent = &self.model.units[self.model.colocations[colocation].dependent];
         if dependent.is_replica && dependent.connects_to.is_some() {
             // A connection does not move a healthy container.

@@ -4,8 +4,9 @@ use std::cmp::Reverse;
 
 use super::Scheduler;
 use super::propagate::Propagation;
-use super::scores::Scores;
+use crate::drill::index::{NodeId, UnitId};
 use crate::drill::release::Change;
+use crate::drill::scores::Scores;
 use crate::value::Score;
 
 impl Scheduler<'_, '_> {
@@ -13,10 +14,10 @@ impl Scheduler<'_, '_> {
     /// the order of the first `needed` instances is exact.
     pub(super) fn sort_instances<K: Ord + Copy>(
         &mut self,
-        instances: &[usize],
+        instances: &[UnitId],
         needed: usize,
-        first_key: impl Fn(&Self, usize) -> K,
-    ) -> Vec<usize> {
+        first_key: impl Fn(&Self, UnitId) -> K,
+    ) -> Vec<UnitId> {
         let mut keyed = Vec::with_capacity(instances.len());
         for &instance in instances {
             let current = self.state.node_of(self.model, instance);
@@ -43,7 +44,7 @@ impl Scheduler<'_, '_> {
                 *score =
                     Reverse(node.map_or(Score::ZERO, |it| self.colocation_score(*instance, it)));
             }
-            let number = |instance: usize| self.model.units[instance].number;
+            let number = |instance: UnitId| self.model.units[instance].number;
             if self.has(Change::NumericInstanceOrder) {
                 tie.sort_by_key(|(.., score, instance)| (*score, number(*instance)));
             } else {
@@ -61,13 +62,13 @@ impl Scheduler<'_, '_> {
     }
 
     /// Returns whether a primitive of the instance has failed, and is not recovered yet.
-    fn has_failed(&self, instance: usize) -> bool {
+    fn has_failed(&self, instance: UnitId) -> bool {
         let mut leaves = self.model.leaves(instance).iter();
         leaves.any(|it| self.state.running[*it].is_some_and(|it| it.condition.is_failed()))
     }
 
     /// Returns the score that the colocations of an instance's clone give to one node.
-    fn colocation_score(&mut self, instance: usize, node: usize) -> Score {
+    fn colocation_score(&mut self, instance: UnitId, node: NodeId) -> Score {
         let clone = self.model.units[instance].parent;
         let unit = clone
             .filter(|_| !self.has(Change::StaticInheritance))

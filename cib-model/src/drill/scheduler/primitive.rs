@@ -4,6 +4,7 @@ use std::cmp::Ordering;
 
 use super::trace::TieBreaker;
 use super::{AssignState, Cause, Scheduler};
+use crate::drill::index::{NodeId, UnitId};
 use crate::drill::model::PlacementStrategy;
 use crate::drill::outcome::InstanceRole;
 use crate::drill::release::Change;
@@ -12,14 +13,14 @@ use crate::value::Score;
 impl Scheduler<'_, '_> {
     pub(super) fn assign_primitive(
         &mut self,
-        unit: usize,
-        preferred: Option<usize>,
-    ) -> Option<usize> {
+        unit: UnitId,
+        preferred: Option<NodeId>,
+    ) -> Option<NodeId> {
         self.assign_state[unit] = AssignState::Assigning;
         self.apply_colocations(unit);
         if self.is_stopped(unit) {
             let before = self.snapshot_scores(unit);
-            for node in 0..self.model.nodes.len() {
+            for node in self.model.nodes.ids() {
                 self.scores[unit].ban(node);
             }
             self.record_changes(unit, before, Cause::Stopped);
@@ -46,7 +47,7 @@ impl Scheduler<'_, '_> {
 
     /// Applies the colocations of a primitive to its node scores: first those with its primaries, then those of its
     /// dependents.
-    fn apply_colocations(&mut self, unit: usize) {
+    fn apply_colocations(&mut self, unit: UnitId) {
         let model = self.model;
         let (as_dependent, as_primary) = (
             self.colocations_as_dependent(unit),
@@ -72,30 +73,30 @@ impl Scheduler<'_, '_> {
     /// assigned resources, then is the `current` node, and then the first by name.
     pub(super) fn compare_equal_nodes(
         &self,
-        one: usize,
-        other: usize,
-        current: Option<usize>,
+        one: NodeId,
+        other: NodeId,
+        current: Option<NodeId>,
     ) -> Ordering {
-        let rank = |node: usize| self.model.nodes[node].rank;
+        let rank = |node: NodeId| self.model.nodes[node].rank;
         if self.model.strategy == PlacementStrategy::Minimal {
             return rank(one).cmp(&rank(other));
         }
         self.has_compared_load.set(true);
-        let key = |node: usize| (self.load[node], current != Some(node), rank(node));
+        let key = |node: NodeId| (self.load[node], current != Some(node), rank(node));
         self.compare_free_capacity(one, other)
             .then_with(|| key(one).cmp(&key(other)))
     }
 
     /// Records why the chosen node won against each node with the same score. Does nothing unless the resource is
     /// traced.
-    fn record_tie_breaks(&mut self, unit: usize, node: usize, preferred: Option<usize>) {
+    fn record_tie_breaks(&mut self, unit: UnitId, node: NodeId, preferred: Option<NodeId>) {
         if !self.traced.contains(unit) || !self.model.units[unit].is_managed {
             return;
         }
         let score = self.scores[unit][node];
         let current = self.state.running[unit].map(|it| it.node);
         let stays = current == Some(node) && score > Some(Score::ZERO);
-        for other in 0..self.model.nodes.len() {
+        for other in self.model.nodes.ids() {
             if other == node || !self.is_up(other) || self.scores[unit][other] != score {
                 continue;
             }
@@ -117,17 +118,17 @@ impl Scheduler<'_, '_> {
     }
 
     /// Returns the node with the highest score, or the `preferred` or current one if it is as good.
-    fn best_node(&self, unit: usize, preferred: Option<usize>) -> Option<usize> {
+    fn best_node(&self, unit: UnitId, preferred: Option<NodeId>) -> Option<NodeId> {
         let scores = &self.scores[unit];
         let current = self.state.running[unit].map(|it| it.node);
         let usable = || scores.entries().filter(|(node, _)| self.is_up(*node));
         let best = usable().map(|(_, score)| score).max();
         let best = best.filter(|it| *it >= Score::ZERO)?;
-        let is_best = |node: &usize| self.is_up(*node) && scores[*node] == Some(best);
+        let is_best = |node: &NodeId| self.is_up(*node) && scores[*node] == Some(best);
         let stays = best > Score::ZERO && !self.model.units[unit].is_unique;
         let kept = [preferred, current.filter(|_| stays)];
         kept.into_iter().flatten().find(is_best).or_else(|| {
-            let nodes = (0..self.model.nodes.len()).filter(is_best);
+            let nodes = self.model.nodes.ids().filter(is_best);
             nodes.min_by(|one, other| self.compare_equal_nodes(*one, *other, current))
         })
     }

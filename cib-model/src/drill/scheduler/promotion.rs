@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use super::propagate::Propagation;
 use super::trace::difference;
 use super::{Cause, Scheduler};
+use crate::drill::index::{NodeId, PerNode, UnitId};
 use crate::drill::model::TargetRole;
 use crate::drill::outcome::InstanceRole;
 use crate::drill::release::Change;
@@ -13,7 +14,7 @@ use crate::value::{Role, Score};
 
 impl Scheduler<'_, '_> {
     /// Returns the sum of the promotion scores of these primitives on a node, or `None` if no agent has set one.
-    fn promotion_score(&self, first: &[usize], node: usize) -> Option<Score> {
+    fn promotion_score(&self, first: &[UnitId], node: NodeId) -> Option<Score> {
         let scores = first
             .iter()
             .filter_map(|leaf| self.state.promotion.get(&(*leaf, node)));
@@ -21,8 +22,8 @@ impl Scheduler<'_, '_> {
     }
 
     /// Returns, for each node, whether one of the instances runs on it.
-    fn occupied_nodes(&self, instances: &[usize]) -> Vec<bool> {
-        let mut taken = vec![false; self.model.nodes.len()];
+    fn occupied_nodes(&self, instances: &[UnitId]) -> PerNode<bool> {
+        let mut taken = self.model.nodes.with_each(false);
         for instance in instances {
             if let Some(node) = self.state.node_of(self.model, *instance) {
                 taken[node] = true;
@@ -33,17 +34,22 @@ impl Scheduler<'_, '_> {
 
     /// Returns whether the promotion score on a node applies to an instance. A running instance uses only the scores of
     /// its own node and of unoccupied nodes.
-    fn promotion_score_applies(&self, taken: &[bool], instance: usize, node: usize) -> bool {
+    fn promotion_score_applies(
+        &self,
+        taken: &PerNode<bool>,
+        instance: UnitId,
+        node: NodeId,
+    ) -> bool {
         let own = self.state.node_of(self.model, instance);
         !taken[node] || own.is_none_or(|own| own == node)
     }
 
     /// Adds positive promotion scores to the node scores of the instances. The highest becomes an instance's priority.
-    pub(super) fn add_promotion_scores(&mut self, instances: &[usize]) {
+    pub(super) fn add_promotion_scores(&mut self, instances: &[UnitId]) {
         let taken = self.occupied_nodes(instances);
         for instance in instances {
             let names = self.model.promotion_score_keys(instances, *instance);
-            for node in 0..self.model.nodes.len() {
+            for node in self.model.nodes.ids() {
                 let is_allowed = self.is_up(node) && self.scores[*instance].allows(node);
                 if !is_allowed || !self.promotion_score_applies(&taken, *instance, node) {
                     continue;
@@ -60,7 +66,7 @@ impl Scheduler<'_, '_> {
     }
 
     /// Promotes the instances with the highest priority, within `limits` (`promoted-max` and `promoted-node-max`).
-    pub(super) fn promote(&mut self, clone: usize, instances: &[usize], limits: (usize, usize)) {
+    pub(super) fn promote(&mut self, clone: UnitId, instances: &[UnitId], limits: (usize, usize)) {
         let mut candidates = Vec::new();
         let taken = self.occupied_nodes(instances);
         for instance in self.sorted[clone].clone() {
@@ -112,7 +118,7 @@ impl Scheduler<'_, '_> {
             },
         );
         self.sorted[clone].clone_from(&sorted);
-        let mut taken = vec![0; self.model.nodes.len()];
+        let mut taken = self.model.nodes.with_each(0);
         for instance in sorted {
             let score = priorities[&instance];
             let Some(node) = self.nodes[instance].filter(|node| taken[*node] < max_per_node) else {
@@ -133,10 +139,10 @@ impl Scheduler<'_, '_> {
     /// Returns the promotion priority of an instance from its agent's score and location constraints.
     fn promotion_priority(
         &mut self,
-        clone: usize,
-        instance: usize,
-        node: usize,
-        names: &[usize],
+        clone: UnitId,
+        instance: UnitId,
+        node: NodeId,
+        names: &[UnitId],
     ) -> Score {
         let model = self.model;
         let place = (instance, node);
@@ -166,7 +172,7 @@ impl Scheduler<'_, '_> {
     }
 
     /// Applies the colocations of an assigned instance to its promotion priority.
-    fn apply_promotion_colocations(&mut self, instance: usize, node: usize) {
+    fn apply_promotion_colocations(&mut self, instance: UnitId, node: NodeId) {
         let Some(&first) = self.model.leaves(instance).first() else {
             return;
         };
@@ -195,8 +201,8 @@ impl Scheduler<'_, '_> {
     /// Dependents of the clone then see these priorities in its node scores.
     fn add_colocated_priorities(
         &mut self,
-        clone: usize,
-        candidates: &mut [(usize, Option<usize>, Score)],
+        clone: UnitId,
+        candidates: &mut [(UnitId, Option<NodeId>, Score)],
     ) {
         for (_, node, score) in &*candidates {
             if let Some(node) = node.filter(|_| *score >= Score::ZERO) {

@@ -1,11 +1,10 @@
 //! Propagates node scores along colocations, so that a primary takes its dependents' preferences into account.
 
-use std::ops::Range;
-
 use super::Scheduler;
+use crate::drill::index::{Id as _, NodeId, UnitId};
 use crate::drill::model::{ModelColocation, UnitKind};
 use crate::drill::release::Change;
-use crate::drill::scheduler::scores::{Scores, factor, scale_score};
+use crate::drill::scores::{Scores, factor, scale_score};
 use crate::value::Score;
 
 /// Options for propagating node scores along a colocation.
@@ -14,7 +13,7 @@ pub(super) struct Propagation {
     pub(super) colocation: usize,
     pub(super) factor: f32,
     /// The only node whose score is wanted, or `None` for all nodes.
-    pub(super) node: Option<usize>,
+    pub(super) node: Option<NodeId>,
     /// Whether to keep non-negative scores from becoming negative.
     pub(super) keep_non_negative: bool,
     /// Whether to apply the scores even if that leaves the resource without an allowed node.
@@ -37,7 +36,7 @@ impl Scheduler<'_, '_> {
     }
 
     /// Adds the node scores of a colocation's dependent to those of its primary `unit`, if it has influence.
-    pub(super) fn add_dependent_scores(&mut self, unit: usize, at: usize) {
+    pub(super) fn add_dependent_scores(&mut self, unit: UnitId, at: usize) {
         if self.has_influence(at) {
             let propagation = Propagation {
                 keep_non_negative: matches!(self.model.units[unit].kind, UnitKind::Clone { .. }),
@@ -49,7 +48,7 @@ impl Scheduler<'_, '_> {
     }
 
     /// Adds the node scores of `from` to those of `unit`, and leaves their origins in the propagation log.
-    pub(super) fn propagate_to(&mut self, unit: usize, from: usize, propagation: Propagation) {
+    pub(super) fn propagate_to(&mut self, unit: UnitId, from: UnitId, propagation: Propagation) {
         // Work on a copy, because propagation may read this resource's own scores.
         let mut scores = self.scores[unit].clone();
         self.trace
@@ -77,7 +76,7 @@ impl Scheduler<'_, '_> {
     /// that would leave no allowed node.
     pub(super) fn propagate_scores(
         &mut self,
-        from: usize,
+        from: UnitId,
         to: &mut Scores,
         propagation: Propagation,
     ) {
@@ -105,7 +104,7 @@ impl Scheduler<'_, '_> {
         self.is_propagating[from] = false;
     }
 
-    fn propagate_own_scores(&mut self, from: usize, to: &mut Scores, propagation: Propagation) {
+    fn propagate_own_scores(&mut self, from: UnitId, to: &mut Scores, propagation: Propagation) {
         let colocation = &self.model.colocations[propagation.colocation];
         let yields =
             propagation.factor < 0.0 && self.may_yield_to_dependent(propagation.colocation);
@@ -137,7 +136,7 @@ impl Scheduler<'_, '_> {
                     .add(node, Score::MINUS_INFINITY, from, own);
             }
         }
-        let is_allowed = |node: usize| {
+        let is_allowed = |node: NodeId| {
             sum.allows(node) && self.is_up(node) && !self.clamped_nodes.contains(&node)
         };
         if self.propagated_nodes(propagation).any(is_allowed) {
@@ -156,7 +155,7 @@ impl Scheduler<'_, '_> {
     /// Continues a propagation along the colocations of `from`.
     pub(super) fn propagate_further(
         &mut self,
-        from: usize,
+        from: UnitId,
         to: &mut Scores,
         propagation: Propagation,
     ) {
@@ -191,10 +190,10 @@ impl Scheduler<'_, '_> {
         }
     }
 
-    fn propagated_nodes(&self, propagation: Propagation) -> Range<usize> {
-        propagation
-            .node
-            .map_or(0..self.model.nodes.len(), |node| node..node + 1)
+    fn propagated_nodes(&self, propagation: Propagation) -> impl Iterator<Item = NodeId> + use<> {
+        let only = propagation.node.map(NodeId::position);
+        only.map_or(0..self.model.nodes.len(), |at| at..at + 1)
+            .map(NodeId::new)
     }
 
     /// Returns whether the primary of a colocation may make room for the dependent, because that has only one node left.
@@ -207,7 +206,11 @@ impl Scheduler<'_, '_> {
 
     /// Returns the group whose location scores are added to those of `from`, if that is a later member and the
     /// dependent of a colocation constraint.
-    fn group_with_locations(&self, from: usize, colocation: &ModelColocation<'_>) -> Option<usize> {
+    fn group_with_locations(
+        &self,
+        from: UnitId,
+        colocation: &ModelColocation<'_>,
+    ) -> Option<UnitId> {
         let group = self.model.units[from].parent?;
         let applies = self.has(Change::PropagateGroupLocations)
             && colocation.dependent == from
@@ -222,11 +225,11 @@ impl Scheduler<'_, '_> {
     #[inline]
     fn best_score_by_attribute(
         &self,
-        (unit, group): (usize, Option<usize>),
-        node: usize,
+        (unit, group): (UnitId, Option<UnitId>),
+        node: NodeId,
         attribute: Option<usize>,
     ) -> Score {
-        let score = |node: usize| {
+        let score = |node: NodeId| {
             let own = self.scores[unit][node].filter(|_| self.is_up(node));
             let own = own.unwrap_or(Score::MINUS_INFINITY);
             group
@@ -236,7 +239,7 @@ impl Scheduler<'_, '_> {
         if attribute.is_none() {
             return score(node);
         }
-        let nodes = 0..self.model.nodes.len();
+        let nodes = self.model.nodes.ids();
         let alike = nodes.filter(|other| self.model.same_attribute_value(attribute, *other, node));
         alike.map(score).max().unwrap_or(Score::MINUS_INFINITY)
     }

@@ -2,6 +2,7 @@
 
 use super::{Cause, Scheduler};
 use crate::cib::Location;
+use crate::drill::index::{NodeId, UnitId};
 use crate::drill::model::MultipleActive;
 use crate::drill::outcome::InstanceRole;
 use crate::drill::state::Condition;
@@ -11,8 +12,8 @@ impl<'v> Scheduler<'_, 'v> {
     /// Adds the scores of failures, shutdown locks, unmanaged resources and node health.
     pub(super) fn add_recovery_scores(&mut self) {
         let (model, state) = (self.model, self.state);
-        let nodes = 0..model.nodes.len();
-        let whole = |unit: usize| {
+        let nodes = model.nodes.ids();
+        let whole = |unit: UnitId| {
             model
                 .clone_of(unit)
                 .filter(|_| model.is_anonymous(unit))
@@ -31,7 +32,7 @@ impl<'v> Scheduler<'_, 'v> {
                 self.ban_recursively(*unit, node, Cause::Locked(*own));
             }
         }
-        for (unit, running) in state.running.iter().enumerate() {
+        for (unit, running) in state.running.indexed() {
             let Some(running) = running else { continue };
             if !state.is_managed(model, unit) {
                 self.add_score(unit, running.node, Score::INFINITY, Cause::Unmanaged);
@@ -48,7 +49,7 @@ impl<'v> Scheduler<'_, 'v> {
         }
     }
 
-    fn add_score(&mut self, unit: usize, node: usize, score: Score, cause: Cause<'v>) {
+    fn add_score(&mut self, unit: UnitId, node: NodeId, score: Score, cause: Cause<'v>) {
         let before = self.snapshot_scores(unit);
         self.scores[unit].add(node, score);
         self.record_changes(unit, before, cause);
@@ -58,8 +59,8 @@ impl<'v> Scheduler<'_, 'v> {
     /// and one whose promotion has just failed is not promoted.
     pub(super) fn fixed_promotion_priority(
         &mut self,
-        instance: usize,
-        node: usize,
+        instance: UnitId,
+        node: NodeId,
     ) -> Option<Score> {
         let leaf = *self.model.leaves(instance).first()?;
         let running = self.state.running[leaf]?;
@@ -78,8 +79,8 @@ impl<'v> Scheduler<'_, 'v> {
     /// Returns the scores that location constraints give the promoted role of a clone on a node.
     pub(super) fn promotion_locations(
         &self,
-        clone: usize,
-        node: usize,
+        clone: UnitId,
+        node: NodeId,
     ) -> Vec<(Score, Option<&'v Location<'v>>)> {
         let fixed = self.model.units[clone]
             .promotion
@@ -94,7 +95,7 @@ impl<'v> Scheduler<'_, 'v> {
             .iter()
             .filter(|it| it.units.contains(&(clone, true)))
         {
-            let runs = |unit: &usize| self.state.running[*unit].is_some_and(|it| it.node == node);
+            let runs = |unit: &UnitId| self.state.running[*unit].is_some_and(|it| it.node == node);
             let active = rule
                 .setters
                 .iter()

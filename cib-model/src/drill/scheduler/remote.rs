@@ -1,11 +1,12 @@
 //! Decides whether a remote or guest node is available.
 
 use super::{AssignState, Scheduler};
+use crate::drill::index::UnitId;
 
 impl Scheduler<'_, '_> {
     /// Returns whether the node of a connection can run resources. Until the connection is assigned, its current state
     /// decides.
-    pub(super) fn is_connected(&self, connection: usize) -> bool {
+    pub(super) fn is_connected(&self, connection: UnitId) -> bool {
         let mut needed = [Some(connection), self.model.units[connection].container]
             .into_iter()
             .flatten();

@@ -9,7 +9,8 @@ use path::{PropagatedScore, PropagationLog};
 
 use super::Scheduler;
 use crate::cib::{Location, Ticket};
-use crate::drill::scheduler::scores::Scores;
+use crate::drill::index::{NodeId, UnitId};
+use crate::drill::scores::Scores;
 use crate::value::Score;
 
 /// The cause of a score change.
@@ -19,7 +20,7 @@ pub(in crate::drill) enum Cause<'v> {
     Location(Option<&'v Location<'v>>),
     /// A location rule that tests a node attribute, and the resource that would set the attribute if it ran on the
     /// node.
-    Attribute(Option<&'v Location<'v>>, usize),
+    Attribute(Option<&'v Location<'v>>, UnitId),
     /// The resource is already running on the node.
     Stickiness,
     /// The resource is running on the node, but its stickiness is 0.
@@ -37,7 +38,7 @@ pub(in crate::drill) enum Cause<'v> {
     /// The `#health` attributes of the node.
     Health,
     /// `shutdown-lock` keeps the resource for the given node, which was shut down.
-    Locked(usize),
+    Locked(NodeId),
     /// The resource is active on several nodes, and `multiple-active` stops it.
     MultipleActive,
     /// The cluster is opt-in (`symmetric-cluster="false"`), and no constraint allows the node.
@@ -59,7 +60,7 @@ pub(in crate::drill) enum Cause<'v> {
     /// A score propagated from a colocated resource.
     Propagated(PropagatedScore),
     /// The given node has the same score, and won the tie-break.
-    LostTieBreak(usize, TieBreaker),
+    LostTieBreak(NodeId, TieBreaker),
 }
 
 /// The criterion that decided between two nodes with the same score.
@@ -78,8 +79,8 @@ pub(in crate::drill) enum TieBreaker {
 /// One recorded change to the score of a resource on a node.
 #[derive(Debug, Clone, Copy)]
 pub(in crate::drill) struct ScoreChange<'v> {
-    pub(in crate::drill) unit: usize,
-    pub(in crate::drill) node: usize,
+    pub(in crate::drill) unit: UnitId,
+    pub(in crate::drill) node: NodeId,
     pub(in crate::drill) score: Score,
     pub(in crate::drill) cause: Cause<'v>,
 }
@@ -92,13 +93,13 @@ pub(in crate::drill) struct ScoreTrace<'v> {
     /// Changes to promotion priorities.
     pub(in crate::drill) promoting: Vec<ScoreChange<'v>>,
     /// The final promotion priorities, keyed by instance and node.
-    pub(in crate::drill) promotion: BTreeMap<(usize, usize), Score>,
+    pub(in crate::drill) promotion: BTreeMap<(UnitId, NodeId), Score>,
     pub(in crate::drill) propagation_log: PropagationLog,
 }
 
 impl<'v> Scheduler<'_, 'v> {
     /// Returns a copy of a resource's scores for [`Self::record_changes`], or `None` if the resource is not traced.
-    pub(super) fn snapshot_scores(&self, unit: usize) -> Option<Scores> {
+    pub(super) fn snapshot_scores(&self, unit: UnitId) -> Option<Scores> {
         let is_traced = self.traced.contains(unit);
         is_traced.then(|| self.scores[unit].clone())
     }
@@ -108,7 +109,12 @@ impl<'v> Scheduler<'_, 'v> {
         clippy::needless_pass_by_value,
         reason = "nobody needs the old scores any more"
     )]
-    pub(super) fn record_changes(&mut self, unit: usize, before: Option<Scores>, cause: Cause<'v>) {
+    pub(super) fn record_changes(
+        &mut self,
+        unit: UnitId,
+        before: Option<Scores>,
+        cause: Cause<'v>,
+    ) {
         for (node, old) in before.iter().flat_map(Scores::entries) {
             let new = self.scores[unit][node].unwrap_or(old);
             if new != old {
@@ -123,7 +129,7 @@ impl<'v> Scheduler<'_, 'v> {
     }
 
     /// Records a cause that does not change the score of the node.
-    pub(super) fn record_remark(&mut self, unit: usize, node: usize, cause: Cause<'v>) {
+    pub(super) fn record_remark(&mut self, unit: UnitId, node: NodeId, cause: Cause<'v>) {
         if self.traced.contains(unit) {
             self.trace.placing.push(ScoreChange {
                 unit,
@@ -135,7 +141,7 @@ impl<'v> Scheduler<'_, 'v> {
     }
 
     /// Records the scores that were just propagated to a resource.
-    pub(super) fn record_propagated_scores(&mut self, unit: usize) {
+    pub(super) fn record_propagated_scores(&mut self, unit: UnitId) {
         let propagated_scores = self.trace.propagation_log.end().into_iter();
         let trace = propagated_scores.map(|(node, score, propagated)| ScoreChange {
             unit,
@@ -149,7 +155,7 @@ impl<'v> Scheduler<'_, 'v> {
     /// Records a change to the promotion priority of an instance on its node.
     pub(super) fn record_promotion_change(
         &mut self,
-        (instance, node): (usize, usize),
+        (instance, node): (UnitId, NodeId),
         score: Score,
         cause: Cause<'v>,
     ) {
@@ -166,11 +172,11 @@ impl<'v> Scheduler<'_, 'v> {
     /// Records the scores that were just propagated to the instances eligible for promotion.
     pub(super) fn record_propagated_priorities(
         &mut self,
-        candidates: &[(usize, Option<usize>, Score)],
+        candidates: &[(UnitId, Option<NodeId>, Score)],
     ) {
         for (node, score, propagated) in self.trace.propagation_log.end() {
             let may =
-                |it: &&(usize, Option<usize>, Score)| it.1 == Some(node) && it.2 >= Score::ZERO;
+                |it: &&(UnitId, Option<NodeId>, Score)| it.1 == Some(node) && it.2 >= Score::ZERO;
             for (instance, ..) in candidates.iter().filter(may) {
                 self.record_promotion_change(
                     (*instance, node),
@@ -182,14 +188,14 @@ impl<'v> Scheduler<'_, 'v> {
     }
 
     /// Records the final promotion priority of an instance.
-    pub(super) fn record_final_priority(&mut self, place: (usize, usize), score: Score) {
+    pub(super) fn record_final_priority(&mut self, place: (UnitId, NodeId), score: Score) {
         if self.traced.contains(place.0) {
             self.trace.promotion.insert(place, score);
         }
     }
 
     /// Discards the records of a resource and its descendants from index `since` onwards, before it is assigned again.
-    pub(super) fn discard_records(&mut self, unit: usize, since: usize) {
+    pub(super) fn discard_records(&mut self, unit: UnitId, since: usize) {
         if self.trace.placing.len() > since {
             let mut later = self.trace.placing.split_off(since);
             later.retain(|change| change.unit != unit);

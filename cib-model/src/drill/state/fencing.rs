@@ -2,6 +2,7 @@
 
 use super::{ClusterState, Condition, NodeState};
 use crate::cluster::UncleanReason;
+use crate::drill::index::{NodeId, UnitId};
 use crate::drill::model::Model;
 
 /// The reason why a node is fenced.
@@ -15,12 +16,12 @@ pub(in crate::drill) enum FencingCause {
     },
     ConnectionLost,
     /// This virtual machine or container has failed.
-    GuestFailed(usize),
+    GuestFailed(UnitId),
     /// This host of the guest is lost.
-    HostFenced(usize),
+    HostFenced(NodeId),
     NoQuorum,
     /// This unit runs without its ticket.
-    TicketLost(usize),
+    TicketLost(UnitId),
 }
 
 impl FencingCause {
@@ -38,7 +39,7 @@ impl FencingCause {
 impl ClusterState {
     /// Marks a node as failed. Its resources count as running until it is fenced; without fencing, they count as
     /// stopped immediately.
-    pub(in crate::drill) fn fail_node(&mut self, model: &Model<'_>, node: usize) {
+    pub(in crate::drill) fn fail_node(&mut self, model: &Model<'_>, node: NodeId) {
         if model.fencing_enabled || model.nodes[node].container.is_some() {
             self.fence(model, node, FencingCause::Unclean(UncleanReason::Gone));
             self.fence_broken_guests(model);
@@ -49,7 +50,7 @@ impl ClusterState {
         while let Some(node) = lost.pop() {
             self.forget_node(model, node);
             self.strays.retain(|it| it.running.node != node);
-            for (unit, running) in self.running.iter_mut().enumerate() {
+            for (unit, running) in self.running.indexed_mut() {
                 if running.take_if(|it| it.node == node).is_some() {
                     lost.extend(model.units[unit].connects_to);
                 }
@@ -59,7 +60,7 @@ impl ClusterState {
     }
 
     /// Marks a node for fencing. A guest node is fenced by restarting its container, and is available again afterwards.
-    pub(in crate::drill) fn fence(&mut self, model: &Model<'_>, node: usize, cause: FencingCause) {
+    pub(in crate::drill) fn fence(&mut self, model: &Model<'_>, node: NodeId, cause: FencingCause) {
         if let Some(container) = model.nodes[node].container {
             if !self.is_managed(model, container) {
                 return;
@@ -73,12 +74,12 @@ impl ClusterState {
 
     /// Marks each guest node for fencing whose container, host or connection has failed.
     pub(in crate::drill) fn fence_broken_guests(&mut self, model: &Model<'_>) {
-        for node in 0..model.nodes.len() {
+        for node in model.nodes.ids() {
             self.fence_if_broken_guest(model, node);
         }
     }
 
-    pub(super) fn fence_if_broken_guest(&mut self, model: &Model<'_>, node: usize) {
+    pub(super) fn fence_if_broken_guest(&mut self, model: &Model<'_>, node: NodeId) {
         let guest = &model.nodes[node];
         let Some((container, running)) =
             guest.container.and_then(|it| Some((it, self.running[it]?)))
@@ -98,12 +99,12 @@ impl ClusterState {
     }
 
     /// Returns whether a node is out of reach, and waits for fencing.
-    pub(in crate::drill) fn is_lost(&self, node: usize) -> bool {
+    pub(in crate::drill) fn is_lost(&self, node: NodeId) -> bool {
         self.to_fence.get(&node).is_some_and(|it| it.is_lost())
     }
 
     /// Returns whether a primitive has failed, and has not been stopped yet.
-    pub(in crate::drill) fn has_failed(&self, unit: usize) -> bool {
+    pub(in crate::drill) fn has_failed(&self, unit: UnitId) -> bool {
         self.running[unit].is_some_and(|it| it.condition.is_failed())
     }
 
@@ -124,7 +125,7 @@ impl ClusterState {
     /// Cancels the fencing that the cluster cannot or does not perform, and blocks the resources on those nodes.
     pub(in crate::drill) fn block_unfenceable(&mut self, model: &Model<'_>) {
         let manages_any = self.manages_any(model);
-        let can_fence = |node: usize| match model.nodes[node].container {
+        let can_fence = |node: NodeId| match model.nodes[node].container {
             Some(container) => self.running[container]
                 .is_none_or(|it| !self.is_lost(it.node) || self.can_fence_lost_nodes(model)),
             None => {
@@ -152,7 +153,7 @@ impl ClusterState {
     }
 
     /// Clears what the cluster forgets when a node leaves: its failures and its transient promotion scores.
-    pub(in crate::drill) fn forget_node(&mut self, model: &Model<'_>, node: usize) {
+    pub(in crate::drill) fn forget_node(&mut self, model: &Model<'_>, node: NodeId) {
         self.failed.retain(|(_, at)| *at != node);
         self.stopped.retain(|(_, at)| *at != node);
         self.promotion.retain(|(_, at), _| *at != node);

@@ -6,6 +6,7 @@ mod instances;
 mod locks;
 mod nodes;
 mod running;
+mod unfencing;
 
 pub(in crate::drill) use instances::free_instance;
 pub(in crate::drill) use nodes::{check_no_node_joins, quorum_policy};
@@ -14,9 +15,10 @@ pub(in crate::drill) use running::read_lasting_failures;
 use super::{ClusterState, Condition, FencingCause};
 use crate::cib::Attr;
 use crate::cluster::{Cluster, NoQuorumPolicy};
+use crate::drill::index::{NodeId, UnitId};
 use crate::drill::model::{Model, is_granted};
 use crate::drill::outcome::{InstanceRole, NotKnown};
-use crate::drill::reconfigure::unfencing;
+
 use crate::value::{Scalar as _, Score};
 
 /// Returns the state from which the drill starts, which assumes quorum. Returns `None` if there is no status, or if the
@@ -26,10 +28,10 @@ pub(in crate::drill) fn from_status<'v>(
     cluster: &'v Cluster<'_>,
 ) -> Result<Option<ClusterState>, NotKnown<'v>> {
     Ok(read(model, cluster, None)?.filter(|state| {
-        let is_there = |node: usize| state.is_up(node) && model.nodes[node].connection.is_none();
+        let is_there = |node: NodeId| state.is_up(node) && model.nodes[node].connection.is_none();
         let mut running = state.running.iter().flatten();
         running.any(|it| state.is_online(it.node))
-            || (0..model.nodes.len()).any(is_there)
+            || model.nodes.ids().any(is_there)
             || nodes::has_waiting_member(cluster)
     }))
 }
@@ -116,9 +118,9 @@ fn add_promotion_scores(model: &Model<'_>, cluster: &Cluster<'_>, state: &mut Cl
 fn nodes_with_attribute(
     model: &Model<'_>,
     state: &ClusterState,
-    unit: usize,
-    node: usize,
-) -> Vec<usize> {
+    unit: UnitId,
+    node: NodeId,
+) -> Vec<NodeId> {
     let mut bundles = model.bundles.iter();
     let Some(bundle) =
         bundles.find(|it| it.has_host_attributes && it.inner == model.units[unit].parent)

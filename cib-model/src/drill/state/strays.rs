@@ -1,6 +1,7 @@
 //! Active resources beyond the configured instances: orphans, and copies on further nodes.
 
 use super::{ClusterState, Condition, Running};
+use crate::drill::index::{NodeId, UnitId};
 use crate::drill::model::Model;
 
 /// An active resource that is not the one instance of its unit. The next transition stops it, if it can.
@@ -15,11 +16,11 @@ pub(in crate::drill) enum StrayKind {
     /// A resource or instance that the configuration lacks, as an index into [`Model::history_ids`].
     Orphan(usize),
     /// A unit that is also active on another node.
-    Duplicate(usize),
+    Duplicate(UnitId),
     /// The target of a unit's live migration, which the source has completed.
-    MigrationTarget(usize),
+    MigrationTarget(UnitId),
     /// The source of a unit's completed migration, which still needs a stop.
-    MigrationSource(usize),
+    MigrationSource(UnitId),
 }
 
 impl Stray {
@@ -54,14 +55,14 @@ pub(super) fn split_instance(id: &str) -> (&str, Option<u32>) {
 
 impl ClusterState {
     /// Returns whether a primitive is active on several nodes, other than during a live migration.
-    pub(in crate::drill) fn is_duplicated(&self, unit: usize) -> bool {
+    pub(in crate::drill) fn is_duplicated(&self, unit: UnitId) -> bool {
         self.strays
             .iter()
             .any(|it| it.kind == StrayKind::Duplicate(unit))
     }
 
     /// Returns the node to which a primitive is migrating.
-    pub(in crate::drill) fn migration_target(&self, unit: usize) -> Option<usize> {
+    pub(in crate::drill) fn migration_target(&self, unit: UnitId) -> Option<NodeId> {
         let target = self
             .strays
             .iter()
@@ -70,7 +71,7 @@ impl ClusterState {
     }
 
     /// Returns whether stickiness applies to a primitive: it is managed, and not active on several nodes.
-    pub(in crate::drill) fn is_sticky(&self, model: &Model<'_>, unit: usize) -> bool {
+    pub(in crate::drill) fn is_sticky(&self, model: &Model<'_>, unit: UnitId) -> bool {
         self.is_managed(model, unit)
             && !self.is_duplicated(unit)
             && self.migration_target(unit).is_none()

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::drill::index::NodeId;
 use crate::drill::model::Model;
 use crate::drill::scheduler::Decision;
 use crate::drill::state::{ClusterState, FencingCause};
@@ -11,15 +12,14 @@ pub(super) fn nodes_to_fence(
     model: &Model<'_>,
     state: &ClusterState,
     decision: &Decision<'_>,
-) -> BTreeMap<usize, FencingCause> {
+) -> BTreeMap<NodeId, FencingCause> {
     let mut fenced = state.to_fence.clone();
     if !state.can_fence_lost_nodes(model) {
         return fenced;
     }
     for (at, node) in model
         .nodes
-        .iter()
-        .enumerate()
+        .indexed()
         .filter(|(_, it)| it.container.is_none())
     {
         let Some(connection) = node.connection.filter(|it| decision.nodes[*it].is_none()) else {
@@ -38,11 +38,11 @@ pub(super) fn nodes_to_fence(
 pub(super) fn forget_departed_nodes(
     model: &Model<'_>,
     (state, next): (&ClusterState, &mut ClusterState),
-    fenced: &BTreeMap<usize, FencingCause>,
+    fenced: &BTreeMap<NodeId, FencingCause>,
 ) {
     next.to_fence.clear();
     next.unconfirmed.clear();
-    for (at, node) in model.nodes.iter().enumerate() {
+    for (at, node) in model.nodes.indexed() {
         let is_disconnected = node
             .connection
             .is_some_and(|it| state.running[it].is_some() && next.running[it].is_none());

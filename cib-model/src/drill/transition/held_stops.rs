@@ -2,22 +2,23 @@
 
 use super::{Actions, RestartReason};
 use crate::cluster::OrderAction;
+use crate::drill::index::{PerUnit, UnitId};
 use crate::drill::state::Condition;
 
 impl Actions<'_, '_> {
     /// Holds back the stops that wait for an impossible one. Returns whether there were any.
-    pub(super) fn hold_stops(&mut self, restarts: &[Option<RestartReason>]) -> bool {
+    pub(super) fn hold_stops(&mut self, restarts: &PerUnit<Option<RestartReason>>) -> bool {
         let (model, state) = (self.model, self.state);
         let reachable =
-            |leaf: usize| state.running[leaf].filter(|it| !self.fenced.contains_key(&it.node));
-        let is_stuck = |leaf: usize| {
+            |leaf: UnitId| state.running[leaf].filter(|it| !self.fenced.contains_key(&it.node));
+        let is_stuck = |leaf: UnitId| {
             self.held.contains(&leaf)
                 || reachable(leaf).is_some_and(|it| it.condition == Condition::Blocked)
         };
-        if !(0..model.units.len()).any(is_stuck) {
+        if !model.units.ids().any(is_stuck) {
             return false;
         }
-        let stops = |leaf: &usize| {
+        let stops = |leaf: &UnitId| {
             let leaves_node = |node| {
                 !self.starts[*leaf] || self.nodes[*leaf] != Some(node) || restarts[*leaf].is_some()
             };

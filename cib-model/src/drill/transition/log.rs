@@ -4,32 +4,33 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::RestartReason;
 use super::restart_cause::RestartCause;
+use crate::drill::index::{NodeId, PerUnit, UnitId, on_any_node};
 use crate::drill::model::{Model, UnitKind};
 use crate::drill::outcome::InstanceRole;
 use crate::drill::state::{ClusterState, Running};
 
 /// Identifies an instance on a node: the resource id, the instance number (unique clones only) and the node.
-type InstanceKey<'v> = (&'v str, Option<u32>, usize);
+type InstanceKey<'v> = (&'v str, Option<u32>, NodeId);
 
 /// The stops and promotions in all transitions of one simulation.
 #[derive(Debug, Default)]
 pub(in crate::drill) struct TransitionLog<'v> {
     /// The running instances before the first transition.
-    first: Vec<Option<Running>>,
+    first: PerUnit<Option<Running>>,
     /// The stopped instances, each with the outside cause of its restart, if any.
     stopped: BTreeMap<InstanceKey<'v>, Option<RestartCause>>,
     promoted: BTreeSet<InstanceKey<'v>>,
     /// The nodes on which each non-cloned resource was stopped.
-    left: BTreeSet<(&'v str, usize)>,
+    left: BTreeSet<(&'v str, NodeId)>,
 }
 
-fn instance_key<'v>(model: &Model<'v>, unit: usize, node: usize) -> InstanceKey<'v> {
+fn instance_key<'v>(model: &Model<'v>, unit: UnitId, node: NodeId) -> InstanceKey<'v> {
     let unit = &model.units[unit];
     (unit.id, unit.is_unique.then_some(unit.number), node)
 }
 
 /// Returns whether the instance identified by a key is running on the key's node.
-fn runs_at<'v>(model: &Model<'v>, running: &[Option<Running>], at: InstanceKey<'v>) -> bool {
+fn runs_at<'v>(model: &Model<'v>, running: &PerUnit<Option<Running>>, at: InstanceKey<'v>) -> bool {
     let mut units = model.instances_of(at.0).iter();
     units.any(|unit| {
         running[*unit]
@@ -43,12 +44,12 @@ impl<'v> TransitionLog<'v> {
         &mut self,
         model: &Model<'v>,
         (state, next): (&ClusterState, &ClusterState),
-        restarts: &[Option<RestartReason>],
+        restarts: &PerUnit<Option<RestartReason>>,
     ) {
         if self.first.is_empty() {
             self.first.clone_from(&state.running);
         }
-        for (unit, running) in state.running.iter().enumerate() {
+        for (unit, running) in state.running.indexed() {
             let Some(node) = running.map(|it| it.node) else {
                 continue;
             };
@@ -64,7 +65,7 @@ impl<'v> TransitionLog<'v> {
             let instance_key = instance_key(model, unit, node);
             self.stopped.entry(instance_key).or_insert_with(cause);
         }
-        for (unit, running) in next.running.iter().enumerate() {
+        for (unit, running) in next.running.indexed() {
             let promoted = running.filter(|it| it.role == InstanceRole::Promoted);
             if let Some(there) = promoted.filter(|_| state.running[unit] != *running) {
                 self.promoted.insert(instance_key(model, unit, there.node));
@@ -76,14 +77,14 @@ impl<'v> TransitionLog<'v> {
     pub(in crate::drill) fn ran_initially(
         &self,
         model: &Model<'v>,
-        unit: usize,
-        node: usize,
+        unit: UnitId,
+        node: NodeId,
     ) -> bool {
         runs_at(model, &self.first, instance_key(model, unit, node))
     }
 
     /// Returns the node of a non-cloned resource before the first transition.
-    pub(in crate::drill) fn node_before(&self, unit: usize) -> Option<usize> {
+    pub(in crate::drill) fn node_before(&self, unit: UnitId) -> Option<NodeId> {
         Some(self.first[unit]?.node)
     }
 
@@ -92,7 +93,7 @@ impl<'v> TransitionLog<'v> {
         &self,
         model: &Model<'v>,
         state: &ClusterState,
-    ) -> Vec<(&'v str, usize, Option<&RestartCause>)> {
+    ) -> Vec<(&'v str, NodeId, Option<&RestartCause>)> {
         let again = self.stopped.iter().filter(|(at, _)| {
             runs_at(model, &self.first, **at) && runs_at(model, &state.running, **at)
         });
@@ -101,8 +102,8 @@ impl<'v> TransitionLog<'v> {
     }
 
     /// Returns a node other than `node` on which a non-cloned resource ran temporarily.
-    pub(in crate::drill) fn intermediate_node(&self, id: &'v str, node: usize) -> Option<usize> {
-        let left = self.left.range((id, 0)..=(id, usize::MAX));
+    pub(in crate::drill) fn intermediate_node(&self, id: &'v str, node: NodeId) -> Option<NodeId> {
+        let left = self.left.range(on_any_node(id));
         left.map(|(_, other)| *other).find(|other| *other != node)
     }
 
@@ -113,9 +114,9 @@ impl<'v> TransitionLog<'v> {
         &self,
         model: &Model<'v>,
         state: &ClusterState,
-    ) -> Vec<(&'v str, usize)> {
+    ) -> Vec<(&'v str, NodeId)> {
         let is_any_lost = self.any_resource_lost(model, state);
-        let running = state.running.iter().enumerate();
+        let running = state.running.indexed();
         let promoted = running.filter_map(|(unit, running)| {
             let there = running.filter(|it| it.role == InstanceRole::Promoted)?;
             let is_primitive = matches!(model.units[unit].kind, UnitKind::Primitive);
@@ -131,7 +132,7 @@ impl<'v> TransitionLog<'v> {
     /// Returns whether any primitive that ran before the first transition is now stopped on all nodes.
     fn any_resource_lost(&self, model: &Model<'v>, state: &ClusterState) -> bool {
         self.stopped.keys().any(|(id, ..)| {
-            let runs = |all: &[Option<Running>]| {
+            let runs = |all: &PerUnit<Option<Running>>| {
                 model.instances_of(id).iter().any(|it| all[*it].is_some())
             };
             runs(&self.first) && !runs(&state.running)

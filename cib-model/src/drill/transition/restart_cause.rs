@@ -3,22 +3,23 @@
 use super::RestartReason;
 use crate::cib::Attr;
 use crate::cluster::OrderAction;
-use crate::drill::explain::{parenthesized_names, remark};
+use crate::drill::index::{NodeId, PerUnit, UnitId};
+
 use crate::drill::model::{Model, UnitKind};
-use crate::drill::outcome::{Restart, ScorePart};
+use crate::drill::outcome::{Restart, ScorePart, parenthesized_names, remark};
 use crate::drill::state::ClusterState;
 use crate::text::Span;
 
 /// The root cause of a restart: an action of one instance, and the orderings that propagate it.
 #[derive(Debug, Clone)]
 pub(in crate::drill) struct RestartCause {
-    unit: usize,
-    node: usize,
+    unit: UnitId,
+    node: NodeId,
     action: CausingAction,
     /// The chain of orderings from the causing instance to the restarted one.
     orderings: Vec<usize>,
     /// The clone that would not have restarted with `interleave`, because the cause is on another node.
-    not_interleaved: Option<usize>,
+    not_interleaved: Option<UnitId>,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -38,8 +39,8 @@ impl RestartCause {
     pub(in crate::drill) fn new(
         model: &Model<'_>,
         (state, next): (&ClusterState, &ClusterState),
-        restarts: &[Option<RestartReason>],
-        unit: usize,
+        restarts: &PerUnit<Option<RestartReason>>,
+        unit: UnitId,
     ) -> Option<Self> {
         let mut at = unit;
         let mut orderings = Vec::new();
@@ -92,9 +93,9 @@ impl RestartCause {
     fn from_move(
         model: &Model<'_>,
         next: &ClusterState,
-        (unit, old, new): (usize, usize, usize),
+        (unit, old, new): (UnitId, NodeId, NodeId),
     ) -> Option<Self> {
-        let mut others = next.running.iter().zip(&model.units);
+        let mut others = next.running.iter().zip(model.units.iter());
         let is_replaced = others.any(|(running, other)| {
             other.id == model.units[unit].id && running.is_some_and(|it| it.node == old)
         });
@@ -170,7 +171,7 @@ impl RestartCause {
     pub(in crate::drill) fn to_restart<'v>(
         cause: Option<&Self>,
         model: &Model<'v>,
-        place: (&'v str, usize),
+        place: (&'v str, NodeId),
     ) -> Restart<'v> {
         Restart {
             resource: place.0,
@@ -187,7 +188,7 @@ fn waits_for_other_node(
     model: &Model<'_>,
     next: &ClusterState,
     order: usize,
-    (first, then): (usize, usize),
+    (first, then): (UnitId, UnitId),
 ) -> bool {
     let is_interleaved = matches!(
         model.units[model.orderings[order].then].kind,
@@ -198,6 +199,6 @@ fn waits_for_other_node(
                 ..
             }
     );
-    let node = |unit: usize| next.running[unit].map(|it| it.node);
+    let node = |unit: UnitId| next.running[unit].map(|it| it.node);
     !is_interleaved && model.clone_of(first).is_some() && node(first) != node(then)
 }

@@ -2,6 +2,7 @@
 
 use super::Actions;
 use crate::cluster::OrderAction;
+use crate::drill::index::{PerUnit, UnitId};
 use crate::drill::model::{ModelOrdering, MultipleActive, UnitKind};
 use crate::drill::outcome::InstanceRole;
 use crate::drill::state::{ClusterState, Condition};
@@ -14,17 +15,17 @@ pub(in crate::drill) enum RestartReason {
     /// The configuration of the instance has changed.
     Redefined,
     /// The preceding group member `first` starts or restarts.
-    InGroup { first: usize },
+    InGroup { first: UnitId },
     /// The container or address `first`, which the instance needs, starts or restarts.
-    InContainer { first: usize },
+    InContainer { first: UnitId },
     /// The ordering with the index `order` forces the restart, because the instance `first` starts, stops or is
     /// promoted.
-    Ordered { order: usize, first: usize },
+    Ordered { order: usize, first: UnitId },
 }
 
 impl Actions<'_, '_> {
     /// Returns the reason why an instance must stop whatever the other resources do.
-    pub(super) fn own_restart(&self, leaf: usize) -> Option<RestartReason> {
+    pub(super) fn own_restart(&self, leaf: UnitId) -> Option<RestartReason> {
         let state = self.state;
         let running = state.running[leaf].filter(|_| state.is_managed(self.model, leaf))?;
         let keeps_one =
@@ -44,7 +45,7 @@ impl Actions<'_, '_> {
 
     /// Returns whether an ordering restarts its second resource. One that any of several starts satisfies does not.
     fn propagates_restarts(&self, order: &ModelOrdering<'_>) -> bool {
-        let needs_some = |(unit, _): &(usize, OrderAction)| match self.model.units[*unit].kind {
+        let needs_some = |(unit, _): &(UnitId, OrderAction)| match self.model.units[*unit].kind {
             UnitKind::Clone { clone_min, .. } => clone_min > 0 || order.any_instance_suffices,
             _ => false,
         };
@@ -54,16 +55,16 @@ impl Actions<'_, '_> {
     }
 
     /// Returns each container or address with the instance that needs it, including those on guest nodes.
-    fn contained(&self) -> impl Iterator<Item = (usize, usize)> {
-        let nodes = self.nodes.iter().enumerate();
+    fn contained(&self) -> impl Iterator<Item = (UnitId, UnitId)> {
+        let nodes = self.nodes.indexed();
         let guests =
             nodes.filter_map(|(leaf, node)| Some((self.model.nodes[(*node)?].container?, leaf)));
         self.model.containment.iter().copied().chain(guests)
     }
 
     /// Returns the restart reason of each instance: its own failure, or an action that is ordered before it.
-    pub(super) fn restarts(&self, state: &ClusterState) -> Vec<Option<RestartReason>> {
-        let is_new = |leaf: usize| {
+    pub(super) fn restarts(&self, state: &ClusterState) -> PerUnit<Option<RestartReason>> {
+        let is_new = |leaf: UnitId| {
             let node = state.running[leaf].map(|it| it.node);
             let is_broken =
                 self.own_restart(leaf) == Some(RestartReason::Failed) || state.is_duplicated(leaf);
@@ -71,33 +72,33 @@ impl Actions<'_, '_> {
                 self.model.units[leaf].allow_migrate && node.is_some_and(|it| state.is_online(it));
             self.starts[leaf] && (node != self.nodes[leaf] && !is_live || is_broken)
         };
-        let is_newly_promoted = |leaf: usize| {
+        let is_newly_promoted = |leaf: UnitId| {
             let role = state.running[leaf]
                 .filter(|it| it.condition != Condition::Demoting)
                 .map(|it| it.role);
             self.starts[leaf] && self.promotes[leaf] && role != Some(InstanceRole::Promoted)
         };
         // A promoted instance is demoted before it moves, and no resource waits for its start.
-        let is_demoted = |leaf: usize| {
+        let is_demoted = |leaf: UnitId| {
             let old = state.running[leaf].filter(|it| state.is_online(it.node));
             old.is_some_and(|it| it.role == InstanceRole::Promoted) && !self.promotes[leaf]
         };
-        let is_clone = |unit: usize| matches!(self.model.units[unit].kind, UnitKind::Clone { .. });
-        let own = |leaf: usize| {
+        let is_clone = |unit: UnitId| matches!(self.model.units[unit].kind, UnitKind::Clone { .. });
+        let own = |leaf: UnitId| {
             let stays = state.running[leaf].map(|it| it.node) == self.nodes[leaf];
             // A resource that moves also migrates, unless it has failed.
             self.own_restart(leaf)
                 .filter(|it| self.starts[leaf] && (stays || *it == RestartReason::Failed))
         };
-        let mut restarts: Vec<_> = (0..self.starts.len()).map(own).collect();
-        let stays = |leaf: usize| {
+        let mut restarts: PerUnit<_> = self.starts.ids().map(own).collect();
+        let stays = |leaf: UnitId| {
             self.starts[leaf]
                 && state.running[leaf].is_some()
                 && !is_new(leaf)
                 && state.is_managed(self.model, leaf)
         };
         // Marks group members restarted by a stop ordering. These do not restart resources ordered after their group.
-        let mut quiet = vec![false; self.starts.len()];
+        let mut quiet = self.starts.with_each(false);
         let mut changed = true;
         while changed {
             changed = false;
@@ -134,12 +135,12 @@ impl Actions<'_, '_> {
                         let mut first = self.model.leaves(*unit).iter().copied();
                         // To what is no clone, only the instance on its own node matters.
                         let is_near_only = is_clone(*unit) && !is_clone(order.then);
-                        let is_new = |it: usize| match action {
+                        let is_new = |it: UnitId| match action {
                             OrderAction::Promote => is_newly_promoted(it),
                             _ => is_new(it),
                         };
                         // The restart of an unpromoted instance repeats no promotion.
-                        let is_again = |it: usize| {
+                        let is_again = |it: UnitId| {
                             restarts[it].is_some()
                                 && !quiet[it]
                                 && (*action != OrderAction::Promote || self.promotes[it])
@@ -167,13 +168,13 @@ impl Actions<'_, '_> {
     fn restarts_from_stop_orderings(
         &self,
         state: &ClusterState,
-        restarts: &[Option<RestartReason>],
-    ) -> Vec<(usize, RestartReason)> {
-        let stays = |leaf: &usize| {
+        restarts: &PerUnit<Option<RestartReason>>,
+    ) -> Vec<(UnitId, RestartReason)> {
+        let stays = |leaf: &UnitId| {
             let node = state.running[*leaf].map(|it| it.node);
             node.is_some() && self.starts[*leaf] && node == self.nodes[*leaf]
         };
-        let stops = |leaf: &usize| {
+        let stops = |leaf: &UnitId| {
             state.running[*leaf].is_some() && (!stays(leaf) || restarts[*leaf].is_some())
         };
         let mut found = Vec::new();

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use super::promotion_scores::AgentScores;
-use crate::drill::Drill;
-use crate::drill::events::Assumptions;
+use crate::drill::assumptions::{AgentScores, Assumptions};
+use crate::drill::index::{NodeId, UnitId, on_any_node};
 use crate::drill::model::{Model, UnitKind};
 use crate::drill::outcome::{Alternative, Event, InstanceRole, NotKnown};
 use crate::drill::scheduler::trace::selection::TracedResources;
+use crate::drill::simulator::Drill;
 use crate::drill::state::ClusterState;
 use crate::drill::transition::Settled;
 
@@ -66,13 +66,10 @@ impl<'v> Drill<'v, '_> {
         // When a node returns, the promotion happened earlier, at its failure, so it is not in the log.
         elected.extend(promoted(model, &usual.state).difference(&promoted(model, initial_state)));
         let nodes = promotion_candidates(model, &usual.state, &elected);
-        let favoring = nodes.filter_map(|node| {
-            self.agent_scores_cache
-                .with_successor(model, initial_state, node)
-        });
+        let favoring =
+            nodes.filter_map(|node| self.scores_with_successor(model, initial_state, node));
         let without_successor = self
-            .agent_scores_cache
-            .without_successor(model, initial_state)
+            .scores_without_successor(model, initial_state)
             .iter()
             .copied();
         without_successor.chain(favoring).collect()
@@ -83,8 +80,8 @@ impl<'v> Drill<'v, '_> {
 fn promotion_candidates(
     model: &Model<'_>,
     state: &ClusterState,
-    elected: &[(&str, usize)],
-) -> impl Iterator<Item = usize> + use<> {
+    elected: &[(&str, NodeId)],
+) -> impl Iterator<Item = NodeId> + use<> {
     let waiting = instances_in_role(model, state, InstanceRole::Unpromoted);
     let waiting = waiting.filter(|(id, _)| elected.iter().any(|(it, _)| it == id));
     let nodes: BTreeSet<_> = waiting.map(|(_, node)| node).collect();
@@ -111,7 +108,7 @@ pub(in crate::drill) fn alternatives<'v>(
         let (mut nodes, mut stranded, mut rescued) =
             (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
         for (chosen_then, runs_then) in &others {
-            let of_it = chosen_then.range((resource, 0)..=(resource, usize::MAX));
+            let of_it = chosen_then.range(on_any_node(resource));
             for (_, node) in of_it.filter(|it| !chosen.contains(it)) {
                 nodes.insert(*node);
                 stranded.extend(runs.difference(runs_then));
@@ -145,7 +142,7 @@ pub(in crate::drill) fn uncertainty_reason<'v>(
     others: &[WhatIfResult<'v>],
 ) -> NotKnown<'v> {
     let (mut differing, mut all) = (Vec::new(), Vec::new());
-    for (at, unit) in model.units.iter().enumerate() {
+    for (at, unit) in model.units.indexed() {
         let UnitKind::Clone {
             instances,
             promoted: Some(_),
@@ -155,7 +152,7 @@ pub(in crate::drill) fn uncertainty_reason<'v>(
             continue;
         };
         let name = instances.first().map(|it| model.units[*it].id);
-        let differs = |leaf: &usize| {
+        let differs = |leaf: &UnitId| {
             let mut others = others.iter();
             others.any(|(_, it)| it.state.running[*leaf] != usual.running[*leaf])
         };
@@ -181,12 +178,12 @@ pub(in crate::drill) fn uncertainty_reason<'v>(
 
 /// Returns the ids of the primitives that run on any node.
 fn running<'v>(model: &Model<'v>, state: &ClusterState) -> BTreeSet<&'v str> {
-    let units = state.running.iter().zip(&model.units);
+    let units = state.running.iter().zip(model.units.iter());
     let running = units.filter(|(running, _)| running.is_some());
     running.map(|(_, unit)| unit.id).collect()
 }
 
-fn promoted<'v>(model: &Model<'v>, state: &ClusterState) -> BTreeSet<(&'v str, usize)> {
+fn promoted<'v>(model: &Model<'v>, state: &ClusterState) -> BTreeSet<(&'v str, NodeId)> {
     instances_in_role(model, state, InstanceRole::Promoted).collect()
 }
 
@@ -195,8 +192,8 @@ fn instances_in_role<'v>(
     model: &Model<'v>,
     state: &ClusterState,
     role: InstanceRole,
-) -> impl Iterator<Item = (&'v str, usize)> {
-    let units = state.running.iter().zip(&model.units);
+) -> impl Iterator<Item = (&'v str, NodeId)> {
+    let units = state.running.iter().zip(model.units.iter());
     units.filter_map(move |(running, unit)| {
         Some((unit.id, running.filter(|it| it.role == role)?.node))
     })

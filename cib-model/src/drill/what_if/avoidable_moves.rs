@@ -1,10 +1,11 @@
 //! Finds resources that would have stayed in place with any positive stickiness.
 
-use crate::drill::Drill;
-use crate::drill::events::Assumptions;
+use crate::drill::assumptions::Assumptions;
+use crate::drill::index::UnitId;
 use crate::drill::model::Model;
 use crate::drill::outcome::Event;
 use crate::drill::scheduler::trace::selection::TracedResources;
+use crate::drill::simulator::Drill;
 use crate::drill::state::ClusterState;
 use crate::drill::transition::Settled;
 
@@ -17,9 +18,12 @@ impl<'v> Drill<'v, '_> {
         assumptions: Assumptions,
         after: &Settled<'v>,
     ) -> Vec<&'v str> {
-        let node = |state: &ClusterState, unit: usize| state.running[unit].map(|it| it.node);
-        let old = |unit: usize| after.log.node_before(unit);
-        let single = (0..model.units.len()).filter(|unit| model.clone_of(*unit).is_none());
+        let node = |state: &ClusterState, unit: UnitId| state.running[unit].map(|it| it.node);
+        let old = |unit: UnitId| after.log.node_before(unit);
+        let single = model
+            .units
+            .ids()
+            .filter(|unit| model.clone_of(*unit).is_none());
         let moved = single.filter(|unit| {
             let could_stay = old(*unit).is_some_and(|it| {
                 after.state.is_up(it) && !after.state.failed.contains(&(*unit, it))

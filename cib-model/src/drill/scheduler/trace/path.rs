@@ -1,12 +1,13 @@
 //! Records the chains of colocations along which scores are propagated.
 
+use crate::drill::index::{NodeId, UnitId};
 use crate::value::Score;
 
 /// A node score that one resource propagated to another through colocations.
 #[derive(Debug, Clone, Copy)]
 pub(in crate::drill) struct PropagatedScore {
     /// The resource that the score comes from.
-    pub(in crate::drill) from: usize,
+    pub(in crate::drill) from: UnitId,
     /// The source resource's own score on the node.
     pub(in crate::drill) own: Score,
     /// The last step of the path to the source, as an index into [`PropagationLog::steps`].
@@ -26,7 +27,7 @@ pub(in crate::drill) struct PropagationLog {
     is_enabled: bool,
     steps: Vec<PathStep>,
     at: Option<usize>,
-    propagated_scores: Vec<(usize, Score, PropagatedScore)>,
+    propagated_scores: Vec<(NodeId, Score, PropagatedScore)>,
 }
 
 impl PropagationLog {
@@ -39,7 +40,7 @@ impl PropagationLog {
     }
 
     /// Stops recording, and returns the node, amount and origin of each propagated score.
-    pub(in crate::drill::scheduler) fn end(&mut self) -> Vec<(usize, Score, PropagatedScore)> {
+    pub(in crate::drill::scheduler) fn end(&mut self) -> Vec<(NodeId, Score, PropagatedScore)> {
         self.is_enabled = false;
         std::mem::take(&mut self.propagated_scores)
     }
@@ -60,9 +61,9 @@ impl PropagationLog {
     /// Records a propagated score. `-INFINITY` is also recorded when a node's score is only reduced to 1.
     pub(in crate::drill::scheduler) fn add(
         &mut self,
-        node: usize,
+        node: NodeId,
         score: Score,
-        from: usize,
+        from: UnitId,
         own: Score,
     ) {
         if let Some(step) = self.at.filter(|_| self.is_enabled && score != Score::ZERO) {

@@ -2,6 +2,7 @@
 
 use std::collections::VecDeque;
 
+use crate::drill::index::UnitId;
 use crate::drill::model::Model;
 
 /// The maximum number of traced resources. The closest ones, by colocations and group or clone membership, are chosen.
@@ -11,15 +12,15 @@ const MAX_TRACED: usize = 1_000;
 #[derive(Debug, Default)]
 pub(in crate::drill) struct TracedResources {
     /// The primitives whose placement is to be explained.
-    pub(in crate::drill) queried: Vec<usize>,
+    pub(in crate::drill) queried: Vec<UnitId>,
     /// The queried primitives and the resources that may influence them, sorted by index.
-    related: Vec<usize>,
+    related: Vec<UnitId>,
 }
 
 impl TracedResources {
-    pub(in crate::drill) fn new(model: &Model<'_>, queried: Vec<usize>) -> Self {
-        let mut is_known = vec![false; model.units.len()];
-        let mut queue: VecDeque<usize> = queried.iter().copied().collect();
+    pub(in crate::drill) fn new(model: &Model<'_>, queried: Vec<UnitId>) -> Self {
+        let mut is_known = model.units.with_each(false);
+        let mut queue: VecDeque<UnitId> = queried.iter().copied().collect();
         let mut related = Vec::new();
         while let Some(unit) = queue.pop_front() {
             if std::mem::replace(&mut is_known[unit], true) {
@@ -47,7 +48,7 @@ impl TracedResources {
     }
 
     /// Returns whether the score changes of a resource are recorded.
-    pub(in crate::drill) fn contains(&self, unit: usize) -> bool {
+    pub(in crate::drill) fn contains(&self, unit: UnitId) -> bool {
         self.related.binary_search(&unit).is_ok()
     }
 }

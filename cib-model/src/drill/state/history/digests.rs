@@ -10,7 +10,7 @@ use md5::{Digest as _, Md5};
 
 use crate::cib::{Attr, LrmOperation};
 use crate::cluster::{Cluster, History, ResolvedPrimitive};
-use crate::drill::reconfigure::definitions::{
+use crate::drill::definitions::{
     Difference, RESTARTS_FOR_START_PARAMETERS, is_masked, start_parameters, value_on,
 };
 

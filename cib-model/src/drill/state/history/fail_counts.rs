@@ -3,13 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cluster::Cluster;
+use crate::drill::index::{NodeId, UnitId};
 use crate::drill::model::Model;
 use crate::drill::state::ClusterState;
 use crate::drill::state::strays::split_instance;
 use crate::value::Score;
 
 /// The fail counts that have not expired, by unit and node. An anonymous clone uses its first instance.
-pub(super) struct FailCounts(BTreeMap<(usize, usize), Score>);
+pub(super) struct FailCounts(BTreeMap<(UnitId, NodeId), Score>);
 
 impl FailCounts {
     /// Reads the fail counts. Without the current time, those that can expire are omitted.
@@ -29,12 +30,12 @@ impl FailCounts {
         Self(counts.collect())
     }
 
-    pub(super) fn contains(&self, unit: usize, node: usize) -> bool {
+    pub(super) fn contains(&self, unit: UnitId, node: NodeId) -> bool {
         self.0.contains_key(&(unit, node))
     }
 
     /// Removes a count that Pacemaker is about to clear.
-    pub(super) fn clear(&mut self, unit: usize, node: usize) {
+    pub(super) fn clear(&mut self, unit: UnitId, node: NodeId) {
         self.0.remove(&(unit, node));
     }
 
@@ -42,7 +43,7 @@ impl FailCounts {
     pub(super) fn add_bans(
         &self,
         model: &Model<'_>,
-        exempt: &BTreeSet<usize>,
+        exempt: &BTreeSet<UnitId>,
         state: &mut ClusterState,
     ) {
         let mut totals = self.0.clone();
@@ -68,7 +69,7 @@ impl FailCounts {
 }
 
 /// Returns the unit under which the failures of an instance such as `db:1` are counted.
-pub(super) fn counting_unit(model: &Model<'_>, instance: &str) -> Option<usize> {
+pub(super) fn counting_unit(model: &Model<'_>, instance: &str) -> Option<UnitId> {
     let (id, number) = split_instance(instance);
     let mut units = model.instances_of(id).iter().copied();
     units.find(|it| {

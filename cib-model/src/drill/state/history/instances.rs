@@ -1,5 +1,6 @@
 //! Chooses the instance that an active resource belongs to.
 
+use crate::drill::index::{NodeId, UnitId};
 use crate::drill::model::Model;
 use crate::drill::state::ClusterState;
 
@@ -9,10 +10,10 @@ pub(in crate::drill) fn free_instance(
     state: &ClusterState,
     id: &str,
     number: Option<u32>,
-    node: usize,
-) -> Option<usize> {
+    node: NodeId,
+) -> Option<UnitId> {
     let instances = model.instances_of(id);
-    let runs_there = |it: &usize| {
+    let runs_there = |it: &UnitId| {
         !model.units[*it].is_unique && state.running[*it].is_some_and(|it| it.node == node)
     };
     if instances.iter().any(runs_there) {
@@ -30,7 +31,7 @@ pub(in crate::drill) fn free_instance(
         is_own && state.running[*at].is_none()
     });
     // In a cloned group, prefer the instance whose other members run on this node.
-    let group_node = |unit: usize| {
+    let group_node = |unit: UnitId| {
         let group = model.units[unit]
             .parent
             .filter(|_| model.is_group_member(unit) && model.clone_of(unit).is_some());

@@ -48,7 +48,7 @@ pub(in crate::drill) fn check_no_node_joins<'v>(cluster: &Cluster<'_>) -> Result
 /// Sets the state of each node from its membership. A cluster node without a status is down; a remote node depends on
 /// its connection resource instead.
 pub(super) fn read_node_states(model: &Model<'_>, cluster: &Cluster<'_>, state: &mut ClusterState) {
-    let mut is_seen = vec![false; model.nodes.len()];
+    let mut is_seen = model.nodes.with_each(false);
     for status in cluster.node_statuses() {
         let Some(node) = model.node_index(status.name) else {
             continue;
@@ -81,12 +81,7 @@ pub(super) fn read_node_states(model: &Model<'_>, cluster: &Cluster<'_>, state: 
         }
     }
     let fences_unseen = model.fencing_enabled && cluster.fences_unseen();
-    for (at, node) in model
-        .nodes
-        .iter()
-        .enumerate()
-        .filter(|(at, _)| !is_seen[*at])
-    {
+    for (at, node) in model.nodes.indexed().filter(|(at, _)| !is_seen[*at]) {
         match node.connection {
             None if fences_unseen => {
                 state.fence(model, at, FencingCause::Unclean(UncleanReason::Unseen));

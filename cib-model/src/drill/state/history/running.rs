@@ -6,10 +6,11 @@ use super::fail_counts::{FailCounts, counting_unit};
 use super::instances::free_instance;
 use super::{digests, locks};
 use crate::cluster::{Cluster, FailureBan, History, Migration, OnFail, Replay, UncleanReason};
+use crate::drill::definitions::Difference;
+use crate::drill::index::{NodeId, UnitId};
 use crate::drill::model::{Model, MultipleActive, Requirement};
 use crate::drill::on_fail::depends_on_rule;
 use crate::drill::outcome::{InstanceRole, NotKnown};
-use crate::drill::reconfigure::definitions::Difference;
 use crate::drill::state::strays::split_instance;
 use crate::drill::state::{
     ClusterState, Condition, FencingCause, NodeState, Running, Stray, StrayKind,
@@ -24,11 +25,11 @@ struct Reader<'r, 'v, 'c> {
     state: &'r mut ClusterState,
     counts: FailCounts,
     /// The units whose migration threshold does not apply, because a failure was ignored.
-    exempt: BTreeSet<usize>,
+    exempt: BTreeSet<UnitId>,
     /// The containers that restart because a resource in them has failed.
-    to_restart: Vec<usize>,
+    to_restart: Vec<UnitId>,
     /// The migrations that involve a second node: the unit, that node, and the progress.
-    migrations: Vec<(usize, usize, Migration)>,
+    migrations: Vec<(UnitId, NodeId, Migration)>,
 }
 
 /// Records the running resources, their failures, and the nodes that must be fenced because of them.
@@ -108,7 +109,7 @@ impl<'r, 'v, 'c> Reader<'r, 'v, 'c> {
         }
     }
 
-    fn is_readable(&self, node: usize) -> bool {
+    fn is_readable(&self, node: NodeId) -> bool {
         let mut needed = [
             self.model.nodes[node].connection,
             self.model.nodes[node].container,
@@ -121,7 +122,7 @@ impl<'r, 'v, 'c> Reader<'r, 'v, 'c> {
 
     fn read_node(
         &mut self,
-        node: usize,
+        node: NodeId,
         histories: &[History<'v, 'c>],
     ) -> Result<(), NotKnown<'v>> {
         self.state.fence_if_broken_guest(self.model, node);
@@ -140,7 +141,7 @@ impl<'r, 'v, 'c> Reader<'r, 'v, 'c> {
     fn replay(
         &mut self,
         history: &History<'v, 'c>,
-        node: usize,
+        node: NodeId,
     ) -> Result<Replay<'c>, NotKnown<'v>> {
         let model = self.model;
         let unit = counting_unit(model, history.id);
@@ -178,7 +179,11 @@ impl<'r, 'v, 'c> Reader<'r, 'v, 'c> {
         Ok(replay)
     }
 
-    fn read_history(&mut self, history: &History<'v, 'c>, node: usize) -> Result<(), NotKnown<'v>> {
+    fn read_history(
+        &mut self,
+        history: &History<'v, 'c>,
+        node: NodeId,
+    ) -> Result<(), NotKnown<'v>> {
         let mut replay = self.replay(history, node)?;
         let unit = counting_unit(self.model, history.id);
         if let Some(unit) = unit {
@@ -235,7 +240,7 @@ impl<'r, 'v, 'c> Reader<'r, 'v, 'c> {
     }
 
     /// Marks a node for fencing if it is out of reach, although its history shows an active resource.
-    fn suspect_if_offline(&mut self, node: usize) {
+    fn suspect_if_offline(&mut self, node: NodeId) {
         let model = self.model;
         match model.nodes[node].connection {
             None if self.state.is_online(node) => {}
@@ -260,7 +265,7 @@ impl<'r, 'v, 'c> Reader<'r, 'v, 'c> {
     fn apply_to_nodes(
         &mut self,
         history: &History<'v, 'c>,
-        (unit, node): (Option<usize>, usize),
+        (unit, node): (Option<UnitId>, NodeId),
         replay: &Replay<'c>,
     ) {
         let model = self.model;
@@ -325,7 +330,7 @@ impl<'r, 'v, 'c> Reader<'r, 'v, 'c> {
             self.state.running[unit] = Some(running);
             return;
         }
-        let is_single = |it: &usize| !model.is_anonymous(*it);
+        let is_single = |it: &UnitId| !model.is_anonymous(*it);
         if let Some((unit, first)) = known
             .filter(is_single)
             .and_then(|it| Some((it, self.state.running[it]?)))
@@ -350,14 +355,14 @@ impl<'r, 'v, 'c> Reader<'r, 'v, 'c> {
         self.state.strays.push(Stray { kind, running });
     }
 
-    fn add_duplicate(&mut self, unit: usize, running: Running) {
+    fn add_duplicate(&mut self, unit: UnitId, running: Running) {
         let model = self.model;
         self.state.strays.push(Stray {
             kind: StrayKind::Duplicate(unit),
             running,
         });
         let blocks =
-            |it: &usize| model.units[*it].recovery.multiple_active == MultipleActive::Block;
+            |it: &UnitId| model.units[*it].recovery.multiple_active == MultipleActive::Block;
         if blocks(&unit) {
             let group = model.units[unit]
                 .parent
@@ -374,7 +379,7 @@ impl<'r, 'v, 'c> Reader<'r, 'v, 'c> {
     fn read_migration(
         &mut self,
         history: &History<'v, 'c>,
-        (unit, node): (usize, usize),
+        (unit, node): (UnitId, NodeId),
         replay: &mut Replay<'c>,
     ) {
         let Some(name) = replay.migration_target() else {

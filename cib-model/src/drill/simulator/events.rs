@@ -1,14 +1,16 @@
 //! Lists the possible events, and computes the cluster state after each one.
 
 use super::Drill;
-use super::model::{Model, Unit};
-use super::on_fail::{self, Recovery};
-use super::outcome::{Event, Instance, InstanceRole, NotKnown, Placement};
-use super::scheduler::ScheduleError;
-use super::scheduler::trace::selection::TracedResources;
-use super::state::{ClusterState, Condition, FencingCause, NodeState, StrayKind, history};
-use super::transition::{SettleError, Settled, settle};
-use super::what_if::promotion_scores::AgentScores;
+use super::placement::placement;
+use crate::drill::index::{NodeId, UnitId};
+use crate::drill::model::{Model, Unit};
+use crate::drill::on_fail::{self, Recovery};
+use crate::drill::outcome::{Event, InstanceRole, NotKnown, Placement};
+
+use crate::drill::assumptions::Assumptions;
+use crate::drill::scheduler::trace::selection::TracedResources;
+use crate::drill::state::{ClusterState, Condition, FencingCause, NodeState, history};
+use crate::drill::transition::Settled;
 
 impl<'v> Drill<'v, '_> {
     /// Returns all events in report order: `Start`, the events of each node, a failure of each hypervisor, then a
@@ -75,7 +77,10 @@ impl<'v> Drill<'v, '_> {
     }
 
     /// Returns the instance that fails in `event`, and its current role.
-    pub(super) fn failing_instance(&self, event: &Event<'v>) -> Option<(&Unit<'v>, InstanceRole)> {
+    pub(in crate::drill) fn failing_instance(
+        &self,
+        event: &Event<'v>,
+    ) -> Option<(&Unit<'v>, InstanceRole)> {
         let (model, state) = (
             self.model.as_ref().ok()?,
             self.initial_state().as_ref().ok()?,
@@ -86,7 +91,10 @@ impl<'v> Drill<'v, '_> {
 
     /// Returns how the cluster recovers from a resource failure. Returns `None` for other events, or if the resource is
     /// not running.
-    pub(super) fn recovery(&self, event: &Event<'v>) -> Option<Result<Recovery, NotKnown<'v>>> {
+    pub(in crate::drill) fn recovery(
+        &self,
+        event: &Event<'v>,
+    ) -> Option<Result<Recovery, NotKnown<'v>>> {
         let (unit, role) = self.failing_instance(event)?;
         let bans_on_first_failure = unit.bans_on_first_failure;
         Some(on_fail::recovery_for(
@@ -97,19 +105,8 @@ impl<'v> Drill<'v, '_> {
         ))
     }
 
-    /// Returns the settled cluster state before any failure. It is computed once and cached.
-    pub(super) fn initial_state(&self) -> &Result<ClusterState, NotKnown<'v>> {
-        self.initial_state.get_or_init(|| {
-            let model = self.model.as_ref().map_err(Clone::clone)?;
-            history::check_no_node_joins(self.cluster)?;
-            let state = history::from_status(model, self.cluster)?;
-            let state = state.unwrap_or_else(|| ClusterState::cold_start(model));
-            Ok(settle_or_explain(model, &state, &TracedResources::default())?.state)
-        })
-    }
-
     /// Applies an event, and runs transitions until the cluster settles.
-    pub(super) fn simulate(
+    pub(in crate::drill) fn simulate(
         &self,
         model: &Model<'v>,
         event: &Event<'v>,
@@ -119,7 +116,7 @@ impl<'v> Drill<'v, '_> {
     }
 
     /// Applies an event under the given assumptions, and runs transitions until the cluster settles.
-    pub(super) fn simulate_with(
+    pub(in crate::drill) fn simulate_with(
         &self,
         model: &Model<'v>,
         event: &Event<'v>,
@@ -133,7 +130,7 @@ impl<'v> Drill<'v, '_> {
             state
         };
         if *event == Event::Start {
-            return settle_or_explain(
+            return self.settle(
                 model,
                 &with_agent_scores(ClusterState::cold_start(model)),
                 traced,
@@ -141,7 +138,7 @@ impl<'v> Drill<'v, '_> {
         }
         if *event == Event::Now {
             let state = history::from_status(model, self.cluster)?;
-            return settle_or_explain(
+            return self.settle(
                 model,
                 &state.unwrap_or_else(|| ClusterState::cold_start(model)),
                 traced,
@@ -157,7 +154,9 @@ impl<'v> Drill<'v, '_> {
             Event::NodeReturns(name) => {
                 let node = failing_node(model, name)?;
                 state.fail_node(model, node);
-                state = settle_or_explain(model, &state, &TracedResources::default())?.state;
+                state = self
+                    .settle(model, &state, &TracedResources::default())?
+                    .state;
                 state.nodes[node] = model.nodes[node].online_state();
                 state.forget_node(model, node);
             }
@@ -171,21 +170,16 @@ impl<'v> Drill<'v, '_> {
             }
         }
         state.force_stickiness = assumptions.force_stickiness;
-        settle_or_explain(model, &state, traced)
+        self.settle(model, &state, traced)
     }
 }
 
-/// Overrides of promotion scores and stickiness for a what-if simulation.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(super) struct Assumptions {
-    /// The promotion scores to use instead of the default ones.
-    pub(super) agent_scores: Option<AgentScores>,
-    /// Whether to give every resource a stickiness of at least 1.
-    pub(super) force_stickiness: bool,
-}
-
 /// Returns the index of the running instance that fails in `event`.
-fn failing_unit_index(model: &Model<'_>, state: &ClusterState, event: &Event<'_>) -> Option<usize> {
+fn failing_unit_index(
+    model: &Model<'_>,
+    state: &ClusterState,
+    event: &Event<'_>,
+) -> Option<UnitId> {
     let Event::ResourceFails {
         resource,
         instance,
@@ -194,9 +188,9 @@ fn failing_unit_index(model: &Model<'_>, state: &ClusterState, event: &Event<'_>
     else {
         return None;
     };
-    (0..model.units.len()).find(|at| {
+    model.units.ids().find(|at| {
         let unit = &model.units[*at];
-        let is_there = |at: usize| model.nodes[at].name.eq_ignore_ascii_case(node);
+        let is_there = |at: NodeId| model.nodes[at].name.eq_ignore_ascii_case(node);
         unit.id == *resource
             && instance.is_none_or(|it| it == unit.number)
             && state.running[*at].is_some_and(|it| is_there(it.node))
@@ -207,7 +201,7 @@ fn failing_unit_index(model: &Model<'_>, state: &ClusterState, event: &Event<'_>
 fn apply_recovery<'v>(
     model: &Model<'v>,
     state: &mut ClusterState,
-    (unit, node): (usize, usize),
+    (unit, node): (UnitId, NodeId),
     recovery: Recovery,
 ) -> Result<(), NotKnown<'v>> {
     let failing = &model.units[unit];
@@ -246,18 +240,21 @@ fn apply_recovery<'v>(
 }
 
 /// Returns the remote node that is fenced when `unit`, its connection, fails.
-pub(super) fn fenced_remote(model: &Model<'_>, unit: &Unit<'_>) -> Option<usize> {
+pub(in crate::drill) fn fenced_remote(model: &Model<'_>, unit: &Unit<'_>) -> Option<NodeId> {
     unit.connects_to
         .filter(|_| model.fencing_enabled && unit.is_managed && unit.container.is_none())
 }
 
-fn node_index<'v>(model: &Model<'v>, name: &str) -> Result<usize, NotKnown<'v>> {
+fn node_index<'v>(model: &Model<'v>, name: &str) -> Result<NodeId, NotKnown<'v>> {
     let index = model.node_index(name);
     index.ok_or_else(|| NotKnown::new(format!("there is no node `{name}`")))
 }
 
 /// Returns the index of a node, if the drill can simulate its failure.
-pub(super) fn failing_node<'v>(model: &Model<'v>, name: &str) -> Result<usize, NotKnown<'v>> {
+pub(in crate::drill) fn failing_node<'v>(
+    model: &Model<'v>,
+    name: &str,
+) -> Result<NodeId, NotKnown<'v>> {
     let node = node_index(model, name)?;
     if model.dc == Some(node) {
         Err(NotKnown::new("a rule asks which node leads the cluster"))
@@ -268,110 +265,4 @@ pub(super) fn failing_node<'v>(model: &Model<'v>, name: &str) -> Result<usize, N
     } else {
         Ok(node)
     }
-}
-
-fn settle_or_explain<'v>(
-    model: &Model<'v>,
-    state: &ClusterState,
-    traced: &TracedResources,
-) -> Result<Settled<'v>, NotKnown<'v>> {
-    settle(model, state, traced).map_err(|error| explain_unsettled(model, error))
-}
-
-pub(super) fn explain_unsettled<'v>(model: &Model<'v>, error: SettleError) -> NotKnown<'v> {
-    match error {
-        SettleError::Schedule(ScheduleError::TooLarge) => {
-            NotKnown::new("the cluster is too large for a drill")
-        }
-        SettleError::Schedule(ScheduleError::ReleaseUnsure(unit)) => {
-            let (id, version) = (model.display_name(unit), model.release.version);
-            NotKnown::new(format!(
-                    "the releases before and after Pacemaker {version} place `{id}` differently, and {version} has a part of that change"
-                )).of(id)
-        }
-        SettleError::Endless(unit) => {
-            let id = unit.map(|it| model.units[it].id);
-            let how = id.map(|id| format!(": Pacemaker moves or restarts `{id}` again and again"));
-            let reason = format!("the cluster never settles{}", how.unwrap_or_default());
-            NotKnown {
-                is_endless: true,
-                ..NotKnown::new(reason).of(id)
-            }
-        }
-    }
-}
-
-/// Converts a cluster state into a [`Placement`], replacing indexes with resource and node names.
-pub(super) fn placement<'v>(model: &Model<'v>, state: &ClusterState) -> Placement<'v> {
-    let host = |node: usize| {
-        let container = model.nodes[node]
-            .container
-            .filter(|_| model.is_bundle_node(node))?;
-        Some(model.nodes[state.running[container]?.node].name)
-    };
-    let bundle = |units: &[usize]| {
-        let unit = *units.first()?;
-        let bundle = model.bundle(model.units[unit].parent?)?;
-        let is_container = bundle.replicas.iter().any(|it| it.container == unit);
-        (is_container && bundle.inner.is_none()).then(|| model.units[bundle.unit].id)
-    };
-    let mut instances = Vec::new();
-    for (resource, units) in &model.primitives {
-        let bundle = bundle(units);
-        let first = instances.len();
-        instances.extend(units.iter().filter_map(|at| {
-            let (unit, running) = (&model.units[*at], state.running[*at]?);
-            Some(Instance {
-                resource,
-                instance: (unit.is_unique || unit.is_replica).then_some(unit.number),
-                node: Some(model.nodes[running.node].name),
-                host: host(running.node),
-                role: running.role,
-                is_blocked: running.condition == Condition::Blocked,
-                bundle,
-            })
-        }));
-        instances[first..].sort_by_key(|it| (it.instance, it.node));
-        if instances.len() == first {
-            instances.push(Instance {
-                resource,
-                instance: None,
-                node: None,
-                host: None,
-                role: InstanceRole::Stopped,
-                is_blocked: false,
-                bundle,
-            });
-        }
-    }
-    let strays = state
-        .strays
-        .iter()
-        .filter(|it| !matches!(it.kind, StrayKind::MigrationSource(_)));
-    for stray in strays {
-        let (resource, number) = stray.name(model);
-        let mut units = model
-            .instances_of(resource)
-            .iter()
-            .map(|it| &model.units[*it]);
-        let replica = units
-            .next()
-            .filter(|it| it.is_replica && matches!(stray.kind, StrayKind::Duplicate(_)));
-        let instance = Instance {
-            resource,
-            instance: number.or(replica.map(|it| it.number)),
-            node: Some(model.nodes[stray.running.node].name),
-            host: host(stray.running.node),
-            role: stray.running.role,
-            is_blocked: stray.running.condition == Condition::Blocked,
-            bundle: bundle(model.instances_of(resource)),
-        };
-        instances.retain(|it| it.resource != resource || it.node.is_some());
-        let key = |it: &Instance<'v>| (it.resource, it.instance, it.node);
-        instances.insert(
-            instances.partition_point(|it| key(it) <= key(&instance)),
-            instance,
-        );
-    }
-    Placement { instances }
 }

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::index::{PerUnit, UnitId};
 use crate::drill::model::{Model, MultipleActive, Unit};
 use crate::drill::outcome::InstanceRole;
 use crate::drill::state::{ClusterState, Condition, Running, StrayKind};
@@ -91,11 +92,11 @@ struct Step<'v> {
 }
 
 #[derive(Debug, Default)]
-pub(in crate::drill) struct Steps<'v> {
+pub(super) struct Steps<'v> {
     /// The operations in their order, by primitive and unique instance.
     by_resource: BTreeMap<InstanceName<'v>, Vec<Step<'v>>>,
     /// The units that restart in the first transition because their node is unfenced, with the device.
-    pub(super) unfenced_by: BTreeMap<usize, &'v str>,
+    pub(super) unfenced_by: BTreeMap<UnitId, &'v str>,
 }
 
 /// The id of a primitive, and its instance number in a unique clone.
@@ -135,7 +136,7 @@ impl<'v> Steps<'v> {
     }
 
     /// Records one transition. No agent runs on a fenced node, so its resources have no stop.
-    pub(in crate::drill) fn add_transition(
+    pub(super) fn add_transition(
         &mut self,
         model: &Model<'v>,
         from: &ClusterState,
@@ -151,7 +152,7 @@ impl<'v> Steps<'v> {
         let mut running = from.running.clone();
         for stray in from.strays.iter().filter(|it| from.can_stop(model, it)) {
             let is_chosen =
-                |unit: usize| next.running[unit].is_some_and(|it| it.node == stray.running.node);
+                |unit: UnitId| next.running[unit].is_some_and(|it| it.node == stray.running.node);
             let stopped = match stray.kind {
                 StrayKind::MigrationTarget(unit) if is_chosen(unit) && restarts[unit].is_none() => {
                     None
@@ -173,8 +174,7 @@ impl<'v> Steps<'v> {
         let mut starts = Vec::new();
         for (index, unit) in model
             .units
-            .iter()
-            .enumerate()
+            .indexed()
             .filter(|(at, _)| from.is_managed(model, *at))
         {
             let old = running[index].filter(|it| !fenced.contains_key(&it.node));
@@ -243,8 +243,8 @@ impl<'v> Steps<'v> {
     fn trigger(
         &self,
         model: &Model<'v>,
-        unit: usize,
-        restarts: &[Option<RestartReason>],
+        unit: UnitId,
+        restarts: &PerUnit<Option<RestartReason>>,
     ) -> Trigger<'v> {
         match restarts[unit] {
             None | Some(RestartReason::Failed) => Trigger::Placement,
@@ -273,7 +273,7 @@ impl<'v> Steps<'v> {
         }
     }
 
-    pub(in crate::drill) fn into_actions(self) -> Vec<PlannedAction<'v>> {
+    pub(super) fn into_actions(self) -> Vec<PlannedAction<'v>> {
         let mut actions = Vec::new();
         for ((resource, instance), steps) in self.by_resource {
             let combined = combine(&steps).into_iter();
@@ -294,9 +294,9 @@ impl<'v> Steps<'v> {
 fn last_restarted(
     model: &Model<'_>,
     order: usize,
-    first: usize,
-    restarts: &[Option<RestartReason>],
-) -> usize {
+    first: UnitId,
+    restarts: &PerUnit<Option<RestartReason>>,
+) -> UnitId {
     let leaves = model.orderings[order]
         .first
         .iter()

@@ -3,9 +3,10 @@
 //! Pacemaker compares digests of the agent's parameters, as evaluated for the node, together with those of the start operation
 //! (`pcmk__check_action_config` in `lib/pacemaker/pcmk_sched_actions.c`). Meta-attributes and ids are not part of them.
 
+mod implicit;
+
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::implicit;
 use crate::cib::Attr;
 use crate::cluster::effective::{Alternative, EffectiveValues};
 use crate::cluster::{Cluster, ResolvedPrimitive};
@@ -15,10 +16,13 @@ use crate::text::hash::HashMap;
 use crate::value::Version;
 
 /// The first release in which a changed parameter of the start operation always causes a restart.
-pub(in crate::drill) const RESTARTS_FOR_START_PARAMETERS: Version = Version::new(2, 1, 5);
+pub(super) const RESTARTS_FOR_START_PARAMETERS: Version = Version::new(2, 1, 5);
+
+/// The first release that unfences all nodes after a parameter changes, instead of only the node that runs the device.
+pub(super) const UNFENCES_ALL_NODES: Version = Version::new(2, 1, 5);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(in crate::drill) enum Difference {
+pub(super) enum Difference {
     None,
     Reload,
     Restart,
@@ -145,11 +149,11 @@ impl<'v, 'c> Definitions<'v, 'c> {
     }
 }
 
-pub(in crate::drill) fn is_masked(value: &str) -> bool {
+pub(super) fn is_masked(value: &str) -> bool {
     value != "lrm://" && crate::cib::query::setting::is_hidden(value)
 }
 
-pub(in crate::drill) fn start_parameters<'c>(
+pub(super) fn start_parameters<'c>(
     cluster: &Cluster<'c>,
     primitive: &ResolvedPrimitive<'c>,
 ) -> EffectiveValues<'c> {
@@ -168,7 +172,7 @@ pub(in crate::drill) fn start_parameters<'c>(
     clippy::option_option,
     reason = "an unknown value differs from an unset one"
 )]
-pub(in crate::drill) fn value_on<'c>(
+pub(super) fn value_on<'c>(
     cluster: &Cluster<'c>,
     alternatives: &[Alternative<'c>],
     node: &str,
@@ -190,4 +194,20 @@ fn is_same_choice(old: &[Alternative<'_>], new: &[Alternative<'_>]) -> bool {
     let mut pairs = old.iter().zip(new);
     old.len() == new.len()
         && pairs.all(|(old, new)| old.rules == new.rules && old.setting.value == new.setting.value)
+}
+
+pub(super) fn provides_unfencing<'c>(
+    cluster: &Cluster<'c>,
+    primitive: &ResolvedPrimitive<'c>,
+) -> bool {
+    let provides = cluster.meta(primitive, "provides");
+    primitive.class() == "stonith" && provides.is_some_and(|it| it.value.as_str() == "unfencing")
+}
+
+pub(super) fn requires_unfencing<'c>(
+    cluster: &Cluster<'c>,
+    primitive: &ResolvedPrimitive<'c>,
+) -> bool {
+    let requires = cluster.meta(primitive, "requires");
+    primitive.class() != "stonith" && requires.is_none_or(|it| it.value.as_str() == "unfencing")
 }

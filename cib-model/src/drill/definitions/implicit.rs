@@ -1,6 +1,6 @@
 //! Compares the definitions of the resources that Pacemaker creates for guest nodes and bundles.
 
-use super::definitions::Difference;
+use super::Difference;
 use crate::cib::{Attr, Bundle};
 use crate::cluster::{Cluster, Replica};
 

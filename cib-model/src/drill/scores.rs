@@ -4,12 +4,13 @@ use std::ops::{Index, IndexMut};
 
 use smallvec::{SmallVec, smallvec};
 
+use super::index::{Id as _, NodeId};
 use crate::value::Score;
 
 /// The score of a resource on each node. `None` means that the node is not among its allowed nodes, as in an opt-in
 /// cluster.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(in crate::drill) struct Scores(SmallVec<[Option<Score>; 8]>);
+pub(super) struct Scores(SmallVec<[Option<Score>; 8]>);
 
 impl Clone for Scores {
     /// Copies the whole slice at once, which is faster than the derived element-wise clone.
@@ -20,56 +21,56 @@ impl Clone for Scores {
 
 impl Scores {
     /// Creates a table with the same score for all nodes.
-    pub(in crate::drill) fn uniform(nodes: usize, score: Option<Score>) -> Self {
+    pub(super) fn uniform(nodes: usize, score: Option<Score>) -> Self {
         Self(smallvec![score; nodes])
     }
 
     /// Adds to the score of a node. Does nothing if the node has no score.
-    pub(in crate::drill) fn add(&mut self, node: usize, score: Score) {
-        if let Some(own) = &mut self.0[node] {
+    pub(super) fn add(&mut self, node: NodeId, score: Score) {
+        if let Some(own) = &mut self[node] {
             *own = own.plus(score);
         }
     }
 
     /// Adds to the score of a node, starting from 0 if it has no score yet.
-    pub(in crate::drill) fn allow(&mut self, node: usize, score: Score) {
-        let own = self.0[node].unwrap_or(Score::ZERO);
-        self.0[node] = Some(own.plus(score));
+    pub(super) fn allow(&mut self, node: NodeId, score: Score) {
+        let own = self[node].unwrap_or(Score::ZERO);
+        self[node] = Some(own.plus(score));
     }
 
     /// Sets the score of a node to `-INFINITY`, if it has a score.
-    pub(in crate::drill) fn ban(&mut self, node: usize) {
+    pub(super) fn ban(&mut self, node: NodeId) {
         self.add(node, Score::MINUS_INFINITY);
     }
 
     /// Returns the score of each node.
-    pub(in crate::drill) fn as_slice(&self) -> &[Option<Score>] {
+    pub(super) fn as_slice(&self) -> &[Option<Score>] {
         &self.0
     }
 
     /// Iterates over the nodes that have a score.
-    pub(in crate::drill) fn entries(&self) -> impl Iterator<Item = (usize, Score)> + '_ {
+    pub(super) fn entries(&self) -> impl Iterator<Item = (NodeId, Score)> + '_ {
         let all = self.0.iter().enumerate();
-        all.filter_map(|(node, score)| Some((node, (*score)?)))
+        all.filter_map(|(node, score)| Some((NodeId::new(node), (*score)?)))
     }
 
     /// Returns whether the node has a non-negative score.
-    pub(in crate::drill) fn allows(&self, node: usize) -> bool {
-        self.0[node].is_some_and(|score| score >= Score::ZERO)
+    pub(super) fn allows(&self, node: NodeId) -> bool {
+        self[node].is_some_and(|score| score >= Score::ZERO)
     }
 }
 
-impl Index<usize> for Scores {
+impl Index<NodeId> for Scores {
     type Output = Option<Score>;
 
-    fn index(&self, node: usize) -> &Self::Output {
-        &self.0[node]
+    fn index(&self, node: NodeId) -> &Self::Output {
+        &self.0[node.position()]
     }
 }
 
-impl IndexMut<usize> for Scores {
-    fn index_mut(&mut self, node: usize) -> &mut Self::Output {
-        &mut self.0[node]
+impl IndexMut<NodeId> for Scores {
+    fn index_mut(&mut self, node: NodeId) -> &mut Self::Output {
+        &mut self.0[node.position()]
     }
 }
 
@@ -79,7 +80,7 @@ impl IndexMut<usize> for Scores {
     clippy::cast_precision_loss,
     reason = "scores are at most a million"
 )]
-pub(in crate::drill) fn scale_score(score: Score, factor: f32) -> Score {
+pub(super) fn scale_score(score: Score, factor: f32) -> Score {
     if score == Score::ZERO {
         return score;
     }
@@ -95,6 +96,6 @@ pub(in crate::drill) fn scale_score(score: Score, factor: f32) -> Score {
 
 /// Returns the fraction of node scores that a colocation propagates: its score divided by `INFINITY`.
 #[expect(clippy::cast_precision_loss, reason = "scores are at most a million")]
-pub(in crate::drill) fn factor(score: Score) -> f32 {
+pub(super) fn factor(score: Score) -> f32 {
     score.number() as f32 / Score::INFINITY.number() as f32
 }

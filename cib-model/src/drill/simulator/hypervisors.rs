@@ -2,10 +2,10 @@
 
 use super::Drill;
 use super::events::failing_node;
-use super::model::Model;
-use super::outcome::{Event, NotKnown};
-use super::state::ClusterState;
 use crate::cluster::{Hypervisor, NoQuorumPolicy};
+use crate::drill::model::Model;
+use crate::drill::outcome::{Event, NotKnown};
+use crate::drill::state::ClusterState;
 use crate::text::hash::HashSet;
 
 /// A node that fails with its hypervisor.

@@ -1,0 +1,121 @@
+//! The simulator: the model of one cluster, its state before any event, and the caches that the events share.
+
+pub(super) mod events;
+pub(super) mod hypervisors;
+pub(super) mod placement;
+
+use std::sync::OnceLock;
+
+use super::assumptions::AgentScoresCache;
+use super::model::{Clock, Model};
+use super::outcome::NotKnown;
+use super::scheduler::trace::selection::TracedResources;
+use super::scheduler::{AssignmentCache, ScheduleError};
+use super::state::{ClusterState, history};
+use super::transition::{self, SettleError, Settled, Transition};
+use crate::cluster::{Cluster, Hypervisor};
+use crate::value::DateTime;
+
+/// A failure simulator for one cluster.
+///
+/// The simulation assumes that fencing works, that the cluster has quorum, and that every start succeeds except that of
+/// the failing resource.
+#[derive(Debug)]
+pub struct Drill<'v, 'c> {
+    pub(super) cluster: &'v Cluster<'c>,
+    pub(super) model: Result<Model<'v>, NotKnown<'v>>,
+    pub(super) initial_state: OnceLock<Result<ClusterState, NotKnown<'v>>>,
+    pub(super) agent_scores_cache: AgentScoresCache,
+    assignment_cache: OnceLock<AssignmentCache>,
+    hypervisors: OnceLock<Vec<Hypervisor<'v>>>,
+}
+
+impl<'v, 'c> Drill<'v, 'c> {
+    /// Creates a drill that starts from the state in the status section or, without one, with all resources stopped.
+    ///
+    /// Results that depend on the current time are reported as [`NotKnown`]; see [`Drill::at`].
+    pub fn new(cluster: &'v Cluster<'c>) -> Self {
+        Self::with_clock(cluster, None)
+    }
+
+    /// Creates a drill that evaluates date rules at the time `now`. `zone` is the UTC offset of the nodes in seconds,
+    /// positive east of Greenwich.
+    pub fn at(cluster: &'v Cluster<'c>, now: DateTime, zone: i64) -> Self {
+        Self::with_clock(cluster, Some(Clock { now, zone }))
+    }
+
+    pub(super) fn with_clock(cluster: &'v Cluster<'c>, clock: Option<Clock>) -> Self {
+        let model = Model::new(cluster, clock);
+        Self {
+            cluster,
+            agent_scores_cache: AgentScoresCache::new(
+                model.as_ref().map_or(0, |it| it.nodes.len()),
+            ),
+            model,
+            initial_state: OnceLock::new(),
+            assignment_cache: OnceLock::new(),
+            hypervisors: OnceLock::new(),
+        }
+    }
+
+    /// Returns the settled cluster state before any failure. It is computed once and cached.
+    pub(super) fn initial_state(&self) -> &Result<ClusterState, NotKnown<'v>> {
+        self.initial_state.get_or_init(|| {
+            let model = self.model.as_ref().map_err(Clone::clone)?;
+            history::check_no_node_joins(self.cluster)?;
+            let state = history::from_status(model, self.cluster)?;
+            let state = state.unwrap_or_else(|| ClusterState::cold_start(model));
+            Ok(self
+                .settle(model, &state, &TracedResources::default())?
+                .state)
+        })
+    }
+
+    /// Runs transitions until the cluster settles.
+    pub(super) fn settle(
+        &self,
+        model: &Model<'v>,
+        from: &ClusterState,
+        traced: &TracedResources,
+    ) -> Result<Settled<'v>, NotKnown<'v>> {
+        self.settle_observed(model, from, traced, &mut |_, _| {})
+    }
+
+    /// Like [`Self::settle`], and calls `observe` for each transition, with the state before it.
+    pub(super) fn settle_observed(
+        &self,
+        model: &Model<'v>,
+        from: &ClusterState,
+        traced: &TracedResources,
+        observe: &mut dyn FnMut(&ClusterState, &Transition),
+    ) -> Result<Settled<'v>, NotKnown<'v>> {
+        let cache = self
+            .assignment_cache
+            .get_or_init(|| AssignmentCache::new(model));
+        transition::settle(model, cache, from, traced, observe)
+            .map_err(|error| explain_unsettled(model, error))
+    }
+}
+
+fn explain_unsettled<'v>(model: &Model<'v>, error: SettleError) -> NotKnown<'v> {
+    match error {
+        SettleError::Schedule(ScheduleError::TooLarge) => {
+            NotKnown::new("the cluster is too large for a drill")
+        }
+        SettleError::Schedule(ScheduleError::ReleaseUnsure(unit)) => {
+            let (id, version) = (model.display_name(unit), model.release.version);
+            NotKnown::new(format!(
+                    "the releases before and after Pacemaker {version} place `{id}` differently, and {version} has a part of that change"
+                )).of(id)
+        }
+        SettleError::Endless(unit) => {
+            let id = unit.map(|it| model.units[it].id);
+            let how = id.map(|id| format!(": Pacemaker moves or restarts `{id}` again and again"));
+            let reason = format!("the cluster never settles{}", how.unwrap_or_default());
+            NotKnown {
+                is_endless: true,
+                ..NotKnown::new(reason).of(id)
+            }
+        }
+    }
+}
