@@ -20,6 +20,8 @@
 
 mod build;
 mod effect;
+#[cfg(feature = "cli")]
+pub(crate) mod gate;
 #[cfg(feature = "html")]
 mod html;
 mod json;
@@ -35,6 +37,8 @@ mod tests;
 pub(crate) use build::Placements;
 pub use build::of_files;
 pub use build::scores::{NodeScores, Scores};
+use cib_model::Span;
+use cib_model::drill::HarmKind;
 #[cfg(feature = "html")]
 pub use html::html;
 #[cfg(feature = "html")]
@@ -189,6 +193,28 @@ pub struct PlayedEvent {
     /// The nodes that fail with the hypervisor.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub guests: Vec<Guest>,
+    /// The harm that the event does, with its causes.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub harms: Vec<EventHarm>,
+}
+
+/// One bad consequence of an event.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct EventHarm {
+    /// The kind of harm.
+    #[serde(serialize_with = "json::harm_kind")]
+    pub kind: HarmKind,
+    /// The id of the primitive, or the name of the fenced node.
+    pub subject: String,
+    /// The responsible constraint or setting, if the drill has found one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cause: Option<String>,
+    /// The line of the cause. [`DrillReport::with_lines`] sets it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub line: Option<u32>,
+    #[serde(skip)]
+    span: Option<Span>,
 }
 
 /// A node that fails with its hypervisor.
@@ -256,6 +282,21 @@ pub enum EventKind {
     ResourceFails,
     /// A hypervisor fails, and all its guests with it.
     HypervisorFails,
+    /// A resource fails again and again, and each restart on its node succeeds.
+    ResourceKeepsFailing,
+    /// A resource fails to start once, and the cause then goes away.
+    StartFailsOnce,
+}
+
+impl EventKind {
+    /// Returns whether this is a [variant](cib_model::drill::Outcome::variants) of a resource failure.
+    fn is_variant(self) -> bool {
+        matches!(self, Self::ResourceKeepsFailing | Self::StartFailsOnce)
+    }
+
+    fn is_resource_failure(self) -> bool {
+        self == Self::ResourceFails || self.is_variant()
+    }
 }
 
 /// An instance of a primitive, and where it runs.

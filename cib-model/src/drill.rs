@@ -18,6 +18,7 @@
 //! | `simulator` | [`Drill`]: applies an event, and lets the cluster settle |
 //! | `what_if` | repeats an event with other promotion scores, or with stickiness |
 //! | `explain` | finds the reasons why a resource runs where it does |
+//! | `harm` | judges a result, and finds the line that causes each harm |
 //! | `play`, `plan` | assemble an [`Outcome`], and a [`Plan`] |
 //! | `reconfigure` | carries a state over to a new configuration, for [`diff`](crate::diff) |
 //!
@@ -44,6 +45,7 @@
 mod assumptions;
 mod definitions;
 mod explain;
+mod harm;
 mod index;
 mod model;
 mod on_fail;
@@ -61,8 +63,8 @@ mod transition;
 mod what_if;
 
 pub use outcome::{
-    Alternative, Event, Instance, InstanceRole, NodeScore, NotKnown, Outcome, Placement,
-    Possibility, Restart, ScorePart,
+    Alternative, Event, Harm, HarmCause, HarmKind, Instance, InstanceRole, NodeScore, NotKnown,
+    Outcome, Placement, Possibility, Restart, ScorePart,
 };
 pub use plan::{FencedNode, FencingReason, Plan, PlanAction};
 pub use simulator::Drill;

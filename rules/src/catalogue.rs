@@ -221,6 +221,7 @@ mod fencing {
     pub(super) mod fenced_by_own_board_only;
     pub(super) mod fencing_disabled;
     pub(super) mod fencing_not_awaited;
+    pub(super) mod healthy_node_fenced;
     pub(super) mod host_check_invalid;
     pub(super) mod host_check_unanswered;
     pub(super) mod host_check_without_list;
@@ -337,6 +338,7 @@ mod location {
     pub(super) mod score_attribute_without_score;
     pub(super) mod score_beyond_infinity;
     pub(super) mod service_without_failover;
+    pub(super) mod stickiness_outweighed;
 }
 
 mod nodes {
@@ -407,6 +409,7 @@ mod ordering {
     pub(super) mod profile_order_differs;
     pub(super) mod replication_stopped_too_early;
     pub(super) mod start_before_needed_resource;
+    pub(super) mod stop_order_restarts_resource;
     pub(super) mod stop_waits_for_start;
 }
 
@@ -836,6 +839,7 @@ pub static ALL: &[&Rule] = &[
     &remote::guest_ordered_with_contents::RULE,
     &cluster_options::have_watchdog_by_hand::RULE,
     &nodes::health_agent_leaves_node::RULE,
+    &fencing::healthy_node_fenced::RULE,
     &quorum::heuristics_command_relative::RULE,
     &quorum::heuristics_without_command::RULE,
     &fencing::host_check_invalid::RULE,
@@ -1094,6 +1098,8 @@ pub static ALL: &[&Rule] = &[
     &cluster_options::startup_probes_disabled::RULE,
     &status::status_malformed::RULE,
     &status::status_of_unknown_node::RULE,
+    &location::stickiness_outweighed::RULE,
+    &ordering::stop_order_restarts_resource::RULE,
     &operations::stop_timeout_long::RULE,
     &ordering::stop_waits_for_start::RULE,
     &operations::stopped_monitor_on_clone::RULE,

@@ -1,6 +1,7 @@
 //! The settings file `cib-lint.toml`. `docs/cib-lint/settings.md` describes it.
 
 mod apply;
+mod drill;
 pub(super) mod scope;
 
 use std::collections::BTreeMap;
@@ -49,6 +50,7 @@ struct File {
     profile: Vec<Spanned<String>>,
     agents: Vec<PathBuf>,
     baseline: Option<PathBuf>,
+    drill: drill::DrillTable,
     allow: Vec<AllowTable>,
 }
 

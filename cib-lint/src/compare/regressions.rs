@@ -309,9 +309,16 @@ fn describe_outcome(event: &EventChange, resources: &[String]) -> String {
             format!("run{s} with {other}"),
         ),
         Harm::MovesBack => (format!("move{s} back"), format!("stay{s} on {nodes}")),
+        Harm::Interrupted => (format!("{is} interrupted"), format!("run{s} on {nodes}")),
+        Harm::NeverMoves => (
+            format!("restart{s} in place forever"),
+            format!("run{s} on {nodes}"),
+        ),
+        Harm::NeedsCleanup => (format!("need{s} a cleanup"), format!("run{s} on {nodes}")),
+        Harm::Fenced => (format!("{is} fenced"), format!("{is} not fenced")),
         _ => (format!("run{s} nowhere"), format!("run{s} on {nodes}")),
     };
-    let good = if event.otherwise.is_empty() {
+    let good = if event.otherwise.is_empty() && event.harm != Harm::Fenced {
         format!("{is} stopped")
     } else {
         good

@@ -21,6 +21,8 @@ use crate::linter::threads;
 
 /// The work budget for simulating events, which takes a few seconds. See [`event_cost`].
 const MAX_WORK: usize = 50_000_000;
+/// The maximum amount of work up to which the causes that need further simulations are searched.
+const MAX_EXPLAINED_WORK: usize = MAX_WORK / 100;
 /// The minimum amount of work that justifies starting threads.
 const MIN_PARALLEL_WORK: usize = 5_000;
 const TOO_LARGE: &str = "the cluster is too large to try every event; `--event` tries one";
@@ -38,7 +40,7 @@ pub(crate) enum Placements {
 /// lacks nodes, resources or constraints. For other settings, use [`Project::load_each`].
 pub fn of_files(sources: &[SourceFile], pacemaker: Option<Version>) -> Vec<Option<DrillReport>> {
     Project::load_each(sources, &Config::for_release(pacemaker), |it| {
-        DrillReport::new(it.cluster)
+        Some(DrillReport::new(it.cluster)?.with_lines(it))
     })
 }
 
@@ -53,7 +55,7 @@ impl DrillReport {
         let drill = Drill::new(cluster);
         let mut report = Self::empty(cluster)?;
         let events = report.events(cluster, &drill);
-        let mut report = report.play(cluster, &drill, &events, placements);
+        let mut report = report.play(cluster, &drill, &events, Some(placements));
         report.unstarted = report.explain_unstarted(cluster, &drill);
         Some(report)
     }
@@ -101,7 +103,7 @@ impl DrillReport {
             report.running = placement(&now, &Redactor::new(cluster), &mut HashMap::default());
         }
         let events = query::matching_events(&report, &events, event)?;
-        let mut report = report.play(cluster, &drill, &events, Placements::Complete);
+        let mut report = report.play(cluster, &drill, &events, None);
         let resources = match resource {
             Some(resource) => vec![resource],
             None => report.affected_services(),
@@ -116,6 +118,18 @@ impl DrillReport {
             );
         }
         Ok(Some(report))
+    }
+
+    /// Adds the line of each harm's cause. `project` must be the one that the report is about.
+    #[must_use]
+    pub fn with_lines(mut self, project: &Project<'_>) -> Self {
+        for event in &mut self.events {
+            let possible = event.possible.iter_mut().flat_map(|it| &mut it.harms);
+            for harm in event.harms.iter_mut().chain(possible) {
+                harm.line = harm.span.and_then(|span| project.line(span));
+            }
+        }
+        self
     }
 
     /// Creates a report without events.
@@ -174,12 +188,13 @@ impl DrillReport {
         events
     }
 
+    /// Simulates the events. `overview` is `None` if the user has selected them, and otherwise adds their variants.
     fn play<'v>(
         mut self,
         cluster: &'v Cluster<'_>,
         drill: &Drill<'v, '_>,
         events: &[Event<'v>],
-        placements: Placements,
+        overview: Option<Placements>,
     ) -> Self {
         let work = event_cost(cluster, self.nodes.len());
         let (possible, others) = events.split_at(events.len().min((MAX_WORK / work).max(4)));
@@ -187,24 +202,27 @@ impl DrillReport {
             MIN_PARALLEL_WORK.. => threads::available(),
             _ => 1,
         };
-        let services =
-            (placements != Placements::Complete).then(|| ServiceIndex::new(&self.services));
-        let services = services.as_ref();
-        let mut played = threads::map(threads, possible, || {
-            let mut stage = EventSimulator::new(cluster, drill);
-            move |event| {
-                let mut played = stage.play(event);
-                if let Some(services) = services {
-                    services.remove_unaffected(&mut played);
-                }
-                played
-            }
-        });
+        let services = overview
+            .filter(|it| *it != Placements::Complete)
+            .map(|_| ServiceIndex::new(cluster, &self.services));
+        let finds_causes = events.len() == 1 || possible.len() * work <= MAX_EXPLAINED_WORK;
+        let play_all = |events: &[Event<'v>]| -> (Vec<_>, Vec<_>) {
+            let played = threads::map(threads, events, || {
+                let mut stage =
+                    EventSimulator::new(cluster, drill, services.as_ref(), finds_causes);
+                move |event| stage.play(event)
+            });
+            played.into_iter().unzip()
+        };
+        let (mut played, variants) = play_all(possible);
         let redactor = Redactor::new(cluster);
         played.extend(others.iter().map(|event| PlayedEvent {
             reason: Some(TOO_LARGE.to_owned()),
             ..new_event(event, &redactor)
         }));
+        if overview.is_some() {
+            played.extend(play_all(&variants.concat()).0);
+        }
         separations::add(cluster, &redactor, &mut played);
         self.events = played;
         self.running = self.running(drill, events, &redactor);

@@ -1,6 +1,6 @@
 //! The effects that an event can have, with their severity and wording.
 
-use crate::text::phrases::name;
+use crate::text::phrases::{line, name};
 use crate::text::terminal::Style;
 
 /// The severity of an outcome, worst first.
@@ -12,6 +12,8 @@ pub(super) enum Severity {
     /// resources that belong together.
     Risk,
     Unknown,
+    /// The cluster recovers, but interrupts more than it must, or leaves the rest to an administrator.
+    Harm,
     Handled,
 }
 
@@ -19,7 +21,7 @@ impl Severity {
     pub(super) fn style(self) -> Style {
         match self {
             Self::Outage | Self::Risk => Style::Bad,
-            Self::Unknown => Style::Doubtful,
+            Self::Unknown | Self::Harm => Style::Doubtful,
             Self::Handled => Style::Normal,
         }
     }
@@ -45,6 +47,8 @@ pub(super) enum Place<'r> {
     All,
     /// A node that lacks this resource, or its promoted instance if the flag is set.
     Without(&'r str, bool),
+    /// Not a node, but the constraint or setting that causes a harm, with its line.
+    Cause(&'r str, Option<u32>),
     /// The node does not matter, or a summary covers several.
     Unnamed,
 }
@@ -90,6 +94,13 @@ pub(super) enum Kind {
     Restarts,
     DoesNotReturn,
     DeviceStops,
+    /// The cause of an outage.
+    OutageCause,
+    HealthyFenced,
+    Interrupted,
+    MovesAgain,
+    NeverMoves,
+    NeedsCleanup,
 }
 
 impl Kind {
@@ -118,6 +129,7 @@ impl Kind {
             | Self::NeverSettles
             | Self::Apart => Severity::Risk,
             _ if self.is_unnoticed() => Severity::Risk,
+            _ if self >= Self::HealthyFenced => Severity::Harm,
             _ => Severity::Handled,
         }
     }
@@ -148,12 +160,24 @@ impl Kind {
             Place::All => "all nodes".to_owned(),
             Place::Unnamed if !self.is_change() => "the node".to_owned(),
             Place::Unnamed if subject.is_plural => "other nodes".to_owned(),
-            Place::Unnamed => "another node".to_owned(),
+            Place::Unnamed | Place::Cause(..) => "another node".to_owned(),
         };
         let on = match place {
             Place::Unnamed if self == Self::Stops => " on some nodes".to_owned(),
             Place::Unnamed => String::new(),
             _ => format!(" on {node}"),
+        };
+        let label = if self == Self::OutageCause {
+            ""
+        } else {
+            "; cause"
+        };
+        let cause = match place {
+            Place::Cause(cause, Some(number)) => {
+                format!("{label}: {} (line {number})", line(cause))
+            }
+            Place::Cause(cause, None) => format!("{label}: {}", line(cause)),
+            _ => String::new(),
         };
         let outage = |verb: &str| {
             if is_certain {
@@ -202,6 +226,13 @@ impl Kind {
             Self::Restarts => format!("{who} restart{s}{on}"),
             Self::DoesNotReturn => format!("{who} {does} not start{on} again"),
             Self::DeviceStops => format!("{who} stop{s}, but {is} still used for fencing"),
+            Self::OutageCause => format!("cause for {who}{cause}"),
+            Self::HealthyFenced if who.is_empty() => format!("the healthy node is fenced{cause}"),
+            Self::HealthyFenced => format!("{who} {is} healthy, but fenced{cause}"),
+            Self::Interrupted => format!("{who} {is} healthy, but interrupted{cause}"),
+            Self::MovesAgain => format!("{who} {is} interrupted again{cause}"),
+            Self::NeverMoves => format!("it restarts on the same node forever{cause}"),
+            Self::NeedsCleanup => format!("it needs a manual cleanup{cause}"),
         }
     }
 }

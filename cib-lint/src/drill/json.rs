@@ -2,9 +2,10 @@
 
 use std::io::{self, Write};
 
-use serde::Serialize;
+use cib_model::drill::HarmKind;
+use serde::{Serialize, Serializer};
 
-use super::{DrillReport, PlacedInstance, PlayedEvent, RestartedInstance, Separation};
+use super::{DrillReport, EventHarm, PlacedInstance, PlayedEvent, RestartedInstance, Separation};
 use crate::report::not_checked::NotChecked;
 
 #[derive(Serialize)]
@@ -32,6 +33,8 @@ struct PossibleOutcome<'r> {
     restarts: &'r [RestartedInstance],
     #[serde(skip_serializing_if = "<[Separation]>::is_empty")]
     apart: &'r [Separation],
+    #[serde(skip_serializing_if = "<[EventHarm]>::is_empty")]
+    harms: &'r [EventHarm],
 }
 
 /// An alternative promotion that the agent of a primitive may choose.
@@ -77,6 +80,7 @@ fn possible_outcome(end: &PlayedEvent) -> PossibleOutcome<'_> {
         placement: &end.placement,
         restarts: &end.restarts,
         apart: &end.apart,
+        harms: &end.harms,
     }
 }
 
@@ -89,4 +93,20 @@ fn choices(event: &PlayedEvent) -> Vec<Choice<'_>> {
         started: event.rescued_by(resource),
     });
     choices.collect()
+}
+
+#[expect(
+    clippy::trivially_copy_pass_by_ref,
+    reason = "serde passes a reference"
+)]
+pub(super) fn harm_kind<S: Serializer>(kind: &HarmKind, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(match kind {
+        HarmKind::RunsNowhere => "runs-nowhere",
+        HarmKind::NotPromoted => "not-promoted",
+        HarmKind::NodeFenced => "node-fenced",
+        HarmKind::MovesAgain => "moves-again",
+        HarmKind::NeverMoves => "never-moves",
+        HarmKind::NeedsCleanup => "needs-cleanup",
+        _ => "interrupted",
+    })
 }

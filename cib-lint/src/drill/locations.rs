@@ -2,7 +2,7 @@
 
 use foldhash::{HashMap, HashSet};
 
-use super::{DrillReport, EventKind, PlacedInstance, PlayedEvent, Role, Service};
+use super::{DrillReport, PlacedInstance, PlayedEvent, Role, Service};
 
 /// A node, and the role of the instance on it.
 pub(super) type Location<'r> = (&'r str, Role);
@@ -127,10 +127,25 @@ impl DrillReport {
         one.iter().filter(counts).eq(other.iter().filter(counts))
     }
 
+    /// Replaces primitives by the name of their service wherever the list has all its members.
+    pub(super) fn collapse_to_services(&self, resources: &[&str]) -> Vec<&str> {
+        let resources: HashSet<_> = resources.iter().collect();
+        let named = self.services.iter().flat_map(|service| {
+            let own = service.resources.iter().map(String::as_str);
+            let own: Vec<_> = own.filter(|it| resources.contains(it)).collect();
+            if own.len() == service.resources.len() && !own.is_empty() {
+                vec![&*service.name]
+            } else {
+                own
+            }
+        });
+        named.collect()
+    }
+
     /// Returns the service of the failing primitive. `None` for other events.
     pub(super) fn failing_service(&self, event: &PlayedEvent) -> Option<&Service> {
         let subject = event.subject.as_deref();
-        self.service(subject.filter(|_| event.event == EventKind::ResourceFails)?)
+        self.service(subject.filter(|_| event.event.is_resource_failure())?)
     }
 }
 

@@ -1,6 +1,7 @@
 //! The outcome of an event: its certain effects, and those that depend on promotion scores.
 
 mod changes;
+pub(super) mod harms;
 
 use super::effect::{Effect, Kind, Place, Severity};
 use super::{DrillReport, NotFenced, PlayedEvent, Reaction};
@@ -36,15 +37,26 @@ impl<'r> Outcome<'r> {
         // Requested scores assume that the failure is noticed, so the recovery is shown with them.
         let is_ignored = event.is_unnoticed && report.scores.is_empty();
         // A resource that is left as it is can still stop those that depend on it.
-        let is_harmless =
-            outcome.has(Kind::LeftAlone) && (!event.known || context.changes(event).is_empty());
+        let is_harmless = outcome.has(Kind::LeftAlone)
+            && context
+                .changes(event)
+                .iter()
+                .all(|it| !event.known || it.kind == Kind::NeedsCleanup);
         if is_ignored || outcome.has(Kind::InMaintenance) || is_harmless {
             outcome.certain.truncate(1);
+            if is_harmless && !is_ignored {
+                outcome.certain.extend(harms::effects(report, event));
+            }
             return outcome;
         }
         let mut results: Vec<(Vec<Effect<'r>>, &PlayedEvent)> = Vec::new();
         for result in event.outcomes().iter().filter(|it| it.known) {
-            let effects = context.changes(result);
+            // The overview has the other effects of a variant in the row of the plain failure.
+            let effects = if event.event.is_variant() && report.start().is_some() {
+                harms::of_variant(report, result)
+            } else {
+                context.changes(result)
+            };
             if results.iter().all(|(known, _)| *known != effects) {
                 results.push((effects, result));
             }
@@ -76,7 +88,7 @@ impl<'r> Outcome<'r> {
     /// Returns whether every result is a recovery, and only the choice of the promoted instance is open.
     pub(super) fn is_routine_choice(&self) -> bool {
         let is_routine =
-            |it: &Possibility<'_>| it.condition.is_none() && it.severity() == Severity::Handled;
+            |it: &Possibility<'_>| it.condition.is_none() && it.severity() >= Severity::Harm;
         !self.possible.is_empty() && self.possible.iter().all(is_routine)
     }
 

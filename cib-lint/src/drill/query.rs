@@ -27,6 +27,13 @@ const PREPOSITIONS: [&str; 3] = ["on", "at", "in"];
 /// Words that are ignored.
 const FILLERS: [&str; 7] = ["is", "goes", "comes", "to", "into", "gets", "again"];
 
+/// The phrases that select a variant of a resource failure.
+const VARIANTS: [(&str, EventKind); 3] = [
+    (" keeps failing", EventKind::ResourceKeepsFailing),
+    (" fails to start once", EventKind::StartFailsOnce),
+    (" fails to start", EventKind::StartFailsOnce),
+];
+
 /// Maps a word such as `fails` or `returns` to the kind of event.
 fn event_kind(word: &str) -> Option<EventKind> {
     Some(match &*word.to_lowercase() {
@@ -44,6 +51,39 @@ fn event_kind(word: &str) -> Option<EventKind> {
 /// Returns the events that match a query, in table order. Like a row label, a query can name several: `web1 or web2
 /// fails`.
 pub(super) fn matching_events<'v>(
+    report: &DrillReport,
+    events: &[Event<'v>],
+    text: &str,
+) -> Result<Vec<Event<'v>>, UnknownEvent> {
+    let Some((phrase, kind)) = VARIANTS
+        .into_iter()
+        .find(|(phrase, _)| text.contains(phrase))
+    else {
+        return plain_events(report, events, text);
+    };
+    let failures = plain_events(report, events, &text.replace(phrase, " fails"))?;
+    let variants = failures.iter().map(|event| {
+        let (resource, instance, node) = event
+            .failing_resource()
+            .ok_or_else(|| report.unknown_words(text))?;
+        Ok(match kind {
+            EventKind::StartFailsOnce => Event::StartFailsOnce {
+                resource,
+                instance,
+                node,
+            },
+            _ => Event::ResourceKeepsFailing {
+                resource,
+                instance,
+                node,
+            },
+        })
+    });
+    variants.collect()
+}
+
+/// Like [`matching_events`], for a query that names no variant of a resource failure.
+fn plain_events<'v>(
     report: &DrillReport,
     events: &[Event<'v>],
     text: &str,

@@ -1,11 +1,12 @@
 //! The contents of the drill's table, which the terminal and HTML formats share.
 
-mod events;
+pub(super) mod events;
 mod groups;
 mod lines;
 mod placement;
 mod summary;
 
+use cib_model::drill::HarmKind;
 use cib_model::text::{prose_list, truncated_list};
 use events::EventRow;
 
@@ -110,6 +111,7 @@ impl Overview {
                 Severity::Outage => "Outages",
                 Severity::Risk => "Risks",
                 Severity::Unknown => "Not known",
+                Severity::Harm => "Harm",
                 Severity::Handled => "Handled by the cluster",
             };
             sections.push(Section {
@@ -206,6 +208,14 @@ fn verdict(report: &DrillReport, rows: &[EventRow<'_>]) -> Line {
     if report.gaps().next().is_some() {
         return Line::new("some resources do not run after a cold start", outage);
     }
+    let starts_with = |kind| {
+        report
+            .start()
+            .is_some_and(|start| start.harms.iter().any(|it| it.kind == kind))
+    };
+    if starts_with(HarmKind::NotPromoted) {
+        return Line::new("some resources are not promoted after a cold start", outage);
+    }
     let has_outage = rows
         .first()
         .is_some_and(|it| it.severity == Severity::Outage);
@@ -224,6 +234,12 @@ fn verdict(report: &DrillReport, rows: &[EventRow<'_>]) -> Line {
     let Some(worst) = rows.first().map(|it| it.severity) else {
         return Line::new("not known, no failure was simulated", Style::Doubtful);
     };
+    if starts_with(HarmKind::NodeFenced) && worst >= Severity::Harm {
+        return Line::new(
+            "a healthy node is fenced at a cold start",
+            Severity::Harm.style(),
+        );
+    }
     let all = count(rows.iter().map(|it| it.events).sum(), "event");
     let alike = rows.iter().filter(|it| it.severity == worst);
     let alike: usize = alike.map(|it| it.events).sum();
@@ -231,6 +247,7 @@ fn verdict(report: &DrillReport, rows: &[EventRow<'_>]) -> Line {
         Severity::Outage => format!("an outage in {alike} of {all}"),
         Severity::Risk => format!("a risk in {alike} of {all}"),
         Severity::Unknown => format!("not known for {alike} of {all}"),
+        Severity::Harm => format!("no outage, but harm in {alike} of {all}"),
         Severity::Handled => format!("no outage in {all}"),
     };
     Line::new(text, worst.style())

@@ -84,6 +84,7 @@ fn report(nodes: &str, services: &str, running: &str, events: &[(&str, &str)]) -
         not_fenced: None,
         lost_remote: None,
         guests: Vec::new(),
+        harms: Vec::new(),
     };
     let played = events.iter().map(|(event, after)| {
         let mut words = event.split_whitespace();

@@ -5,6 +5,7 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
+mod fail_on;
 mod possible;
 mod scenario;
 mod start;
@@ -138,6 +139,8 @@ fn json_matches_schema() {
         {"resource": "report", "node": null, "role": "stopped"},
         {"resource": "shop", "node": "web1", "role": "started"},
         {"resource": "vip", "node": "web1", "role": "started"},
+    ], "harms": [
+        {"kind": "runs-nowhere", "subject": "report", "cause": "`report-apart-from-shop`", "line": 61},
     ]}]});
     assert_eq!(report, wanted);
 }
@@ -335,6 +338,10 @@ Risks
                     nothing moves
   n2 fails          n2 is NOT FENCED: fencing is disabled
                     a moves to n1
+
+Harm
+  a keeps failing   it restarts on the same node forever; cause: no
+                      `migration-threshold`
 
 Handled by the cluster
   any node returns  nothing moves
@@ -581,8 +588,14 @@ Cluster Properties:
     );
     let wanted = stdout(&run_drill_on(&xml, &[]));
     assert!(wanted.contains("  db and vip move to n2\n"), "{wanted}");
-    for text in [crm, pcs] {
+    for (text, [location, colocation]) in [(crm, [6, 5]), (pcs, [12, 14])] {
         let output = run_drill_on(text, &[]);
+        let wanted = wanted
+            .replace("`db-n1` (line 6)", &format!("`db-n1` (line {location})"))
+            .replace(
+                "`vip-db` (line 5)",
+                &format!("`vip-db` (line {colocation})"),
+            );
         assert_eq!(stdout(&output), wanted, "{}", stderr(&output));
     }
 }
@@ -635,8 +648,7 @@ fn table_of_the_command_equals_that_of_the_complete_report() {
     ] {
         let path = format!("tests/fixtures/healthy/{name}.xml");
         let source = SourceFile::new(&*path, fs::read_to_string(workspace().join(&path)).unwrap());
-        let parsed = cib_model::parse(&source).unwrap();
-        let report = drill::DrillReport::new(&cib_model::Cluster::new(&parsed, None)).unwrap();
+        let report = drill::of_files(&[source], None).remove(0).unwrap();
         let mut table = Vec::new();
         drill::table(&report, false, 80, &mut table).unwrap();
         assert_eq!(stdout(&run(&[&path])), String::from_utf8(table).unwrap());

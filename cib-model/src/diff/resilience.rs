@@ -6,7 +6,7 @@ use super::causes::relations::Relations;
 use super::{Change, ChangeKind};
 use crate::cluster::Cluster;
 use crate::drill::reconfigure::Reconfiguration;
-use crate::drill::{Drill, Event, InstanceRole, Placement};
+use crate::drill::{self, Drill, Event, HarmCause, HarmKind, InstanceRole, Placement};
 use crate::text::hash::HashMap;
 use crate::value::{Role, Score};
 
@@ -41,6 +41,14 @@ pub enum Harm {
     Separated(String),
     /// It moves to the node that returns, which interrupts it a second time.
     MovesBack,
+    /// It is stopped, restarted or moved, although it does not depend on what failed.
+    Interrupted,
+    /// It restarts on the same node however often it fails.
+    NeverMoves,
+    /// It needs a cleanup by an administrator.
+    NeedsCleanup,
+    /// It is a healthy node, and is fenced.
+    Fenced,
 }
 
 /// A bad outcome that only one of the two configurations has.
@@ -51,7 +59,7 @@ pub struct EventChange {
     pub is_worse: bool,
     /// The event.
     pub scenario: Scenario,
-    /// The primitive that is affected.
+    /// The primitive that is affected, or the node for [`Harm::Fenced`].
     pub resource: String,
     /// The bad outcome.
     pub harm: Harm,
@@ -174,7 +182,7 @@ impl<'v> Side<'_, 'v, '_> {
                     resource: self.new_id(resource).to_owned(),
                     node: self.drill.is_cloned(resource).then(|| node.to_owned()),
                 },
-                Event::Now | Event::NodeStandby(_) | Event::HypervisorFails(_) => return None,
+                _ => return None,
             };
             Some((scenario, event))
         });
@@ -198,34 +206,60 @@ impl<'v> Side<'_, 'v, '_> {
         event: &Event<'v>,
         expected: &Expected<'v>,
     ) -> Option<(Locations<'v>, Harms<'v>)> {
-        let locations = self.locations(&self.drill.placement_after(event).ok()?);
-        let harms = match event {
-            Event::NodeReturns(node) => {
-                let while_down = self.drill.placement_after(&Event::NodeFails(node)).ok()?;
-                expected.moves_back(node, &self.locations(&while_down), &locations)
-            }
-            _ => expected.harms(&locations),
-        };
-        Some((locations, harms))
+        let (after, harms) = self.drill.assumed_result(event)?;
+        Some((
+            self.locations(&after),
+            self.harms(event, &after, &harms, expected),
+        ))
     }
 
     /// Returns the harms of an event for each set of promotion scores that leads to another outcome.
     fn possible_harms(&self, event: &Event<'v>, expected: &Expected<'v>) -> Vec<Harms<'v>> {
-        let mut all: Vec<_> = self
-            .result(event, expected)
-            .map(|(_, harms)| harms)
-            .into_iter()
-            .collect();
-        for other in self.drill.play(event).otherwise {
-            let after = self.locations(&other.after);
-            all.push(match event {
-                Event::NodeReturns(node) => {
-                    expected.moves_back(node, &self.locations(&other.before), &after)
+        let outcome = self.drill.play(event);
+        let assumed = outcome.after.iter().map(|after| (after, &outcome.harms));
+        let results = assumed.chain(outcome.otherwise.iter().map(|it| (&it.after, &it.harms)));
+        results
+            .map(|(after, harms)| self.harms(event, after, harms, expected))
+            .collect()
+    }
+
+    /// Selects the drill's harms that both configurations can be compared by, and adds the separated resources.
+    fn harms(
+        &self,
+        event: &Event<'v>,
+        after: &Placement<'v>,
+        harms: &[drill::Harm<'v>],
+        expected: &Expected<'v>,
+    ) -> Harms<'v> {
+        // What stays down when a node returns is already reported for its failure.
+        let is_return = matches!(event, Event::NodeReturns(_));
+        let locations = self.locations(after);
+        let harms = harms.iter().filter_map(|harm| {
+            let id = self.new_id(harm.subject);
+            // Without stickiness, any change of the load decides which resources move.
+            let is_balancing = matches!(
+                harm.cause,
+                Some(
+                    HarmCause::Unset("resource-stickiness")
+                        | HarmCause::Setting("resource-stickiness")
+                )
+            );
+            let harm = match (harm.kind, expected.services.get(id)) {
+                (HarmKind::NodeFenced, _) => Harm::Fenced,
+                (HarmKind::RunsNowhere, Some(_)) if !is_return => Harm::RunsNowhere,
+                (HarmKind::NotPromoted, Some(true)) if !is_return => Harm::NotPromoted,
+                (HarmKind::MovesAgain, Some(_)) => Harm::MovesBack,
+                (HarmKind::Interrupted, Some(_)) if !is_balancing => Harm::Interrupted,
+                (HarmKind::NeverMoves, Some(_)) => Harm::NeverMoves,
+                (HarmKind::NeedsCleanup, Some(_)) if locations.contains_key(id) => {
+                    Harm::NeedsCleanup
                 }
-                _ => expected.harms(&after),
-            });
-        }
-        all
+                _ => return None,
+            };
+            Some((id, harm))
+        });
+        let separations = (!is_return).then(|| expected.separations(&locations));
+        harms.chain(separations.unwrap_or_default()).collect()
     }
 }
 
@@ -278,17 +312,8 @@ impl<'v> Expected<'v> {
         }
     }
 
-    fn harms(&self, locations: &Locations<'v>) -> Harms<'v> {
+    fn separations(&self, locations: &Locations<'v>) -> Harms<'v> {
         let mut harms = Harms::new();
-        for (service, needs_promotion) in &self.services {
-            match locations.get(service) {
-                None => harms.extend([(*service, Harm::RunsNowhere)]),
-                Some(nodes) if *needs_promotion && !nodes.iter().any(|it| it.1) => {
-                    harms.extend([(*service, Harm::NotPromoted)]);
-                }
-                Some(_) => {}
-            }
-        }
         for (dependent, primary, needs_promotion) in &self.pairs {
             let (Some(nodes), Some(primary_nodes)) =
                 (locations.get(dependent), locations.get(primary))
@@ -307,31 +332,5 @@ impl<'v> Expected<'v> {
             }
         }
         harms
-    }
-
-    fn moves_back(
-        &self,
-        node: &str,
-        while_down: &Locations<'v>,
-        after: &Locations<'v>,
-    ) -> Harms<'v> {
-        let moves = |service: &str, needs_promotion: bool| {
-            let active = |locations: &Locations<'v>| {
-                let nodes = locations.get(service).into_iter().flatten();
-                nodes
-                    .filter(|it| it.1 || !needs_promotion)
-                    .map(|it| it.0)
-                    .collect::<Vec<_>>()
-            };
-            let (from, to) = (active(while_down), active(after));
-            to.contains(&node) && from.iter().any(|it| !to.contains(it))
-        };
-        let returning = self
-            .services
-            .iter()
-            .filter(|(service, is_promoted)| moves(service, **is_promoted));
-        returning
-            .map(|(service, _)| (*service, Harm::MovesBack))
-            .collect()
     }
 }

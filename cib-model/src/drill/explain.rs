@@ -10,9 +10,10 @@ use answer::Explainer;
 
 use reasons::Reasons;
 
+use super::assumptions::Assumptions;
 use super::index::{NodeId, UnitId};
 use super::model::{Model, UnitKind};
-use super::outcome::{Event, NodeScore, NotKnown, Possibility, ScorePart};
+use super::outcome::{Event, NodeScore, NotKnown, Possibility, ScorePart, remark};
 use super::scheduler::trace::selection::TracedResources;
 use super::simulator::Drill;
 use super::state::NodeState;
@@ -42,6 +43,17 @@ impl<'v> Drill<'v, '_> {
         resource: &str,
     ) -> Result<Vec<NodeScore<'v>>, NotKnown<'v>> {
         let assumptions = result.map(|it| it.assumptions).unwrap_or_default();
+        self.explain_scores(assumptions, event, resource, true)
+    }
+
+    /// Explains the scores of a resource. `with_choices` also tries other promotion scores, which takes much longer.
+    pub(super) fn explain_scores(
+        &self,
+        assumptions: Assumptions,
+        event: &Event<'v>,
+        resource: &str,
+        with_choices: bool,
+    ) -> Result<Vec<NodeScore<'v>>, NotKnown<'v>> {
         let model = self.model.as_ref().map_err(Clone::clone)?;
         let units: Vec<UnitId> = model
             .units
@@ -54,17 +66,18 @@ impl<'v> Drill<'v, '_> {
         }
         let traced = TracedResources::new(model, units);
         let after = self.simulate_with(model, event, &traced, assumptions)?;
+        let others = if with_choices {
+            self.what_if_results(model, event, &after)
+        } else {
+            Vec::new()
+        };
         let explainer = Explainer {
             model,
             after: &after,
             reasons: Reasons::new(model, &after.decision, &traced),
             units: &traced.queried,
             resource,
-            choices: alternatives(
-                model,
-                &after.state,
-                &self.what_if_results(model, event, &after),
-            ),
+            choices: alternatives(model, &after.state, &others),
             restarted: after.log.restarted(model, &after.state),
         };
         let is_connected = |node: NodeId| {
@@ -119,11 +132,8 @@ fn unavailable_node_score<'v>(model: &Model<'v>, node: NodeId, reason: &str) -> 
         node: model.nodes[node].name,
         score,
         parts: vec![ScorePart {
-            words: reason.to_owned(),
             score,
-            span: None,
-            through: None,
-            follows: None,
+            ..remark(reason, None, None)
         }],
     }
 }

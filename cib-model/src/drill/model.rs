@@ -93,6 +93,8 @@ pub(super) struct Model<'v> {
     pub(super) dc: Option<NodeId>,
     /// Whether fencing is enabled.
     pub(super) fencing_enabled: bool,
+    /// Whether nodes that the cluster has not seen since it started are fenced (`startup-fencing`).
+    pub(super) fences_unseen: bool,
     /// Whether Pacemaker refuses to start resources because fencing is enabled without a fence device.
     pub(super) starts_disabled: bool,
 }
@@ -142,10 +144,6 @@ pub(super) struct Unit<'v> {
     pub(super) recovery: RecoveryOptions,
     pub(super) priority: Score,
     pub(super) stickiness: Score,
-    /// Whether repeated failures ban the resource from a node (`migration-threshold` is unset or positive).
-    pub(super) bans_on_failure: bool,
-    /// Whether the first failure bans the resource from a node (`migration-threshold` is 1).
-    pub(super) bans_on_first_failure: bool,
     pub(super) is_managed: bool,
     /// Whether the resource can migrate live while both nodes are online (`allow-migrate`).
     pub(super) allow_migrate: bool,
@@ -302,6 +300,7 @@ impl<'v> Model<'v> {
             strategy: PlacementStrategy::Default,
             dc: None,
             fencing_enabled: cluster.fencing_enabled() != Some(false),
+            fences_unseen: cluster.fencing_enabled() != Some(false) && cluster.fences_unseen(),
             starts_disabled: cluster.lacks_fencing(),
         };
         resources::add_nodes(&mut model, cluster);
@@ -371,6 +370,22 @@ impl<'v> Model<'v> {
                 && self.is_group_member(it.dependent)
         });
         within_groups.map(|it| (it.primary, it.dependent))
+    }
+
+    /// Returns whether the resource is a clone or bundle with `interleave`.
+    pub(super) fn is_interleaved(&self, unit: UnitId) -> bool {
+        matches!(
+            self.units[unit].kind,
+            UnitKind::Clone {
+                interleave: true,
+                ..
+            }
+        )
+    }
+
+    /// Returns whether the resource is a clone or bundle.
+    pub(super) fn is_clone(&self, unit: UnitId) -> bool {
+        matches!(self.units[unit].kind, UnitKind::Clone { .. })
     }
 
     /// Returns whether the resource is a member of a group.

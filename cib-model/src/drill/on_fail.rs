@@ -1,16 +1,17 @@
 //! Determines how the cluster recovers a failed resource, from the `on-fail` of its operations.
 
-use super::outcome::{InstanceRole, NotKnown};
+use super::model::Unit;
+use super::outcome::{Event, InstanceRole, NotKnown};
 use crate::cib::Operation;
 use crate::cluster::{Cluster, OnFail, ResolvedPrimitive};
 use crate::text::Span;
-use crate::value::Role;
+use crate::value::{Role, Score};
 
-/// The cluster's reaction when the monitor of a resource fails, and a restart on the same node fails too.
+/// The action that the cluster takes when a resource fails.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Recovery {
-    /// The resource is banned from the node.
-    Ban,
+    /// The resource restarts, on another node once its fail count reaches `migration-threshold`.
+    Restart,
     /// The resource stays on its node and keeps its role.
     Stay,
     /// The resource is stopped, and does not start on any node.
@@ -23,119 +24,161 @@ pub(super) enum Recovery {
     Block,
 }
 
-/// Returns the recovery for a primitive that fails in `role`. If a single failure bans it from the node, Pacemaker
-/// neither restarts it there nor merely demotes it.
-pub(super) fn recovery_for<'v>(
-    cluster: &'v Cluster<'_>,
-    resource: &'v str,
-    role: InstanceRole,
-    bans_on_first_failure: bool,
-) -> Result<Recovery, NotKnown<'v>> {
-    let Some(resolved) = resolved(cluster, resource) else {
-        return Ok(Recovery::Ban);
-    };
-    let monitor_recovery = monitor_recovery(cluster, resolved, (role, bans_on_first_failure))?;
-    if monitor_recovery != Recovery::Ban || bans_on_first_failure {
-        return Ok(monitor_recovery);
-    }
-    let operations = cluster.operations(resolved);
-    let start = operations.iter().find(|it| it.action() == "start");
-    match operation_recovery(
-        cluster,
-        resolved,
-        start.copied(),
-        (role, bans_on_first_failure),
-    )? {
-        // A start is attempted only once, and the instance is not yet promoted at that point.
-        Recovery::Stay => Err(
-            NotKnown::new(format!("a failed start of `{resource}` is ignored"))
-                .at(start
-                    .and_then(|it| it.on_fail.as_ref())
-                    .map(crate::cib::Attr::span))
-                .of(resolved.id()),
-        ),
-        answer => Ok(answer),
-    }
+/// The cluster's reaction to all failures of a resource in one event.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Reaction {
+    pub(super) recovery: Recovery,
+    /// The span of the `on-fail` that selects the recovery.
+    pub(super) span: Option<Span>,
+    /// Whether the first failed monitor triggers the recovery, without an attempt to restart on the same node.
+    pub(super) is_at_once: bool,
+    /// The fail count that the resource reaches on its node.
+    fail_count: Score,
 }
 
-/// Returns whether the failed monitor alone triggers the recovery, without an attempt to restart on the same node.
-pub(super) fn recovers_on_first_failure(
-    cluster: &Cluster<'_>,
-    resource: &str,
-    role: InstanceRole,
-    bans_on_first_failure: bool,
-) -> bool {
-    let operation_recovery = resolved(cluster, resource)
-        .and_then(|it| monitor_recovery(cluster, it, (role, bans_on_first_failure)).ok());
-    match operation_recovery {
-        Some(Recovery::Ban) => bans_on_first_failure,
-        Some(Recovery::Stop | Recovery::Standby | Recovery::Fence) => true,
-        Some(Recovery::Stay | Recovery::Block) | None => false,
-    }
-}
-
-fn resolved<'v, 'c>(cluster: &'v Cluster<'c>, resource: &str) -> Option<&'v ResolvedPrimitive<'c>> {
-    let resource = cluster.resource(resource)?;
-    cluster.resolved(resource)
-}
-
-/// Returns the recovery after the monitor for a role fails. Fails if several monitors lead to different recoveries.
-fn monitor_recovery<'v>(
-    cluster: &'v Cluster<'_>,
-    resolved: &'v ResolvedPrimitive<'_>,
-    state: (InstanceRole, bool),
-) -> Result<Recovery, NotKnown<'v>> {
-    let (role, _) = state;
-    let operations = cluster.operations(resolved);
-    let monitors = operations.iter().filter(|it| {
-        let is_for_it = match it.for_role() {
-            Some(Role::Promoted) => role == InstanceRole::Promoted,
-            Some(Role::Unpromoted) => role == InstanceRole::Unpromoted,
-            Some(Role::Stopped) => false,
-            Some(Role::Started) | None => true,
+impl Reaction {
+    /// Returns the reaction to an event in which a primitive fails in `role`.
+    pub(super) fn new<'v>(
+        cluster: &'v Cluster<'_>,
+        event: &Event<'_>,
+        unit: &Unit<'v>,
+        role: InstanceRole,
+    ) -> Result<Self, NotKnown<'v>> {
+        let first_failure = Self {
+            recovery: Recovery::Restart,
+            span: None,
+            is_at_once: false,
+            fail_count: Score::new(1),
         };
-        it.action() == "monitor" && is_for_it && !it.is_off()
-    });
-    let mut answers = Vec::new();
-    for monitor in monitors {
-        answers.push(operation_recovery(cluster, resolved, Some(monitor), state)?);
+        let fail_count = match event {
+            // In practice, only a fatal start failure reaches `INFINITY`.
+            Event::ResourceKeepsFailing { .. } => {
+                Score::new(i64::from(Score::INFINITY.number()) - 1)
+            }
+            Event::StartFailsOnce { .. }
+                if cluster.switched_off("start-failure-is-fatal").is_some() =>
+            {
+                first_failure.fail_count
+            }
+            _ => Score::INFINITY,
+        };
+        let default = Self {
+            fail_count,
+            ..first_failure
+        };
+        let Some(primitive) = cluster
+            .resource(unit.id)
+            .and_then(|it| cluster.resolved(it))
+        else {
+            return Ok(default);
+        };
+        if !matches!(event, Event::StartFailsOnce { .. }) {
+            let only_monitors_fail = matches!(event, Event::ResourceKeepsFailing { .. });
+            // A banned instance is neither restarted on its node nor merely demoted.
+            let is_banned = if only_monitors_fail {
+                default
+            } else {
+                first_failure
+            }
+            .bans(unit);
+            let monitor = default.after_monitor(cluster, primitive, role, is_banned)?;
+            let is_at_once = match monitor.recovery {
+                Recovery::Restart => first_failure.bans(unit),
+                Recovery::Stop | Recovery::Standby | Recovery::Fence => true,
+                Recovery::Stay | Recovery::Block => false,
+            };
+            if is_at_once || only_monitors_fail || monitor.recovery != Recovery::Restart {
+                return Ok(Self {
+                    is_at_once,
+                    ..monitor
+                });
+            }
+        }
+        let operations = cluster.operations(primitive);
+        let start = operations.iter().find(|it| it.action() == "start");
+        match default.after(cluster, primitive, start.copied(), false)? {
+            Self {
+                recovery: Recovery::Stay,
+                span,
+                ..
+            } => {
+                let reason = format!("a failed start of `{}` is ignored", unit.id);
+                Err(NotKnown::new(reason).at(span).of(unit.id))
+            }
+            reaction => Ok(reaction),
+        }
     }
-    if answers.windows(2).any(|pair| pair[0] != pair[1]) {
-        return Err(NotKnown::new(format!(
-            "it depends on which monitor of `{}` fails",
-            resolved.id()
-        ))
-        .of(resolved.id()));
-    }
-    match answers.first() {
-        Some(answer) => Ok(*answer),
-        None => operation_recovery(cluster, resolved, None, state),
-    }
-}
 
-/// Returns the recovery after a monitor or a start fails. Without an operation, only the defaults apply.
-fn operation_recovery<'v>(
-    cluster: &'v Cluster<'_>,
-    primitive: &'v ResolvedPrimitive<'_>,
-    operation: Option<&'v Operation<'_>>,
-    (role, bans_on_first_failure): (InstanceRole, bool),
-) -> Result<Recovery, NotKnown<'v>> {
-    let task = operation.map_or("start", Operation::action);
-    let on_fail = cluster.on_fail(Some(primitive), operation, task);
-    Ok(
-        match on_fail.map_err(|span| depends_on_rule(Some(primitive), span))? {
+    /// Returns whether the fail count reaches the `migration-threshold` of a resource.
+    pub(super) fn bans(self, unit: &Unit<'_>) -> bool {
+        unit.recovery
+            .threshold
+            .is_some_and(|it| it <= self.fail_count)
+    }
+
+    /// Applies the `on-fail` of the monitors for a role. Fails if they lead to different recoveries.
+    fn after_monitor<'v>(
+        self,
+        cluster: &'v Cluster<'_>,
+        primitive: &'v ResolvedPrimitive<'_>,
+        role: InstanceRole,
+        is_banned: bool,
+    ) -> Result<Self, NotKnown<'v>> {
+        let operations = cluster.operations(primitive);
+        let mut monitors = operations.iter().copied().filter(|it| {
+            let has_role = match it.for_role() {
+                Some(Role::Promoted) => role == InstanceRole::Promoted,
+                Some(Role::Unpromoted) => role == InstanceRole::Unpromoted,
+                Some(Role::Stopped) => false,
+                Some(Role::Started) | None => true,
+            };
+            it.action() == "monitor" && has_role && !it.is_off()
+        });
+        let may_demote = role == InstanceRole::Promoted && !is_banned;
+        let first = self.after(cluster, primitive, monitors.next(), may_demote)?;
+        for monitor in monitors {
+            if self
+                .after(cluster, primitive, Some(monitor), may_demote)?
+                .recovery
+                != first.recovery
+            {
+                let reason = format!("it depends on which monitor of `{}` fails", primitive.id());
+                return Err(NotKnown::new(reason).of(primitive.id()));
+            }
+        }
+        Ok(first)
+    }
+
+    /// Applies the `on-fail` of a monitor or a start. Without an operation, only the defaults apply.
+    fn after<'v>(
+        mut self,
+        cluster: &'v Cluster<'_>,
+        primitive: &'v ResolvedPrimitive<'_>,
+        operation: Option<&'v Operation<'_>>,
+        may_demote: bool,
+    ) -> Result<Self, NotKnown<'v>> {
+        let task = operation.map_or("start", Operation::action);
+        let on_fail = cluster.on_fail(Some(primitive), operation, task);
+        self.recovery = match on_fail.map_err(|span| depends_on_rule(Some(primitive), span))? {
             Some(OnFail::Ignore) => Recovery::Stay,
             // The instance is demoted and then promoted again.
-            Some(OnFail::Demote) if role == InstanceRole::Promoted && !bans_on_first_failure => {
-                Recovery::Stay
-            }
+            Some(OnFail::Demote) if may_demote => Recovery::Stay,
             Some(OnFail::Stop) => Recovery::Stop,
             Some(OnFail::Standby) => Recovery::Standby,
             Some(OnFail::Fence) => Recovery::Fence,
             Some(OnFail::Block) => Recovery::Block,
-            _ => Recovery::Ban,
-        },
-    )
+            Some(OnFail::Migrate) => {
+                self.fail_count = Score::INFINITY;
+                Recovery::Restart
+            }
+            _ => Recovery::Restart,
+        };
+        let own = operation.and_then(|it| cluster.operation_value(it, "on-fail"));
+        self.span = own
+            .or_else(|| cluster.operation_default("on-fail"))
+            .map(|it| it.span);
+        Ok(self)
+    }
 }
 
 /// Returns the reason why the drill cannot follow the `on-fail` at `span`.

@@ -1,9 +1,11 @@
 //! The public types of the drill: events and their outcomes.
 
+mod harm;
 mod remarks;
 
 use std::fmt;
 
+pub use harm::{Harm, HarmCause, HarmKind};
 pub(super) use remarks::{parenthesized_names, remark};
 
 use super::assumptions::Assumptions;
@@ -34,6 +36,48 @@ pub enum Event<'v> {
     },
     /// A [hypervisor](crate::Cluster::hypervisors) fails, and all its guests with it.
     HypervisorFails(&'v str),
+    /// A resource fails on a node again and again, and each restart there succeeds.
+    ResourceKeepsFailing {
+        /// The id of the primitive.
+        resource: &'v str,
+        /// The instance number, for a globally unique clone, or the replica number in a bundle.
+        instance: Option<u32>,
+        /// The node on which the resource fails.
+        node: &'v str,
+    },
+    /// A resource fails to start on its node once, and the cause then goes away.
+    StartFailsOnce {
+        /// The id of the primitive.
+        resource: &'v str,
+        /// The instance number, for a globally unique clone, or the replica number in a bundle.
+        instance: Option<u32>,
+        /// The node on which the resource fails.
+        node: &'v str,
+    },
+}
+
+impl<'v> Event<'v> {
+    /// Returns the primitive that fails, its instance number and its node. Returns `None` if no resource fails.
+    pub fn failing_resource(&self) -> Option<(&'v str, Option<u32>, &'v str)> {
+        match *self {
+            Self::ResourceFails {
+                resource,
+                instance,
+                node,
+            }
+            | Self::ResourceKeepsFailing {
+                resource,
+                instance,
+                node,
+            }
+            | Self::StartFailsOnce {
+                resource,
+                instance,
+                node,
+            } => Some((resource, instance, node)),
+            _ => None,
+        }
+    }
 }
 
 /// The result of simulating an event.
@@ -71,6 +115,11 @@ pub struct Outcome<'v> {
     /// Whether the first failure of the resource causes this outcome, without an attempt to restart it on the same
     /// node.
     pub is_at_once: bool,
+    /// The harm that the event does with the assumed promotion scores. See also [`certain_harms`](Self::certain_harms).
+    pub harms: Vec<Harm<'v>>,
+    /// The other failures of the same resource that can end differently. [`Drill::events`](super::Drill::events) does
+    /// not list them.
+    pub variants: Vec<Event<'v>>,
 }
 
 impl<'v> Outcome<'v> {
@@ -78,6 +127,19 @@ impl<'v> Outcome<'v> {
     /// depends on promotion scores.
     pub fn known(&self) -> Result<&Placement<'v>, &NotKnown<'v>> {
         self.doubt.as_ref().map_or(self.after.as_ref(), Err)
+    }
+
+    /// Returns the harms that do not depend on promotion scores.
+    pub fn certain_harms(&self) -> impl Iterator<Item = &Harm<'v>> {
+        self.harms.iter().filter(|harm| {
+            let mut others = self.otherwise.iter();
+            others.all(|other| {
+                other
+                    .harms
+                    .iter()
+                    .any(|it| (it.kind, it.subject) == (harm.kind, harm.subject))
+            })
+        })
     }
 }
 
@@ -97,6 +159,8 @@ pub struct Possibility<'v> {
     pub after: Placement<'v>,
     /// See [`Outcome::restarts`].
     pub restarts: Vec<Restart<'v>>,
+    /// See [`Outcome::harms`].
+    pub harms: Vec<Harm<'v>>,
     /// See [`Outcome::unforced`].
     pub unforced: Vec<&'v str>,
 }
@@ -215,6 +279,8 @@ pub struct ScorePart<'v> {
     pub through: Option<&'v str>,
     /// The resource that this one must follow, if only that resource's scores explain the placement.
     pub follows: Option<&'v str>,
+    /// The option or meta-attribute that is responsible.
+    pub(super) setting: Option<&'static str>,
 }
 
 impl<'v> NotKnown<'v> {

@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use super::assumptions::Assumptions;
 use super::model::Model;
-use super::outcome::{NotKnown, Placement};
+use super::outcome::{Event, NotKnown, Placement};
 use super::simulator::Drill;
 use super::simulator::placement::placement;
 
@@ -91,7 +92,7 @@ pub struct PlanAction<'v> {
 impl<'v> Drill<'v, '_> {
     /// Returns what the cluster does from the state in its status section or, without one, at a cold start.
     ///
-    /// Unlike an [`Event`](super::Event), the plan does not assume quorum. Failures expire only in a drill that has the
+    /// Unlike an [`Event`], the plan does not assume quorum. Failures expire only in a drill that has the
     /// time; see [`Drill::at`].
     pub fn plan(&self) -> Result<Plan<'v>, NotKnown<'v>> {
         let model = self.model.as_ref().map_err(Clone::clone)?;
@@ -101,10 +102,28 @@ impl<'v> Drill<'v, '_> {
             history::quorum_policy(model, self.cluster),
         )?;
         let state = state.unwrap_or_else(|| ClusterState::cold_start(model));
+        let plan = self.plan_from(model, &state)?;
+        // Resources cannot start before they are probed on a joining node, and may then be found running there.
+        if model.fencing_enabled && plan.actions.iter().any(|it| it.to.is_some()) {
+            history::check_no_node_joins(self.cluster)?;
+        }
+        Ok(plan)
+    }
+
+    /// Returns what the cluster does after an event, with the assumed promotion scores.
+    pub fn plan_after(&self, event: &Event<'v>) -> Result<Plan<'v>, NotKnown<'v>> {
+        let model = self.model.as_ref().map_err(Clone::clone)?;
+        self.plan_from(
+            model,
+            &self.apply_event(model, event, Assumptions::default())?,
+        )
+    }
+
+    fn plan_from(&self, model: &Model<'v>, state: &ClusterState) -> Result<Plan<'v>, NotKnown<'v>> {
         let (mut steps, mut fenced) = (Steps::default(), BTreeMap::new());
         let settled = self.settle_observed(
             model,
-            &state,
+            state,
             &TracedResources::default(),
             &mut |from, transition| {
                 steps.add_transition(model, from, transition);
@@ -118,12 +137,7 @@ impl<'v> Drill<'v, '_> {
                 }
             },
         )?;
-        let actions = steps.into_actions();
-        // Resources cannot start before they are probed on a joining node, and may then be found running there.
-        if model.fencing_enabled && actions.iter().any(|it| it.to.is_some()) {
-            history::check_no_node_joins(self.cluster)?;
-        }
-        let actions = actions.into_iter().map(|it| PlanAction {
+        let actions = steps.into_actions().into_iter().map(|it| PlanAction {
             resource: it.resource,
             instance: it.instance,
             kind: it.kind,

@@ -1,9 +1,10 @@
 //! Simulates one event and assembles its [`Outcome`].
 
 use super::assumptions::Assumptions;
+use super::harm::Judge;
 use super::model::Model;
-use super::on_fail::{self, Recovery};
-use super::outcome::{Event, NotKnown, Outcome, Placement, Possibility, Restart};
+use super::on_fail::Recovery;
+use super::outcome::{Event, Harm, NotKnown, Outcome, Placement, Possibility, Restart};
 use super::scheduler::trace::selection::TracedResources;
 use super::simulator::Drill;
 use super::simulator::events::fenced_remote;
@@ -20,6 +21,26 @@ impl<'v> Drill<'v, '_> {
         let mut outcome = self.immediate_reaction(event);
         outcome.after = self.complete_outcome(event, &mut outcome);
         outcome
+    }
+
+    /// Returns the placement and the harms after an event, without trying other promotion scores.
+    pub(crate) fn assumed_result(
+        &self,
+        event: &Event<'v>,
+    ) -> Option<(Placement<'v>, Vec<Harm<'v>>)> {
+        let model = self.model.as_ref().ok()?;
+        let after = &self
+            .simulate(model, event, &TracedResources::default())
+            .ok()?;
+        let unforced = &self.avoidable_moves(model, event, Assumptions::default(), after);
+        let judge = Judge {
+            drill: self,
+            model,
+            event,
+            after,
+            unforced,
+        };
+        Some((placement(model, &after.state), judge.harms()))
     }
 
     /// Returns whether the cluster has resources, but manages none, as in maintenance mode. It then fences no node.
@@ -46,14 +67,15 @@ impl<'v> Drill<'v, '_> {
     /// Returns an outcome with only the immediate reaction to an event, such as fencing, before any resource is
     /// assigned.
     fn immediate_reaction(&self, event: &Event<'v>) -> Outcome<'v> {
-        let recovery = self.recovery(event).and_then(Result::ok);
-        let to_fence = match event {
-            Event::NodeFails(name) if self.model.is_ok() => Some(*name),
-            Event::ResourceFails { node, .. } if recovery == Some(Recovery::Fence) => Some(*node),
-            _ if matches!(recovery, Some(Recovery::Stay | Recovery::Block)) => None,
+        let reaction = self.reaction(event).and_then(Result::ok);
+        let recovery = reaction.map(|it| it.recovery);
+        let to_fence = match (event, recovery) {
+            (Event::NodeFails(name), _) if self.model.is_ok() => Some(*name),
+            (_, Some(Recovery::Fence)) => event.failing_resource().map(|(.., node)| node),
+            (_, Some(Recovery::Stay | Recovery::Block)) => None,
             _ => self.model.as_ref().ok().and_then(|model| {
                 let (unit, _) = self.failing_instance(event)?;
-                Some(model.nodes[fenced_remote(model, unit)?].name)
+                Some(model.nodes[fenced_remote(model, &model.units[unit])?].name)
             }),
         };
         Outcome {
@@ -74,7 +96,9 @@ impl<'v> Drill<'v, '_> {
             is_left_alone: matches!(recovery, Some(Recovery::Stay | Recovery::Block)),
             is_standby_forced: recovery == Some(Recovery::Standby),
             to_fence,
-            is_at_once: self.recovers_on_first_failure(event),
+            is_at_once: reaction.is_some_and(|it| it.is_at_once),
+            harms: Vec::new(),
+            variants: Vec::new(),
         }
     }
 
@@ -97,62 +121,52 @@ impl<'v> Drill<'v, '_> {
                 .and_then(|it| self.cluster.resolved(self.cluster.resource(it)?));
             outcome.doubt = Some(doubt);
             let only_preference_matters = alternatives::only_preference_matters(&others);
-            let others = others.iter().map(|(assumptions, it)| Possibility {
-                scores: assumptions
-                    .agent_scores
-                    .filter(|_| !only_preference_matters)
-                    .map(|it| it.describe(|node| model.nodes[node].name)),
-                is_default: assumptions
-                    .agent_scores
-                    .zip(blamed)
-                    .is_some_and(|(scores, primitive)| scores.are_default_for(primitive)),
-                assumptions: *assumptions,
-                before: self
-                    .placement_while_down(model, event, *assumptions)
-                    .unwrap_or_else(|| outcome.before.clone()),
-                after: placement(model, &it.state),
-                restarts: restarts(model, it),
-                unforced: self.avoidable_moves(model, event, *assumptions, it),
+            let others = others.iter().map(|(assumptions, it)| {
+                let unforced = self.avoidable_moves(model, event, *assumptions, it);
+                Possibility {
+                    scores: assumptions
+                        .agent_scores
+                        .filter(|_| !only_preference_matters)
+                        .map(|it| it.describe(|node| model.nodes[node].name)),
+                    is_default: assumptions
+                        .agent_scores
+                        .zip(blamed)
+                        .is_some_and(|(scores, primitive)| scores.are_default_for(primitive)),
+                    assumptions: *assumptions,
+                    before: match event {
+                        Event::NodeReturns(_) => {
+                            placement(model, &it.state.with_running(it.log.first.clone()))
+                        }
+                        _ => outcome.before.clone(),
+                    },
+                    after: placement(model, &it.state),
+                    restarts: restarts(model, it),
+                    harms: Judge {
+                        drill: self,
+                        model,
+                        event,
+                        after: it,
+                        unforced: &unforced,
+                    }
+                    .harms(),
+                    unforced,
+                }
             });
             outcome.otherwise = others.collect();
         }
         outcome.unforced = self.avoidable_moves(model, event, Assumptions::default(), &after);
+        let judge = Judge {
+            drill: self,
+            model,
+            event,
+            after: &after,
+            unforced: &outcome.unforced,
+        };
+        (outcome.harms, outcome.variants) = (judge.harms(), judge.variants());
         outcome.restarts = restarts(model, &after);
         outcome.restarted = outcome.restarts.iter().map(|it| it.resource).collect();
         outcome.restarted.dedup();
         Ok(placement(model, &after.state))
-    }
-
-    /// Returns the placement while the node of a `NodeReturns` event is down, or `None` for other events.
-    fn placement_while_down(
-        &self,
-        model: &Model<'v>,
-        event: &Event<'v>,
-        assumptions: Assumptions,
-    ) -> Option<Placement<'v>> {
-        let Event::NodeReturns(node) = event else {
-            return None;
-        };
-        let failed = self.simulate_with(
-            model,
-            &Event::NodeFails(node),
-            &TracedResources::default(),
-            assumptions,
-        );
-        Some(placement(model, &failed.ok()?.state))
-    }
-
-    /// Returns whether the first failure of the resource triggers the recovery, without a restart on the same node.
-    fn recovers_on_first_failure(&self, event: &Event<'v>) -> bool {
-        let failure = self.failing_instance(event);
-        failure.is_some_and(|(unit, role)| {
-            on_fail::recovers_on_first_failure(
-                self.cluster,
-                unit.id,
-                role,
-                unit.bans_on_first_failure,
-            )
-        })
     }
 
     /// Returns the fence devices that Pacemaker would try first for a node.

@@ -193,7 +193,7 @@ impl<'v> Scheduler<'_, 'v> {
                 if unit.stickiness == Score::ZERO {
                     self.record_remark(at, running.node, Cause::NoStickiness);
                 }
-                if running.condition.is_failed() && !unit.bans_on_failure {
+                if running.condition.is_failed() && unit.recovery.threshold.is_none() {
                     self.record_remark(at, running.node, Cause::FailedAndRetried);
                 }
             }

@@ -10,7 +10,7 @@ use crate::value::Score;
 /// The score of a resource on each node. `None` means that the node is not among its allowed nodes, as in an opt-in
 /// cluster.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(super) struct Scores(SmallVec<[Option<Score>; 8]>);
+pub(super) struct Scores(SmallVec<[Option<Score>; 32]>);
 
 impl Clone for Scores {
     /// Copies the whole slice at once, which is faster than the derived element-wise clone.
@@ -26,6 +26,7 @@ impl Scores {
     }
 
     /// Adds to the score of a node. Does nothing if the node has no score.
+    #[inline]
     pub(super) fn add(&mut self, node: NodeId, score: Score) {
         if let Some(own) = &mut self[node] {
             *own = own.plus(score);
@@ -39,13 +40,9 @@ impl Scores {
     }
 
     /// Sets the score of a node to `-INFINITY`, if it has a score.
+    #[inline]
     pub(super) fn ban(&mut self, node: NodeId) {
         self.add(node, Score::MINUS_INFINITY);
-    }
-
-    /// Returns the score of each node.
-    pub(super) fn as_slice(&self) -> &[Option<Score>] {
-        &self.0
     }
 
     /// Iterates over the nodes that have a score.
@@ -55,6 +52,7 @@ impl Scores {
     }
 
     /// Returns whether the node has a non-negative score.
+    #[inline]
     pub(super) fn allows(&self, node: NodeId) -> bool {
         self[node].is_some_and(|score| score >= Score::ZERO)
     }
@@ -63,12 +61,14 @@ impl Scores {
 impl Index<NodeId> for Scores {
     type Output = Option<Score>;
 
+    #[inline]
     fn index(&self, node: NodeId) -> &Self::Output {
         &self.0[node.position()]
     }
 }
 
 impl IndexMut<NodeId> for Scores {
+    #[inline]
     fn index_mut(&mut self, node: NodeId) -> &mut Self::Output {
         &mut self.0[node.position()]
     }
@@ -80,6 +80,7 @@ impl IndexMut<NodeId> for Scores {
     clippy::cast_precision_loss,
     reason = "scores are at most a million"
 )]
+#[inline]
 pub(super) fn scale_score(score: Score, factor: f32) -> Score {
     if score == Score::ZERO {
         return score;

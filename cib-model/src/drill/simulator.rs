@@ -1,10 +1,13 @@
 //! The simulator: the model of one cluster, its state before any event, and the caches that the events share.
 
+mod dependents;
 pub(super) mod events;
 pub(super) mod hypervisors;
 pub(super) mod placement;
 
 use std::sync::OnceLock;
+
+use dependents::Dependents;
 
 use super::assumptions::AgentScoresCache;
 use super::model::{Clock, Model};
@@ -27,6 +30,7 @@ pub struct Drill<'v, 'c> {
     pub(super) initial_state: OnceLock<Result<ClusterState, NotKnown<'v>>>,
     pub(super) agent_scores_cache: AgentScoresCache,
     assignment_cache: OnceLock<AssignmentCache>,
+    dependents: OnceLock<Dependents>,
     hypervisors: OnceLock<Vec<Hypervisor<'v>>>,
 }
 
@@ -54,6 +58,7 @@ impl<'v, 'c> Drill<'v, 'c> {
             model,
             initial_state: OnceLock::new(),
             assignment_cache: OnceLock::new(),
+            dependents: OnceLock::new(),
             hypervisors: OnceLock::new(),
         }
     }
@@ -69,6 +74,15 @@ impl<'v, 'c> Drill<'v, 'c> {
                 .settle(model, &state, &TracedResources::default())?
                 .state)
         })
+    }
+
+    pub(super) fn assignment_cache(&self, model: &Model<'v>) -> &AssignmentCache {
+        self.assignment_cache
+            .get_or_init(|| AssignmentCache::new(model))
+    }
+
+    pub(super) fn dependents(&self, model: &Model<'v>) -> &Dependents {
+        self.dependents.get_or_init(|| Dependents::new(model))
     }
 
     /// Runs transitions until the cluster settles.
@@ -89,10 +103,7 @@ impl<'v, 'c> Drill<'v, 'c> {
         traced: &TracedResources,
         observe: &mut dyn FnMut(&ClusterState, &Transition),
     ) -> Result<Settled<'v>, NotKnown<'v>> {
-        let cache = self
-            .assignment_cache
-            .get_or_init(|| AssignmentCache::new(model));
-        transition::settle(model, cache, from, traced, observe)
+        transition::settle(model, self.assignment_cache(model), from, traced, observe)
             .map_err(|error| explain_unsettled(model, error))
     }
 }

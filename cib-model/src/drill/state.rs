@@ -5,6 +5,7 @@ pub(super) mod history;
 mod strays;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 pub(super) use fencing::FencingCause;
 pub(super) use strays::{Stray, StrayKind};
@@ -28,6 +29,8 @@ pub(super) struct ClusterState {
     pub(super) failed: Vec<(UnitId, NodeId)>,
     /// The resources that a failure keeps stopped on all nodes, each with the node that records the failure.
     pub(super) stopped: Vec<(UnitId, NodeId)>,
+    /// The failure that expires once the cluster has settled (`failure-timeout`).
+    pub(super) expiring: Option<(UnitId, NodeId)>,
     /// The resources that `shutdown-lock` ties to a node.
     pub(super) locks: Vec<(UnitId, NodeId)>,
     /// The nodes that the next transition fences.
@@ -37,8 +40,8 @@ pub(super) struct ClusterState {
     /// The policy that applies because the cluster has no quorum. `None` with quorum, or if its loss is ignored.
     pub(super) no_quorum: Option<NoQuorumPolicy>,
     /// The current promotion scores, keyed by primitive and node. An anonymous clone uses the primitives of its first
-    /// instance.
-    pub(super) promotion: BTreeMap<(UnitId, NodeId), Score>,
+    /// instance. They are shared, because most transitions do not change them.
+    pub(super) promotion: Arc<BTreeMap<(UnitId, NodeId), Score>>,
     /// The promotion scores from the status section, each with whether the instance was promoted.
     pub(super) recorded_scores: BTreeMap<(UnitId, NodeId), (Score, bool)>,
     /// The promotion scores to use instead of the default ones, in a what-if simulation.
@@ -116,8 +119,21 @@ impl ModelNode<'_> {
 }
 
 impl ClusterState {
-    /// Returns the state of a cold start: all nodes are online, and no resource runs.
+    /// Returns the state of a cold start, at which the cluster has not seen any remote node yet.
     pub(super) fn cold_start(model: &Model<'_>) -> Self {
+        let remotes = model.nodes.indexed().filter(|(_, node)| {
+            model.fences_unseen
+                && node.container.is_none()
+                && node.connection.is_some_and(|it| model.units[it].is_managed)
+        });
+        Self {
+            unconfirmed: remotes.map(|(node, _)| node).collect(),
+            ..Self::idle(model)
+        }
+    }
+
+    /// Returns the state in which all nodes are online, and no resource runs.
+    pub(super) fn idle(model: &Model<'_>) -> Self {
         let nodes = model.nodes.iter().map(ModelNode::online_state);
         Self {
             nodes: nodes.collect(),
@@ -125,15 +141,42 @@ impl ClusterState {
             failed: Vec::new(),
             strays: Vec::new(),
             stopped: Vec::new(),
+            expiring: None,
             locks: Vec::new(),
             to_fence: BTreeMap::new(),
             unconfirmed: BTreeSet::new(),
             no_quorum: None,
-            promotion: model.promotion.clone(),
+            promotion: Arc::new(model.promotion.clone()),
             recorded_scores: BTreeMap::new(),
             agent_scores: None,
             force_stickiness: false,
         }
+    }
+
+    /// Returns a copy in which other instances run.
+    pub(super) fn with_running(&self, running: PerUnit<Option<Running>>) -> Self {
+        Self {
+            running,
+            ..self.clone()
+        }
+    }
+
+    /// Lifts the bans and the standby that the expiring failure has caused.
+    pub(super) fn expire_failure(&mut self, model: &Model<'_>) {
+        let Some((unit, node)) = self.expiring.take() else {
+            return;
+        };
+        let container = model.units[unit].container;
+        self.failed
+            .retain(|&(failed, at)| at != node || failed != unit && Some(failed) != container);
+        self.stopped.retain(|it| *it != (unit, node));
+        if self.is_online(node) {
+            self.nodes[node] = model.nodes[node].online_state();
+        }
+    }
+
+    pub(super) fn promotion_mut(&mut self) -> &mut BTreeMap<(UnitId, NodeId), Score> {
+        Arc::make_mut(&mut self.promotion)
     }
 
     /// Makes the agents set the given promotion scores from now on.
@@ -176,6 +219,7 @@ impl ClusterState {
         self.nodes[node] != NodeState::Down
     }
 
+    #[inline]
     pub(super) fn is_up(&self, node: NodeId) -> bool {
         self.nodes[node] == NodeState::Up
     }
@@ -197,6 +241,20 @@ impl ClusterState {
                 .map(|it| it.node),
             UnitKind::Clone { .. } => None,
         }
+    }
+
+    /// Returns the machine of a node: the host of the container if a bundle provides the node, otherwise the node itself.
+    pub(super) fn machine(
+        running: &PerUnit<Option<Running>>,
+        model: &Model<'_>,
+        node: NodeId,
+    ) -> NodeId {
+        let container = model.nodes[node]
+            .container
+            .filter(|_| model.is_bundle_node(node));
+        container
+            .and_then(|it| running[it])
+            .map_or(node, |it| it.node)
     }
 
     /// Renumbers anonymous clone instances in the order of the status section, as Pacemaker does, and sets the
@@ -263,7 +321,9 @@ impl ClusterState {
             for (leaf, &name) in model.leaves(*instance).iter().copied().zip(names) {
                 if let Some(running) = self.running[leaf] {
                     let score = self.agent_score(name, running);
-                    self.promotion.insert((name, running.node), score);
+                    if self.promotion.get(&(name, running.node)) != Some(&score) {
+                        self.promotion_mut().insert((name, running.node), score);
+                    }
                 }
             }
         }

@@ -83,14 +83,17 @@ pub(super) fn settle<'v>(
         let decision = schedule(model, cache, &state, traced).map_err(SettleError::Schedule)?;
         let transition = execute_transition(model, &state, &decision);
         observe(&state, &transition);
+        log.add(model, &state, &transition);
         let Transition {
             mut next,
             restarts,
             blockers,
             ..
         } = transition;
-        log.add(model, (&state, &next), &restarts);
         next.normalize_clones(model);
+        if next == state {
+            next.expire_failure(model);
+        }
         if next == state {
             // If a queried resource is still blocked, the final decision explains it better than an earlier move.
             let waits = traced.queried.iter().any(|it| blockers.contains_key(it));
@@ -316,18 +319,11 @@ impl Actions<'_, '_> {
         first: UnitId,
         then: UnitId,
     ) -> bool {
-        let is_interleaved = matches!(
-            self.model.units[order.then].kind,
-            UnitKind::Clone {
-                interleave: true,
-                ..
-            }
-        );
         let is_free = match self.model.units[unit].kind {
             UnitKind::Clone { clone_min, .. } => clone_min > 0 || order.any_instance_suffices,
             _ => true,
         };
-        is_free || !is_interleaved || self.host(first) == self.host(then)
+        is_free || !self.model.is_interleaved(order.then) || self.host(first) == self.host(then)
     }
 
     /// Returns the node assigned to an instance or, in a bundle, to its container.
@@ -382,7 +378,7 @@ impl Actions<'_, '_> {
     /// Returns whether `unit` is a clone without any assigned instance. Its start is still scheduled, which blocks
     /// dependents that were assigned before it, as in a colocation loop.
     fn is_unassigned_clone(&self, unit: UnitId) -> bool {
-        let is_clone = matches!(self.model.units[unit].kind, UnitKind::Clone { .. });
+        let is_clone = self.model.is_clone(unit);
         let leaves = self.model.leaves(unit);
         is_clone && leaves.iter().all(|leaf| self.nodes[*leaf].is_none())
     }
@@ -419,6 +415,14 @@ impl Actions<'_, '_> {
                 let leaves = self.model.leaves(*unit);
                 return leaves.iter().all(|leaf| self.is_runnable(*action, *leaf));
             };
+            // An asymmetrical ordering does not hold back an interleaved instance that has no partner on its node.
+            let mut leaves = self.model.leaves(*unit).iter();
+            if !order.is_symmetrical
+                && self.model.is_interleaved(order.then)
+                && !leaves.any(|it| self.ordering_applies(order, *unit, *it, then))
+            {
+                return true;
+            }
             let instances = instances.iter().filter(|instance| {
                 let leaves = self.model.leaves(**instance);
                 let mut leaves = leaves.iter();

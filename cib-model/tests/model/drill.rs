@@ -5,6 +5,7 @@ mod capacity;
 mod choices;
 mod clones;
 mod guests;
+mod harm;
 mod plan;
 mod restarts;
 mod status;

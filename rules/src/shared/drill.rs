@@ -2,7 +2,10 @@
 
 use std::sync::Arc;
 
-use cib_model::drill::{Drill, Event, InstanceRole, Placement};
+use cib_model::cluster::ClusterResource;
+use cib_model::drill::{Drill, Event, Harm, HarmKind, InstanceRole, Placement};
+use cib_model::text::quote_value;
+use cib_model::{Cluster, facts};
 
 use crate::context::Context;
 
@@ -56,4 +59,54 @@ pub(crate) fn running_instances<'c>(
     let mut nodes: Vec<_> = nodes.collect();
     nodes.sort_by_key(|(_, role)| std::cmp::Reverse(*role));
     nodes
+}
+
+/// Returns the harms of one kind that an event does whatever the promotion scores are, with their causes.
+pub(crate) fn harms<'c>(drill: &Drill<'c, '_>, event: &Event<'c>, kind: HarmKind) -> Vec<Harm<'c>> {
+    let outcome = drill.play(event);
+    let mut harms: Vec<_> = outcome
+        .certain_harms()
+        .filter(|it| it.kind == kind)
+        .cloned()
+        .collect();
+    drill.find_causes(None, event, &mut harms);
+    harms
+}
+
+/// Returns the failure of a primitive where it runs, or where it is promoted.
+pub(crate) fn failure_of<'c>(placement: &Placement<'c>, resource: &str) -> Option<Event<'c>> {
+    let instances = placement
+        .instances
+        .iter()
+        .filter(|it| it.resource == resource);
+    let failing = instances.min_by_key(|it| std::cmp::Reverse(it.role))?;
+    Some(Event::ResourceFails {
+        resource: failing.resource,
+        instance: failing.instance,
+        node: failing.node?,
+    })
+}
+
+/// Describes an event for the start of a message, such as ``if `db` fails``.
+pub(crate) fn condition(event: &Event<'_>) -> String {
+    match event {
+        Event::NodeFails(name) | Event::ResourceFails { resource: name, .. } => {
+            format!("if {} fails", quote_value(name))
+        }
+        _ => "at a cold start".to_owned(),
+    }
+}
+
+/// Returns whether the resource is a service that users need. A resource that only provides a device, mount or address
+/// may exist just for the accessory.
+pub(crate) fn is_user_service<'c>(cluster: &Cluster<'c>, resource: &ClusterResource<'c>) -> bool {
+    let Some(primitive) = cluster.resolved(resource) else {
+        return false;
+    };
+    let name = primitive.agent_name();
+    let gives = facts::agent_needs(&name).map_or(&[][..], |needs| needs.gives);
+    let is_plumbing = gives
+        .iter()
+        .any(|it| matches!(it.source.thing.name, "mount" | "device" | "address"));
+    !is_plumbing && !facts::is_accessory(&name)
 }

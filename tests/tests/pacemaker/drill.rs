@@ -1,4 +1,4 @@
-//! Compares the drill with `crm_simulate`: the placement after a cluster starts, and after each failure.
+//! Compares the drill with `crm_simulate`: the placement and the actions after a cluster starts, and after each failure.
 //!
 //! `docs/cib-lint/drill.md` has the figures, and [`known`] the cases that differ.
 //!
@@ -6,6 +6,7 @@
 //! selects different ones. Each difference names its cluster: `CIB_CLUSTERS=29,100-150` runs only those, to reproduce
 //! one or to split the work over several processes.
 
+mod actions;
 mod agent_scores;
 mod agents;
 pub(crate) mod clusters;
@@ -49,6 +50,9 @@ struct Tally {
     /// assumed scores get right.
     open: usize,
     open_right: usize,
+    /// The number of events whose actions were compared, and of those that have the same.
+    planned: usize,
+    planned_right: usize,
     differences: Differences,
 }
 
@@ -68,43 +72,38 @@ impl Tally {
         let drill = Drill::at(&cluster, now(), 0);
         if is_wanted(&Event::Start) {
             self.compare(name, &drill, &Event::Start, started);
+            self.compare_actions(name, &drill, &Event::Start, &simulation);
         }
         let events = drill.events().into_iter().skip(1);
-        for event in events.filter(is_wanted) {
+        let events = events.filter(is_wanted).flat_map(|event| {
+            let variants = drill.play(&event).variants;
+            std::iter::once(event).chain(variants)
+        });
+        for event in events {
             if let Some(expected) = simulation.after(&event) {
                 self.compare(name, &drill, &event, &expected);
+                self.compare_actions(name, &drill, &event, &simulation);
             }
         }
     }
 
-    /// Compares the resources that restart in place, for each event whose result the drill knows.
-    fn add_restarts(&mut self, name: &str, cib: &str) {
-        let Some(simulation) = Simulation::start(cib) else {
+    /// Compares the starts, stops, promotions, demotions and fencing of the event that was simulated last.
+    fn compare_actions<'v>(
+        &mut self,
+        name: &str,
+        drill: &Drill<'v, '_>,
+        event: &Event<'v>,
+        simulation: &Simulation,
+    ) {
+        let (Ok(plan), Some(expected)) = (drill.plan_after(event), simulation.actions(event))
+        else {
             return;
         };
-        let source = SourceFile::new(name, cib);
-        let Ok(parsed) = parse(&source) else { return };
-        let cluster = Cluster::new(&parsed, Some(release()));
-        let drill = Drill::at(&cluster, now(), 0);
-        for event in drill.events().into_iter().skip(1) {
-            let outcome = drill.play(&event);
-            let (Some(after), true) = (simulation.after(&event), outcome.after.is_ok()) else {
-                continue;
-            };
-            let mut found = outcome.restarted;
-            let mut expected = simulation.restarted(&after);
-            // The recovery of the failed resource does not count as a restart.
-            if let Event::ResourceFails { resource, .. } = event {
-                found.retain(|it| *it != resource);
-                expected.retain(|it| it != resource);
-            }
-            self.events += 1;
-            self.known += 1;
-            self.right += usize::from(found == expected);
-            let difference = || format!("{event:?}: {found:?} and not {expected:?}");
-            self.differences
-                .add(name, (found != expected).then(difference));
-        }
+        let difference = actions::difference(&actions::of_plan(&plan), &expected);
+        self.planned += 1;
+        self.planned_right += usize::from(difference.is_none());
+        self.differences
+            .add(name, difference.map(|it| format!("{event:?}: {it}")));
     }
 
     /// Compares the final placement of a cluster that continues from its status section.
@@ -197,6 +196,12 @@ impl Tally {
             self.right,
             share(self.right, self.known),
         );
+        if self.planned > 0 {
+            println!(
+                "  {} of {} have the same actions",
+                self.planned_right, self.planned
+            );
+        }
         if self.open > 0 {
             println!(
                 "  {} depend on promotion scores, {} of them right with the assumed ones",
@@ -281,20 +286,24 @@ fn random_cluster_recoveries_match_scheduler() {
 }
 
 #[test]
-fn random_cluster_restarts_match_scheduler() {
-    if !require("what restarts", &[Tool::CrmSimulate, Tool::Cibadmin]) {
+fn rare_orders_match_scheduler() {
+    if !require("rare kinds of orders", &[Tool::CrmSimulate, Tool::Cibadmin]) {
         return;
     }
+    let features = [&clusters::ALL[..], &[clusters::Feature::RareOrders]].concat();
     let mut tally = Tally::default();
-    for number in cluster_numbers(sample_or_full(4, 100)) {
-        let cib = clusters::cluster(seed() * 1_000_000 + number, &clusters::ALL);
-        let name = format!("cluster {number}");
-        tally.add_restarts(&name, &without_status(&cib).unwrap_or_default());
+    for number in cluster_numbers(sample_or_full(4, 40)) {
+        let cib = clusters::cluster(seed() * 1_000_000 + number, &features);
+        tally.add(
+            &format!("cluster {number}"),
+            &without_status(&cib).unwrap_or_default(),
+            |_| true,
+        );
     }
     tally.check(
-        "restarts in random clusters",
+        "random clusters with rare orders",
         MIN_KNOWN_PERCENT,
-        known::RESTARTS,
+        known::RARE_ORDERS,
     );
 }
 

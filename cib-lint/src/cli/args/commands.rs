@@ -191,6 +191,9 @@ pub(in crate::cli) struct DrillArgs {
     /// Explain the placement of a resource: after --event if given, otherwise now, or after a cold start if the CIB has no status
     #[arg(long, value_name = "RESOURCE")]
     pub(in crate::cli) why: Option<String>,
+    /// Exit with status 1 if any event has this result or a worse one, unless cib-lint.toml accepts it
+    #[arg(long, value_name = "RESULT")]
+    pub(in crate::cli) fail_on: Option<crate::drill::gate::Limit>,
     /// Output format
     #[arg(long, default_value = "text")]
     pub(in crate::cli) format: TableFormat,

@@ -64,7 +64,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
             for reports in Project::load_each(&job.files, config, |it| {
                 Some((
                     FencingReport::for_display(it.cluster, it.companions),
-                    DrillReport::quick(it.cluster, clusters),
+                    DrillReport::quick(it.cluster, clusters).map(|drill| drill.with_lines(it)),
                     StatusReport::new(it.cluster, &options).ok(),
                 ))
             }) {

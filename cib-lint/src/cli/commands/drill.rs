@@ -7,9 +7,13 @@ use super::report;
 use crate::cli::CommandResult;
 use crate::cli::args::{Color, DrillArgs, TableFormat};
 use crate::cli::output::{self, Stream};
+use crate::drill::gate::{self, Verdict};
 use crate::drill::{self, DrillReport, Placements};
 use crate::text::phrases::list;
 use crate::text::sanitize::plain;
+
+/// The maximum number of results that `--fail-on` lists.
+const MAX_VERDICT_LINES: usize = 20;
 
 /// The error for a CIB that may lack nodes, resources or constraints.
 #[derive(Debug, thiserror::Error)]
@@ -59,9 +63,30 @@ fn scenario_heading(report: &DrillReport) -> &'static str {
     }
 }
 
-/// Runs `cib-lint drill`. A service that cannot run anywhere gives exit status 1.
+/// Prints what fails `--fail-on`, and returns whether anything does. An unknown result is an error, since it must not pass.
+fn print_verdict(verdict: &Verdict) -> CommandResult<bool> {
+    let all: Vec<_> = verdict.failures.iter().chain(&verdict.undecided).collect();
+    let mut lines: Vec<_> = all
+        .iter()
+        .take(MAX_VERDICT_LINES)
+        .map(|it| (*it).clone())
+        .collect();
+    if all.len() > lines.len() {
+        lines.push(format!("and {} more", all.len() - lines.len()));
+    }
+    if !all.is_empty() {
+        lines.push("to accept a result, add `[[drill.allow]]` with its `event`, `subject` and `reason` to cib-lint.toml".to_owned());
+    }
+    output::print_messages(&lines);
+    if verdict.failures.is_empty() && !all.is_empty() {
+        return Err("`--fail-on` cannot decide: the result of some events is not known".into());
+    }
+    Ok(!all.is_empty())
+}
+
+/// Runs `cib-lint drill`. Without `--fail-on`, only a service that cannot run anywhere gives exit status 1.
 pub(in crate::cli) fn run(args: &DrillArgs, color: Color) -> CommandResult {
-    report::run(&args.cluster, |project, not_checked| {
+    report::run_with_settings(&args.cluster, |project, not_checked, scope| {
         let cluster = project.cluster;
         let report = match (&args.event, &args.why) {
             (None, None) => match args.format {
@@ -74,6 +99,7 @@ pub(in crate::cli) fn run(args: &DrillArgs, color: Color) -> CommandResult {
             }
         };
         let report = report.ok_or_else(|| IncompleteCib::new(project.source.name(), cluster))?;
+        let report = report.with_lines(project);
         let look = output::terminal_options(Stream::Stdout, color);
         output::print(Stream::Stdout, |out| match args.format {
             TableFormat::Json => drill::json_with_record(&report, &not_checked, out),
@@ -90,9 +116,12 @@ pub(in crate::cli) fn run(args: &DrillArgs, color: Color) -> CommandResult {
                 drill::scores_table(&report, look.color, look.width, out)
             }
         })?;
-        let has_gap = report.gaps().next().is_some();
+        let fails = match args.fail_on {
+            Some(limit) => print_verdict(&gate::check(&report, limit, &scope.known_cases))?,
+            None => report.gaps().next().is_some(),
+        };
         // Skip the destructors: the process is about to exit.
         std::mem::forget(report);
-        Ok(has_gap)
+        Ok(fails)
     })
 }

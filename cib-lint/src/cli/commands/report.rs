@@ -13,13 +13,24 @@ pub(super) fn run(
     args: &ClusterArgs,
     report: impl FnOnce(&Project<'_>, Vec<NotChecked>) -> CommandResult<bool>,
 ) -> CommandResult {
+    run_with_settings(args, |project, not_checked, _| report(project, not_checked))
+}
+
+/// Like [`run`], and also passes the settings of the cluster to `report`.
+pub(super) fn run_with_settings(
+    args: &ClusterArgs,
+    report: impl FnOnce(&Project<'_>, Vec<NotChecked>, &SettingsScope) -> CommandResult<bool>,
+) -> CommandResult {
     let inputs = input::read(&args.paths, args.live, args.settings.archive.unpack_limit);
     inputs.print_notes();
     if !inputs.is_complete() {
         return Ok(EXIT_ERROR);
     }
-    load(args, inputs, |project, not_checked| {
-        Ok(exit_status(report(project, not_checked)?, &project.unread))
+    load(args, inputs, |project, not_checked, scope| {
+        Ok(exit_status(
+            report(project, not_checked, scope)?,
+            &project.unread,
+        ))
     })
 }
 
@@ -27,7 +38,7 @@ pub(super) fn run(
 pub(super) fn load<T>(
     args: &ClusterArgs,
     inputs: Inputs,
-    read: impl FnOnce(&Project<'_>, Vec<NotChecked>) -> CommandResult<T>,
+    read: impl FnOnce(&Project<'_>, Vec<NotChecked>, &SettingsScope) -> CommandResult<T>,
 ) -> CommandResult<T> {
     let mut not_checked = inputs.not_checked();
     let files = inputs.into_files();
@@ -36,7 +47,7 @@ pub(super) fn load<T>(
     let scope = SettingsScope::for_report(&args.settings, path.as_deref(), sources.iter())?;
     Project::load(&sources, scope.linter.config(), |project| {
         not_checked.extend_from_slice(&project.unread);
-        read(project, not_checked)
+        read(project, not_checked, &scope)
     })?
 }
 

@@ -94,7 +94,7 @@ fn diagnose(
         report.not_checked.extend(inputs.not_checked());
         report
     } else {
-        report::load(&args.cluster, inputs, |project, not_checked| {
+        report::load(&args.cluster, inputs, |project, not_checked, _| {
             let mut report = StatusReport::new(project.cluster, &options(project.config))?;
             report.not_checked = not_checked;
             Ok(report)

@@ -13,6 +13,7 @@ use crate::cli::args::{Format, LintArgs, SettingsArgs, Target};
 use crate::cli::input::InputFile;
 use crate::cli::output::{Stream, overwrite};
 use crate::cli::{agents, select, settings, system_time};
+use crate::drill::gate::KnownCase;
 use crate::linter::preview::Previews;
 use crate::linter::suppress::allow::Allow;
 use crate::linter::{Config, Linter};
@@ -23,6 +24,8 @@ pub(in crate::cli) struct SettingsScope {
     pub(in crate::cli) args: LintArgs,
     pub(in crate::cli) settings: Option<SourceFile>,
     pub(in crate::cli) linter: Linter,
+    /// The results of the drill that the settings accept.
+    pub(in crate::cli) known_cases: Vec<KnownCase>,
 }
 
 /// The files of a cluster, and the index of its scope.
@@ -138,6 +141,9 @@ impl SettingsScope {
         let allows = settings.as_mut().map(|it| std::mem::take(&mut it.allows));
         let config = config(&args, allows.unwrap_or_default(), files)?;
         Ok(Self {
+            known_cases: settings
+                .as_ref()
+                .map_or(Ok(Vec::new()), Settings::known_cases)?,
             linter: linter(config, &args, is_alone),
             settings: settings.map(|it| it.source),
             args,

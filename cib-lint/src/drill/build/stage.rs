@@ -3,13 +3,15 @@
 use cib_model::Cluster;
 use cib_model::cib::{Operation, Setting};
 use cib_model::cluster::FencingVerdict;
-use cib_model::drill::{Drill, Event, InstanceRole, Outcome, Placement, Restart};
+use cib_model::drill::{Drill, Event, Harm, InstanceRole, Outcome, Placement, Restart};
 use cib_model::value::{Boolean, Role as ModelRole, Scalar as _};
 use foldhash::HashMap;
 
 use super::Redactor;
+use super::unaffected::ServiceIndex;
 use crate::drill::{
-    EventKind, Guest, NotFenced, PlacedInstance, PlayedEvent, Reaction, RestartedInstance, Role,
+    EventHarm, EventKind, Guest, NotFenced, PlacedInstance, PlayedEvent, Reaction,
+    RestartedInstance, Role,
 };
 
 /// Simulates events on one cluster, with a cache that is shared between them.
@@ -19,21 +21,52 @@ pub(in crate::drill) struct EventSimulator<'s, 'v, 'c> {
     redactor: Redactor<'c>,
     /// A cache of redacted names, because every event repeats the same names.
     names: HashMap<&'v str, String>,
+    /// Set if the placements of a resource failure keep only the affected services.
+    services: Option<&'s ServiceIndex<'s>>,
+    /// Whether to run further simulations for the causes of harms.
+    finds_causes: bool,
 }
 
 impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
-    pub(in crate::drill) fn new(cluster: &'v Cluster<'c>, drill: &'s Drill<'v, 'c>) -> Self {
+    pub(in crate::drill) fn new(
+        cluster: &'v Cluster<'c>,
+        drill: &'s Drill<'v, 'c>,
+        services: Option<&'s ServiceIndex<'s>>,
+        finds_causes: bool,
+    ) -> Self {
         Self {
             cluster,
             drill,
             redactor: Redactor::new(cluster),
             names: HashMap::default(),
+            services,
+            finds_causes,
         }
     }
 
-    pub(in crate::drill) fn play(&mut self, event: &Event<'v>) -> PlayedEvent {
-        let outcome = self.drill.play(event);
-        let reaction = self.reaction(event, &outcome);
+    /// Simulates an event. Also returns its variants, unless the cluster would not react to them.
+    pub(in crate::drill) fn play(&mut self, event: &Event<'v>) -> (PlayedEvent, Vec<Event<'v>>) {
+        let mut outcome = self.drill.play(event);
+        if self.finds_causes {
+            self.drill.find_causes(None, event, &mut outcome.harms);
+            for other in &mut outcome.otherwise {
+                let mut harms = std::mem::take(&mut other.harms);
+                self.drill.find_causes(Some(other), event, &mut harms);
+                other.harms = harms;
+            }
+        }
+        if let (Some(services), Some((failing, ..))) = (self.services, event.failing_resource()) {
+            services.remove_unaffected(failing, &mut outcome);
+        }
+        let played = self.convert(event, &outcome);
+        outcome
+            .variants
+            .retain(|_| played.reaction == Reaction::Recovery);
+        (played, outcome.variants)
+    }
+
+    fn convert(&mut self, event: &Event<'v>, outcome: &Outcome<'v>) -> PlayedEvent {
+        let reaction = self.reaction(event, outcome);
         let mut played = reaction.clone();
         played.before = match event {
             Event::NodeReturns(node) => {
@@ -53,16 +86,33 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
                 played.never_settles = why.never_settles();
             }
             (Ok(after), None) => {
-                played = self.with_outcome(played, after, &outcome.restarts, &outcome.unforced);
+                played = self.with_outcome(
+                    played,
+                    after,
+                    &outcome.restarts,
+                    &outcome.unforced,
+                    &outcome.harms,
+                );
             }
             (Ok(after), Some(why)) => {
-                let assumed =
-                    self.with_outcome(played.clone(), after, &outcome.restarts, &outcome.unforced);
+                let assumed = self.with_outcome(
+                    played.clone(),
+                    after,
+                    &outcome.restarts,
+                    &outcome.unforced,
+                    &outcome.harms,
+                );
                 let others = outcome.otherwise.iter().map(|it| PlayedEvent {
                     before: self.placement(&it.before),
                     is_default: it.is_default,
                     condition: it.scores.as_ref().map(|it| self.redactor.message(it)),
-                    ..self.with_outcome(reaction.clone(), &it.after, &it.restarts, &it.unforced)
+                    ..self.with_outcome(
+                        reaction.clone(),
+                        &it.after,
+                        &it.restarts,
+                        &it.unforced,
+                        &it.harms,
+                    )
                 });
                 played.possible = std::iter::once(assumed).chain(others).collect();
                 played.reason = Some(self.redactor.reason(why));
@@ -88,9 +138,9 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
     fn reaction(&self, event: &Event<'v>, outcome: &Outcome<'v>) -> PlayedEvent {
         let mut played = new_event(event, &self.redactor);
         played.is_at_once = outcome.is_at_once;
-        if let Event::ResourceFails { resource, node, .. } = event {
+        if let Some((resource, _, node)) = event.failing_resource() {
             let mut instances = outcome.before.instances.iter();
-            let failing = instances.find(|it| it.resource == *resource && it.node == Some(node));
+            let failing = instances.find(|it| it.resource == resource && it.node == Some(node));
             let is_promoted = failing.is_some_and(|it| it.role == InstanceRole::Promoted);
             let unmanaged = unmanaged_reaction(self.cluster, resource);
             if unmanaged == Some(Reaction::NothingInMaintenance) {
@@ -99,7 +149,8 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
                 played.is_at_once = false;
                 return played;
             }
-            let unnoticed = unmonitored_reaction(self.cluster, resource, is_promoted);
+            let unnoticed = unmonitored_reaction(self.cluster, resource, is_promoted)
+                .filter(|_| played.event != EventKind::StartFailsOnce);
             played.reaction = match (unnoticed, outcome.is_left_alone, outcome.is_standby_forced) {
                 (Some(nothing), ..) => nothing,
                 (None, true, _) => Reaction::LeftAlone,
@@ -108,7 +159,7 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
             };
             played.lost_remote = outcome
                 .to_fence
-                .filter(|it| it != node)
+                .filter(|it| *it != node)
                 .map(|it| self.redactor.name(it));
             played.is_unnoticed = unnoticed.is_some();
             played.is_left_alone = outcome.is_left_alone;
@@ -142,6 +193,7 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
         after: &Placement<'v>,
         restarts: &[Restart<'v>],
         unforced: &[&str],
+        harms: &[Harm<'v>],
     ) -> PlayedEvent {
         played.known = true;
         played.placement = self.placement(after);
@@ -169,6 +221,17 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
         });
         played.restarts = restarts.collect();
         played.unforced = redactor.names(unforced);
+        let harms = harms
+            .iter()
+            .filter(|_| played.reaction != Reaction::Unmanaged)
+            .map(|it| EventHarm {
+                kind: it.kind,
+                subject: redactor.name(it.subject),
+                cause: it.cause.map(|it| redactor.message(&it.to_string())),
+                line: None,
+                span: it.span,
+            });
+        played.harms = harms.collect();
         played
     }
 
@@ -179,29 +242,25 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
 
 /// Converts an event of the model to a report entry without an outcome.
 pub(in crate::drill) fn new_event(event: &Event<'_>, redactor: &Redactor<'_>) -> PlayedEvent {
-    let (kind, subject, instance, node) = match event {
-        Event::NodeFails(node) => (EventKind::NodeFails, Some(*node), None, None),
-        Event::NodeReturns(node) => (EventKind::NodeReturns, Some(*node), None, None),
-        Event::NodeStandby(node) => (EventKind::NodeStandby, Some(*node), None, None),
-        Event::ResourceFails {
-            resource,
-            instance,
-            node,
-        } => (
-            EventKind::ResourceFails,
-            Some(*resource),
-            *instance,
-            Some(*node),
-        ),
-        Event::HypervisorFails(host) => (EventKind::HypervisorFails, Some(*host), None, None),
-        Event::Now => (EventKind::Now, None, None, None),
-        _ => (EventKind::Start, None, None, None),
+    let (kind, subject) = match event {
+        Event::NodeFails(node) => (EventKind::NodeFails, Some(node)),
+        Event::NodeReturns(node) => (EventKind::NodeReturns, Some(node)),
+        Event::NodeStandby(node) => (EventKind::NodeStandby, Some(node)),
+        Event::ResourceFails { resource, .. } => (EventKind::ResourceFails, Some(resource)),
+        Event::ResourceKeepsFailing { resource, .. } => {
+            (EventKind::ResourceKeepsFailing, Some(resource))
+        }
+        Event::StartFailsOnce { resource, .. } => (EventKind::StartFailsOnce, Some(resource)),
+        Event::HypervisorFails(host) => (EventKind::HypervisorFails, Some(host)),
+        Event::Now => (EventKind::Now, None),
+        _ => (EventKind::Start, None),
     };
+    let failing = event.failing_resource();
     PlayedEvent {
         event: kind,
         subject: subject.map(|it| redactor.name(it)),
-        instance,
-        node: node.map(|it| redactor.name(it)),
+        instance: failing.and_then(|(_, instance, _)| instance),
+        node: failing.map(|(.., node)| redactor.name(node)),
         known: false,
         reason: None,
         placement: Vec::new(),
@@ -225,6 +284,7 @@ pub(in crate::drill) fn new_event(event: &Event<'_>, redactor: &Redactor<'_>) ->
         not_fenced: None,
         lost_remote: None,
         guests: Vec::new(),
+        harms: Vec::new(),
     }
 }
 

@@ -1,15 +1,21 @@
 //! Removes the services that a resource failure does not affect from its placements. A large cluster has thousands of
-//! such events, and their complete placements would take most of the memory.
+//! such events, and their complete placements would take most of the time and memory.
 
+use cib_model::Cluster;
+use cib_model::drill::{Instance, Outcome, Placement};
 use foldhash::{HashMap, HashSet};
 
-use crate::drill::{EventKind, PlacedInstance, PlayedEvent, Service};
+use crate::drill::Service;
 
 /// Finds the service of each primitive.
-pub(super) struct ServiceIndex<'r>(HashMap<&'r str, usize>);
+pub(in crate::drill) struct ServiceIndex<'r> {
+    services: HashMap<&'r str, usize>,
+    /// The primitives that belong on one node. To see them separate, both must stay in the placement.
+    partners: Vec<[&'r str; 2]>,
+}
 
 impl<'r> ServiceIndex<'r> {
-    pub(super) fn new(services: &'r [Service]) -> Self {
+    pub(super) fn new(cluster: &'r Cluster<'_>, services: &'r [Service]) -> Self {
         let numbered = services.iter().enumerate();
         let resources = numbered.flat_map(|(at, it)| {
             it.resources
@@ -17,45 +23,57 @@ impl<'r> ServiceIndex<'r> {
                 .chain(&it.containers)
                 .map(move |id| (&**id, at))
         });
-        Self(resources.collect())
+        let partners = cluster.partners().into_iter();
+        Self {
+            services: resources.collect(),
+            partners: partners
+                .map(|it| [it.dependent.id(), it.provider.id()])
+                .collect(),
+        }
     }
 
-    /// Keeps only the services that fail, change, restart or are stopped, if the event is a resource failure.
-    pub(super) fn remove_unaffected(&self, event: &mut PlayedEvent) {
-        if event.event != EventKind::ResourceFails {
-            return;
+    /// Keeps only the services that fail, change, restart or are stopped in any result, and their partners.
+    pub(super) fn remove_unaffected(&self, failing: &str, outcome: &mut Outcome<'_>) {
+        let mut affected: HashSet<_> = [self.services.get(failing)].into_iter().collect();
+        let assumed = outcome.after.iter().map(|after| (after, &outcome.restarts));
+        for (after, restarts) in
+            assumed.chain(outcome.otherwise.iter().map(|it| (&it.after, &it.restarts)))
+        {
+            let pairs = by_resource(&outcome.before).zip(by_resource(after));
+            let changed =
+                pairs.filter(|(before, after)| before != after || after[0].node.is_none());
+            let ids = changed
+                .map(|(before, _)| before[0].resource)
+                .chain(restarts.iter().map(|it| it.resource));
+            affected.extend(ids.map(|id| self.services.get(id)));
         }
-        for result in &mut event.possible {
-            self.remove_unaffected(result);
-        }
-        // An event without a single result has only the placement before it.
-        let changed = event
-            .known
-            .then(|| changed_resources(&event.before, &event.placement));
-        let stopped = event.placement.iter().filter(|it| it.node.is_none());
-        let affected = changed
-            .into_iter()
+        let pairs = self
+            .partners
+            .iter()
+            .map(|pair| pair.map(|id| self.services.get(id)));
+        let partners: Vec<_> = pairs
+            .filter(|pair| pair.iter().any(|it| affected.contains(it)))
             .flatten()
-            .chain(stopped.map(|it| &*it.resource))
-            .chain(event.restarted.iter().map(String::as_str))
-            .chain(event.subject.as_deref());
-        let affected: HashSet<_> = affected.map(|it| self.0.get(it)).collect();
-        for placement in [&mut event.before, &mut event.placement] {
-            placement.retain(|it| affected.contains(&self.0.get(&*it.resource)));
-            placement.shrink_to_fit();
+            .collect();
+        affected.extend(partners);
+        let others = outcome
+            .otherwise
+            .iter_mut()
+            .flat_map(|it| [&mut it.before, &mut it.after]);
+        for placement in others
+            .chain([&mut outcome.before])
+            .chain(&mut outcome.after)
+        {
+            placement
+                .instances
+                .retain(|it| affected.contains(&self.services.get(it.resource)));
         }
     }
 }
 
-/// Returns the primitives whose instances differ between two placements, which list the same primitives in one order.
-fn changed_resources<'p>(
-    before: &'p [PlacedInstance],
-    after: &'p [PlacedInstance],
-) -> impl Iterator<Item = &'p str> {
-    let by_resource =
-        |all: &'p [PlacedInstance]| all.chunk_by(|one, other| one.resource == other.resource);
-    let pairs = by_resource(before).zip(by_resource(after));
-    pairs
-        .filter(|(before, after)| before != after)
-        .map(|(before, _)| &*before[0].resource)
+/// Splits a placement into the instances of each primitive. All placements list the same primitives in one order.
+fn by_resource<'p, 'v>(placement: &'p Placement<'v>) -> impl Iterator<Item = &'p [Instance<'v>]> {
+    placement
+        .instances
+        .chunk_by(|one, other| one.resource == other.resource)
 }

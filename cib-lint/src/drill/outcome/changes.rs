@@ -76,6 +76,7 @@ impl<'r> Context<'r> {
             }
         }
         effects.extend(self.remaining_group(&after));
+        effects.extend(super::harms::effects(self.report, result));
         effects.extend(result.apart.iter().filter(|it| it.is_new).map(|it| Effect {
             kind: Kind::Apart,
             place: Place::Without(&it.needs, it.promoted),
@@ -220,7 +221,9 @@ impl<'r> Context<'r> {
         match restarts.find_map(|it| it.via.as_deref()) {
             Some(via) => vec![(Kind::Detours, self.place(via))],
             None if part.service.is_clone => self.on_nodes(Kind::Restarts, nodes),
-            None if self.is_failing(part) => vec![(Kind::StaysDown, Place::Unnamed)],
+            None if self.is_failing(part) && !self.event.event.is_variant() => {
+                vec![(Kind::StaysDown, Place::Unnamed)]
+            }
             None => vec![(Kind::Restarts, Place::Unnamed)],
         }
     }

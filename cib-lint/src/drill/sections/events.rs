@@ -6,7 +6,7 @@ use foldhash::HashSet;
 use super::groups::group_by;
 use super::{Detail, Row, lines};
 use crate::drill::effect::{Kind, Severity};
-use crate::drill::outcome::Outcome;
+use crate::drill::outcome::{Outcome, harms};
 use crate::drill::{DrillReport, EventKind, PlayedEvent};
 use crate::text::phrases::name;
 
@@ -44,7 +44,7 @@ impl EventRow<'_> {
 }
 
 /// Returns the events that add information to the overview.
-pub(super) fn informative(report: &DrillReport) -> Vec<&PlayedEvent> {
+pub(in crate::drill) fn informative(report: &DrillReport) -> Vec<&PlayedEvent> {
     // Every event would repeat the placement, or the reason why it is unknown.
     if report.doubt.is_some() || report.runs_nothing() {
         return Vec::new();
@@ -56,6 +56,12 @@ pub(super) fn informative(report: &DrillReport) -> Vec<&PlayedEvent> {
         // The resources that Pacemaker creates for bundles and guest nodes belong to no service.
         EventKind::ResourceFails => {
             report.failing_service(event).is_some() && !is_harmless_device_failure(report, event)
+        }
+        EventKind::ResourceKeepsFailing | EventKind::StartFailsOnce => {
+            let mut results = event.outcomes().iter();
+            report.start().is_none()
+                || report.failing_service(event).is_some()
+                    && results.any(|it| !it.known || !harms::of_variant(report, it).is_empty())
         }
     });
     events.collect()
@@ -108,9 +114,10 @@ pub(super) fn rows<'r>(report: &'r DrillReport, events: Vec<&'r PlayedEvent>) ->
         .into_iter()
         .map(|((kind, nodes, outcome), groups)| {
             let events: Vec<_> = groups.into_iter().flat_map(|(_, it)| it).collect();
-            let subjects = match kind {
-                EventKind::ResourceFails => failing_names(report, &events),
-                _ => nodes.clone(),
+            let subjects = if kind.is_resource_failure() {
+                failing_names(report, &events)
+            } else {
+                nodes.clone()
             };
             EventRow {
                 kind,
@@ -145,25 +152,36 @@ fn failing_names<'r>(report: &'r DrillReport, events: &[&'r PlayedEvent]) -> Vec
 }
 
 /// Returns a label such as "any node returns" or "db or vip fails on web1".
-fn label(report: &DrillReport, kind: EventKind, subjects: &[&str], nodes: &[&str]) -> String {
+pub(in crate::drill) fn label(
+    report: &DrillReport,
+    kind: EventKind,
+    subjects: &[&str],
+    nodes: &[&str],
+) -> String {
     if kind == EventKind::HypervisorFails {
         return format!("hypervisor {} fails", join_with_or(nodes));
     }
     // Only cluster nodes have events of their own.
-    let all = match kind {
-        EventKind::ResourceFails => report.all_nodes().count(),
-        _ => report.nodes.len(),
+    let all = if kind.is_resource_failure() {
+        report.all_nodes().count()
+    } else {
+        report.nodes.len()
     };
     let nodes = match nodes.len() {
         count @ 2.. if count == all => "any node".to_owned(),
         _ => join_with_or(nodes),
     };
-    match kind {
-        EventKind::ResourceFails if nodes.is_empty() => format!("{} fails", join_with_or(subjects)),
-        EventKind::ResourceFails => format!("{} fails on {nodes}", join_with_or(subjects)),
-        EventKind::NodeReturns => format!("{nodes} returns"),
-        EventKind::NodeStandby => format!("{nodes} in standby"),
-        _ => format!("{nodes} fails"),
+    let verb = match kind {
+        EventKind::NodeReturns => "returns",
+        EventKind::NodeStandby => "in standby",
+        EventKind::ResourceKeepsFailing => "keeps failing",
+        EventKind::StartFailsOnce => "fails to start once",
+        _ => "fails",
+    };
+    match (kind.is_resource_failure(), &*nodes) {
+        (true, "") => format!("{} {verb}", join_with_or(subjects)),
+        (true, _) => format!("{} {verb} on {nodes}", join_with_or(subjects)),
+        (false, _) => format!("{nodes} {verb}"),
     }
 }
 

@@ -89,7 +89,7 @@ fn possible_results(outcome: &Outcome<'_>, node: Option<&str>, detail: Detail) -
 }
 
 /// Returns a line for each kind and place. The effects are in display order.
-fn of_effects(
+pub(super) fn of_effects(
     effects: &[Effect<'_>],
     node: Option<&str>,
     detail: Detail,

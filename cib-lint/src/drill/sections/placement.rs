@@ -2,9 +2,10 @@
 
 use super::events::join_with_or;
 use super::groups::group_by;
-use super::{Detail, Line, Row};
+use super::{Detail, Line, Row, lines};
 use crate::drill::effect::{Kind, Place, Subject};
 use crate::drill::locations::{Locations, ServicePart, split_service};
+use crate::drill::outcome::harms;
 use crate::drill::{DrillReport, PlacedInstance, PlayedEvent, Role, Scores};
 use crate::text::phrases::{count, line, name, short_comma_list, short_list};
 use crate::text::terminal::Style;
@@ -37,6 +38,13 @@ pub(super) fn after(report: &DrillReport, event: &PlayedEvent, detail: Detail) -
             Kind::Apart.describe(&subject, Place::Without(&it.needs, it.promoted), None, true);
         Line::new(text, Style::Bad)
     }));
+
+    remarks.extend(lines::of_effects(
+        &harms::without_failure(report, event),
+        None,
+        detail,
+        true,
+    ));
     let choices = group_by(&event.alternatives, |(resource, _)| {
         report.service(resource).map_or(resource, |it| &it.name)
     });
@@ -114,7 +122,12 @@ fn alternative_promotion(
         ),
     ] {
         if !resources.is_empty() {
-            let names = short_list(&collapse_to_services(report, resources), MAX_NAMES);
+            let resources: Vec<_> = resources.iter().map(String::as_str).collect();
+            let names = report
+                .collapse_to_services(&resources)
+                .into_iter()
+                .map(str::to_owned);
+            let names = short_list(&names.collect::<Vec<_>>(), MAX_NAMES);
             lines.push(Line {
                 is_nested: true,
                 ..Line::new(format!("then {names} {result}"), style)
@@ -122,20 +135,6 @@ fn alternative_promotion(
         }
     }
     lines
-}
-
-/// Replaces these resources by the name of their service wherever the list has all its members.
-fn collapse_to_services(report: &DrillReport, resources: &[String]) -> Vec<String> {
-    let named = report.services.iter().flat_map(|service| {
-        let own = service.resources.iter();
-        let own: Vec<_> = own.filter(|it| resources.contains(it)).cloned().collect();
-        if own.len() == service.resources.len() && !own.is_empty() {
-            vec![service.name.clone()]
-        } else {
-            own
-        }
-    });
-    named.collect()
 }
 
 /// Service names, grouped by where they run.

@@ -28,7 +28,7 @@ pub(super) fn rows(rows: &[EventRow<'_>]) -> Vec<Row> {
     });
     let rows = groups.into_iter().flat_map(|(_, similar)| {
         let max = match similar[0].severity {
-            Severity::Handled => MAX_HANDLED_ROWS,
+            Severity::Harm | Severity::Handled => MAX_HANDLED_ROWS,
             _ => MAX_OTHER_ROWS,
         };
         if similar.len() > max {
@@ -50,7 +50,8 @@ pub(super) fn rows(rows: &[EventRow<'_>]) -> Vec<Row> {
 fn summarize(rows: &[&EventRow<'_>]) -> Row {
     let effects = rows.iter().flat_map(|it| &it.outcome.certain);
     let kinds: BTreeSet<_> = effects.map(|it| it.kind).collect();
-    let mut lines: Vec<_> = kinds.into_iter().map(|it| effect_line(rows, it)).collect();
+    let kinds = kinds.into_iter().filter(|it| *it != Kind::OutageCause);
+    let mut lines: Vec<_> = kinds.map(|it| effect_line(rows, it)).collect();
     let doubts = group_by(rows, |it| it.outcome.doubt).into_iter();
     let doubts = doubts.filter_map(|(_, rows)| lines::doubt(&rows[0].outcome));
     lines.extend(doubts.take(MAX_REASONS));
@@ -59,6 +60,8 @@ fn summarize(rows: &[&EventRow<'_>]) -> Row {
     }
     let (noun, subjects) = match rows[0].kind {
         EventKind::ResourceFails => ("resource failure", "failing"),
+        EventKind::ResourceKeepsFailing => ("repeated failure", "failing"),
+        EventKind::StartFailsOnce => ("failed start", "failing"),
         EventKind::NodeReturns => ("node return", "nodes"),
         EventKind::NodeStandby => ("standby event", "nodes"),
         EventKind::HypervisorFails => ("hypervisor failure", "hosts"),
@@ -93,6 +96,7 @@ fn effect_line(rows: &[&EventRow<'_>], kind: Kind) -> Line {
     let noun = match kind {
         Kind::Fences | Kind::DeviceStops => "device",
         Kind::GroupStays => "group",
+        Kind::HealthyFenced => "node",
         _ => "resource",
     };
     let limit = if fewest < most { "at most " } else { "" };

@@ -78,6 +78,7 @@ impl<'v> ReasonFormatter<'_, 'v> {
             span,
             through: self.first_colocated_resource(reason),
             follows: self.followed_primary(reason),
+            setting: self.setting_name(reason),
         }
     }
 

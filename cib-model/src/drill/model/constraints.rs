@@ -234,7 +234,7 @@ fn add_colocations<'v, 'c>(
             continue;
         }
         let is_any = lacks_role(model, *primary, pair.primary.role);
-        let is_clone = matches!(model.units[*primary].kind, UnitKind::Clone { .. });
+        let is_clone = model.is_clone(*primary);
         // Pacemaker ignores a colocation with an impossible role, unless the primary is a clone: then any instance
         // matches.
         if lacks_role(model, *dependent, pair.dependent.role) || is_any && !is_clone {
@@ -385,13 +385,19 @@ fn add_orderings<'v>(model: &mut Model<'v>, cluster: &'v Cluster<'_>, unit_map: 
         })
     };
     let mut orderings = Vec::new();
-    for ordering in cluster.orderings().iter().filter(|it| !it.is_inverse) {
+    // The reverse of an earlier start order takes the place of a stop order.
+    let is_stop = |it: &OrderedAction<'_, '_>| it.action == OrderAction::Stop;
+    for ordering in cluster
+        .orderings()
+        .iter()
+        .filter(|it| !it.is_inverse || it.then.iter().all(is_stop))
+    {
         let first: Vec<_> = ordering.first.iter().filter_map(action).collect();
         let require_all = ordering.order.require_all.as_ref();
         for (then, then_action) in ordering.then.iter().filter_map(action) {
             let mut add = |first: &[(UnitId, OrderAction)]| {
                 let is_new = seen.insert((first.to_vec(), then, then_action));
-                if is_new && ordering.kind == OrderKind::Mandatory {
+                if is_new && !ordering.is_inverse && ordering.kind == OrderKind::Mandatory {
                     orderings.push(ModelOrdering {
                         first: first.to_vec(),
                         needs_all: ordering.needs_all,

@@ -155,8 +155,6 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
             recovery,
             priority: meta.read::<Score>("priority")?.unwrap_or(Score::ZERO),
             stickiness: stickiness.unwrap_or(Score::new(i64::from(is_cloned))),
-            bans_on_failure: recovery.threshold.is_some(),
-            bans_on_first_failure: recovery.threshold == Some(Score::new(1)),
             is_managed: !is_maintained && meta.flag("is-managed")?.unwrap_or(true),
             allow_migrate: meta.flag("allow-migrate")?.unwrap_or(is_connection),
             target_role,

@@ -16,6 +16,7 @@ pub(in crate::drill) fn remark<'v>(
         words: words.to_owned(),
         score: 0,
         span,
+        setting: None,
         through: follows,
         follows,
     }

@@ -99,7 +99,7 @@ pub(super) fn unseen_remotes<'v>(
     cluster: &Cluster<'_>,
     state: &ClusterState,
 ) -> Vec<(&'v str, bool)> {
-    if !model.fencing_enabled || model.starts_disabled || !cluster.fences_unseen() {
+    if !model.fences_unseen || model.starts_disabled {
         return Vec::new();
     }
     let statuses = cluster.node_statuses();

@@ -16,7 +16,7 @@ pub(super) fn carry_over<'v>(
     cluster: &Cluster<'_>,
     steps: &mut Steps<'v>,
 ) -> ClusterState {
-    let mut state = ClusterState::cold_start(model);
+    let mut state = ClusterState::idle(model);
     let nodes: PerNode<_> = old_model
         .nodes
         .iter()
@@ -88,7 +88,7 @@ pub(super) fn carry_over<'v>(
         .iter()
         .filter(|(key, score)| old_model.promotion.get(key) != Some(score));
     state
-        .promotion
+        .promotion_mut()
         .extend(transient.filter_map(|(old, score)| Some((key(old)?, *score))));
     let recorded = old_state.recorded_scores.iter();
     state.recorded_scores = recorded

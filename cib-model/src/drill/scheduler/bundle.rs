@@ -108,10 +108,7 @@ impl Scheduler<'_, '_> {
         if self.assign_state[bundle.unit] != AssignState::Assigned {
             return;
         }
-        if matches!(
-            self.model.units[colocation.dependent].kind,
-            UnitKind::Clone { .. }
-        ) {
+        if self.model.is_clone(colocation.dependent) {
             // The promotion of the dependent looks only at a replica that has the required role.
             let mut beside = bundle
                 .replicas

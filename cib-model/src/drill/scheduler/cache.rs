@@ -11,13 +11,13 @@ use crate::drill::index::{NodeId, PerUnit, UnitId, on_any_node};
 use crate::drill::model::{Model, PlacementStrategy};
 use crate::drill::outcome::InstanceRole;
 use crate::drill::release::Behavior;
-use crate::drill::state::Running;
+use crate::drill::state::{NodeState, Running};
 use crate::value::Score;
 
 /// The number of results kept for each component: enough for the what-if simulations of consecutive events.
-const MAX_RESULTS: usize = 16;
-/// The maximum number of node scores in a model that has a cache, which bounds its size to about 50 MB.
-const MAX_SCORES: usize = 400_000;
+const MAX_RESULTS: usize = 64;
+/// The maximum number of units in a model that has a cache, which bounds its size to about 50 MB.
+const MAX_UNITS: usize = 20_000;
 
 /// The recent results of each component, a set of resources that colocations, groups and clones link.
 #[derive(Debug, Default)]
@@ -25,11 +25,17 @@ pub(in crate::drill) struct AssignmentCache {
     /// The component of each unit. `None` for a lone primitive, which is quicker to assign than to look up.
     component_of: PerUnit<Option<usize>>,
     components: Vec<Component>,
+    /// Whether the model is split into components at all.
+    is_used: bool,
 }
 
 #[derive(Debug)]
 struct Component {
     units: Vec<UnitId>,
+    /// The resources whose node attributes the location rules of the units use.
+    setters: Vec<UnitId>,
+    /// The primitives under which the promotion scores are stored.
+    promotable: Vec<UnitId>,
     /// The most recently used result comes first.
     results: Mutex<VecDeque<Arc<CachedResult>>>,
 }
@@ -45,11 +51,13 @@ struct CachedResult {
 #[derive(Debug, PartialEq, Eq)]
 struct Input {
     behavior: Behavior,
-    is_up: Vec<bool>,
+    force_stickiness: bool,
+    nodes: Arc<[NodeState]>,
+    /// The state of the units, and then of the setters.
     running: Vec<Option<Running>>,
     promotion: Vec<((UnitId, NodeId), Score)>,
-    /// The initial node scores, unit after unit.
-    scores: Vec<Option<Score>>,
+    /// The entries of the state's `failed`, `stopped` and `locks`.
+    bans: [Vec<(UnitId, NodeId)>; 3],
 }
 
 /// The effect of assigning one top-level resource, which includes its unassigned primaries.
@@ -74,14 +82,16 @@ impl AssignmentCache {
         let mut cache = Self {
             component_of: model.units.with_each(None),
             components: Vec::new(),
+            is_used: false,
         };
         let is_separable = model.strategy == PlacementStrategy::Default
             && model.bundles.is_empty()
             && model.dynamic_promotions.is_empty()
             && model.nodes.iter().all(|it| it.connection.is_none());
-        if !is_separable || model.units.len() * model.nodes.len() > MAX_SCORES {
+        if !is_separable || model.units.len() > MAX_UNITS {
             return cache;
         }
+        cache.is_used = true;
         for &top in &model.top {
             let (mut units, mut pending) = (Vec::new(), vec![top]);
             while let Some(unit) = pending.pop() {
@@ -108,17 +118,42 @@ impl AssignmentCache {
             match units[..] {
                 [] => {}
                 [lone] => cache.component_of[lone] = None,
-                _ => cache.components.push(Component {
-                    units,
-                    results: Mutex::default(),
-                }),
+                _ => cache.components.push(Component::new(model, units)),
             }
         }
         cache
     }
+
+    /// Returns whether it is certain that no promotion score takes part in the assignment of a unit.
+    pub(in crate::drill) fn ignores_promotion_scores(&self, unit: UnitId) -> bool {
+        self.is_used
+            && self.component_of[unit].is_none_or(|it| self.components[it].promotable.is_empty())
+    }
 }
 
 impl Component {
+    fn new(model: &Model<'_>, units: Vec<UnitId>) -> Self {
+        let rules = model.dynamic_locations.iter().filter(|rule| {
+            rule.units
+                .first()
+                .is_some_and(|(unit, _)| units.contains(unit))
+        });
+        let promotable = units.iter().copied().filter(|it| {
+            let unit = &model.units[*it];
+            (unit.number == 0 || unit.is_unique)
+                && model.role_of(*it, InstanceRole::Started) == InstanceRole::Unpromoted
+        });
+        Self {
+            setters: rules
+                .flat_map(|it| it.setters.iter().flatten())
+                .copied()
+                .collect(),
+            promotable: promotable.collect(),
+            units,
+            results: Mutex::default(),
+        }
+    }
+
     fn results(&self) -> MutexGuard<'_, VecDeque<Arc<CachedResult>>> {
         self.results.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -143,12 +178,11 @@ impl Scheduler<'_, '_> {
     /// Assigns the top-level resources in the given order. Those that come from the cache keep their initial scores, so a
     /// traced run does not use it.
     pub(super) fn assign_in_order(&mut self, cache: &AssignmentCache, order: &[UnitId]) {
-        let components = cache
-            .components
-            .iter()
-            .filter(|_| self.traced.queried.is_empty());
+        let is_usable = self.traced.queried.is_empty() && self.state.strays.is_empty();
+        let components = cache.components.iter().filter(|_| is_usable);
+        let nodes = Arc::from(&*self.state.nodes);
         let mut progress: Vec<_> = components
-            .map(|it| it.look_up(self.input_of(&it.units)))
+            .map(|it| it.look_up(self.input_of(it, &nodes)))
             .collect();
         for &unit in order {
             let Some(progress) = cache.component_of[unit].and_then(|it| progress.get_mut(it))
@@ -179,24 +213,26 @@ impl Scheduler<'_, '_> {
         }
     }
 
-    fn input_of(&self, units: &[UnitId]) -> Input {
-        let promotion = |unit: &UnitId| self.state.promotion.range(on_any_node(*unit));
-        let promotable = units
+    fn input_of(&self, component: &Component, nodes: &Arc<[NodeState]>) -> Input {
+        let state = self.state;
+        let units = component.units.iter().chain(&component.setters);
+        let promotion = component
+            .promotable
             .iter()
-            .filter(|it| self.model.units[**it].number == 0 || self.model.units[**it].is_unique);
-        let mut scores = Vec::with_capacity(units.len() * self.model.nodes.len());
-        for unit in units {
-            scores.extend_from_slice(self.scores[*unit].as_slice());
-        }
+            .flat_map(|it| state.promotion.range(on_any_node(*it)));
+        let own = |bans: &Vec<(UnitId, NodeId)>| {
+            bans.iter()
+                .copied()
+                .filter(|(unit, _)| component.units.contains(unit))
+                .collect()
+        };
         Input {
             behavior: self.behavior,
-            is_up: self.model.nodes.ids().map(|it| self.is_up(it)).collect(),
-            running: units.iter().map(|it| self.state.running[*it]).collect(),
-            promotion: promotable
-                .flat_map(promotion)
-                .map(|(key, score)| (*key, *score))
-                .collect(),
-            scores,
+            force_stickiness: state.force_stickiness,
+            nodes: Arc::clone(nodes),
+            running: units.map(|it| state.running[*it]).collect(),
+            promotion: promotion.map(|(key, score)| (*key, *score)).collect(),
+            bans: [&state.failed, &state.stopped, &state.locks].map(own),
         }
     }
 

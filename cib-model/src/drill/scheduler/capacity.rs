@@ -66,7 +66,7 @@ impl Scheduler<'_, '_> {
                 .iter()
                 .map(|at| (*at, self.model.colocations[*at].dependent));
             for (colocation, other) in primaries.chain(dependents) {
-                let is_clone = matches!(self.model.units[other].kind, UnitKind::Clone { .. });
+                let is_clone = self.model.is_clone(other);
                 if is_clone || self.model.colocations[colocation].score != Score::INFINITY {
                     continue;
                 }

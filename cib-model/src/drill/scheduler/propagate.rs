@@ -39,7 +39,7 @@ impl Scheduler<'_, '_> {
     pub(super) fn add_dependent_scores(&mut self, unit: UnitId, at: usize) {
         if self.has_influence(at) {
             let propagation = Propagation {
-                keep_non_negative: matches!(self.model.units[unit].kind, UnitKind::Clone { .. }),
+                keep_non_negative: self.model.is_clone(unit),
                 ..self.propagation(at)
             };
             self.propagate_to(unit, self.model.colocations[at].dependent, propagation);
@@ -229,18 +229,26 @@ impl Scheduler<'_, '_> {
         node: NodeId,
         attribute: Option<usize>,
     ) -> Score {
-        let score = |node: NodeId| {
-            let own = self.scores[unit][node].filter(|_| self.is_up(node));
-            let own = own.unwrap_or(Score::MINUS_INFINITY);
-            group
-                .and_then(|it| self.scores[it][node])
-                .map_or(own, |it| own.plus(it))
-        };
         if attribute.is_none() {
-            return score(node);
+            return self.usable_score(unit, group, node);
         }
-        let nodes = self.model.nodes.ids();
-        let alike = nodes.filter(|other| self.model.same_attribute_value(attribute, *other, node));
-        alike.map(score).max().unwrap_or(Score::MINUS_INFINITY)
+        let alike = self
+            .model
+            .nodes
+            .ids()
+            .filter(|other| self.model.same_attribute_value(attribute, *other, node));
+        alike
+            .map(|it| self.usable_score(unit, group, it))
+            .max()
+            .unwrap_or(Score::MINUS_INFINITY)
+    }
+
+    #[inline]
+    fn usable_score(&self, unit: UnitId, group: Option<UnitId>, node: NodeId) -> Score {
+        let own = self.scores[unit][node].filter(|_| self.is_up(node));
+        let own = own.unwrap_or(Score::MINUS_INFINITY);
+        group
+            .and_then(|it| self.scores[it][node])
+            .map_or(own, |it| own.plus(it))
     }
 }

@@ -4,12 +4,12 @@ use super::Drill;
 use super::placement::placement;
 use crate::drill::index::{NodeId, UnitId};
 use crate::drill::model::{Model, Unit};
-use crate::drill::on_fail::{self, Recovery};
-use crate::drill::outcome::{Event, InstanceRole, NotKnown, Placement};
+use crate::drill::on_fail::{Reaction, Recovery};
+use crate::drill::outcome::{Event, NotKnown, Placement};
 
 use crate::drill::assumptions::Assumptions;
 use crate::drill::scheduler::trace::selection::TracedResources;
-use crate::drill::state::{ClusterState, Condition, FencingCause, NodeState, history};
+use crate::drill::state::{ClusterState, Condition, FencingCause, NodeState, Running, history};
 use crate::drill::transition::Settled;
 
 impl<'v> Drill<'v, '_> {
@@ -76,33 +76,32 @@ impl<'v> Drill<'v, '_> {
         resource.is_some_and(|it| self.cluster.is_instance(it))
     }
 
-    /// Returns the instance that fails in `event`, and its current role.
+    /// Returns the instance that fails in `event`, and its state before.
     pub(in crate::drill) fn failing_instance(
         &self,
         event: &Event<'v>,
-    ) -> Option<(&Unit<'v>, InstanceRole)> {
+    ) -> Option<(UnitId, Running)> {
+        let (resource, instance, node) = event.failing_resource()?;
         let (model, state) = (
             self.model.as_ref().ok()?,
             self.initial_state().as_ref().ok()?,
         );
-        let unit = failing_unit_index(model, state, event)?;
-        Some((&model.units[unit], state.running[unit]?.role))
+        let node = model.node_index(node)?;
+        let units = model.instances_of(resource).iter();
+        let mut units =
+            units.filter(|unit| instance.is_none_or(|it| it == model.units[**unit].number));
+        units.find_map(|unit| Some((*unit, state.running[*unit].filter(|it| it.node == node)?)))
     }
 
-    /// Returns how the cluster recovers from a resource failure. Returns `None` for other events, or if the resource is
-    /// not running.
-    pub(in crate::drill) fn recovery(
+    /// Returns how the cluster reacts to a resource failure. Returns `None` for other events, or if the resource is not
+    /// running.
+    pub(in crate::drill) fn reaction(
         &self,
         event: &Event<'v>,
-    ) -> Option<Result<Recovery, NotKnown<'v>>> {
-        let (unit, role) = self.failing_instance(event)?;
-        let bans_on_first_failure = unit.bans_on_first_failure;
-        Some(on_fail::recovery_for(
-            self.cluster,
-            unit.id,
-            role,
-            bans_on_first_failure,
-        ))
+    ) -> Option<Result<Reaction, NotKnown<'v>>> {
+        let (unit, running) = self.failing_instance(event)?;
+        let unit = &self.model.as_ref().ok()?.units[unit];
+        Some(Reaction::new(self.cluster, event, unit, running.role))
     }
 
     /// Applies an event, and runs transitions until the cluster settles.
@@ -123,34 +122,30 @@ impl<'v> Drill<'v, '_> {
         traced: &TracedResources,
         assumptions: Assumptions,
     ) -> Result<Settled<'v>, NotKnown<'v>> {
-        let with_agent_scores = |mut state: ClusterState| {
-            if let Some(agent_scores) = assumptions.agent_scores {
-                state.use_agent_scores(model, agent_scores);
-            }
-            state
+        self.settle(model, &self.apply_event(model, event, assumptions)?, traced)
+    }
+
+    /// Returns the state right after an event, before the cluster reacts to it.
+    pub(in crate::drill) fn apply_event(
+        &self,
+        model: &Model<'v>,
+        event: &Event<'v>,
+        assumptions: Assumptions,
+    ) -> Result<ClusterState, NotKnown<'v>> {
+        let mut state = match event {
+            Event::Start => ClusterState::cold_start(model),
+            Event::Now => history::from_status(model, self.cluster)?
+                .unwrap_or_else(|| ClusterState::cold_start(model)),
+            _ => self.initial_state().clone()?,
         };
-        if *event == Event::Start {
-            return self.settle(
-                model,
-                &with_agent_scores(ClusterState::cold_start(model)),
-                traced,
-            );
+        if let Some(agent_scores) = assumptions.agent_scores {
+            state.use_agent_scores(model, agent_scores);
         }
-        if *event == Event::Now {
-            let state = history::from_status(model, self.cluster)?;
-            return self.settle(
-                model,
-                &state.unwrap_or_else(|| ClusterState::cold_start(model)),
-                traced,
-            );
-        }
-        let mut state = with_agent_scores(self.initial_state().clone()?);
-        let node_index = |name| node_index(model, name);
         match event {
-            Event::Start | Event::Now => {}
+            Event::Start | Event::Now => return Ok(state),
             Event::NodeFails(name) => state.fail_node(model, failing_node(model, name)?),
             Event::HypervisorFails(host) => self.fail_hypervisor(model, &mut state, host)?,
-            Event::NodeStandby(name) => state.nodes[node_index(name)?] = NodeState::Standby,
+            Event::NodeStandby(name) => state.nodes[node_index(model, name)?] = NodeState::Standby,
             Event::NodeReturns(name) => {
                 let node = failing_node(model, name)?;
                 state.fail_node(model, node);
@@ -160,59 +155,42 @@ impl<'v> Drill<'v, '_> {
                 state.nodes[node] = model.nodes[node].online_state();
                 state.forget_node(model, node);
             }
-            Event::ResourceFails { resource, node, .. } => {
-                let node = node_index(node)?;
-                let Some(unit) = failing_unit_index(model, &state, event) else {
+            Event::ResourceFails { resource, node, .. }
+            | Event::ResourceKeepsFailing { resource, node, .. }
+            | Event::StartFailsOnce { resource, node, .. } => {
+                let node = node_index(model, node)?;
+                let Some(((unit, _), reaction)) =
+                    self.failing_instance(event).zip(self.reaction(event))
+                else {
                     return Err(NotKnown::new(format!("`{resource}` does not run there")));
                 };
-                let recovery = self.recovery(event).unwrap_or(Ok(Recovery::Ban))?;
-                apply_recovery(model, &mut state, (unit, node), recovery)?;
+                apply_reaction(model, &mut state, (unit, node), reaction?)?;
+                let expires = matches!(event, Event::StartFailsOnce { .. })
+                    && model.units[unit].recovery.failure_timeout.is_some();
+                state.expiring = expires.then_some((unit, node));
             }
         }
         state.force_stickiness = assumptions.force_stickiness;
-        self.settle(model, &state, traced)
+        Ok(state)
     }
 }
 
-/// Returns the index of the running instance that fails in `event`.
-fn failing_unit_index(
-    model: &Model<'_>,
-    state: &ClusterState,
-    event: &Event<'_>,
-) -> Option<UnitId> {
-    let Event::ResourceFails {
-        resource,
-        instance,
-        node,
-    } = event
-    else {
-        return None;
-    };
-    model.units.ids().find(|at| {
-        let unit = &model.units[*at];
-        let is_there = |at: NodeId| model.nodes[at].name.eq_ignore_ascii_case(node);
-        unit.id == *resource
-            && instance.is_none_or(|it| it == unit.number)
-            && state.running[*at].is_some_and(|it| is_there(it.node))
-    })
-}
-
 /// Updates the cluster state for a resource that fails on a node, according to its `on-fail` policy.
-fn apply_recovery<'v>(
+fn apply_reaction<'v>(
     model: &Model<'v>,
     state: &mut ClusterState,
     (unit, node): (UnitId, NodeId),
-    recovery: Recovery,
+    reaction: Reaction,
 ) -> Result<(), NotKnown<'v>> {
     let failing = &model.units[unit];
-    match recovery {
-        Recovery::Ban => {
+    match reaction.recovery {
+        Recovery::Restart => {
             // Outside a bundle, the failures of what runs in a container also count for the container.
             let container = failing.container.filter(|_| !failing.is_replica);
             let counting = [Some(unit), container].into_iter().flatten();
             state.failed.extend(
                 counting
-                    .filter(|it| model.units[*it].bans_on_failure)
+                    .filter(|it| reaction.bans(&model.units[*it]))
                     .map(|it| (it, node)),
             );
             state

@@ -156,9 +156,9 @@ impl ClusterState {
     pub(in crate::drill) fn forget_node(&mut self, model: &Model<'_>, node: NodeId) {
         self.failed.retain(|(_, at)| *at != node);
         self.stopped.retain(|(_, at)| *at != node);
-        self.promotion.retain(|(_, at), _| *at != node);
+        self.promotion_mut().retain(|(_, at), _| *at != node);
         let lasting = model.promotion.iter().filter(|((_, at), _)| *at == node);
-        self.promotion
+        self.promotion_mut()
             .extend(lasting.map(|(key, score)| (*key, *score)));
     }
 }

@@ -46,7 +46,7 @@ pub(in crate::drill) fn read<'v>(
     if cluster.node_statuses().is_empty() {
         return Ok(None);
     }
-    let mut state = ClusterState::cold_start(model);
+    let mut state = ClusterState::idle(model);
     state.no_quorum = no_quorum;
     nodes::read_node_states(model, cluster, &mut state);
     running::read_resources(model, cluster, &mut state)?;
@@ -104,7 +104,7 @@ fn add_promotion_scores(model: &Model<'_>, cluster: &Cluster<'_>, state: &mut Cl
                     state.running[*at]
                         .is_some_and(|it| it.node == node && it.role == InstanceRole::Promoted)
                 });
-                state.promotion.insert((unit, node), score);
+                state.promotion_mut().insert((unit, node), score);
                 state
                     .recorded_scores
                     .insert((unit, node), (score, is_promoted));

@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::RestartReason;
+use super::Transition;
 use super::restart_cause::RestartCause;
 use crate::drill::index::{NodeId, PerUnit, UnitId, on_any_node};
 use crate::drill::model::{Model, UnitKind};
 use crate::drill::outcome::InstanceRole;
-use crate::drill::state::{ClusterState, Running};
+use crate::drill::state::{ClusterState, FencingCause, Running};
 
 /// Identifies an instance on a node: the resource id, the instance number (unique clones only) and the node.
 type InstanceKey<'v> = (&'v str, Option<u32>, NodeId);
@@ -16,9 +16,10 @@ type InstanceKey<'v> = (&'v str, Option<u32>, NodeId);
 #[derive(Debug, Default)]
 pub(in crate::drill) struct TransitionLog<'v> {
     /// The running instances before the first transition.
-    first: PerUnit<Option<Running>>,
+    pub(in crate::drill) first: PerUnit<Option<Running>>,
     /// The stopped instances, each with the outside cause of its restart, if any.
     stopped: BTreeMap<InstanceKey<'v>, Option<RestartCause>>,
+    pub(in crate::drill) fenced: BTreeMap<NodeId, FencingCause>,
     promoted: BTreeSet<InstanceKey<'v>>,
     /// The nodes on which each non-cloned resource was stopped.
     left: BTreeSet<(&'v str, NodeId)>,
@@ -39,13 +40,19 @@ fn runs_at<'v>(model: &Model<'v>, running: &PerUnit<Option<Running>>, at: Instan
 }
 
 impl<'v> TransitionLog<'v> {
-    /// Records one transition. `restarts` marks the instances that restart on the same node.
+    /// Records one transition.
     pub(in crate::drill) fn add(
         &mut self,
         model: &Model<'v>,
-        (state, next): (&ClusterState, &ClusterState),
-        restarts: &PerUnit<Option<RestartReason>>,
+        state: &ClusterState,
+        Transition {
+            next,
+            restarts,
+            fenced,
+            ..
+        }: &Transition,
     ) {
+        self.fenced.extend(fenced);
         if self.first.is_empty() {
             self.first.clone_from(&state.running);
         }

@@ -5,8 +5,8 @@ use crate::cib::Attr;
 use crate::cluster::OrderAction;
 use crate::drill::index::{NodeId, PerUnit, UnitId};
 
-use crate::drill::model::{Model, UnitKind};
-use crate::drill::outcome::{Restart, ScorePart, parenthesized_names, remark};
+use crate::drill::model::Model;
+use crate::drill::outcome::{HarmCause, Restart, ScorePart, parenthesized_names, remark};
 use crate::drill::state::ClusterState;
 use crate::text::Span;
 
@@ -49,7 +49,9 @@ impl RestartCause {
         for _ in 0..restarts.len() {
             at = match restarts[at] {
                 Some(RestartReason::Ordered { order, first }) => {
-                    if waits_for_other_node(model, next, order, (first, at)) {
+                    if model.orderings[order].then_action != OrderAction::Stop
+                        && waits_for_other_node(model, next, order, (first, at))
+                    {
                         not_interleaved = Some(model.orderings[order].then);
                     }
                     orderings.push(order);
@@ -162,6 +164,23 @@ impl RestartCause {
         model.orderings[*last].order.id.as_ref().map(Attr::span)
     }
 
+    /// Returns the line that restarts the instance although it does not depend on the cause, if there is one.
+    pub(in crate::drill) fn needless<'v>(
+        &self,
+        model: &Model<'v>,
+    ) -> Option<(HarmCause<'v>, Option<Span>)> {
+        let mut orderings = self.orderings.iter().map(|it| &model.orderings[*it]);
+        let ordering = orderings.find(|it| {
+            it.then_action == OrderAction::Stop || Some(it.then) == self.not_interleaved
+        })?;
+        let id = ordering.order.id.as_ref();
+        let cause = match ordering.then_action {
+            OrderAction::Stop => HarmCause::StopOrder(id.map_or("", Attr::as_str)),
+            _ => HarmCause::NotInterleaved(model.units[ordering.then].id),
+        };
+        Some((cause, id.map(Attr::span)))
+    }
+
     /// Returns the cause as a remark to show with the scores of the restarted resource.
     pub(in crate::drill) fn to_score_part<'v>(&self, model: &Model<'v>) -> ScorePart<'v> {
         let words = format!("it restarts, because {}", self.describe(model));
@@ -190,15 +209,10 @@ fn waits_for_other_node(
     order: usize,
     (first, then): (UnitId, UnitId),
 ) -> bool {
-    let is_interleaved = matches!(
-        model.units[model.orderings[order].then].kind,
-        UnitKind::Primitive
-            | UnitKind::Group { .. }
-            | UnitKind::Clone {
-                interleave: true,
-                ..
-            }
-    );
+    let clone = model.orderings[order].then;
     let node = |unit: UnitId| next.running[unit].map(|it| it.node);
-    !is_interleaved && model.clone_of(first).is_some() && node(first) != node(then)
+    model.is_clone(clone)
+        && !model.is_interleaved(clone)
+        && model.clone_of(first).is_some()
+        && node(first) != node(then)
 }

@@ -51,6 +51,7 @@ impl Actions<'_, '_> {
         };
         order.then_action == OrderAction::Start
             && order.is_symmetrical
+            && order.needs_all
             && !order.first.iter().any(needs_some)
     }
 
@@ -83,7 +84,7 @@ impl Actions<'_, '_> {
             let old = state.running[leaf].filter(|it| state.is_online(it.node));
             old.is_some_and(|it| it.role == InstanceRole::Promoted) && !self.promotes[leaf]
         };
-        let is_clone = |unit: UnitId| matches!(self.model.units[unit].kind, UnitKind::Clone { .. });
+
         let own = |leaf: UnitId| {
             let stays = state.running[leaf].map(|it| it.node) == self.nodes[leaf];
             // A resource that moves also migrates, unless it has failed.
@@ -134,7 +135,8 @@ impl Actions<'_, '_> {
                     let first = order.first.iter().find_map(|(unit, action)| {
                         let mut first = self.model.leaves(*unit).iter().copied();
                         // To what is no clone, only the instance on its own node matters.
-                        let is_near_only = is_clone(*unit) && !is_clone(order.then);
+                        let is_near_only =
+                            self.model.is_clone(*unit) && !self.model.is_clone(order.then);
                         let is_new = |it: UnitId| match action {
                             OrderAction::Promote => is_newly_promoted(it),
                             _ => is_new(it),
@@ -177,21 +179,32 @@ impl Actions<'_, '_> {
         let stops = |leaf: &UnitId| {
             state.running[*leaf].is_some() && (!stays(leaf) || restarts[*leaf].is_some())
         };
+        let machine = |leaf: UnitId| {
+            state.running[leaf].map(|it| ClusterState::machine(&state.running, self.model, it.node))
+        };
         let mut found = Vec::new();
         for (at, order) in self.model.orderings.iter().enumerate() {
             if order.then_action != OrderAction::Stop || !order.is_symmetrical {
                 continue;
             }
-            let mut stopped = order.first.iter();
-            let first = stopped.find_map(|(unit, action)| {
-                let is_stop = *action == OrderAction::Stop;
-                let mut leaves = self.model.leaves(*unit).iter().copied().filter(|_| is_stop);
-                leaves.find(stops)
-            });
-            if let Some(first) = first {
-                let then = self.model.leaves(order.then).iter().copied();
-                let then = then.filter(|it| stays(it) && restarts[*it].is_none());
-                found.extend(then.map(|it| (it, RestartReason::Ordered { order: at, first })));
+            let then = self.model.leaves(order.then).iter().copied();
+            for leaf in then.filter(|it| stays(it) && restarts[*it].is_none()) {
+                let mut stopped = order
+                    .first
+                    .iter()
+                    .filter(|(_, action)| *action == OrderAction::Stop);
+                let first = stopped.find_map(|(unit, _)| {
+                    // Between two stops, it is the `interleave` of the first clone that counts.
+                    let is_near_only = match self.model.units[order.then].kind {
+                        UnitKind::Clone { .. } => self.model.is_interleaved(*unit),
+                        UnitKind::Group { .. } => false,
+                        UnitKind::Primitive => self.model.is_clone(*unit),
+                    };
+                    let mut leaves = self.model.leaves(*unit).iter().copied();
+                    leaves.find(|it| stops(it) && (!is_near_only || machine(*it) == machine(leaf)))
+                });
+                found
+                    .extend(first.map(|first| (leaf, RestartReason::Ordered { order: at, first })));
             }
         }
         found

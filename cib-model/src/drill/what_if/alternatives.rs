@@ -47,6 +47,34 @@ impl<'v> Drill<'v, '_> {
         found
     }
 
+    /// Returns whether a resource fails without an effect on any resource that colocations link to a promotable clone.
+    /// Promotion scores that leave the initial placement unchanged then cannot change the result.
+    fn spares_promotable_clones(
+        &self,
+        model: &Model<'v>,
+        event: &Event<'v>,
+        initial_state: &ClusterState,
+        usual: &Settled<'v>,
+    ) -> bool {
+        let Some((failing, _)) = self.failing_instance(event) else {
+            return false;
+        };
+        let cache = self.assignment_cache(model);
+        let restarted = usual.log.restarted(model, &usual.state);
+        let restarted = restarted
+            .iter()
+            .flat_map(|(id, ..)| model.instances_of(id))
+            .copied();
+        let changed = model
+            .units
+            .ids()
+            .filter(|it| *it == failing || usual.state.running[*it] != initial_state.running[*it]);
+        usual.state.nodes == initial_state.nodes
+            && changed
+                .chain(restarted)
+                .all(|it| cache.ignores_promotion_scores(it))
+    }
+
     /// Returns the sets of promotion scores that could change the result of an event.
     fn agent_scores_to_try(
         &self,
@@ -63,6 +91,9 @@ impl<'v> Drill<'v, '_> {
             (Event::Now, _) | (_, Err(_)) => return Vec::new(),
             (_, Ok(initial_state)) => initial_state,
         };
+        if self.spares_promotable_clones(model, event, initial_state, usual) {
+            return Vec::new();
+        }
         // When a node returns, the promotion happened earlier, at its failure, so it is not in the log.
         elected.extend(promoted(model, &usual.state).difference(&promoted(model, initial_state)));
         let nodes = promotion_candidates(model, &usual.state, &elected);

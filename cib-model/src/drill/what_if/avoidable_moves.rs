@@ -8,6 +8,7 @@ use crate::drill::scheduler::trace::selection::TracedResources;
 use crate::drill::simulator::Drill;
 use crate::drill::state::ClusterState;
 use crate::drill::transition::Settled;
+use crate::value::Score;
 
 impl<'v> Drill<'v, '_> {
     /// Returns the primitives that an event moves, but that would have stayed with a stickiness of 1.
@@ -33,7 +34,8 @@ impl<'v> Drill<'v, '_> {
         });
         let mut moved: Vec<_> = moved.collect();
         // `Event::Now` only completes moves that the cluster has already decided on.
-        if moved.is_empty() || *event == Event::Now {
+        let is_sticky = || model.units.iter().all(|it| it.stickiness > Score::ZERO);
+        if moved.is_empty() || is_sticky() || *event == Event::Now {
             return Vec::new();
         }
         let sticky = Assumptions {

@@ -11,7 +11,9 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::drill::{drill, is_true_for_all_scores, placement_after, running_instances};
+use crate::shared::drill::{
+    drill, is_true_for_all_scores, is_user_service, placement_after, running_instances,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "accessory-moves-service",
@@ -154,20 +156,6 @@ fn all_agents_match<'c>(
     let within = cluster.primitives_within(resource);
     let mut agents = within.iter().filter_map(|it| cluster.resolved(it)?.agent());
     agents.all(|it| is(it.as_str()))
-}
-
-/// Returns whether the resource is a service that users need. A resource that only provides a device, mount or address
-/// may exist just for the accessory.
-fn is_user_service<'c>(cluster: &Cluster<'c>, resource: &ClusterResource<'c>) -> bool {
-    let Some(primitive) = cluster.resolved(resource) else {
-        return false;
-    };
-    let name = primitive.agent_name();
-    let gives = facts::agent_needs(&name).map_or(&[][..], |needs| needs.gives);
-    let is_plumbing = gives
-        .iter()
-        .any(|it| matches!(it.source.thing.name, "mount" | "device" | "address"));
-    !is_plumbing && !facts::is_accessory(&name)
 }
 
 /// Returns whether the resource ran before and has since moved or stopped. For a clone, only the promoted instance

@@ -20,9 +20,11 @@ pub(crate) enum Feature {
     Priorities,
     Roles,
     Thresholds,
+    /// Orders of two stops, asymmetrical ones, and sets with `require-all="false"`. Not in [`ALL`].
+    RareOrders,
 }
 
-/// All features.
+/// All common features.
 pub(crate) const ALL: [Feature; 12] = [
     Feature::Locations,
     Feature::Stickiness,
@@ -375,6 +377,10 @@ impl ClusterBuilder<'_> {
         let first = self.named[at.min(other)].clone();
         let then = self.named[at.max(other)].clone();
         let id = self.next_id("o");
+        if self.maybe_use(Feature::RareOrders, 60) {
+            let other = self.named[self.random.below(at.max(other))].id.clone();
+            return self.add_rare_order(&id, [&first.id, &other], &then.id);
+        }
         let action = if first.is_promotable && self.maybe_use(Feature::Roles, 50) {
             r#" first-action="promote" then-action="start""#
         } else {
@@ -390,6 +396,20 @@ impl ClusterBuilder<'_> {
             r#"<rsc_order id="{id}" first="{}" then="{}"{action}{kind}/>"#,
             first.id, then.id
         );
+    }
+
+    fn add_rare_order(&mut self, id: &str, [first, other]: [&str; 2], then: &str) {
+        self.constraints += &match self.random.below(3) {
+            0 => format!(
+                r#"<rsc_order id="{id}" first="{first}" then="{then}" symmetrical="false"/>"#
+            ),
+            1 if first != other => format!(
+                r#"<rsc_order id="{id}"><resource_set id="{id}-1" sequential="false" require-all="false"><resource_ref id="{first}"/><resource_ref id="{other}"/></resource_set><resource_set id="{id}-2"><resource_ref id="{then}"/></resource_set></rsc_order>"#
+            ),
+            _ => format!(
+                r#"<rsc_order id="{id}" first="{then}" first-action="stop" then="{first}" then-action="stop"/>"#
+            ),
+        };
     }
 
     fn finish(mut self) -> String {

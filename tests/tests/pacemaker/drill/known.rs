@@ -34,19 +34,25 @@ pub(super) const EVENTS: &[Known] = &[
         release: "2.1.",
         cases: &["cluster 166", "cluster 191"],
     },
+    Known {
+        reason: "the drill restarts an instance whose score a dependent has lowered",
+        release: "2.1.",
+        cases: &["cluster 26"],
+    },
 ];
 
-pub(super) const RESTARTS: &[Known] = &[Known {
-    reason: "other dependent resources restart; the cause is not known",
-    release: "2.1.",
-    cases: &[
-        "cluster 9",
-        "cluster 26",
-        "cluster 71",
-        "cluster 90",
-        "cluster 92",
-    ],
-}];
+pub(super) const RARE_ORDERS: &[Known] = &[
+    Known {
+        reason: "Pacemaker lets a blocked group satisfy a set with `require-all=false`",
+        release: "2.1.",
+        cases: &["cluster 32"],
+    },
+    Known {
+        reason: "the drill stops an interleaved instance that only one member of a set with `require-all=false` could serve",
+        release: "2.1.",
+        cases: &["cluster 24"],
+    },
+];
 
 pub(super) const ON_FAIL: &[Known] = &[
     Known {

@@ -13,8 +13,9 @@ use cib_model::drill::{Event, InstanceRole, LostGuest};
 use roxmltree::{Document, Node};
 use tempfile::TempDir;
 
+use super::actions;
 use super::agents::Agents;
-use super::transition;
+use super::transition::{self, Action};
 
 /// A generous limit on the transitions that the slowest cluster needs.
 const MAX_TRANSITIONS: usize = 25;
@@ -37,8 +38,8 @@ pub(super) struct Simulation {
     /// The monitor intervals in milliseconds, by primitive and role. Only intervals written in seconds are included.
     intervals: BTreeMap<(String, Option<String>), u64>,
     started: Vec<Entry>,
-    /// The resources that were stopped since the last reset, with their nodes.
-    stops: RefCell<BTreeSet<(String, String)>>,
+    /// The actions since the last event. In each transition, the stops come first.
+    actions: RefCell<Vec<Action>>,
 }
 
 impl Simulation {
@@ -86,7 +87,7 @@ impl Simulation {
             anonymous: anonymous_primitives(&document),
             intervals: monitor_intervals(&document),
             started: Vec::new(),
-            stops: RefCell::default(),
+            actions: RefCell::default(),
         })
     }
 
@@ -95,17 +96,10 @@ impl Simulation {
         &self.started
     }
 
-    /// Returns the resources that the last event stopped and that run on the same node again.
-    pub(super) fn restarted(&self, now: &[Entry]) -> Vec<String> {
-        let stops = self.stops.borrow();
-        let runs = |name: &str, node: &str| {
-            let mut now = now.iter();
-            now.any(|(of, _, at, _)| of == name && at.as_deref() == Some(node))
-        };
-        let there = stops.iter().filter(|(name, node)| runs(name, node));
-        let mut names: Vec<_> = there.map(|(name, _)| name.clone()).collect();
-        names.dedup();
-        names
+    /// Returns the actions of the last event. With `on-fail`, they would include the starts that are made to fail.
+    pub(super) fn actions(&self, event: &Event<'_>) -> Option<BTreeSet<Action>> {
+        (!self.has_on_fail || event.failing_resource().is_none())
+            .then(|| actions::first_and_last(&self.actions.borrow()))
     }
 
     /// Returns the placement after several nodes fail at once.
@@ -124,7 +118,7 @@ impl Simulation {
 
     /// Returns the placement after an event.
     pub(super) fn after(&self, event: &Event<'_>) -> Option<Vec<Entry>> {
-        self.stops.take();
+        self.actions.take();
         match event {
             Event::NodeFails(node) => {
                 self.settle("started", "now", &[format!("--node-fail={node}")])
@@ -133,7 +127,7 @@ impl Simulation {
                 self.settle("started", "now", &[format!("--node-fail={node}")])?;
                 // Without fencing, the node would otherwise return with all its resources still active.
                 self.settle("now", "now", &[format!("--node-down={node}")])?;
-                self.stops.take();
+                self.actions.take();
                 self.settle("now", "now", &[format!("--node-up={node}")])
             }
             Event::NodeStandby(node) => {
@@ -145,17 +139,24 @@ impl Simulation {
                 resource,
                 instance,
                 node,
+            }
+            | Event::ResourceKeepsFailing {
+                resource,
+                instance,
+                node,
             } => {
+                let keeps_failing = matches!(event, Event::ResourceKeepsFailing { .. });
+                let count = if keeps_failing { "999000" } else { "INFINITY" };
                 let is_numbered = |it: &Entry| it.0 == *resource && it.1.is_some();
                 let name = match instance.filter(|_| self.started.iter().any(is_numbered)) {
                     Some(number) => format!("{resource}:{number}"),
                     None => (*resource).to_owned(),
                 };
-                if self.has_on_fail {
+                if self.has_on_fail && !keeps_failing {
                     return self.fail_monitor_and_starts(resource, &name, node);
                 }
                 let failure = [
-                    (format!("fail-count-{name}#start_0"), "INFINITY".to_owned()),
+                    (format!("fail-count-{name}#start_0"), count.to_owned()),
                     (
                         format!("last-failure-{name}#start_0"),
                         "1700000000".to_owned(),
@@ -256,7 +257,8 @@ impl Simulation {
         arguments: &[String],
     ) -> Option<(Vec<Entry>, bool)> {
         let mut ran = transition::run(&self.file(source), &self.file(target), arguments)?;
-        self.stops.borrow_mut().extend(ran.stops);
+        ran.actions.sort_by_key(|(name, ..)| *name != "stop");
+        self.actions.borrow_mut().extend(ran.actions);
         for (name, number, ..) in &mut ran.placement {
             number.take_if(|_| self.anonymous.contains(name));
         }

@@ -11,13 +11,15 @@ use roxmltree::{Document, Node};
 use super::prepared::release;
 use super::simulation::Entry;
 
+/// An action such as `stop` or `fence`, with its primitive and node. Fencing has no primitive.
+pub(super) type Action = (&'static str, String, String);
+
 /// The result of one transition.
 pub(super) struct Transition {
     pub(super) placement: Vec<Entry>,
     /// Whether it had real actions, rather than only pseudo-actions.
     pub(super) has_acted: bool,
-    /// The resources that were stopped, with their nodes.
-    pub(super) stops: Vec<(String, String)>,
+    pub(super) actions: Vec<Action>,
 }
 
 /// Runs the transition that follows from `source` and the events in `arguments`, and saves the new CIB as `target`.
@@ -54,24 +56,34 @@ fn from_xml(output: &str) -> Option<Transition> {
     let result = Document::parse(output).ok()?;
     let part = |name| result.descendants().find(|it| it.has_tag_name(name));
     let mut actions = part("transition")?.children();
-    let stops = actions
+    let done = actions
         .clone()
-        .filter(|it| it.attribute("op") == Some("stop"));
-    let stops = stops.filter_map(|it| Some(stop(it.attribute("resource")?, it.attribute("node")?)));
+        .filter_map(|it| match it.attribute("target") {
+            Some(node) if it.attribute("op") != Some("on") => action("fence", "", node),
+            _ => action(
+                it.attribute("op")?,
+                it.attribute("resource")?,
+                it.attribute("node")?,
+            ),
+        });
     Some(Transition {
         placement: parse_placement(part("revised_cluster_status")?),
-        stops: stops.collect(),
+        actions: done.collect(),
         has_acted: actions.any(|it| it.has_attribute("op")),
     })
 }
 
 fn from_text(output: &str, saved: &Path) -> Option<Transition> {
-    let (mut has_acted, mut stops) = (false, Vec::new());
+    let (mut has_acted, mut actions) = (false, Vec::new());
     for line in output.lines() {
         match line.split_whitespace().collect::<Vec<_>>()[..] {
-            ["*", "Resource", "action:", resource, "stop", "on", node] => {
+            ["*", "Resource", "action:", resource, name, "on", node] => {
                 has_acted = true;
-                stops.push(stop(resource, node));
+                actions.extend(action(name, resource, node));
+            }
+            ["*", "Fencing", node, "(reboot)" | "(off)" | "(poweroff)"] => {
+                has_acted = true;
+                actions.extend(action("fence", "", node));
             }
             ["*", "Resource" | "Cluster", "action:", ..] | ["*", "Fencing", ..] => has_acted = true,
             _ => {}
@@ -80,13 +92,22 @@ fn from_text(output: &str, saved: &Path) -> Option<Transition> {
     Some(Transition {
         placement: placement_in(saved)?,
         has_acted,
-        stops,
+        actions,
     })
 }
 
-fn stop(instance: &str, node: &str) -> (String, String) {
-    let name = instance.split_once(':').map_or(instance, |(name, _)| name);
-    (name.to_owned(), node.to_owned())
+/// Returns an action, unless it leaves the placement as it is. A live migration counts as a stop and a start.
+fn action(name: &str, instance: &str, node: &str) -> Option<Action> {
+    let name = if name == "migrate_from" {
+        "start"
+    } else {
+        name
+    };
+    let name = ["start", "stop", "promote", "demote", "fence"]
+        .into_iter()
+        .find(|it| *it == name)?;
+    let resource = instance.split_once(':').map_or(instance, |(name, _)| name);
+    Some((name, resource.to_owned(), node.to_owned()))
 }
 
 /// Parses the sorted placement, including stopped resources, from the status that the tools print.

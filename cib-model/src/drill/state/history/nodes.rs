@@ -80,14 +80,16 @@ pub(super) fn read_node_states(model: &Model<'_>, cluster: &Cluster<'_>, state: 
             }
         }
     }
-    let fences_unseen = model.fencing_enabled && cluster.fences_unseen();
+
     for (at, node) in model.nodes.indexed().filter(|(at, _)| !is_seen[*at]) {
         match node.connection {
-            None if fences_unseen => {
+            None if model.fences_unseen => {
                 state.fence(model, at, FencingCause::Unclean(UncleanReason::Unseen));
             }
             None => state.nodes[at] = NodeState::Down,
-            Some(_) if fences_unseen && node.container.is_none() => state.unconfirmed.extend([at]),
+            Some(_) if model.fences_unseen && node.container.is_none() => {
+                state.unconfirmed.extend([at])
+            }
             Some(_) => {}
         }
     }

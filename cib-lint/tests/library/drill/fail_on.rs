@@ -1,0 +1,97 @@
+//! `drill --fail-on`, and the known cases in `cib-lint.toml`.
+
+use std::fs;
+use std::process::Output;
+
+use super::{EXAMPLE, cluster, one_line, run, run_drill_on, stderr, stdout};
+
+const KNOWN_OUTAGES: &str =
+    "[[drill.allow]]\nevent = '*'\nsubject = 'report'\nreason = 'it can wait'\n";
+
+fn run_with_settings(settings: &str, limit: &str) -> Output {
+    let folder = tempfile::tempdir().unwrap();
+    let path = folder.path().join("cib-lint.toml");
+    fs::write(&path, settings).unwrap();
+    run(&[
+        "--config",
+        path.to_str().unwrap(),
+        "--fail-on",
+        limit,
+        EXAMPLE,
+    ])
+}
+
+#[test]
+fn outage_fails_only_on_request() {
+    assert_eq!(run(&[EXAMPLE]).status.code(), Some(0));
+    let output = run(&["--fail-on", "outage", EXAMPLE]);
+    assert_eq!(output.status.code(), Some(1));
+    assert!(stderr(&output).contains("web1 fails: report runs nowhere"));
+    assert!(!stderr(&output).contains("keeps failing"));
+}
+
+#[test]
+fn known_case_covers_only_its_event_and_subject() {
+    let code = |settings: &str, limit| run_with_settings(settings, limit).status.code();
+    assert_eq!(code(KNOWN_OUTAGES, "outage"), Some(0));
+    assert_eq!(
+        code(&KNOWN_OUTAGES.replace('*', "web? fails"), "outage"),
+        Some(1)
+    );
+    assert_eq!(
+        code(&KNOWN_OUTAGES.replace("report", "shop"), "outage"),
+        Some(1)
+    );
+    assert_eq!(code(KNOWN_OUTAGES, "harm"), Some(1));
+    let restarts =
+        "[[drill.allow]]\nevent = '* keeps failing*'\nsubject = '*'\nreason = 'monitored'\n";
+    assert_eq!(code(&format!("{KNOWN_OUTAGES}{restarts}"), "harm"), Some(0));
+}
+
+#[test]
+fn known_case_needs_a_reason() {
+    let output = run_with_settings(&KNOWN_OUTAGES.replace("it can wait", " "), "outage");
+    assert_eq!(output.status.code(), Some(2));
+    assert!(stderr(&output).contains("cib-lint.toml:4:10: add the reason"));
+}
+
+#[test]
+fn unknown_result_does_not_pass() {
+    let rule = r##"<rsc_location id="l" rsc="a"><rule id="r" score="1"><expression id="e" attribute="#is_dc" operation="eq" value="true"/></rule></rsc_location>"##;
+    let text = cluster(r#"<primitive id="a" class="systemd" type="a"/>"#, rule);
+    let output = run_drill_on(&text, &["--fail-on", "outage"]);
+    assert_eq!(output.status.code(), Some(2));
+    assert!(stderr(&output).contains("start: not known, because"));
+}
+
+#[test]
+fn clone_that_is_never_promoted_is_an_outage() {
+    let clone = r#"<master id="m"><primitive id="a" class="ocf" provider="pacemaker" type="Stateful"/></master>"#;
+    let ban = |node| {
+        format!(
+            r#"<rsc_location id="not-{node}" rsc="m" role="Promoted" node="{node}" score="-INFINITY"/>"#
+        )
+    };
+    let output = run_drill_on(
+        &cluster(clone, &(ban("n1") + &ban("n2"))),
+        &["--fail-on", "outage"],
+    );
+    assert_eq!(output.status.code(), Some(1));
+    assert!(stdout(&output).contains("a IS PROMOTED NOWHERE"));
+}
+
+#[test]
+fn event_selects_a_variant_of_a_failure() {
+    let row = |event| one_line(&stdout(&run(&["--event", event, EXAMPLE])));
+    assert!(
+        row("shop keeps failing")
+            .starts_with("shop keeps failing shop restarts it restarts on the same node forever")
+    );
+    assert!(row("report fails to start once").contains("it needs a manual cleanup"));
+    assert_eq!(
+        run(&["--event", "web1 keeps failing", EXAMPLE])
+            .status
+            .code(),
+        Some(2)
+    );
+}

@@ -1,0 +1,98 @@
+//! Finds the constraint or setting that is responsible for a harm.
+
+use crate::drill::outcome::{Event, Harm, HarmCause, HarmKind, NodeScore, Possibility, ScorePart};
+use crate::drill::simulator::Drill;
+
+/// The maximum number of simulations that search for the causes of one result.
+const MAX_SEARCHES: usize = 8;
+
+impl<'v> Drill<'v, '_> {
+    /// Sets the causes that follow from node scores. Each group or other top-level resource costs one simulation, so
+    /// only the first few get a cause. `result` is as in [`Drill::why_in`].
+    pub fn find_causes(
+        &self,
+        result: Option<&Possibility<'v>>,
+        event: &Event<'v>,
+        harms: &mut [Harm<'v>],
+    ) {
+        let assumptions = result.map(|it| it.assumptions).unwrap_or_default();
+        let mut searched: Vec<((HarmKind, &str), Harm<'v>)> = Vec::new();
+        for harm in harms.iter_mut().filter(|it| it.cause.is_none()) {
+            let resource = self.cluster.resource(harm.subject);
+            let key = (
+                harm.kind,
+                resource.map_or(harm.subject, |it| self.cluster.outermost(it).id()),
+            );
+            if let Some((_, known)) = searched.iter().find(|(other, _)| *other == key) {
+                (harm.cause, harm.span) = (known.cause, known.span);
+            } else if searched.len() < MAX_SEARCHES {
+                // A group moves with its first member. A remote node has the name of its connection.
+                let group = resource
+                    .and_then(|it| self.cluster.container_of(it))
+                    .filter(|it| it.is_group() && !harm.kind.is_outage());
+                let id = group.map_or(harm.subject, |it| it.id());
+                let scores = self.explain_scores(assumptions, event, id, false);
+                *harm = self.by_scores(harm.clone(), &scores.unwrap_or_default());
+                searched.push((key, harm.clone()));
+            }
+        }
+    }
+
+    /// Blames the strongest constraint that bans the resource or, for a move, that attracts or repels it.
+    fn by_scores(&self, harm: Harm<'v>, scores: &[NodeScore<'v>]) -> Harm<'v> {
+        let is_move = matches!(harm.kind, HarmKind::Interrupted | HarmKind::MovesAgain);
+        let best = scores.iter().map(|it| it.score).max();
+        let parts = scores.iter().flat_map(|node| {
+            let is_chosen = is_move && Some(node.score) == best;
+            node.parts.iter().filter(move |it| {
+                if is_chosen {
+                    it.score > 0
+                } else {
+                    it.score <= 0
+                }
+            })
+        });
+        let strength = |it: &&ScorePart<'_>| std::cmp::Reverse(it.score.abs());
+        let constraint = parts
+            .clone()
+            .filter(|it| it.span.is_some())
+            .min_by_key(strength);
+        let setting = parts.filter(|it| it.score < 0).find_map(|it| it.setting);
+        match (constraint.and_then(|it| it.span), setting) {
+            (Some(span), _) => {
+                let id = self.cluster.parsed().source.text().get(span.range());
+                Harm {
+                    cause: id.map(HarmCause::Constraint),
+                    span: Some(span),
+                    ..harm
+                }
+            }
+            (None, Some(name)) => Some(self.by_setting(harm.clone(), harm.subject, name))
+                .filter(|it| it.span.is_some())
+                .unwrap_or(harm),
+            (None, None) => harm,
+        }
+    }
+
+    /// Blames a meta-attribute of a resource, or a cluster option.
+    pub(super) fn by_setting(&self, harm: Harm<'v>, id: &str, name: &'static str) -> Harm<'v> {
+        let name = if name == "utilization" {
+            "placement-strategy"
+        } else {
+            name
+        };
+        let meta = self
+            .cluster
+            .resource(id)
+            .and_then(|it| self.cluster.meta_of(it, name));
+        let span = meta
+            .or_else(|| self.cluster.option(name))
+            .map(|it| it.value.span());
+        let cause = span.map_or(HarmCause::Unset(name), |_| HarmCause::Setting(name));
+        Harm {
+            cause: Some(cause),
+            span,
+            ..harm
+        }
+    }
+}

@@ -1,0 +1,126 @@
+//! `healthy-node-fenced`: a cold start or a single failure fences a node that works
+
+use cib_model::drill::{Event, HarmCause, HarmKind};
+use cib_model::text::quote_value;
+
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::references;
+use crate::rule::{Area, Category, Example, Rule};
+use crate::severity::Severity;
+use crate::shared::drill::{condition, drill, failure_of, harms, placement_after};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "healthy-node-fenced",
+    area: Area::Fencing,
+    category: Category::Availability,
+    severity: Severity::Warning,
+    since: "0.1.0",
+    summary: "A cold start or a single failure fences a healthy node",
+    why: "Pacemaker knows the state of a remote node only through its connection resource. If that cannot start, at a \
+          cold start or after the node that runs it has failed, Pacemaker fences the remote node to be sure that it \
+          runs nothing. `on-fail=\"fence\"` on a monitor or start also fences a working node. That is only an info, \
+          because guides prescribe it for cluster file systems.",
+    remedy: "Let the connection of a remote node start on at least two cluster nodes. Keep `on-fail=\"fence\"` only where \
+             a restart cannot recover the resource.",
+    references: &[references::REMOTE, references::OPERATIONS],
+    bad: &[Example::new(
+        "Only `node1` may connect to the remote node",
+        r#"<configuration>
+  <crm_config/>
+  <nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes>
+  <resources>
+    <primitive id="fence" class="stonith" type="fence_xvm">
+      <instance_attributes id="fence-params">
+        <nvpair id="fence-hosts" name="pcmk_host_list" value="node1 node2 remote1"/>
+      </instance_attributes>
+    </primitive>
+    <primitive id="remote1" class="ocf" provider="pacemaker" type="remote"/>
+    <primitive id="app" class="systemd" type="app"/>
+  </resources>
+  <constraints>
+    <rsc_location id="app-on-remote1" rsc="app" node="remote1" score="100"/>
+    <rsc_location id="«not-on-node2»" rsc="remote1" node="node2" score="-INFINITY"/>
+  </constraints>
+</configuration>
+"#,
+    )],
+    good: &[Example::new(
+        "`node2` connects to it when `node1` fails",
+        r#"<configuration>
+  <crm_config/>
+  <nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes>
+  <resources>
+    <primitive id="fence" class="stonith" type="fence_xvm">
+      <instance_attributes id="fence-params">
+        <nvpair id="fence-hosts" name="pcmk_host_list" value="node1 node2 remote1"/>
+      </instance_attributes>
+    </primitive>
+    <primitive id="remote1" class="ocf" provider="pacemaker" type="remote"/>
+    <primitive id="app" class="systemd" type="app"/>
+  </resources>
+  <constraints>
+    <rsc_location id="app-on-remote1" rsc="app" node="remote1" score="100"/>
+    <rsc_location id="on-node1" rsc="remote1" node="node1" score="100"/>
+  </constraints>
+</configuration>
+"#,
+    )],
+    check,
+};
+
+fn check(cx: &mut Context<'_>) {
+    let cluster = cx.cluster;
+    let has_remotes = cluster.has_agent(&|it| it.is_agent("ocf", Some("pacemaker"), "remote"));
+    let fencing = cluster.primitives().iter().filter(|primitive| {
+        let operations = cluster
+            .operations(primitive)
+            .into_iter()
+            .filter(|it| it.action() != "stop");
+        operations
+            .filter_map(|it| it.on_fail.as_ref())
+            .any(|it| it.as_str() == "fence")
+    });
+    let fencing: Vec<_> = fencing.collect();
+    let (Some(drill), Some(members)) = (
+        (has_remotes || !fencing.is_empty())
+            .then(|| drill(cx))
+            .flatten(),
+        cluster.members(),
+    ) else {
+        return;
+    };
+    let running = placement_after(&drill, &Event::Now).unwrap_or_default();
+    let node_events =
+        std::iter::once(Event::Start).chain(members.iter().map(|it| Event::NodeFails(&it.name)));
+    let events = node_events.filter(|_| has_remotes).chain(
+        fencing
+            .iter()
+            .filter_map(|it| failure_of(&running, it.id())),
+    );
+    let mut reported = Vec::new();
+    for event in events {
+        for harm in harms(&drill, &event, HarmKind::NodeFenced) {
+            let failing = event
+                .failing_resource()
+                .filter(|_| harm.cause == Some(HarmCause::Setting("on-fail")));
+            // A remote node has the name of its connection.
+            let id = failing.map_or(harm.subject, |(resource, ..)| resource);
+            let Some(resource) = cluster.resource(id).filter(|_| !reported.contains(&id)) else {
+                continue;
+            };
+            reported.push(id);
+            let (when, name) = (condition(&event), quote_value(id));
+            let finding = |message| {
+                Finding::for_resource(resource, harm.span.unwrap_or(resource.span()), message)
+            };
+            cx.report(match failing {
+                Some(_) => finding(format!("{when}, Pacemaker fences its node, with all other resources there: `on-fail` is `fence`"))
+                    .severity(Severity::Info)
+                    .help(format!("remove `on-fail` if a restart can recover {name}")),
+                None => finding(format!("{when}, Pacemaker fences the healthy remote node {name}: its connection cannot start"))
+                    .help(format!("allow the connection {name} to start on at least two cluster nodes")),
+            });
+        }
+    }
+}
