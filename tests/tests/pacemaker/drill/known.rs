@@ -89,7 +89,14 @@ pub(super) const HYPERVISORS: &[Known] = &[Known {
     cases: &["cluster 47"],
 }];
 
+const BEFORE_GUESTS: Known = Known {
+    reason: "with guest nodes, Pacemaker first starts resources on other nodes, and then moves them",
+    release: "2.1.",
+    cases: &["bug-rh-1097457", "whitebox-ms-ordering"],
+};
+
 pub(super) const REAL_STARTS: &[Known] = &[
+    BEFORE_GUESTS,
     Known {
         reason: "other instances of a unique clone get the same nodes",
         release: "2.1.",
@@ -102,7 +109,7 @@ pub(super) const REAL_STARTS: &[Known] = &[
     },
 ];
 
-pub(super) const REAL_EVENTS: &[Known] = &[];
+pub(super) const REAL_EVENTS: &[Known] = &[BEFORE_GUESTS];
 
 pub(super) const REAL_STATUS: &[Known] = &[
     Known {
