@@ -221,11 +221,11 @@ impl<'v> Judge<'_, 'v, '_> {
                 self.after.log.fenced.contains_key(&node)
                     || !is_emptied && !self.after.state.is_up(node)
             };
-            let lost = initial
+            let on_lost_nodes = initial
                 .running
                 .indexed()
                 .filter(|(_, it)| it.is_some_and(|it| is_lost(it.node)));
-            let failed = lost
+            let failed = on_lost_nodes
                 .map(|(unit, _)| unit)
                 .chain(failure.map(|(unit, ..)| unit));
             self.drill

@@ -75,7 +75,7 @@ impl<'v> Drill<'v, '_> {
     }
 
     /// Blames a meta-attribute of a resource, or a cluster option.
-    pub(super) fn by_setting(&self, harm: Harm<'v>, id: &str, name: &'static str) -> Harm<'v> {
+    pub(super) fn by_setting(&self, mut harm: Harm<'v>, id: &str, name: &'static str) -> Harm<'v> {
         let name = if name == "utilization" {
             "placement-strategy"
         } else {
@@ -85,14 +85,13 @@ impl<'v> Drill<'v, '_> {
             .cluster
             .resource(id)
             .and_then(|it| self.cluster.meta_of(it, name));
-        let span = meta
+        harm.span = meta
             .or_else(|| self.cluster.option(name))
             .map(|it| it.value.span());
-        let cause = span.map_or(HarmCause::Unset(name), |_| HarmCause::Setting(name));
-        Harm {
-            cause: Some(cause),
-            span,
-            ..harm
-        }
+        harm.cause = Some(
+            harm.span
+                .map_or(HarmCause::Unset(name), |_| HarmCause::Setting(name)),
+        );
+        harm
     }
 }

@@ -399,7 +399,7 @@ impl ClusterBuilder<'_> {
     }
 
     fn add_rare_order(&mut self, id: &str, [first, other]: [&str; 2], then: &str) {
-        self.constraints += &match self.random.below(3) {
+        let text = match self.random.below(3) {
             0 => format!(
                 r#"<rsc_order id="{id}" first="{first}" then="{then}" symmetrical="false"/>"#
             ),
@@ -410,6 +410,7 @@ impl ClusterBuilder<'_> {
                 r#"<rsc_order id="{id}" first="{then}" first-action="stop" then="{first}" then-action="stop"/>"#
             ),
         };
+        self.constraints += &text;
     }
 
     fn finish(mut self) -> String {

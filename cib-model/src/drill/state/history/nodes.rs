@@ -88,7 +88,7 @@ pub(super) fn read_node_states(model: &Model<'_>, cluster: &Cluster<'_>, state: 
             }
             None => state.nodes[at] = NodeState::Down,
             Some(_) if model.fences_unseen && node.container.is_none() => {
-                state.unconfirmed.extend([at])
+                state.unconfirmed.extend([at]);
             }
             Some(_) => {}
         }
