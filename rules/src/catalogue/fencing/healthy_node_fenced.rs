@@ -8,7 +8,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
-use crate::shared::drill::{condition, drill, failure_of, harms, placement_after};
+use crate::shared::drill::{condition, drill, failure_of, harms, is_user_service, placement_after};
 
 pub(crate) const RULE: Rule = Rule {
     id: "healthy-node-fenced",
@@ -20,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker knows the state of a remote node only through its connection resource. If that cannot start, at a \
           cold start or after the node that runs it has failed, Pacemaker fences the remote node to be sure that it \
           runs nothing. `on-fail=\"fence\"` on a monitor or start also fences a working node. That is only an info, \
-          because guides prescribe it for cluster file systems.",
+          and is not reported for storage and clones, for which guides prescribe it.",
     remedy: "Let the connection of a remote node start on at least two cluster nodes. Keep `on-fail=\"fence\"` only where \
              a restart cannot recover the resource.",
     references: &[references::REMOTE, references::OPERATIONS],
@@ -73,6 +73,12 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let has_remotes = cluster.has_agent(&|it| it.is_agent("ocf", Some("pacemaker"), "remote"));
     let fencing = cluster.primitives().iter().filter(|primitive| {
+        // Guides prescribe fencing for storage and for cloned services such as DLM, where a restart is not safe.
+        let may_restart = || {
+            cluster
+                .resource(primitive.id())
+                .is_some_and(|it| !cluster.is_instance(it) && is_user_service(cluster, it))
+        };
         let operations = cluster
             .operations(primitive)
             .into_iter()
@@ -80,6 +86,7 @@ fn check(cx: &mut Context<'_>) {
         operations
             .filter_map(|it| it.on_fail.as_ref())
             .any(|it| it.as_str() == "fence")
+            && may_restart()
     });
     let fencing: Vec<_> = fencing.collect();
     let (Some(drill), Some(members)) = (
