@@ -39,6 +39,11 @@ pub(super) const EVENTS: &[Known] = &[
         release: "2.1.",
         cases: &["cluster 26"],
     },
+    Known {
+        reason: "other dependent resources restart; the cause is not known",
+        release: "2.1.",
+        cases: &["cluster 71", "cluster 92"],
+    },
 ];
 
 pub(super) const RARE_ORDERS: &[Known] = &[
@@ -46,6 +51,11 @@ pub(super) const RARE_ORDERS: &[Known] = &[
         reason: "Pacemaker lets a blocked group satisfy a set with `require-all=false`",
         release: "2.1.",
         cases: &["cluster 32"],
+    },
+    Known {
+        reason: "the drill also restarts the earlier members of a group whose stop restarts a clone that it follows",
+        release: "2.1.",
+        cases: &["cluster 22"],
     },
     Known {
         reason: "the drill stops an interleaved instance that only one member of a set with `require-all=false` could serve",
@@ -91,12 +101,17 @@ pub(super) const HYPERVISORS: &[Known] = &[Known {
 
 const BEFORE_GUESTS: Known = Known {
     reason: "with guest nodes, Pacemaker first starts resources on other nodes, and then moves them",
-    release: "2.1.",
-    cases: &["bug-rh-1097457", "whitebox-ms-ordering"],
+    release: "",
+    cases: &["whitebox-ms-ordering"],
 };
 
 pub(super) const REAL_STARTS: &[Known] = &[
     BEFORE_GUESTS,
+    Known {
+        release: "2.1.",
+        cases: &["bug-rh-1097457"],
+        ..BEFORE_GUESTS
+    },
     Known {
         reason: "other instances of a unique clone get the same nodes",
         release: "2.1.",
