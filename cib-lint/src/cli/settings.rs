@@ -2,6 +2,7 @@
 
 mod apply;
 mod checks;
+mod drill;
 pub(super) mod scope;
 
 use std::collections::BTreeMap;
@@ -57,6 +58,7 @@ struct File {
     profile: Vec<Spanned<String>>,
     agents: Vec<PathBuf>,
     baseline: Option<PathBuf>,
+    drill: drill::DrillTable,
     allow: Vec<AllowTable>,
     checks: Vec<Spanned<PathBuf>>,
     // `Standard` reads these two, with the span of each key.

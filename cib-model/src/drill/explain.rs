@@ -7,14 +7,15 @@ mod phrases;
 mod reasons;
 
 use answer::Explainer;
-pub(super) use blocked::remark;
-pub(super) use phrases::parenthesized_names;
+
 use reasons::Reasons;
 
-use super::Drill;
+use super::assumptions::Assumptions;
+use super::index::{NodeId, UnitId};
 use super::model::{Model, UnitKind};
-use super::outcome::{Event, NodeScore, NotKnown, Possibility, ScorePart};
+use super::outcome::{Event, NodeScore, NotKnown, Possibility, ScorePart, remark};
 use super::scheduler::trace::selection::TracedResources;
+use super::simulator::Drill;
 use super::state::NodeState;
 use super::what_if::alternatives::alternatives;
 use crate::value::Score;
@@ -42,8 +43,21 @@ impl<'v> Drill<'v, '_> {
         resource: &str,
     ) -> Result<Vec<NodeScore<'v>>, NotKnown<'v>> {
         let assumptions = result.map(|it| it.assumptions).unwrap_or_default();
+        self.explain_scores(assumptions, event, resource, true)
+    }
+
+    /// Explains the scores of a resource. `with_choices` also tries other promotion scores, which takes much longer.
+    pub(super) fn explain_scores(
+        &self,
+        assumptions: Assumptions,
+        event: &Event<'v>,
+        resource: &str,
+        with_choices: bool,
+    ) -> Result<Vec<NodeScore<'v>>, NotKnown<'v>> {
         let model = self.model.as_ref().map_err(Clone::clone)?;
-        let units: Vec<usize> = (0..model.units.len())
+        let units: Vec<UnitId> = model
+            .units
+            .ids()
             .filter(|at| model.units[*at].id == resource)
             .flat_map(|at| deciding_primitives(model, at))
             .collect();
@@ -52,25 +66,26 @@ impl<'v> Drill<'v, '_> {
         }
         let traced = TracedResources::new(model, units);
         let after = self.simulate_with(model, event, &traced, assumptions)?;
+        let others = if with_choices {
+            self.what_if_results(model, event, &after)
+        } else {
+            Vec::new()
+        };
         let explainer = Explainer {
             model,
             after: &after,
             reasons: Reasons::new(model, &after.decision, &traced),
             units: &traced.queried,
             resource,
-            choices: alternatives(
-                model,
-                &after.state,
-                &self.what_if_results(model, event, &after),
-            ),
+            choices: alternatives(model, &after.state, &others),
             restarted: after.log.restarted(model, &after.state),
         };
-        let is_connected = |node: usize| {
+        let is_connected = |node: NodeId| {
             let connection = model.nodes[node].connection;
             connection.is_none_or(|it| after.decision.nodes[it].is_some())
         };
         let score =
-            |node: usize| match after.state.nodes[node] {
+            |node: NodeId| match after.state.nodes[node] {
                 NodeState::Up if !is_connected(node) => Some(unavailable_node_score(
                     model,
                     node,
@@ -88,7 +103,7 @@ impl<'v> Drill<'v, '_> {
                 NodeState::Down => Some(unavailable_node_score(model, node, "the node is down")),
             };
         // A bundle's primitive runs only on bundle nodes, and nothing else does.
-        let nodes = (0..model.nodes.len()).filter(|node| {
+        let nodes = model.nodes.ids().filter(|node| {
             let mut units = traced.queried.iter();
             units.any(|it| model.runs_in_bundle(*it) == model.is_bundle_node(*node))
         });
@@ -97,7 +112,7 @@ impl<'v> Drill<'v, '_> {
 }
 
 /// Returns the primitives whose scores decide where a resource runs.
-fn deciding_primitives(model: &Model<'_>, unit: usize) -> Vec<usize> {
+fn deciding_primitives(model: &Model<'_>, unit: UnitId) -> Vec<UnitId> {
     match &model.units[unit].kind {
         UnitKind::Primitive => vec![unit],
         UnitKind::Group { members } => members.iter().take(1).copied().collect(),
@@ -111,17 +126,14 @@ fn deciding_primitives(model: &Model<'_>, unit: usize) -> Vec<usize> {
 }
 
 /// Returns a `-INFINITY` score for a node that cannot run any resource, with `reason` as its only part.
-fn unavailable_node_score<'v>(model: &Model<'v>, node: usize, reason: &str) -> NodeScore<'v> {
+fn unavailable_node_score<'v>(model: &Model<'v>, node: NodeId, reason: &str) -> NodeScore<'v> {
     let score = Score::MINUS_INFINITY.number();
     NodeScore {
         node: model.nodes[node].name,
         score,
         parts: vec![ScorePart {
-            words: reason.to_owned(),
             score,
-            span: None,
-            through: None,
-            follows: None,
+            ..remark(reason, None, None)
         }],
     }
 }

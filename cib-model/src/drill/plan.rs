@@ -3,15 +3,16 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use super::Drill;
-use super::events::{explain_unsettled, placement};
+use super::assumptions::Assumptions;
 use super::model::Model;
-use super::outcome::{NotKnown, Placement};
-use super::reconfigure::ActionKind;
-use super::reconfigure::steps::Steps;
+use super::outcome::{Event, NotKnown, Placement};
+use super::simulator::Drill;
+use super::simulator::placement::placement;
+
 use super::scheduler::trace::selection::TracedResources;
 use super::state::{ClusterState, FencingCause, history};
-use super::transition::settle_observed;
+use super::steps::{ActionKind, Steps};
+
 use crate::cluster::UncleanReason;
 
 /// The actions of a cluster until it settles, if all of them succeed.
@@ -91,7 +92,7 @@ pub struct PlanAction<'v> {
 impl<'v> Drill<'v, '_> {
     /// Returns what the cluster does from the state in its status section or, without one, at a cold start.
     ///
-    /// Unlike an [`Event`](super::Event), the plan does not assume quorum. Failures expire only in a drill that has the
+    /// Unlike an [`Event`], the plan does not assume quorum. Failures expire only in a drill that has the
     /// time; see [`Drill::at`].
     pub fn plan(&self) -> Result<Plan<'v>, NotKnown<'v>> {
         let model = self.model.as_ref().map_err(Clone::clone)?;
@@ -101,12 +102,30 @@ impl<'v> Drill<'v, '_> {
             history::quorum_policy(model, self.cluster),
         )?;
         let state = state.unwrap_or_else(|| ClusterState::cold_start(model));
-        let (mut steps, mut fenced) = (Steps::default(), BTreeMap::new());
-        let settled = settle_observed(
+        let plan = self.plan_from(model, &state)?;
+        // Resources cannot start before they are probed on a joining node, and may then be found running there.
+        if model.fencing_enabled && plan.actions.iter().any(|it| it.to.is_some()) {
+            history::check_no_node_joins(self.cluster)?;
+        }
+        Ok(plan)
+    }
+
+    /// Returns what the cluster does after an event, with the assumed promotion scores.
+    pub fn plan_after(&self, event: &Event<'v>) -> Result<Plan<'v>, NotKnown<'v>> {
+        let model = self.model.as_ref().map_err(Clone::clone)?;
+        self.plan_from(
             model,
-            &state,
+            &self.apply_event(model, event, Assumptions::default())?,
+        )
+    }
+
+    fn plan_from(&self, model: &Model<'v>, state: &ClusterState) -> Result<Plan<'v>, NotKnown<'v>> {
+        let (mut steps, mut fenced) = (Steps::default(), BTreeMap::new());
+        let settled = self.settle_observed(
+            model,
+            state,
             &TracedResources::default(),
-            |from, transition| {
+            &mut |from, transition| {
                 steps.add_transition(model, from, transition);
                 for (at, cause) in &transition.fenced {
                     let node = &model.nodes[*at];
@@ -117,14 +136,8 @@ impl<'v> Drill<'v, '_> {
                     });
                 }
             },
-        );
-        let settled = settled.map_err(|error| explain_unsettled(model, error))?;
-        let actions = steps.into_actions();
-        // Resources cannot start before they are probed on a joining node, and may then be found running there.
-        if model.fencing_enabled && actions.iter().any(|it| it.to.is_some()) {
-            history::check_no_node_joins(self.cluster)?;
-        }
-        let actions = actions.into_iter().map(|it| PlanAction {
+        )?;
+        let actions = steps.into_actions().into_iter().map(|it| PlanAction {
             resource: it.resource,
             instance: it.instance,
             kind: it.kind,

@@ -5,41 +5,45 @@ pub(super) mod history;
 mod strays;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 pub(super) use fencing::FencingCause;
 pub(super) use strays::{Stray, StrayKind};
 
+use super::assumptions::AgentScores;
+use super::index::{NodeId, PerNode, PerUnit, UnitId, on_any_node};
 use super::model::{Model, ModelNode, UnitKind};
 use super::outcome::InstanceRole;
-use super::what_if::promotion_scores::AgentScores;
 use crate::cluster::NoQuorumPolicy;
 use crate::value::Score;
 
 /// The state of a cluster between two transitions.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct ClusterState {
-    pub(super) nodes: Vec<NodeState>,
+    pub(super) nodes: PerNode<NodeState>,
     /// The node and role of each running primitive, indexed by unit.
-    pub(super) running: Vec<Option<Running>>,
+    pub(super) running: PerUnit<Option<Running>>,
     /// The active resources that `running` has no place for, such as orphans.
     pub(super) strays: Vec<Stray>,
     /// The pairs of resource and node that are banned after a hard error, or by the migration threshold.
-    pub(super) failed: Vec<(usize, usize)>,
+    pub(super) failed: Vec<(UnitId, NodeId)>,
     /// The resources that a failure keeps stopped on all nodes, each with the node that records the failure.
-    pub(super) stopped: Vec<(usize, usize)>,
+    pub(super) stopped: Vec<(UnitId, NodeId)>,
+    /// The failure that expires once the cluster has settled (`failure-timeout`).
+    pub(super) expiring: Option<(UnitId, NodeId)>,
     /// The resources that `shutdown-lock` ties to a node.
-    pub(super) locks: Vec<(usize, usize)>,
+    pub(super) locks: Vec<(UnitId, NodeId)>,
     /// The nodes that the next transition fences.
-    pub(super) to_fence: BTreeMap<usize, FencingCause>,
+    pub(super) to_fence: BTreeMap<NodeId, FencingCause>,
     /// The remote nodes in an unknown state, which are fenced unless their connection can start.
-    pub(super) unconfirmed: BTreeSet<usize>,
+    pub(super) unconfirmed: BTreeSet<NodeId>,
     /// The policy that applies because the cluster has no quorum. `None` with quorum, or if its loss is ignored.
     pub(super) no_quorum: Option<NoQuorumPolicy>,
     /// The current promotion scores, keyed by primitive and node. An anonymous clone uses the primitives of its first
-    /// instance.
-    pub(super) promotion: BTreeMap<(usize, usize), Score>,
+    /// instance. They are shared, because most transitions do not change them.
+    pub(super) promotion: Arc<BTreeMap<(UnitId, NodeId), Score>>,
     /// The promotion scores from the status section, each with whether the instance was promoted.
-    pub(super) recorded_scores: BTreeMap<(usize, usize), (Score, bool)>,
+    pub(super) recorded_scores: BTreeMap<(UnitId, NodeId), (Score, bool)>,
     /// The promotion scores to use instead of the default ones, in a what-if simulation.
     agent_scores: Option<AgentScores>,
     /// Whether every resource has a stickiness of at least 1, in a what-if simulation.
@@ -60,7 +64,7 @@ pub(super) enum NodeState {
 /// The node and role of a running primitive.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Running {
-    pub(super) node: usize,
+    pub(super) node: NodeId,
     pub(super) role: InstanceRole,
     pub(super) condition: Condition,
 }
@@ -88,7 +92,7 @@ pub(super) enum Condition {
 }
 
 impl Running {
-    pub(super) fn healthy(node: usize, role: InstanceRole) -> Self {
+    pub(super) fn healthy(node: NodeId, role: InstanceRole) -> Self {
         Self {
             node,
             role,
@@ -115,24 +119,64 @@ impl ModelNode<'_> {
 }
 
 impl ClusterState {
-    /// Returns the state of a cold start: all nodes are online, and no resource runs.
+    /// Returns the state of a cold start, at which the cluster has not seen any remote node yet.
     pub(super) fn cold_start(model: &Model<'_>) -> Self {
+        let remotes = model.nodes.indexed().filter(|(_, node)| {
+            model.fences_unseen
+                && node.container.is_none()
+                && node.connection.is_some_and(|it| model.units[it].is_managed)
+        });
+        Self {
+            unconfirmed: remotes.map(|(node, _)| node).collect(),
+            ..Self::idle(model)
+        }
+    }
+
+    /// Returns the state in which all nodes are online, and no resource runs.
+    pub(super) fn idle(model: &Model<'_>) -> Self {
         let nodes = model.nodes.iter().map(ModelNode::online_state);
         Self {
             nodes: nodes.collect(),
-            running: vec![None; model.units.len()],
+            running: model.units.with_each(None),
             failed: Vec::new(),
             strays: Vec::new(),
             stopped: Vec::new(),
+            expiring: None,
             locks: Vec::new(),
             to_fence: BTreeMap::new(),
             unconfirmed: BTreeSet::new(),
             no_quorum: None,
-            promotion: model.promotion.clone(),
+            promotion: Arc::new(model.promotion.clone()),
             recorded_scores: BTreeMap::new(),
             agent_scores: None,
             force_stickiness: false,
         }
+    }
+
+    /// Returns a copy in which other instances run.
+    pub(super) fn with_running(&self, running: PerUnit<Option<Running>>) -> Self {
+        Self {
+            running,
+            ..self.clone()
+        }
+    }
+
+    /// Lifts the bans and the standby that the expiring failure has caused.
+    pub(super) fn expire_failure(&mut self, model: &Model<'_>) {
+        let Some((unit, node)) = self.expiring.take() else {
+            return;
+        };
+        let container = model.units[unit].container;
+        self.failed
+            .retain(|&(failed, at)| at != node || failed != unit && Some(failed) != container);
+        self.stopped.retain(|it| *it != (unit, node));
+        if self.is_online(node) {
+            self.nodes[node] = model.nodes[node].online_state();
+        }
+    }
+
+    pub(super) fn promotion_mut(&mut self) -> &mut BTreeMap<(UnitId, NodeId), Score> {
+        Arc::make_mut(&mut self.promotion)
     }
 
     /// Makes the agents set the given promotion scores from now on.
@@ -142,7 +186,7 @@ impl ClusterState {
     }
 
     /// Returns whether the cluster starts and stops a resource. Without a fence device, it manages none.
-    pub(super) fn is_managed(&self, model: &Model<'_>, unit: usize) -> bool {
+    pub(super) fn is_managed(&self, model: &Model<'_>, unit: UnitId) -> bool {
         let is_left_alone =
             |it: Running| it.condition == Condition::Blocked || model.nodes[it.node].in_maintenance;
         model.units[unit].is_managed
@@ -151,7 +195,7 @@ impl ClusterState {
     }
 
     /// Sets the condition of a primitive, unless it is stopped or blocked.
-    pub(super) fn set_condition(&mut self, unit: usize, condition: Condition) {
+    pub(super) fn set_condition(&mut self, unit: UnitId, condition: Condition) {
         if let Some(running) = self.running[unit]
             .as_mut()
             .filter(|it| it.condition != Condition::Blocked)
@@ -161,7 +205,7 @@ impl ClusterState {
     }
 
     /// Returns whether any primitive runs on a node.
-    pub(super) fn is_busy(&self, node: usize) -> bool {
+    pub(super) fn is_busy(&self, node: NodeId) -> bool {
         let strays = self.strays.iter().map(|it| &it.running);
         self.running
             .iter()
@@ -171,23 +215,24 @@ impl ClusterState {
     }
 
     /// Returns whether a node is online, including in standby.
-    pub(super) fn is_online(&self, node: usize) -> bool {
+    pub(super) fn is_online(&self, node: NodeId) -> bool {
         self.nodes[node] != NodeState::Down
     }
 
-    pub(super) fn is_up(&self, node: usize) -> bool {
+    #[inline]
+    pub(super) fn is_up(&self, node: NodeId) -> bool {
         self.nodes[node] == NodeState::Up
     }
 
     /// Returns whether a resource or any of its descendants is running.
-    pub(super) fn is_running(&self, model: &Model<'_>, unit: usize) -> bool {
+    pub(super) fn is_running(&self, model: &Model<'_>, unit: UnitId) -> bool {
         let mut children = model.children(unit).iter();
         self.running[unit].is_some() || children.any(|child| self.is_running(model, *child))
     }
 
     /// Returns the current node of a primitive, or that of the first running member of a group. Returns `None` for a
     /// clone.
-    pub(super) fn node_of(&self, model: &Model<'_>, unit: usize) -> Option<usize> {
+    pub(super) fn node_of(&self, model: &Model<'_>, unit: UnitId) -> Option<NodeId> {
         match &model.units[unit].kind {
             UnitKind::Primitive => self.running[unit].map(|it| it.node),
             UnitKind::Group { members } => members
@@ -196,6 +241,20 @@ impl ClusterState {
                 .map(|it| it.node),
             UnitKind::Clone { .. } => None,
         }
+    }
+
+    /// Returns the machine of a node: the host of the container if a bundle provides the node, otherwise the node itself.
+    pub(super) fn machine(
+        running: &PerUnit<Option<Running>>,
+        model: &Model<'_>,
+        node: NodeId,
+    ) -> NodeId {
+        let container = model.nodes[node]
+            .container
+            .filter(|_| model.is_bundle_node(node));
+        container
+            .and_then(|it| running[it])
+            .map_or(node, |it| it.node)
     }
 
     /// Renumbers anonymous clone instances in the order of the status section, as Pacemaker does, and sets the
@@ -220,9 +279,9 @@ impl ClusterState {
         }
     }
 
-    fn renumber(&mut self, model: &Model<'_>, instances: &[usize]) {
+    fn renumber(&mut self, model: &Model<'_>, instances: &[UnitId]) {
         // Fast path: after most transitions, the instances are already in that order.
-        let position = |node: usize| model.nodes[node].status_position;
+        let position = |node: NodeId| model.nodes[node].status_position;
         let nodes = instances
             .iter()
             .map(|it| self.node_of(model, *it).map(position));
@@ -256,13 +315,15 @@ impl ClusterState {
         }
     }
 
-    fn update_promotion_scores(&mut self, model: &Model<'_>, instances: &[usize]) {
+    fn update_promotion_scores(&mut self, model: &Model<'_>, instances: &[UnitId]) {
         for instance in instances {
             let names = model.promotion_score_keys(instances, *instance);
             for (leaf, &name) in model.leaves(*instance).iter().copied().zip(names) {
                 if let Some(running) = self.running[leaf] {
                     let score = self.agent_score(name, running);
-                    self.promotion.insert((name, running.node), score);
+                    if self.promotion.get(&(name, running.node)) != Some(&score) {
+                        self.promotion_mut().insert((name, running.node), score);
+                    }
                 }
             }
         }
@@ -270,13 +331,13 @@ impl ClusterState {
 
     /// Returns the promotion score that the agent would set for an instance. Uses the recorded score if the role is
     /// unchanged, then the highest recorded score for that role on any node, then the assumed score.
-    fn agent_score(&self, name: usize, running: Running) -> Score {
+    fn agent_score(&self, name: UnitId, running: Running) -> Score {
         let is_promoted = running.role == InstanceRole::Promoted;
         let recorded_scores = self.recorded_scores.get(&(name, running.node));
         if let Some((score, _)) = recorded_scores.filter(|(_, was)| *was == is_promoted) {
             return *score;
         }
-        let all = self.recorded_scores.range((name, 0)..=(name, usize::MAX));
+        let all = self.recorded_scores.range(on_any_node(name));
         let alike = all.filter(|(_, (_, was))| *was == is_promoted);
         let known = alike.map(|(_, (score, _))| *score).max();
         let default = if is_promoted {
@@ -284,7 +345,9 @@ impl ClusterState {
         } else {
             DEFAULT_UNPROMOTED_SCORE
         };
-        let tried = self.agent_scores.map(|it| it.score_for(running));
+        let tried = self
+            .agent_scores
+            .map(|it| it.score_for(running.node, is_promoted));
         known.or(tried).unwrap_or(Score::new(default))
     }
 }

@@ -71,7 +71,8 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
             for reports in Project::load_each(&job.files, config, |project| {
                 Some((
                     FencingReport::for_display(project.cluster, project.companions),
-                    DrillReport::quick(project.cluster, clusters),
+                    DrillReport::quick(project.cluster, clusters)
+                        .map(|drill| drill.with_lines(project)),
                     StatusReport::new(project.cluster, &options).ok(),
                 ))
             }) {

@@ -3,22 +3,23 @@
 use super::RestartReason;
 use crate::cib::Attr;
 use crate::cluster::OrderAction;
-use crate::drill::explain::{parenthesized_names, remark};
-use crate::drill::model::{Model, UnitKind};
-use crate::drill::outcome::{Restart, ScorePart};
+use crate::drill::index::{NodeId, PerUnit, UnitId};
+
+use crate::drill::model::Model;
+use crate::drill::outcome::{HarmCause, Restart, ScorePart, parenthesized_names, remark};
 use crate::drill::state::ClusterState;
 use crate::text::Span;
 
 /// The root cause of a restart: an action of one instance, and the orderings that propagate it.
 #[derive(Debug, Clone)]
 pub(in crate::drill) struct RestartCause {
-    unit: usize,
-    node: usize,
+    unit: UnitId,
+    node: NodeId,
     action: CausingAction,
     /// The chain of orderings from the causing instance to the restarted one.
     orderings: Vec<usize>,
     /// The clone that would not have restarted with `interleave`, because the cause is on another node.
-    not_interleaved: Option<usize>,
+    not_interleaved: Option<UnitId>,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -38,8 +39,8 @@ impl RestartCause {
     pub(in crate::drill) fn new(
         model: &Model<'_>,
         (state, next): (&ClusterState, &ClusterState),
-        restarts: &[Option<RestartReason>],
-        unit: usize,
+        restarts: &PerUnit<Option<RestartReason>>,
+        unit: UnitId,
     ) -> Option<Self> {
         let mut at = unit;
         let mut orderings = Vec::new();
@@ -48,7 +49,9 @@ impl RestartCause {
         for _ in 0..restarts.len() {
             at = match restarts[at] {
                 Some(RestartReason::Ordered { order, first }) => {
-                    if waits_for_other_node(model, next, order, (first, at)) {
+                    if model.orderings[order].then_action != OrderAction::Stop
+                        && waits_for_other_node(model, next, order, (first, at))
+                    {
                         not_interleaved = Some(model.orderings[order].then);
                     }
                     orderings.push(order);
@@ -92,9 +95,9 @@ impl RestartCause {
     fn from_move(
         model: &Model<'_>,
         next: &ClusterState,
-        (unit, old, new): (usize, usize, usize),
+        (unit, old, new): (UnitId, NodeId, NodeId),
     ) -> Option<Self> {
-        let mut others = next.running.iter().zip(&model.units);
+        let mut others = next.running.iter().zip(model.units.iter());
         let is_replaced = others.any(|(running, other)| {
             other.id == model.units[unit].id && running.is_some_and(|it| it.node == old)
         });
@@ -161,6 +164,23 @@ impl RestartCause {
         model.orderings[*last].order.id.as_ref().map(Attr::span)
     }
 
+    /// Returns the line that restarts the instance although it does not depend on the cause, if there is one.
+    pub(in crate::drill) fn needless<'v>(
+        &self,
+        model: &Model<'v>,
+    ) -> Option<(HarmCause<'v>, Option<Span>)> {
+        let mut orderings = self.orderings.iter().map(|it| &model.orderings[*it]);
+        let ordering = orderings.find(|it| {
+            it.then_action == OrderAction::Stop || Some(it.then) == self.not_interleaved
+        })?;
+        let id = ordering.order.id.as_ref();
+        let cause = match ordering.then_action {
+            OrderAction::Stop => HarmCause::StopOrder(id.map_or("", Attr::as_str)),
+            _ => HarmCause::NotInterleaved(model.units[ordering.then].id),
+        };
+        Some((cause, id.map(Attr::span)))
+    }
+
     /// Returns the cause as a remark to show with the scores of the restarted resource.
     pub(in crate::drill) fn to_score_part<'v>(&self, model: &Model<'v>) -> ScorePart<'v> {
         let words = format!("it restarts, because {}", self.describe(model));
@@ -170,7 +190,7 @@ impl RestartCause {
     pub(in crate::drill) fn to_restart<'v>(
         cause: Option<&Self>,
         model: &Model<'v>,
-        place: (&'v str, usize),
+        place: (&'v str, NodeId),
     ) -> Restart<'v> {
         Restart {
             resource: place.0,
@@ -187,17 +207,12 @@ fn waits_for_other_node(
     model: &Model<'_>,
     next: &ClusterState,
     order: usize,
-    (first, then): (usize, usize),
+    (first, then): (UnitId, UnitId),
 ) -> bool {
-    let is_interleaved = matches!(
-        model.units[model.orderings[order].then].kind,
-        UnitKind::Primitive
-            | UnitKind::Group { .. }
-            | UnitKind::Clone {
-                interleave: true,
-                ..
-            }
-    );
-    let node = |unit: usize| next.running[unit].map(|it| it.node);
-    !is_interleaved && model.clone_of(first).is_some() && node(first) != node(then)
+    let clone = model.orderings[order].then;
+    let node = |unit: UnitId| next.running[unit].map(|it| it.node);
+    model.is_clone(clone)
+        && !model.is_interleaved(clone)
+        && model.clone_of(first).is_some()
+        && node(first) != node(then)
 }

@@ -2,6 +2,7 @@
 
 use super::Actions;
 use crate::cluster::OrderAction;
+use crate::drill::index::{PerUnit, UnitId};
 use crate::drill::model::{ModelOrdering, MultipleActive, UnitKind};
 use crate::drill::outcome::InstanceRole;
 use crate::drill::state::{ClusterState, Condition};
@@ -14,17 +15,17 @@ pub(in crate::drill) enum RestartReason {
     /// The configuration of the instance has changed.
     Redefined,
     /// The preceding group member `first` starts or restarts.
-    InGroup { first: usize },
+    InGroup { first: UnitId },
     /// The container or address `first`, which the instance needs, starts or restarts.
-    InContainer { first: usize },
+    InContainer { first: UnitId },
     /// The ordering with the index `order` forces the restart, because the instance `first` starts, stops or is
     /// promoted.
-    Ordered { order: usize, first: usize },
+    Ordered { order: usize, first: UnitId },
 }
 
 impl Actions<'_, '_> {
     /// Returns the reason why an instance must stop whatever the other resources do.
-    pub(super) fn own_restart(&self, leaf: usize) -> Option<RestartReason> {
+    pub(super) fn own_restart(&self, leaf: UnitId) -> Option<RestartReason> {
         let state = self.state;
         let running = state.running[leaf].filter(|_| state.is_managed(self.model, leaf))?;
         let keeps_one =
@@ -44,26 +45,27 @@ impl Actions<'_, '_> {
 
     /// Returns whether an ordering restarts its second resource. One that any of several starts satisfies does not.
     fn propagates_restarts(&self, order: &ModelOrdering<'_>) -> bool {
-        let needs_some = |(unit, _): &(usize, OrderAction)| match self.model.units[*unit].kind {
+        let needs_some = |(unit, _): &(UnitId, OrderAction)| match self.model.units[*unit].kind {
             UnitKind::Clone { clone_min, .. } => clone_min > 0 || order.any_instance_suffices,
             _ => false,
         };
         order.then_action == OrderAction::Start
             && order.is_symmetrical
+            && order.needs_all
             && !order.first.iter().any(needs_some)
     }
 
     /// Returns each container or address with the instance that needs it, including those on guest nodes.
-    fn contained(&self) -> impl Iterator<Item = (usize, usize)> {
-        let nodes = self.nodes.iter().enumerate();
+    fn contained(&self) -> impl Iterator<Item = (UnitId, UnitId)> {
+        let nodes = self.nodes.indexed();
         let guests =
             nodes.filter_map(|(leaf, node)| Some((self.model.nodes[(*node)?].container?, leaf)));
         self.model.containment.iter().copied().chain(guests)
     }
 
     /// Returns the restart reason of each instance: its own failure, or an action that is ordered before it.
-    pub(super) fn restarts(&self, state: &ClusterState) -> Vec<Option<RestartReason>> {
-        let is_new = |leaf: usize| {
+    pub(super) fn restarts(&self, state: &ClusterState) -> PerUnit<Option<RestartReason>> {
+        let is_new = |leaf: UnitId| {
             let node = state.running[leaf].map(|it| it.node);
             let is_broken =
                 self.own_restart(leaf) == Some(RestartReason::Failed) || state.is_duplicated(leaf);
@@ -71,33 +73,33 @@ impl Actions<'_, '_> {
                 self.model.units[leaf].allow_migrate && node.is_some_and(|it| state.is_online(it));
             self.starts[leaf] && (node != self.nodes[leaf] && !is_live || is_broken)
         };
-        let is_newly_promoted = |leaf: usize| {
+        let is_newly_promoted = |leaf: UnitId| {
             let role = state.running[leaf]
                 .filter(|it| it.condition != Condition::Demoting)
                 .map(|it| it.role);
             self.starts[leaf] && self.promotes[leaf] && role != Some(InstanceRole::Promoted)
         };
         // A promoted instance is demoted before it moves, and no resource waits for its start.
-        let is_demoted = |leaf: usize| {
+        let is_demoted = |leaf: UnitId| {
             let old = state.running[leaf].filter(|it| state.is_online(it.node));
             old.is_some_and(|it| it.role == InstanceRole::Promoted) && !self.promotes[leaf]
         };
-        let is_clone = |unit: usize| matches!(self.model.units[unit].kind, UnitKind::Clone { .. });
-        let own = |leaf: usize| {
+
+        let own = |leaf: UnitId| {
             let stays = state.running[leaf].map(|it| it.node) == self.nodes[leaf];
             // A resource that moves also migrates, unless it has failed.
             self.own_restart(leaf)
                 .filter(|it| self.starts[leaf] && (stays || *it == RestartReason::Failed))
         };
-        let mut restarts: Vec<_> = (0..self.starts.len()).map(own).collect();
-        let stays = |leaf: usize| {
+        let mut restarts: PerUnit<_> = self.starts.ids().map(own).collect();
+        let stays = |leaf: UnitId| {
             self.starts[leaf]
                 && state.running[leaf].is_some()
                 && !is_new(leaf)
                 && state.is_managed(self.model, leaf)
         };
         // Marks group members restarted by a stop ordering. These do not restart resources ordered after their group.
-        let mut quiet = vec![false; self.starts.len()];
+        let mut quiet = self.starts.with_each(false);
         let mut changed = true;
         while changed {
             changed = false;
@@ -133,13 +135,14 @@ impl Actions<'_, '_> {
                     let first = order.first.iter().find_map(|(unit, action)| {
                         let mut first = self.model.leaves(*unit).iter().copied();
                         // To what is no clone, only the instance on its own node matters.
-                        let is_near_only = is_clone(*unit) && !is_clone(order.then);
-                        let is_new = |it: usize| match action {
+                        let is_near_only =
+                            self.model.is_clone(*unit) && !self.model.is_clone(order.then);
+                        let is_new = |it: UnitId| match action {
                             OrderAction::Promote => is_newly_promoted(it),
                             _ => is_new(it),
                         };
                         // The restart of an unpromoted instance repeats no promotion.
-                        let is_again = |it: usize| {
+                        let is_again = |it: UnitId| {
                             restarts[it].is_some()
                                 && !quiet[it]
                                 && (*action != OrderAction::Promote || self.promotes[it])
@@ -167,30 +170,41 @@ impl Actions<'_, '_> {
     fn restarts_from_stop_orderings(
         &self,
         state: &ClusterState,
-        restarts: &[Option<RestartReason>],
-    ) -> Vec<(usize, RestartReason)> {
-        let stays = |leaf: &usize| {
+        restarts: &PerUnit<Option<RestartReason>>,
+    ) -> Vec<(UnitId, RestartReason)> {
+        let stays = |leaf: &UnitId| {
             let node = state.running[*leaf].map(|it| it.node);
             node.is_some() && self.starts[*leaf] && node == self.nodes[*leaf]
         };
-        let stops = |leaf: &usize| {
+        let stops = |leaf: &UnitId| {
             state.running[*leaf].is_some() && (!stays(leaf) || restarts[*leaf].is_some())
+        };
+        let machine = |leaf: UnitId| {
+            state.running[leaf].map(|it| ClusterState::machine(&state.running, self.model, it.node))
         };
         let mut found = Vec::new();
         for (at, order) in self.model.orderings.iter().enumerate() {
             if order.then_action != OrderAction::Stop || !order.is_symmetrical {
                 continue;
             }
-            let mut stopped = order.first.iter();
-            let first = stopped.find_map(|(unit, action)| {
-                let is_stop = *action == OrderAction::Stop;
-                let mut leaves = self.model.leaves(*unit).iter().copied().filter(|_| is_stop);
-                leaves.find(stops)
-            });
-            if let Some(first) = first {
-                let then = self.model.leaves(order.then).iter().copied();
-                let then = then.filter(|it| stays(it) && restarts[*it].is_none());
-                found.extend(then.map(|it| (it, RestartReason::Ordered { order: at, first })));
+            let then = self.model.leaves(order.then).iter().copied();
+            for leaf in then.filter(|it| stays(it) && restarts[*it].is_none()) {
+                let mut stopped = order
+                    .first
+                    .iter()
+                    .filter(|(_, action)| *action == OrderAction::Stop);
+                let first = stopped.find_map(|(unit, _)| {
+                    // Between two stops, it is the `interleave` of the first clone that counts.
+                    let is_near_only = match self.model.units[order.then].kind {
+                        UnitKind::Clone { .. } => self.model.is_interleaved(*unit),
+                        UnitKind::Group { .. } => false,
+                        UnitKind::Primitive => self.model.is_clone(*unit),
+                    };
+                    let mut leaves = self.model.leaves(*unit).iter().copied();
+                    leaves.find(|it| stops(it) && (!is_near_only || machine(*it) == machine(leaf)))
+                });
+                found
+                    .extend(first.map(|first| (leaf, RestartReason::Ordered { order: at, first })));
             }
         }
         found

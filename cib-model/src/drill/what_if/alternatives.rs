@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use super::promotion_scores::AgentScores;
-use crate::drill::Drill;
-use crate::drill::events::Assumptions;
+use crate::drill::assumptions::{AgentScores, Assumptions};
+use crate::drill::index::{NodeId, UnitId, on_any_node};
 use crate::drill::model::{Model, UnitKind};
 use crate::drill::outcome::{Alternative, Event, InstanceRole, NotKnown};
 use crate::drill::scheduler::trace::selection::TracedResources;
+use crate::drill::simulator::Drill;
 use crate::drill::state::ClusterState;
 use crate::drill::transition::Settled;
 
@@ -47,6 +47,34 @@ impl<'v> Drill<'v, '_> {
         found
     }
 
+    /// Returns whether a resource fails without an effect on any resource that colocations link to a promotable clone.
+    /// Promotion scores that leave the initial placement unchanged then cannot change the result.
+    fn spares_promotable_clones(
+        &self,
+        model: &Model<'v>,
+        event: &Event<'v>,
+        initial_state: &ClusterState,
+        usual: &Settled<'v>,
+    ) -> bool {
+        let Some((failing, _)) = self.failing_instance(event) else {
+            return false;
+        };
+        let cache = self.assignment_cache(model);
+        let restarted = usual.log.restarted(model, &usual.state);
+        let restarted = restarted
+            .iter()
+            .flat_map(|(id, ..)| model.instances_of(id))
+            .copied();
+        let changed = model
+            .units
+            .ids()
+            .filter(|it| *it == failing || usual.state.running[*it] != initial_state.running[*it]);
+        usual.state.nodes == initial_state.nodes
+            && changed
+                .chain(restarted)
+                .all(|it| cache.ignores_promotion_scores(it))
+    }
+
     /// Returns the sets of promotion scores that could change the result of an event.
     fn agent_scores_to_try(
         &self,
@@ -63,16 +91,16 @@ impl<'v> Drill<'v, '_> {
             (Event::Now, _) | (_, Err(_)) => return Vec::new(),
             (_, Ok(initial_state)) => initial_state,
         };
+        if self.spares_promotable_clones(model, event, initial_state, usual) {
+            return Vec::new();
+        }
         // When a node returns, the promotion happened earlier, at its failure, so it is not in the log.
         elected.extend(promoted(model, &usual.state).difference(&promoted(model, initial_state)));
         let nodes = promotion_candidates(model, &usual.state, &elected);
-        let favoring = nodes.filter_map(|node| {
-            self.agent_scores_cache
-                .with_successor(model, initial_state, node)
-        });
+        let favoring =
+            nodes.filter_map(|node| self.scores_with_successor(model, initial_state, node));
         let without_successor = self
-            .agent_scores_cache
-            .without_successor(model, initial_state)
+            .scores_without_successor(model, initial_state)
             .iter()
             .copied();
         without_successor.chain(favoring).collect()
@@ -83,8 +111,8 @@ impl<'v> Drill<'v, '_> {
 fn promotion_candidates(
     model: &Model<'_>,
     state: &ClusterState,
-    elected: &[(&str, usize)],
-) -> impl Iterator<Item = usize> + use<> {
+    elected: &[(&str, NodeId)],
+) -> impl Iterator<Item = NodeId> + use<> {
     let waiting = instances_in_role(model, state, InstanceRole::Unpromoted);
     let waiting = waiting.filter(|(id, _)| elected.iter().any(|(it, _)| it == id));
     let nodes: BTreeSet<_> = waiting.map(|(_, node)| node).collect();
@@ -111,7 +139,7 @@ pub(in crate::drill) fn alternatives<'v>(
         let (mut nodes, mut stranded, mut rescued) =
             (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
         for (chosen_then, runs_then) in &others {
-            let of_it = chosen_then.range((resource, 0)..=(resource, usize::MAX));
+            let of_it = chosen_then.range(on_any_node(resource));
             for (_, node) in of_it.filter(|it| !chosen.contains(it)) {
                 nodes.insert(*node);
                 stranded.extend(runs.difference(runs_then));
@@ -145,7 +173,7 @@ pub(in crate::drill) fn uncertainty_reason<'v>(
     others: &[WhatIfResult<'v>],
 ) -> NotKnown<'v> {
     let (mut differing, mut all) = (Vec::new(), Vec::new());
-    for (at, unit) in model.units.iter().enumerate() {
+    for (at, unit) in model.units.indexed() {
         let UnitKind::Clone {
             instances,
             promoted: Some(_),
@@ -155,7 +183,7 @@ pub(in crate::drill) fn uncertainty_reason<'v>(
             continue;
         };
         let name = instances.first().map(|it| model.units[*it].id);
-        let differs = |leaf: &usize| {
+        let differs = |leaf: &UnitId| {
             let mut others = others.iter();
             others.any(|(_, it)| it.state.running[*leaf] != usual.running[*leaf])
         };
@@ -181,12 +209,12 @@ pub(in crate::drill) fn uncertainty_reason<'v>(
 
 /// Returns the ids of the primitives that run on any node.
 fn running<'v>(model: &Model<'v>, state: &ClusterState) -> BTreeSet<&'v str> {
-    let units = state.running.iter().zip(&model.units);
+    let units = state.running.iter().zip(model.units.iter());
     let running = units.filter(|(running, _)| running.is_some());
     running.map(|(_, unit)| unit.id).collect()
 }
 
-fn promoted<'v>(model: &Model<'v>, state: &ClusterState) -> BTreeSet<(&'v str, usize)> {
+fn promoted<'v>(model: &Model<'v>, state: &ClusterState) -> BTreeSet<(&'v str, NodeId)> {
     instances_in_role(model, state, InstanceRole::Promoted).collect()
 }
 
@@ -195,8 +223,8 @@ fn instances_in_role<'v>(
     model: &Model<'v>,
     state: &ClusterState,
     role: InstanceRole,
-) -> impl Iterator<Item = (&'v str, usize)> {
-    let units = state.running.iter().zip(&model.units);
+) -> impl Iterator<Item = (&'v str, NodeId)> {
+    let units = state.running.iter().zip(model.units.iter());
     units.filter_map(move |(running, unit)| {
         Some((unit.id, running.filter(|it| it.role == role)?.node))
     })

@@ -34,19 +34,35 @@ pub(super) const EVENTS: &[Known] = &[
         release: "2.1.",
         cases: &["cluster 166", "cluster 191"],
     },
+    Known {
+        reason: "the drill restarts an instance whose score a dependent has lowered",
+        release: "2.1.",
+        cases: &["cluster 26"],
+    },
+    Known {
+        reason: "other dependent resources restart; the cause is not known",
+        release: "2.1.",
+        cases: &["cluster 71", "cluster 92"],
+    },
 ];
 
-pub(super) const RESTARTS: &[Known] = &[Known {
-    reason: "other dependent resources restart; the cause is not known",
-    release: "2.1.",
-    cases: &[
-        "cluster 9",
-        "cluster 26",
-        "cluster 71",
-        "cluster 90",
-        "cluster 92",
-    ],
-}];
+pub(super) const RARE_ORDERS: &[Known] = &[
+    Known {
+        reason: "Pacemaker lets a blocked group satisfy a set with `require-all=false`",
+        release: "2.1.",
+        cases: &["cluster 32"],
+    },
+    Known {
+        reason: "the drill also restarts the earlier members of a group whose stop restarts a clone that it follows",
+        release: "2.1.",
+        cases: &["cluster 22"],
+    },
+    Known {
+        reason: "the drill stops an interleaved instance that only one member of a set with `require-all=false` could serve",
+        release: "2.1.",
+        cases: &["cluster 24"],
+    },
+];
 
 pub(super) const ON_FAIL: &[Known] = &[
     Known {
@@ -83,7 +99,19 @@ pub(super) const HYPERVISORS: &[Known] = &[Known {
     cases: &["cluster 47"],
 }];
 
+const BEFORE_GUESTS: Known = Known {
+    reason: "with guest nodes, Pacemaker first starts resources on other nodes, and then moves them",
+    release: "",
+    cases: &["whitebox-ms-ordering"],
+};
+
 pub(super) const REAL_STARTS: &[Known] = &[
+    BEFORE_GUESTS,
+    Known {
+        release: "2.1.",
+        cases: &["bug-rh-1097457"],
+        ..BEFORE_GUESTS
+    },
     Known {
         reason: "other instances of a unique clone get the same nodes",
         release: "2.1.",
@@ -96,7 +124,7 @@ pub(super) const REAL_STARTS: &[Known] = &[
     },
 ];
 
-pub(super) const REAL_EVENTS: &[Known] = &[];
+pub(super) const REAL_EVENTS: &[Known] = &[BEFORE_GUESTS];
 
 pub(super) const REAL_STATUS: &[Known] = &[
     Known {
