@@ -161,6 +161,29 @@ fn files_of_several_clusters_are_not_compared() {
 }
 
 #[test]
+fn file_of_another_node_stays_with_the_named_cib() {
+    let conf = corosync("alpha");
+    let sandbox = Sandbox::new(&[
+        ("alpha1/cib.xml", healthy().as_bytes()),
+        ("alpha1/corosync.conf", conf.as_bytes()),
+        ("alpha2/cib.xml", healthy().as_bytes()),
+        (
+            "alpha2/corosync.conf",
+            conf.replace("two_node: 1", "two_node: 0").as_bytes(),
+        ),
+    ]);
+    let result = sandbox.run(&[
+        "alpha1/cib.xml",
+        "alpha1/corosync.conf",
+        "alpha2/corosync.conf",
+    ]);
+    assert!(
+        result.stdout.contains("corosync-files-differ"),
+        "{result:?}"
+    );
+}
+
+#[test]
 fn archive_names_the_documents_that_it_leaves_out() {
     let archive = zip(&[
         ("prod/cib.xml", healthy().as_bytes()),

@@ -1,12 +1,12 @@
 //! Sorts files that were named together into clusters. A hook or a glob can pass the files of several.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use cib_model::corosync::CorosyncConf;
 use cib_model::input::FileKind;
 
-use super::{InputFile, folder};
+use super::{InputFile, folder, node_folders};
 use crate::input::{Note, is_document, names};
 use crate::text::sanitize::plain;
 
@@ -28,28 +28,31 @@ pub(super) fn split(files: Vec<InputFile>, notes: &mut Vec<Note>) -> Vec<Vec<Inp
         .iter()
         .enumerate()
         .filter(|(at, _)| is_cib[*at] && !is_alone[*at]);
-    let homes: BTreeSet<_> = cibs.map(|(_, cib)| parent(cib).to_owned()).collect();
-    let mut groups: Vec<(Option<PathBuf>, Vec<InputFile>)> = Vec::new();
-    for (file, is_alone) in files.into_iter().zip(is_alone) {
-        let folder = parent(&file);
-        let nearest = folder.ancestors().find(|it| homes.contains(*it));
-        let home = match nearest.or(homes
-            .first()
-            .filter(|_| homes.len() == 1)
-            .map(PathBuf::as_path))
-        {
+    // The index of a CIB in each folder that has one.
+    let homes: BTreeMap<_, _> = cibs.map(|(at, cib)| (parent(cib).to_owned(), at)).collect();
+    let home_of = |file: &InputFile| {
+        let folder = parent(file);
+        let nearest = folder.ancestors().find_map(|it| homes.get_key_value(it));
+        let (home, cib) = nearest.or(homes.first_key_value().filter(|_| homes.len() == 1))?;
+        (home == folder || !belongs_elsewhere(file, &files[*cib])).then_some(home.as_path())
+    };
+    let keys = files.iter().zip(is_alone).map(|(file, is_alone)| {
+        let home = match home_of(file) {
             _ if is_alone => file.input.path(),
-            Some(home) if home == folder || !has_cib(folder) => Some(home),
-            _ if homes.is_empty() => None,
-            _ => {
+            None if !homes.is_empty() => {
                 let name = plain(file.source.name());
                 notes.push(Note::Choice(format!(
-                    "`{name}` is checked without a CIB; name it with the CIB of its cluster alone"
+                    "`{name}` belongs to none of the named CIBs: it is checked on its own"
                 )));
-                Some(folder)
+                Some(parent(file))
             }
+            home => home,
         };
-        let home = home.map(Path::to_owned);
+        home.map(Path::to_owned)
+    });
+    let keys: Vec<_> = keys.collect();
+    let mut groups: Vec<(Option<PathBuf>, Vec<InputFile>)> = Vec::new();
+    for (file, home) in files.into_iter().zip(keys) {
         match groups.iter_mut().rev().find(|(known, _)| *known == home) {
             Some((_, group)) => group.push(file),
             None => groups.push((home, vec![file])),
@@ -120,10 +123,20 @@ fn parent(file: &InputFile) -> &Path {
     folder.strip_prefix(".").unwrap_or(folder)
 }
 
-/// Returns whether a folder has a CIB of its own, even if that was not named.
-fn has_cib(folder: &Path) -> bool {
-    let files = folder::files_in(&Path::new(".").join(folder)).unwrap_or_default();
-    files
+/// Returns whether a `corosync.conf` has none of the nodes of a CIB, and lies beside another CIB that was not named.
+fn belongs_elsewhere(file: &InputFile, cib: &InputFile) -> bool {
+    if FileKind::of(&file.source) != Some(FileKind::Corosync) {
+        return false;
+    }
+    let beside = folder::files_in(&Path::new(".").join(parent(file))).unwrap_or_default();
+    let has_own_cib = beside
         .iter()
-        .any(|it| names::is_named_like_cib(it) && !names::is_backup(it))
+        .any(|it| names::is_named_like_cib(it) && !names::is_backup(it));
+    has_own_cib && {
+        let identity = node_folders::identity(&cib.source);
+        let conf = CorosyncConf::parse(&file.source);
+        let members = conf.members();
+        let mut names = members.iter().filter_map(|it| it.name()).peekable();
+        names.peek().is_some() && !names.any(|it| identity.has_node(it.value))
+    }
 }

@@ -86,7 +86,7 @@ fn subfolders(path: &Path) -> Vec<PathBuf> {
     folders
 }
 
-fn identity(source: &SourceFile) -> Identity {
+pub(super) fn identity(source: &SourceFile) -> Identity {
     let translation = Translation::of(source);
     let parsed = translation
         .as_ref()
