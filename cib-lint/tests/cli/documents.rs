@@ -38,6 +38,10 @@ fn folder_run_checks_every_document_and_counts_the_files() {
             "tasks/main.yml",
             b"- pcs_property: name=stonith-enabled value=false\n",
         ),
+        (
+            "editor.php",
+            b"<?php echo 1; ?>\n<!DOCTYPE html><html><cib a=\"b\">",
+        ),
         ("checks/corosync.conf", b"check_service corosync\n"),
         ("tasks/packages.yml", b"packages:\n  - pcs\n  - corosync\n"),
         (

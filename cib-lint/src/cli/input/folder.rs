@@ -195,7 +195,6 @@ fn is_certainly_cluster_file(path: &Path, source: &SourceFile) -> bool {
     ];
     names::is_named_like_configuration(path)
         || match FileKind::of(source) {
-            _ if source.content().starts_with("<?php") => false,
             Some(FileKind::Cib) => CIB_MARKERS.iter().any(|sign| source.text().contains(sign)),
             Some(_) => true,
             None => host::kind(source).is_some() || path.extension().is_some_and(|it| it == "xml"),

@@ -50,7 +50,7 @@ impl FoundFile {
             }
             Err(error) => return Err(error.into()),
         };
-        if may_be_skipped && !may_be_relevant(&source) {
+        if may_be_skipped && (source.content().starts_with("<?php") || !may_be_relevant(&source)) {
             return Ok(Self::Other);
         }
         if reports::is_report(&source) {
