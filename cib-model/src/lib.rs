@@ -28,7 +28,7 @@
 //! </configuration>"#);
 //! let parsed = parse(&source)?;
 //! let cluster = Cluster::new(&parsed, None);
-//! let web = cluster.resource("web").unwrap();
+//! let web = &cluster.primitives()[0];
 //! let stickiness = cluster.meta(web, "resource-stickiness").unwrap();
 //! assert_eq!(stickiness.value.as_str(), "100");
 //! assert_eq!(source.position(stickiness.value.span().start()).line, 4);

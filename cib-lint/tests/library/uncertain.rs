@@ -64,7 +64,7 @@ const CERTAIN_IN_SCRIPT: [&str; 7] = [
     "test -x /usr/sbin/corosync || exit 1\nCALL",
 ];
 
-const UNCERTAIN_IN_SCRIPT: [&str; 18] = [
+const UNCERTAIN_IN_SCRIPT: [&str; 17] = [
     "if [ -n \"$A\" ]; then CALL; fi",
     "if [ -n \"$A\" ]; then\n  :\nelse\n  CALL\nfi",
     "if a; then :; elif b; then CALL; fi",
@@ -74,7 +74,6 @@ const UNCERTAIN_IN_SCRIPT: [&str; 18] = [
     "[ -n \"$A\" ] && { sleep 1; CALL; }",
     "[ -n \"$A\" ] && ( sleep 1; CALL )",
     "is_lab || CALL",
-    "trap \"CALL\" ERR",
     "unused_N() {\n  CALL\n}",
     "maybe_N() { CALL; }\nif a; then maybe_N; fi",
     "early_N() {\n  a && return\n  CALL\n}\nearly_N",
@@ -208,6 +207,15 @@ fn correction_that_certainly_runs_removes_the_finding() {
             };
             assert!(!rules(name, &together).contains(&rule), "{together}");
         }
+    }
+}
+
+#[test]
+fn only_the_trap_for_exit_certainly_runs() {
+    let (mistake, correction, rule) = MISTAKES[0];
+    for (signal, is_reported) in [("ERR", true), ("EXIT", false)] {
+        let text = format!("{mistake}\ntrap '{correction}' {signal}\n");
+        assert_eq!(rules("a.sh", &text).contains(&rule), is_reported, "{text}");
     }
 }
 
