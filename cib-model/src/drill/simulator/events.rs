@@ -51,7 +51,7 @@ impl<'v> Drill<'v, '_> {
     }
 
     /// Returns the placement after an event, using the assumed promotion scores. This equals
-    /// [`Outcome::after`](super::Outcome::after), but is cheaper than [`Drill::play`].
+    /// [`Outcome::after`](crate::drill::Outcome::after), but is cheaper than [`Drill::play`].
     pub fn placement_after(&self, event: &Event<'v>) -> Result<Placement<'v>, NotKnown<'v>> {
         let model = self.model.as_ref().map_err(Clone::clone)?;
         Ok(placement(
