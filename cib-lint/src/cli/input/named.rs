@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use cib_model::corosync::CorosyncConf;
+use cib_model::corosync::{CorosyncConf, Member};
 use cib_model::input::FileKind;
 
 use super::{InputFile, folder, node_folders};
@@ -136,7 +136,7 @@ fn belongs_elsewhere(file: &InputFile, cib: &InputFile) -> bool {
         let identity = node_folders::identity(&cib.source);
         let conf = CorosyncConf::parse(&file.source);
         let members = conf.members();
-        let mut names = members.iter().filter_map(|it| it.name()).peekable();
+        let mut names = members.iter().filter_map(Member::name).peekable();
         names.peek().is_some() && !names.any(|it| identity.has_node(it.value))
     }
 }
