@@ -165,3 +165,15 @@ fn script_for_pcs_0_9_may_have_surplus_words() {
     let old = format!("pcs resource create b systemd:b --clone\n{order}");
     assert_eq!(rules("a.sh", &old), ["command-not-checked"]);
 }
+
+#[test]
+fn old_option_name_in_crm_output_is_reported() {
+    let is_reported = |release: &str| {
+        let text = format!(
+            "property cib-bootstrap-options: dc-version={release} no_quorum_policy=freeze\n"
+        );
+        rules("a.crm", &text).contains(&"option-renamed")
+    };
+    assert!(is_reported("2.1.5-a3f44794f94"));
+    assert!(!is_reported("1.0.12-066152e"));
+}

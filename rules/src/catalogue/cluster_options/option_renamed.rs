@@ -66,6 +66,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
+    report_underscores(cx);
     for option in cx.retired_options() {
         let renamed = option
             .retired
@@ -74,6 +75,29 @@ fn check(cx: &mut Context<'_>) {
         if let Some(new) = renamed {
             let finding = finding(cx, &option, new);
             cx.report(finding);
+        }
+    }
+}
+
+/// Reports the names with underscores that the schemas of Pacemaker 2 reject, if the input does not show its schema.
+fn report_underscores(cx: &mut Context<'_>) {
+    let cluster = cx.cluster;
+    let is_pacemaker_2 = cluster.option("dc-version").is_some()
+        && (Version::new(2, 0, 0)..Version::new(3, 0, 0)).contains(&cluster.version);
+    if !is_pacemaker_2 || cluster.cib.validate_with.is_some() || cx.upgrade.is_some() {
+        return;
+    }
+    let pairs = cluster.cib.property_sets().flat_map(|set| &set.pairs);
+    for name in pairs.filter_map(|pair| pair.name.as_ref()) {
+        let new = name.as_str().replace('_', "-");
+        if facts::retired_option(name.as_str(), "").is_some_and(|old| old.to == Some(&new)) {
+            let message = format!(
+                "Pacemaker 2 rejects {} unless the CIB has an old schema: it was renamed to `{new}`",
+                quote_value(name.as_str())
+            );
+            let subject = Subject::new("option", name.as_str());
+            let finding = Finding::new(subject, name.span(), message).severity(Severity::Warning);
+            cx.report(finding.help(format!("rename the option to `{new}`")));
         }
     }
 }
