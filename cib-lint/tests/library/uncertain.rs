@@ -220,6 +220,15 @@ fn only_the_trap_for_exit_certainly_runs() {
 }
 
 #[test]
+fn loop_may_not_run() {
+    let (mistake, fix, rule) = MISTAKES[0];
+    let script = format!("{mistake}\nwhile read -r a; do {fix}; done\n");
+    let playbook = format!("- shell: {mistake}\n- shell: {fix}\n  loop: '{{{{ all }}}}'\n");
+    assert!(rules("a.sh", &script).contains(&rule));
+    assert!(rules("a.yml", &playbook).contains(&rule));
+}
+
+#[test]
 fn call_outside_the_known_places_is_checked_or_reported() {
     for (name, form) in UNREAD {
         let text = place(form, MISTAKES[0].0, 1);

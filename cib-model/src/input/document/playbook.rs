@@ -233,6 +233,9 @@ impl<'y> Walker<'y> {
 fn task_conditions(task: &Node) -> Vec<Condition> {
     let values = |key| task.get(key).into_iter().flat_map(Node::literals);
     let tests = values("when").chain(values("hosts").filter(|it| it.text() != "all"));
+    // A list that comes from a variable can be empty.
+    let lists = LOOP_KEYS.iter().filter_map(|key| task.get(key)?.literal());
+    let tests = tests.chain(lists);
     let is_on_request = values("tags").any(|it| it.text().contains("never"));
     tests
         .chain(values("tags").filter(|_| is_on_request))

@@ -66,11 +66,13 @@ impl Nesting {
                     self.levels.push(self.guard.take());
                     return words.len();
                 }
+                // The body may not run at all.
+                "while" => self.levels.push(Some(word.span().start())),
                 "case" => {
                     self.levels.push(Some(word.span().start()));
                     return words.len();
                 }
-                "if" | "while" | "until" | "{" => self.levels.push(self.guard.take()),
+                "if" | "until" | "{" => self.levels.push(self.guard.take()),
                 "fi" | "done" | "esac" | "}" => {
                     self.levels.pop();
                     self.function
