@@ -20,7 +20,7 @@
           <nvpair id="fence-params-pcmk_host_list" name="pcmk_host_list" value="pg1 pg2"/>
         </instance_attributes>
       </primitive>
-      <group id="db">
+      <group id="postgres-group">
         <primitive id="fs-data" class="ocf" provider="example" type="Service">
           <operations>
             <op id="fs-data-monitor" name="monitor" interval="3s" timeout="20s"/>
@@ -57,9 +57,9 @@
       </clone>
     </resources>
     <constraints>
-      <rsc_colocation id="vip-with-db" rsc="vip" with-rsc="db" score="INFINITY"/>
-      <rsc_order id="db-then-vip" first="db" then="vip"/>
-      <rsc_location id="db-on-pg2" rsc="db" node="pg2" score="500"/>
+      <rsc_colocation id="vip-with-postgres" rsc="vip" with-rsc="postgres-group" score="INFINITY"/>
+      <rsc_order id="postgres-then-vip" first="postgres-group" then="vip"/>
+      <rsc_location id="postgres-on-pg2" rsc="postgres-group" node="pg2" score="500"/>
     </constraints>
     <rsc_defaults>
       <meta_attributes id="defaults">
