@@ -222,9 +222,25 @@ fn only_the_trap_for_exit_certainly_runs() {
 #[test]
 fn loop_may_not_run() {
     let (mistake, fix, rule) = MISTAKES[0];
-    let script = format!("{mistake}\nwhile read -r a; do {fix}; done\n");
+    for head in [
+        "while read -r a",
+        "until test -e a",
+        "for a in $ALL",
+        "for a in $(cat list)",
+        "for a in {{ all }}",
+        "for a",
+        "for ((a = 0; a < n; a++))",
+        "select a in 1 2",
+    ] {
+        let script = format!("{mistake}\n{head}; do {fix}; done\n");
+        assert!(rules("a.sh", &script).contains(&rule), "{head}");
+    }
+    // The test of a loop runs at least once.
+    for head in ["until", "while !"] {
+        let script = format!("{mistake}\n{head} {fix}; do sleep 1; done\n");
+        assert!(!rules("a.sh", &script).contains(&rule), "{head}");
+    }
     let playbook = format!("- shell: {mistake}\n- shell: {fix}\n  loop: '{{{{ all }}}}'\n");
-    assert!(rules("a.sh", &script).contains(&rule));
     assert!(rules("a.yml", &playbook).contains(&rule));
 }
 

@@ -15,6 +15,8 @@ pub(super) struct Nesting {
     guard: Option<u32>,
     /// The number of open parentheses in that branch.
     subshells: usize,
+    /// Whether the body after the next `do` may not run at all.
+    is_body_uncertain: bool,
 }
 
 impl Nesting {
@@ -64,15 +66,21 @@ impl Nesting {
             match word.text() {
                 "for" | "select" => {
                     self.levels.push(self.guard.take());
+                    self.is_body_uncertain = !has_certain_item(&words[at..]);
                     return words.len();
                 }
-                // The body may not run at all.
-                "while" => self.levels.push(Some(word.span().start())),
+                "while" | "until" => {
+                    self.levels.push(self.guard.take());
+                    self.is_body_uncertain = true;
+                }
+                "do" if std::mem::take(&mut self.is_body_uncertain) => {
+                    self.start_branch(word.span().start());
+                }
                 "case" => {
                     self.levels.push(Some(word.span().start()));
                     return words.len();
                 }
-                "if" | "until" | "{" => self.levels.push(self.guard.take()),
+                "if" | "{" => self.levels.push(self.guard.take()),
                 "fi" | "done" | "esac" | "}" => {
                     self.levels.pop();
                     self.function
@@ -93,6 +101,19 @@ impl Nesting {
             }
         }
         words.len()
+    }
+}
+
+/// Returns whether the words are the head of a `for` loop whose list cannot be empty, such as `for n in 1 2`.
+fn has_certain_item(head: &[SpannedText]) -> bool {
+    let is_expanded = |item: &SpannedText| {
+        item.text().contains(['$', '`', '*', '?']) || item.text().contains("{{")
+    };
+    match head {
+        [keyword, _, is_in, first, ..] => {
+            keyword.text() == "for" && is_in.text() == "in" && !is_expanded(first)
+        }
+        _ => false,
     }
 }
 
