@@ -5,7 +5,7 @@
 mod json;
 mod patch;
 
-use cib_model::change::{Element, ElementPair, Inexpressible, crm_script, pcs_script};
+use cib_model::internal::{Element, ElementPair, Inexpressible, crm_script, pcs_script};
 use cib_model::{Parsed, SourceFile};
 
 use crate::base::{read_base, writing_release};

@@ -17,6 +17,18 @@
 //! assert_eq!(merged.configuration, base.text());
 //! # Ok::<(), cib_gen::Error>(())
 //! ```
+//!
+//! # The items to start with
+//!
+//! | item | what it is |
+//! |---|---|
+//! | [`Spec`], [`Hypervisor`], [`Guest`] | the nodes to fence, and where they run |
+//! | [`ClusterContext`] | the existing configuration, if there is one |
+//! | [`generate()`], [`Generated`] | the new configuration, with its edits and [`Note`]s |
+//! | [`plan()`], [`Plan`] | the devices, levels and options that must exist, as data |
+//! | [`emit()`], [`Format`] | the result as XML, as a patch, or as crm or pcs commands |
+//! | [`recover()`] | derives a specification from a configuration |
+//! | [`Error`] | an invalid specification or configuration, with its location |
 
 mod agent;
 mod base;

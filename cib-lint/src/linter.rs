@@ -22,8 +22,8 @@ pub(crate) mod threads;
 use std::sync::OnceLock;
 
 use causes::Trials;
+use cib_model::analysis::Upgrade;
 use cib_model::cib::WellFormed;
-use cib_model::cluster::Upgrade;
 use cib_model::facts::{Agent, Platform, Profile, Schema};
 use cib_model::input::{FileId, FileKind, Translation};
 use cib_model::resolved::Model;
@@ -377,7 +377,7 @@ impl Linter {
     ) -> Vec<RuleFindings> {
         let mut findings = Vec::new();
         for malformed in &related.companions.malformed {
-            let finding = malformed_libvirt_xml_finding(&malformed.it).in_file(malformed.file);
+            let finding = malformed_libvirt_xml_finding(malformed).in_file(malformed.file);
             self.push_if_enabled(&mut findings, reading::XML_SYNTAX, finding);
         }
         let cluster = self
@@ -388,9 +388,7 @@ impl Linter {
         // In crm and pcs text, the related locations decide whether a conflict is real.
         let needs_details = !self.is_brief || language != Language::Xml;
         let language = self.config.commands.unwrap_or(language);
-        let mut context = self.context(&cluster, validate(), related);
-        context.advises = needs_details;
-        context.shows_commands = language != Language::Xml;
+        let context = self.context(&cluster, validate(), related);
         let rules = &self.config.rules;
         let mut found = threads::map(self.threads(parsed.source), rules, || {
             let mut context = context.fork();
@@ -398,7 +396,7 @@ impl Linter {
                 (rule.check)(&mut context);
                 let found = context.take_findings().into_iter();
                 let found = found.map(|finding| {
-                    if context.advises {
+                    if needs_details {
                         (*rule, finding)
                     } else {
                         (*rule, help::strip_details(finding))
@@ -470,7 +468,6 @@ impl Linter {
             .with_hosts(&related.hosts);
         let validation = ValidationReport::new(parsed, schema, pacemaker);
         let mut context = self.context(&cluster, &validation, related);
-        (context.advises, context.shows_commands) = (false, false);
         let mut found = Vec::new();
         for rule in rules {
             (rule.check)(&mut context);

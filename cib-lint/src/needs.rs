@@ -17,7 +17,7 @@ mod json;
 mod table;
 
 use cib_model::Cluster;
-use cib_model::cluster::{NeedOrder, NeedPlace};
+use cib_model::analysis::{self, NeedOrder, NeedPlace};
 pub use json::{json, json_with_record};
 use serde::Serialize;
 pub use table::{table, table_with_width};
@@ -99,12 +99,12 @@ impl NeedsReport {
             secrets.hide_in_value(&mut text);
             text
         };
-        let needs = cluster.needs().into_iter().map(|need| Need {
-            resource: hidden(need.taker.id()),
+        let needs = analysis::needs(cluster).into_iter().map(|need| Need {
+            resource: hidden(need.dependent().id()),
             kind: need.thing.name,
             value: (!need.value.is_empty()).then(|| hidden(&need.value)),
             text: need.title(hidden),
-            provider: hidden(need.giver.id()),
+            provider: hidden(need.provider().id()),
             promoted: need.is_promoted,
             place: match need.place {
                 NeedPlace::Ensured => Place::Ensured,

@@ -46,15 +46,15 @@ fn write_drbd(code: &mut String) -> Result<(), Box<dyn Error>> {
     writeln!(code, "static DRBD_KEYWORDS: &[DrbdKeyword] = &[")?;
     let sections: BTreeMap<String, BTreeMap<String, DrbdKeyword>> = crate::read_table("drbd.toml")?;
     for (section, keywords) in sections {
-        for (name, it) in keywords {
+        for (name, keyword) in keywords {
             writeln!(
                 code,
                 "DrbdKeyword {{ section: {section:?}, name: {name:?}, kind: DrbdType::{}, values: &{:?}, once: {}, drbd8: {}, since: {:?} }},",
-                crate::variant_name(&it.kind),
-                it.values,
-                it.once,
-                it.drbd8,
-                it.since,
+                crate::variant_name(&keyword.kind),
+                keyword.values,
+                keyword.once,
+                keyword.drbd8,
+                keyword.since,
             )?;
         }
     }
@@ -68,22 +68,22 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
         variants.join(", ")
     };
     writeln!(code, "static INEQUALITIES: &[Inequality] = &[")?;
-    for it in crate::read_table::<Timeouts>("timeouts.toml")?.inequality {
+    for inequality in crate::read_table::<Timeouts>("timeouts.toml")?.inequality {
         writeln!(
             code,
             "Inequality {{ id: {:?}, longer: Timer::{}, percent: {}, is_strict: {}, sum: &[{}], optional: &[{}], \
              tolerance: crate::value::Duration::from_seconds({}), harm: Harm::{}, consequence: {:?}, source: {:?}, rule: {:?} }},",
-            it.id,
-            it.longer,
-            it.percent.unwrap_or(100),
-            it.strict,
-            timers(&it.sum),
-            timers(&it.optional),
-            it.tolerance,
-            it.harm.as_deref().unwrap_or("Risk"),
-            it.consequence,
-            it.source,
-            it.rule,
+            inequality.id,
+            inequality.longer,
+            inequality.percent.unwrap_or(100),
+            inequality.strict,
+            timers(&inequality.sum),
+            timers(&inequality.optional),
+            inequality.tolerance,
+            inequality.harm.as_deref().unwrap_or("Risk"),
+            inequality.consequence,
+            inequality.source,
+            inequality.rule,
         )?;
     }
     writeln!(code, "];\nstatic AGENT_UNITS: &[(&str, &[&str])] = &[")?;

@@ -147,31 +147,31 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
     }
     for (name, agent) in by_name {
         write!(code, "    AgentNeeds {{ agent: {name:?}, gives: &[")?;
-        for it in &agent.gives {
+        for given in &agent.gives {
             let thing = thing_source_code(
-                known(&it.thing)?,
-                it.value.as_deref(),
-                &it.when,
-                it.unless.as_ref(),
+                known(&given.thing)?,
+                given.value.as_deref(),
+                &given.when,
+                given.unless.as_ref(),
             )?;
             write!(
                 code,
                 "Provision {{ source: {thing}, promoted: {} }}, ",
-                it.promoted
+                given.promoted
             )?;
         }
         write!(code, "], takes: &[")?;
-        for it in &agent.takes {
+        for taken in &agent.takes {
             let thing = thing_source_code(
-                known(&it.thing)?,
-                it.value.as_deref(),
-                &it.when,
-                it.unless.as_ref(),
+                known(&taken.thing)?,
+                taken.value.as_deref(),
+                &taken.when,
+                taken.unless.as_ref(),
             )?;
             write!(
                 code,
                 "Requirement {{ source: {thing}, anywhere: {}, in_migration: {} }}, ",
-                it.anywhere, it.in_migration
+                taken.anywhere, taken.in_migration
             )?;
         }
         write!(code, "], sets: &[")?;
@@ -208,11 +208,11 @@ fn write_others(code: &mut String, others: &Others) -> Result<(), Box<dyn Error>
     }
     writeln!(code, "];")?;
     writeln!(code, "static WAITS: &[Waits] = &[")?;
-    for it in &others.waits {
+    for wait in &others.waits {
         writeln!(
             code,
             "    Waits {{ agent: {:?}, parameter: {:?}, words: &{:?} }},",
-            it.agent, it.parameter, it.words
+            wait.agent, wait.parameter, wait.words
         )?;
     }
     writeln!(code, "];")?;

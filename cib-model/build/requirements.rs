@@ -62,25 +62,25 @@ enum Demand {
 pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
     let Requirements { requirement } = crate::read_table("requirements.toml")?;
     let mut rows = Vec::new();
-    for it in &requirement {
-        if it.source.is_empty() {
-            return Err(format!("requirements.toml: {:?} has no source", it.agents).into());
+    for row in &requirement {
+        if row.source.is_empty() {
+            return Err(format!("requirements.toml: {:?} has no source", row.agents).into());
         }
-        for agent in &it.agents {
-            rows.extend(it.needs.iter().map(|demand| (agent, demand, it)));
+        for agent in &row.agents {
+            rows.extend(row.needs.iter().map(|demand| (agent, demand, row)));
         }
     }
     rows.sort_by_key(|(agent, ..)| *agent);
     writeln!(code, "static AGENT_REQUIREMENTS: &[AgentRequirement] = &[")?;
-    for (agent, demand, it) in rows {
-        let within = it.within.as_ref();
+    for (agent, demand, row) in rows {
+        let within = row.within.as_ref();
         let within = within.map_or("None".to_owned(), |it| format!("Some(Within::{it:?})"));
         writeln!(
             code,
             "    AgentRequirement {{ agent: {agent:?}, within: {within}, when: &[{}], unless: &[{}], demand: Demand::{demand:?}, otherwise: {:?} }},",
-            conditions_code(&it.when),
-            conditions_code(&it.unless),
-            it.otherwise
+            conditions_code(&row.when),
+            conditions_code(&row.unless),
+            row.otherwise
         )?;
     }
     writeln!(code, "];")?;

@@ -2,7 +2,7 @@
 //!
 //! A [`Change`] is independent of the tool. [`Commands`] writes the command for the user's tool. It writes none if the tool has no
 //! such command, or if the command would change something else. It also writes the command for an [`Action`] on a running
-//! cluster. [`definitions`] writes a whole configuration, and [`crm_script`] and [`pcs_script`] the difference between two.
+//! cluster.
 //!
 //! ```
 //! use cib_model::change::{Change, ChangeTarget, Commands};
@@ -22,22 +22,20 @@ mod action;
 mod apply;
 mod commands;
 mod crm;
-mod definition;
-mod difference;
+pub(crate) mod definition;
+pub(crate) mod difference;
 mod edited;
-mod element;
+pub(crate) mod element;
 mod impact;
 mod pacemaker;
 mod pcs;
-mod script;
+pub(crate) mod script;
 
 pub use action::Action;
 pub use commands::Commands;
-pub use definition::definitions;
-pub use difference::ElementPair;
-pub use element::{Element, Inexpressible};
+use difference::ElementPair;
+use element::{Element, Inexpressible};
 pub use impact::Impact;
-pub use script::{crm_script, pcs_script};
 
 use crate::cib::{Attr, Operation, Scope, ScopedSet, SetKind};
 

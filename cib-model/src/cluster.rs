@@ -28,20 +28,8 @@
 //! 5. The [`FencingVerdict`], and each [`Weakness`] that could still prevent fencing.
 //!
 //! [`Cluster::split`] then computes which partition survives.
-//!
-//! # Dependencies
-//!
-//! [`Cluster::needs`] matches what resources need, such as a device or a mount, with what other resources provide. It then checks
-//! that chains of colocations and orders, including groups and clones, guarantee it. A need whose provider is unknown, remote or
-//! ambiguous counts as met.
-//!
-//! # Order loops
-//!
-//! Order constraints, with their sets, tags and templates, become a graph of actions. Each strongly connected component gives one
-//! [`OrderingLoop`], the shortest cycle in it.
 
 mod constraints;
-mod dependencies;
 pub(crate) mod effective;
 mod fencing;
 mod host;
@@ -54,31 +42,20 @@ pub(crate) mod rules;
 mod settings;
 mod start_order;
 mod status;
-mod timeouts;
-mod upgrade;
 
 use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
 use constraints::allowed_nodes::Candidates;
+pub(crate) use constraints::allowed_nodes::NodeSet;
 pub use constraints::allowed_nodes::UnplaceableResource;
-pub use constraints::colocation_conflicts::{
-    AntiColocationConflict, ColocationConflict, ColocationLink,
-};
 pub use constraints::colocations::{Colocated, ColocatedPair};
 use constraints::locations::Locations;
 pub use constraints::locations::PatternMatch;
-pub use constraints::ordering::{
-    OrderAction, OrderKind, OrderedAction, OrderedName, Ordering, OrderingCause, OrderingLoop,
-    OrderingStep,
-};
+pub(crate) use constraints::ordering::is_ordered;
+pub use constraints::ordering::{OrderAction, OrderKind, OrderedAction, OrderedName, Ordering};
 pub use constraints::pattern::{pattern_groups, pattern_refusal};
 pub use constraints::placement::{LocationScore, PlacementScore};
-use dependencies::SetAttributes;
-pub use dependencies::{
-    AddressApart, ApartReason, Confined, MisnamedAttribute, MountedTwice, Need, NeedOrder,
-    NeedPlace, Partners, Uncolocated, Unordered,
-};
 pub use fencing::device::host_list::{
     HostEntry, host_domain_entries, host_list_entries, host_map_entries, host_map_has_escapes,
     is_host_list_character,
@@ -97,6 +74,8 @@ pub use index::layout::Layout;
 use index::references::References;
 use nodes::Nodes;
 pub use nodes::remotes::RemoteHost;
+pub use nodes::set_attributes::MisnamedAttribute;
+use nodes::set_attributes::SetAttributes;
 pub use nodes::{ClusterNode, NodeKind, host_name};
 pub use options::values::OptionValue;
 pub use options::{
@@ -105,8 +84,10 @@ pub use options::{
 pub(crate) use resources::DEFAULT_TIMEOUT;
 pub use resources::ResolvedPrimitive;
 pub use resources::bundles::Replica;
+pub(crate) use resources::mounts::is_filesystem;
 pub use resources::operations::OperationValue;
 pub use resources::parameters::{GivenParameter, KnownParameter};
+pub(crate) use resources::paths;
 pub use resources::requirements::UnmetRequirement;
 pub use resources::sap::SapRole;
 pub use resources::shared_storage::SharedStorage;
@@ -122,10 +103,9 @@ pub use status::{
     UncleanReason,
 };
 pub(crate) use status::{Migration, Replay};
-pub use timeouts::{Failover, TimeoutChain, TimeoutLink, TimerOrigin, TimerValue};
-pub use upgrade::Upgrade;
-pub use upgrade::dropped::{DropReason, DroppedWith};
-pub use upgrade::retired::{RetiredOption, UpgradeEffect};
+
+#[doc(hidden)]
+pub use crate::compat::analysis::types::*;
 
 use crate::cib::gap::Gap;
 use crate::cib::query::scopes;
@@ -165,7 +145,7 @@ pub struct Cluster<'c> {
     /// The span of the root element's name, used for findings about the whole document.
     pub root_tag: Span,
     /// The Pacemaker version if the caller or the document specifies it, `None` if `version` is a guess.
-    known_version: Option<Version>,
+    pub(crate) known_version: Option<Version>,
     parsed: &'c Parsed<'c>,
     // Caches that only fixes need, but many fixes may query. They own their strings, so that no cell has a lifetime.
     ids: OnceLock<BTreeSet<String>>,
@@ -213,7 +193,7 @@ pub struct Cluster<'c> {
     // Whether a node's SBD settings give Pacemaker no watchdog timeout.
     lacks_sbd_timeout: bool,
     // The paths of the disks of each libvirt domain, by the names of the domain and of its file.
-    guest_disks: HashMap<String, Vec<String>>,
+    pub(crate) guest_disks: HashMap<String, Vec<String>>,
 }
 
 impl<'c> Cluster<'c> {
@@ -442,6 +422,6 @@ impl<'c> Cluster<'c> {
 }
 
 /// Parses the value of a scalar setting. Returns `None` if it is unset or Pacemaker would reject it.
-fn read<T: Scalar>(setting: Option<Setting<'_>>) -> Option<T::Value> {
+pub(crate) fn read<T: Scalar>(setting: Option<Setting<'_>>) -> Option<T::Value> {
     T::read(setting?.value.as_str()).ok()
 }

@@ -1,5 +1,6 @@
 //! Paths that earlier versions exported. Do not use them inside the workspace.
 
+pub(crate) mod analysis;
 mod methods;
 
 #[doc(hidden)]

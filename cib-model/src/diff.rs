@@ -161,9 +161,9 @@ impl Diff {
         if comparison.is_reordered && at_once.as_ref().is_ok_and(Reconfiguration::has_moves) {
             diff.changes.push(Change::resource_order());
         }
-        let result = at_once.map_err(NotPredicted::from).map(|it| {
-            let effects = Effects::new(&it, [&old_cluster, &applied], &diff.changes);
-            (it, effects)
+        let result = at_once.map_err(NotPredicted::from).map(|plan| {
+            let effects = Effects::new(&plan, [&old_cluster, &applied], &diff.changes);
+            (plan, effects)
         });
         let steps = if is_stepwise { steps } else { &[] };
         let parsed = script::parse_steps(old, steps);

@@ -75,8 +75,13 @@
 //! | [`input`] | file detection, and readers for crm and pcs |
 //! | [`secrets`] | masking of passwords |
 //! | [`cluster`] | Pacemaker's semantics: effective values, constraints and fencing |
+//! | [`analysis`] | dependencies, conflicts, loops, timeouts and upgrades |
+//! | [`resolved`] | every effective value as plain data |
 //! | [`drill`] | simulation of failures |
+//! | [`diff`] | comparison of two configurations, and what the cluster does about the change |
 //! | [`change`] | suggested changes, and the crm and pcs commands for them |
+//!
+//! The hidden module `internal` serves the other crates of this project, and may change in any release.
 
 // Without a feature, the code that only its modules call is unused.
 #![cfg_attr(
@@ -89,6 +94,7 @@
     )
 )]
 
+pub mod analysis;
 #[cfg(feature = "simulation")]
 pub mod change;
 pub mod cib;
@@ -103,6 +109,8 @@ pub mod drill;
 pub mod facts;
 pub mod host;
 pub mod input;
+#[doc(hidden)]
+pub mod internal;
 pub mod libvirt;
 pub mod resolved;
 pub mod schema;

@@ -14,7 +14,7 @@
 
 mod cache;
 mod domain;
-mod exit_reasons;
+pub(crate) mod exit_reasons;
 mod heuristics;
 mod hidden;
 mod host;
@@ -39,7 +39,6 @@ use std::collections::HashSet;
 use std::ops::Range;
 
 use cache::CheckCache;
-pub use exit_reasons::{secret_values, without_secrets};
 use heuristics::{has_secret_as_value, has_secret_word, is_between_lines, looks_like_nvpair};
 pub use hidden::is_line_withheld;
 pub use messages::Secrets;

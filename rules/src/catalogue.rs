@@ -1177,6 +1177,7 @@ const FORMER_IDS: [(&str, &str); 3] = [
 impl Rule {
     /// Returns the id of the rule that this one was split from, or else its own. Settings and baselines with that id
     /// cover both rules.
+    #[doc(hidden)]
     pub fn original_id(&self) -> &'static str {
         if self.id == COMMAND_NOT_CHECKED.id {
             LINE_UNREADABLE.id
@@ -1186,6 +1187,7 @@ impl Rule {
     }
 
     /// Returns whether a flag or setting that names this rule applies to another.
+    #[doc(hidden)]
     pub fn covers(&self, other: &Self) -> bool {
         self.id == other.id || self.id == other.original_id()
     }

@@ -6,8 +6,9 @@ mod host_lists;
 use std::sync::Arc;
 
 use cib_model::Cluster;
+use cib_model::analysis::Upgrade;
 use cib_model::cib::Operation;
-use cib_model::cluster::{ResolvedPrimitive, Upgrade};
+use cib_model::cluster::ResolvedPrimitive;
 use cib_model::facts::Profile;
 use cib_model::input::{Companions, HostFiles};
 use cib_model::schema::ValidationReport;
@@ -38,9 +39,10 @@ pub struct Context<'c> {
     pub overrides: &'c [ProfileOverride],
     /// Whether rules simulate failures even in large clusters.
     pub drills_all: bool,
-    /// Whether the output uses more of a finding than its span, severity and message. If not, rules may omit the rest.
+    // Rules ignore these two fields, which remain so that code for earlier versions compiles.
+    #[doc(hidden)]
     pub advises: bool,
-    /// Whether the help shows crmsh or pcs commands. If not, rules may omit [`Finding::changes`].
+    #[doc(hidden)]
     pub shows_commands: bool,
     findings: Vec<Finding>,
     /// Cached results of queries that several rules make.
@@ -84,21 +86,6 @@ impl<'c> Context<'c> {
     /// Records a finding.
     pub fn report(&mut self, finding: impl Into<Finding>) {
         self.findings.push(finding.into());
-    }
-
-    /// Records a finding, and calls `add_details` for its related locations, help and fix only if the output uses them.
-    /// This saves time in rules that may report every element of a large configuration.
-    pub(crate) fn report_with_details(
-        &mut self,
-        finding: Finding,
-        add_details: impl FnOnce(Finding) -> Finding,
-    ) {
-        let finding = if self.advises {
-            add_details(finding)
-        } else {
-            finding
-        };
-        self.findings.push(finding);
     }
 
     /// Calls `find` for each operation in use, and records its findings. Whether `find` returns a finding may depend

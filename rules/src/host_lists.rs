@@ -10,7 +10,8 @@ use cib_model::cluster::{
     FenceDevice, Targets, host_domain_entries, host_map_entries, host_name, is_host_list_character,
 };
 use cib_model::facts::TargetSyntax;
-use cib_model::text::{quote_value, suggest_name};
+use cib_model::internal::suggest_name;
+use cib_model::text::quote_value;
 use foldhash::HashSet;
 use syntax::{Entry, Mistake, Syntax};
 

@@ -10,6 +10,7 @@
 use std::hint::black_box;
 use std::time::{Duration, Instant};
 
+use cib_model::analysis;
 use cib_model::input::Companions;
 use cib_model::schema::ValidationReport;
 use cib_model::value::DateTime;
@@ -34,13 +35,13 @@ type Query = (&'static str, fn(&Cluster<'_>));
 
 const QUERIES: [Query; 9] = [
     ("colocation_conflicts", |it| {
-        black_box(it.colocation_conflicts().len());
+        black_box(analysis::colocation_conflicts(it).len());
     }),
     ("resources_without_node", |it| {
         black_box(it.resources_without_node().len());
     }),
     ("needs", |it| {
-        black_box(it.needs().len());
+        black_box(analysis::needs(it).len());
     }),
     ("fencing", |it| {
         black_box(it.fencing().map(Iterator::count));
@@ -49,7 +50,7 @@ const QUERIES: [Query; 9] = [
         black_box(it.given_parameters().len());
     }),
     ("ordering_loops", |it| {
-        black_box(it.ordering_loops().len());
+        black_box(analysis::ordering_loops(it).len());
     }),
     ("orderings", |it| {
         black_box(it.orderings().len());

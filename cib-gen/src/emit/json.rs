@@ -2,8 +2,8 @@
 //!
 //! The format is stable and may only gain fields, so these types are separate from the in-memory plan.
 
-use cib_model::change::{Element, ElementPair};
 use cib_model::cib::Attr;
+use cib_model::internal::{Element, ElementPair};
 use cib_model::secrets::{Secrets, has_secret};
 use cib_model::{Parsed, SourceFile};
 use serde::Serialize;

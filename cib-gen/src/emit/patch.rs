@@ -1,7 +1,7 @@
 //! Pacemaker's XML diff, format 2 (`lib/common/patchset.c`): what `cibadmin --patch` applies.
 
-use cib_model::change::{Element, ElementPair, Inexpressible};
 use cib_model::cib::{Attr, RawAttribute, RawElement, RawNode};
+use cib_model::internal::{Element, ElementPair, Inexpressible};
 use cib_model::{Cib, Version};
 
 /// The first release that may refuse a version without `num_updates`. 3.0.2 does (`pcmk__xml_patchset_versions`), and so may

@@ -1,7 +1,7 @@
 //! Evaluates the replies of the checks for each guest.
 
+use cib_model::internal::suggest_name;
 use cib_model::libvirt::{is_readable_uuid, same_uuid};
-use cib_model::text::suggest_name;
 
 use super::diagnose::{CheckKind, Obstacle, diagnose_failure};
 use super::{Reply, Subject, find_reply, first_level_device, second_level_settings};

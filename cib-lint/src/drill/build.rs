@@ -5,6 +5,7 @@ mod separations;
 mod stage;
 mod unaffected;
 
+use cib_model::analysis;
 use cib_model::cluster::{ClusterResource, NodeKind, ResourceElement};
 use cib_model::drill::{Drill, Event, NotKnown};
 use cib_model::secrets::Secrets;
@@ -140,7 +141,7 @@ impl DrillReport {
         let members = cluster.members()?;
         let redactor = Redactor::new(cluster);
         let name = cluster.option("cluster-name");
-        let confined = cluster.confined_services().into_iter();
+        let confined = analysis::confined_services(cluster).into_iter();
         let disabled = cluster.primitives().iter();
         let disabled = disabled.filter(|it| cluster.is_stopped(it).is_some());
         Some(Self {

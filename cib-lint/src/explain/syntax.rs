@@ -1,7 +1,7 @@
 //! Rewrites the XML of an example in the syntax of crm or pcs.
 
-use cib_model::change::{Element, definitions};
 use cib_model::input::Translation;
+use cib_model::internal::{Element, definitions};
 use cib_model::text::Language;
 use cib_model::{SourceFile, Span, parse};
 

@@ -399,7 +399,7 @@ fn unused_devices(cluster: &Cluster<'_>, nodes: &[FencedNode]) -> Vec<IdleDevice
 
 /// Returns which partition keeps quorum in an even split, if all `corosync.conf` files agree.
 fn quorum_in_even_split(companions: &Companions<'_>) -> Option<Tie> {
-    let mut ties = companions.corosync.iter().map(|conf| conf.it.even_split());
+    let mut ties = companions.corosync.iter().map(|conf| conf.even_split());
     let first = ties.next()??;
     ties.all(|tie| tie == Some(first)).then_some(match first {
         EvenSplit::Both => Tie::Both,

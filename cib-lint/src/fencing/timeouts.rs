@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use cib_model::Cluster;
-use cib_model::cluster::{TimeoutLink, TimerOrigin};
+use cib_model::analysis::{self, TimeoutLink, TimerOrigin};
 use cib_model::facts::Timer;
 use cib_model::input::{Companions, HostFiles};
 use cib_model::text::prose_list;
@@ -79,7 +79,7 @@ pub struct Failover {
 impl Timeouts {
     /// Collects and compares the timeouts of a cluster.
     pub fn new(cluster: &Cluster<'_>, companions: &Companions<'_>, hosts: &HostFiles<'_>) -> Self {
-        let chain = cluster.timeout_chain(companions, hosts);
+        let chain = analysis::timeout_chain(cluster, companions, hosts);
         let (links, secrets) = (chain.links(), cluster.secrets());
         let redacted = |mut text: String| {
             secrets.hide_in_message(&mut text);
@@ -113,7 +113,7 @@ impl Timeouts {
             }
         });
         let timeouts = timeouts.collect();
-        let worst = cluster.worst_failover(&chain, companions);
+        let worst = analysis::worst_failover(cluster, &chain, companions);
         let phases = [worst.detection, worst.fencing, worst.recovery]
             .map(|it| it.map(Duration::milliseconds));
         let total_ms = phases

@@ -205,8 +205,7 @@ impl Config {
     ) -> Cluster<'c> {
         let cluster = Cluster::with_agents(parsed, self.pacemaker, &self.agents);
         for conf in &companions.corosync {
-            conf.it
-                .set_cluster_release(self.corosync, cluster.corosync_generation());
+            conf.set_cluster_release(self.corosync, cluster.corosync_generation());
         }
         cluster
     }

@@ -58,7 +58,7 @@ impl CibInfo {
             all => format!(" (and {} more)", all - 1),
         };
         // Without a CIB, the cluster is a placeholder that has no name.
-        let sources = companions.corosync.iter().map(|conf| conf.it.source);
+        let sources = companions.corosync.iter().map(|conf| conf.source);
         let mut names = [cluster.parsed().source]
             .into_iter()
             .chain(sources)

@@ -7,7 +7,7 @@ mod moment;
 use std::collections::BTreeSet;
 
 use cib_model::input::Companions;
-use cib_model::secrets::{secret_values, without_secrets};
+use cib_model::internal::{secret_values, without_secrets};
 use cib_model::value::DateTime;
 use cib_model::{Cluster, SourceFile, Version, parse};
 use moment::Moment;

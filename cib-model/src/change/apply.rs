@@ -15,6 +15,7 @@ impl Commands<'_, '_> {
     /// and placeholders are masked.
     ///
     /// Returns `None` if the document lacks an element that a change needs, or if a change removes a resource.
+    #[doc(hidden)]
     pub fn edits_for(&self, changes: &[Change]) -> Option<Vec<Edit>> {
         let mut editor = Editor {
             commands: self,

@@ -1,7 +1,6 @@
 //! Location, colocation and order constraints, as Pacemaker applies them.
 
 pub(super) mod allowed_nodes;
-pub(super) mod colocation_conflicts;
 pub(super) mod colocations;
 pub(super) mod locations;
 pub(super) mod ordering;

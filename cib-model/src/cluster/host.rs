@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::dependencies::paths;
+use super::paths;
 use super::{Cluster, FenceDevice, ResolvedPrimitive, read};
 use crate::cib::Setting;
 use crate::facts::{self, FenceAgent};
@@ -54,7 +54,7 @@ impl<'c> Cluster<'c> {
     /// Adds what the files of the nodes specify about watchdog fencing and about the disks of guests.
     #[must_use]
     pub fn with_hosts(mut self, hosts: &HostFiles<'_>) -> Self {
-        self.lacks_sbd_timeout = hosts.sbd.iter().any(|it| it.it.lacks_timeout_variable());
+        self.lacks_sbd_timeout = hosts.sbd.iter().any(|it| it.lacks_timeout_variable());
         for guest in &hosts.guests {
             let entries = guest
                 .names
@@ -86,7 +86,7 @@ impl<'c> Cluster<'c> {
     /// Returns whether the cluster uses SBD. The package installs a configuration file even where it does not.
     pub fn uses_sbd(&self, hosts: &HostFiles<'_>) -> bool {
         let has_disk =
-            !hosts.sbd_headers.is_empty() || hosts.sbd.iter().any(|it| !it.it.devices().is_empty());
+            !hosts.sbd_headers.is_empty() || hosts.sbd.iter().any(|it| !it.devices().is_empty());
         let runs = read::<Boolean>(self.option("have-watchdog"));
         let is_likely = has_disk || !self.knows_options() && !hosts.sbd.is_empty();
         runs.unwrap_or(is_likely)

@@ -2,6 +2,7 @@
 
 mod attributes;
 pub(super) mod remotes;
+pub(super) mod set_attributes;
 mod single_node;
 mod utilization;
 

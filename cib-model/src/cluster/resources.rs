@@ -2,8 +2,12 @@
 
 pub(super) mod bundles;
 mod clones;
+mod kinds;
+pub(super) mod mounts;
+mod name_patterns;
 pub(super) mod operations;
 pub(super) mod parameters;
+pub(crate) mod paths;
 pub(super) mod requirements;
 pub(super) mod sap;
 pub(super) mod shared_storage;

@@ -67,7 +67,7 @@ impl<'c> StartOrder<'_, 'c> {
 
     /// Returns the largest sum of the times of resources that start one after the other. Returns `None` if a time is unknown, or
     /// if the graph has a loop.
-    pub(super) fn longest_path(
+    pub(crate) fn longest_path(
         &self,
         time: impl Fn(&ClusterResource<'c>) -> Option<Duration>,
     ) -> Option<Duration> {

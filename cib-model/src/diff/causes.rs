@@ -148,17 +148,17 @@ impl<'d, 'c> Explainer<'d, 'c> {
                     change.object == ObjectKind::Primitive && is_in_digest(property)
                 });
                 let of_start = || {
-                    self.select(own(), |_, it| {
-                        it.property == PropertyKind::Operation && it.name == "start"
+                    self.select(own(), |_, property| {
+                        property.property == PropertyKind::Operation && property.name == "start"
                     })
                 };
                 // Pacemaker derives the parameters of a container or connection from its bundle or virtual machine.
                 let of_owner = || {
-                    self.select(own(), |change, it| {
-                        let is_definition =
-                            it.property == PropertyKind::Definition && it.name != "description";
+                    self.select(own(), |change, property| {
+                        let is_definition = property.property == PropertyKind::Definition
+                            && property.name != "description";
                         change.object == ObjectKind::Bundle && is_definition
-                            || it.name.starts_with("remote-")
+                            || property.name.starts_with("remote-")
                     })
                 };
                 // A node attribute can change which value a rule chooses.

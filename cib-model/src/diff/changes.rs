@@ -122,8 +122,8 @@ pub(super) fn compare(old: &Cluster<'_>, new: &Cluster<'_>) -> Comparison {
             old_objects = collect(old, &renames);
         }
     }
-    renames.extend(find_renames(&old_objects, &new_objects, |it| {
-        it.is_constraint() || it == ObjectKind::Alert
+    renames.extend(find_renames(&old_objects, &new_objects, |kind| {
+        kind.is_constraint() || kind == ObjectKind::Alert
     }));
 
     let new_id = |object: &Object| {

@@ -130,12 +130,12 @@ impl Effects {
                 .rev()
                 .find_map(|cluster| Some(cluster.resource(id)?.number()))
         };
-        actions.sort_by_cached_key(|it| {
+        actions.sort_by_cached_key(|action| {
             (
-                !it.is_direct,
-                it.chain.len(),
-                position(&it.resource),
-                it.kind,
+                !action.is_direct,
+                action.chain.len(),
+                position(&action.resource),
+                action.kind,
             )
         });
         let unfenced = reconfiguration

@@ -162,13 +162,13 @@ pub(super) fn simplest(mut stepwise: Effects, at_once: Option<Effects>) -> Effec
     let sorted = |effects: &Effects| {
         let actions = effects.actions.iter();
         let mut actions: Vec<_> = actions
-            .map(|it| {
+            .map(|action| {
                 (
-                    it.kind,
-                    it.resource.clone(),
-                    it.instance,
-                    it.from.clone(),
-                    it.to.clone(),
+                    action.kind,
+                    action.resource.clone(),
+                    action.instance,
+                    action.from.clone(),
+                    action.to.clone(),
                 )
             })
             .collect();

@@ -86,10 +86,11 @@ pub(super) fn find(
                 }),
         );
     }
-    let fenced = effects.iter().flat_map(|it| {
-        it.fenced
+    let fenced = effects.iter().flat_map(|effects| {
+        effects
+            .fenced
             .iter()
-            .filter(|node| !it.fenced_on_request.contains(node))
+            .filter(|node| !effects.fenced_on_request.contains(node))
     });
     traps.extend(fenced.filter_map(|node| of_fenced_node(node, new, changes)));
     traps
@@ -110,8 +111,8 @@ fn of_fenced_node(node: &str, new: &Cluster<'_>, changes: &[Change]) -> Option<T
     }
     let change = find(&|it| it.object == ObjectKind::Node && it.id == node)
         .or_else(|| {
-            find(&|it| {
-                it.touches(&[
+            find(&|change| {
+                change.touches(&[
                     "maintenance-mode",
                     "maintenance",
                     "is-managed",
@@ -180,8 +181,9 @@ fn of_primitive(
         ));
     }
     // If the effects are not predicted, assume that the resource runs.
-    let stops = effects.is_none_or(|it| {
-        it.actions
+    let stops = effects.is_none_or(|effects| {
+        effects
+            .actions
             .iter()
             .any(|action| action.resource == *old_id && action.kind == ActionKind::Stop)
     });

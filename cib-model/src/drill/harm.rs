@@ -72,8 +72,8 @@ impl<'v> Judge<'_, 'v, '_> {
         };
         let stays = || {
             let reaction = self.drill.reaction(&keeps_failing).and_then(Result::ok);
-            reaction.is_some_and(|it| {
-                it.recovery == Recovery::Restart && !it.bans(&self.model.units[unit])
+            reaction.is_some_and(|reaction| {
+                reaction.recovery == Recovery::Restart && !reaction.bans(&self.model.units[unit])
             })
         };
         let is_down = after.is_empty() && !self.model.units[unit].is_replica;
@@ -143,9 +143,9 @@ impl<'v> Judge<'_, 'v, '_> {
         let model = self.model;
         model.primitives.iter().filter_map(move |(id, units)| {
             let unit = *units.first()?;
-            let is_promotable = model.clone_of(unit).is_some_and(|it| {
+            let is_promotable = model.clone_of(unit).is_some_and(|clone| {
                 matches!(
-                    model.units[it].kind,
+                    model.units[clone].kind,
                     UnitKind::Clone {
                         promoted: Some((1.., _)),
                         ..
@@ -234,10 +234,10 @@ impl<'v> Judge<'_, 'v, '_> {
         });
         let mut harms = Vec::new();
         for (id, units) in &model.primitives {
-            let is_same = |it: &UnitId| {
-                last[*it] == first[*it]
-                    && last[*it] == initial.running[*it]
-                    && !model.units[*it].is_replica
+            let is_same = |candidate: &UnitId| {
+                last[*candidate] == first[*candidate]
+                    && last[*candidate] == initial.running[*candidate]
+                    && !model.units[*candidate].is_replica
             };
             if units.iter().all(is_same) || !self.is_service(id) {
                 continue;

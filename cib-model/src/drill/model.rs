@@ -364,10 +364,10 @@ impl<'v> Model<'v> {
 
     /// Returns each group member with the member that follows it.
     pub(super) fn group_neighbors(&self) -> impl Iterator<Item = (UnitId, UnitId)> {
-        let within_groups = self.colocations.iter().filter(|it| {
-            it.constraint.is_none()
-                && self.units[it.dependent].container != Some(it.primary)
-                && self.is_group_member(it.dependent)
+        let within_groups = self.colocations.iter().filter(|colocation| {
+            colocation.constraint.is_none()
+                && self.units[colocation.dependent].container != Some(colocation.primary)
+                && self.is_group_member(colocation.dependent)
         });
         within_groups.map(|it| (it.primary, it.dependent))
     }

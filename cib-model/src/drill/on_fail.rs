@@ -125,14 +125,14 @@ impl Reaction {
         is_banned: bool,
     ) -> Result<Self, NotKnown<'v>> {
         let operations = cluster.operations(primitive);
-        let mut monitors = operations.iter().copied().filter(|it| {
-            let has_role = match it.for_role() {
+        let mut monitors = operations.iter().copied().filter(|operation| {
+            let has_role = match operation.for_role() {
                 Some(Role::Promoted) => role == InstanceRole::Promoted,
                 Some(Role::Unpromoted) => role == InstanceRole::Unpromoted,
                 Some(Role::Stopped) => false,
                 Some(Role::Started) | None => true,
             };
-            it.action() == "monitor" && has_role && !it.is_off()
+            operation.action() == "monitor" && has_role && !operation.is_off()
         });
         let may_demote = role == InstanceRole::Promoted && !is_banned;
         let first = self.after(cluster, primitive, monitors.next(), may_demote)?;

@@ -137,12 +137,12 @@ impl<'v> Drill<'v, '_> {
                 }
             },
         )?;
-        let actions = steps.into_actions().into_iter().map(|it| PlanAction {
-            resource: it.resource,
-            instance: it.instance,
-            kind: it.kind,
-            from: it.from,
-            to: it.to,
+        let actions = steps.into_actions().into_iter().map(|action| PlanAction {
+            resource: action.resource,
+            instance: action.instance,
+            kind: action.kind,
+            from: action.from,
+            to: action.to,
         });
         Ok(Plan {
             fenced: fenced.into_values().collect(),

@@ -121,8 +121,8 @@ impl<'v> Drill<'v, '_> {
                 .and_then(|it| self.cluster.resolved(self.cluster.resource(it)?));
             outcome.doubt = Some(doubt);
             let only_preference_matters = alternatives::only_preference_matters(&others);
-            let others = others.iter().map(|(assumptions, it)| {
-                let unforced = self.avoidable_moves(model, event, *assumptions, it);
+            let others = others.iter().map(|(assumptions, other)| {
+                let unforced = self.avoidable_moves(model, event, *assumptions, other);
                 Possibility {
                     scores: assumptions
                         .agent_scores
@@ -135,17 +135,17 @@ impl<'v> Drill<'v, '_> {
                     assumptions: *assumptions,
                     before: match event {
                         Event::NodeReturns(_) => {
-                            placement(model, &it.state.with_running(it.log.first.clone()))
+                            placement(model, &other.state.with_running(other.log.first.clone()))
                         }
                         _ => outcome.before.clone(),
                     },
-                    after: placement(model, &it.state),
-                    restarts: restarts(model, it),
+                    after: placement(model, &other.state),
+                    restarts: restarts(model, other),
                     harms: Judge {
                         drill: self,
                         model,
                         event,
-                        after: it,
+                        after: other,
                         unforced: &unforced,
                     }
                     .harms(),

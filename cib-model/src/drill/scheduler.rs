@@ -111,8 +111,9 @@ pub(super) fn schedule<'v>(
     let decision = schedule_as(model, cache, state, model.release.behavior, traced)?;
     if let Some(behavior) = model.release.alternative {
         let other = schedule_as(model, cache, state, behavior, &TracedResources::default())?;
-        let differs = |it: &UnitId| {
-            (decision.nodes[*it], decision.roles[*it]) != (other.nodes[*it], other.roles[*it])
+        let differs = |candidate: &UnitId| {
+            (decision.nodes[*candidate], decision.roles[*candidate])
+                != (other.nodes[*candidate], other.roles[*candidate])
         };
         if let Some(unit) = model.units.ids().find(differs) {
             return Err(ScheduleError::ReleaseUnsure(unit));

@@ -166,8 +166,13 @@ impl<'v> Steps<'v> {
                 }
                 _ => Some(stray.running),
             };
-            if let Some(it) = stopped.filter(|it| !fenced.contains_key(&it.node)) {
-                self.add_stop(stray.name(model), node_name(it), it.role, Trigger::Removed);
+            if let Some(running) = stopped.filter(|it| !fenced.contains_key(&it.node)) {
+                self.add_stop(
+                    stray.name(model),
+                    node_name(running),
+                    running.role,
+                    Trigger::Removed,
+                );
             }
         }
         // All stops come first: one instance of an anonymous clone can start where another one stops.

@@ -205,8 +205,8 @@ impl Actions<'_, '_> {
     fn block_impossible(&mut self) {
         for (leaf, running) in self.state.running.indexed() {
             // An instance of a promotable clone keeps its start, so what follows it keeps running.
-            if running.is_some_and(|it| {
-                it.condition == Condition::Blocked && it.role == InstanceRole::Started
+            if running.is_some_and(|running| {
+                running.condition == Condition::Blocked && running.role == InstanceRole::Started
             }) {
                 self.starts[leaf] = false;
             }
@@ -339,10 +339,10 @@ impl Actions<'_, '_> {
     /// role.
     fn is_done(&self, action: OrderAction, leaf: UnitId) -> bool {
         let running = self.state.running[leaf];
-        running.is_some_and(|it| {
-            Some(it.node) == self.nodes[leaf]
+        running.is_some_and(|running| {
+            Some(running.node) == self.nodes[leaf]
                 && self.own_restart(leaf).is_none()
-                && (action != OrderAction::Promote || it.role == InstanceRole::Promoted)
+                && (action != OrderAction::Promote || running.role == InstanceRole::Promoted)
         })
     }
 

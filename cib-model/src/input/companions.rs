@@ -1,6 +1,7 @@
 //! Files that accompany a CIB: `corosync.conf`, libvirt daemon settings and libvirt domains.
 
 use std::net::IpAddr;
+use std::ops::Deref;
 
 use crate::corosync::CorosyncConf;
 use crate::input::detect::FileKind;
@@ -32,13 +33,28 @@ pub struct Companions<'c> {
     pub malformed: Vec<InFile<XmlError>>,
 }
 
-/// A parsed value, together with the file that it came from.
+/// A parsed value, together with the file that it came from. Dereferences to the value.
 #[derive(Debug)]
 pub struct InFile<T> {
     /// The file that the value came from.
     pub file: FileId,
-    /// The parsed value.
+    #[doc(hidden)]
     pub it: T,
+}
+
+impl<T> InFile<T> {
+    /// Attaches its file to a value.
+    pub fn new(file: FileId, value: T) -> Self {
+        Self { file, it: value }
+    }
+}
+
+impl<T> Deref for InFile<T> {
+    type Target = T;
+
+    fn deref(&self) -> &T {
+        &self.it
+    }
 }
 
 impl<'c> Companions<'c> {
@@ -49,7 +65,7 @@ impl<'c> Companions<'c> {
             address.eq_ignore_ascii_case(host) || ip.is_some() && address.parse().ok() == ip
         };
         self.corosync.iter().find_map(|conf| {
-            let mut members = conf.it.members().into_iter();
+            let mut members = conf.members().into_iter();
             let member = members.find(|member| member.label().eq_ignore_ascii_case(node))?;
             let link = member
                 .links()
@@ -66,16 +82,16 @@ impl<'c> Companions<'c> {
             let file = FileId::Companion(at);
             match FileKind::of(source) {
                 Some(FileKind::Corosync) => {
-                    let it = CorosyncConf::parse(source);
-                    companions.corosync.push(InFile { file, it });
+                    let conf = CorosyncConf::parse(source);
+                    companions.corosync.push(InFile::new(file, conf));
                 }
                 Some(FileKind::Libvirtd) => {
-                    let it = LibvirtdConf::parse(source);
-                    companions.daemons.push(InFile { file, it });
+                    let conf = LibvirtdConf::parse(source);
+                    companions.daemons.push(InFile::new(file, conf));
                 }
                 Some(FileKind::Domain) => match Domain::parse(source) {
-                    Ok(it) => companions.domains.push(InFile { file, it }),
-                    Err(it) => companions.malformed.push(InFile { file, it }),
+                    Ok(domain) => companions.domains.push(InFile::new(file, domain)),
+                    Err(error) => companions.malformed.push(InFile::new(file, error)),
                 },
                 #[cfg(feature = "readers")]
                 None if source.text().contains('{') => {
@@ -83,9 +99,9 @@ impl<'c> Companions<'c> {
                         .iter()
                         .flat_map(Translation::corosync)
                     {
-                        let it =
+                        let conf =
                             CorosyncConf::parse_lines(source, &embedded.lines, embedded.is_excerpt);
-                        companions.corosync.push(InFile { file, it });
+                        companions.corosync.push(InFile::new(file, conf));
                     }
                 }
                 Some(FileKind::Cib) | None => {}

@@ -1,6 +1,7 @@
 //! The files of a cluster's nodes, combined as each node reads them.
 
 use std::collections::BTreeMap;
+use std::ops::Deref;
 
 use super::companions::{FileId, InFile};
 use super::detect::FileKind;
@@ -41,7 +42,7 @@ pub struct HostFiles<'c> {
     pub(crate) guests: Vec<GuestDisks>,
 }
 
-/// A parsed value, together with the file and the host that it came from.
+/// A parsed value, together with the file and the host that it came from. Dereferences to the value.
 #[derive(Debug, Clone, Copy)]
 #[non_exhaustive]
 pub struct OnHost<'c, T> {
@@ -49,8 +50,16 @@ pub struct OnHost<'c, T> {
     pub file: FileId,
     /// The folder or archive that contains the files of the host. It is not a host name.
     pub host: &'c str,
-    /// The parsed value.
+    #[doc(hidden)]
     pub it: T,
+}
+
+impl<T> Deref for OnHost<'_, T> {
+    type Target = T;
+
+    fn deref(&self) -> &T {
+        &self.it
+    }
 }
 
 /// A systemd unit on one host.
@@ -117,11 +126,8 @@ impl<'c> HostFiles<'c> {
             };
             if has_control_tags(source.content()) {
                 files.templates.push(origin.file);
-            } else if let Err(it) = files.add(kind, origin, &mut units) {
-                files.malformed.push(InFile {
-                    file: origin.file,
-                    it,
-                });
+            } else if let Err(error) = files.add(kind, origin, &mut units) {
+                files.malformed.push(InFile::new(origin.file, error));
             }
         }
         files.add_units(units);
@@ -173,7 +179,7 @@ impl<'c> HostFiles<'c> {
     fn add_units(&mut self, files: Vec<OnHost<'c, UnitFile<'c>>>) {
         let mut units: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for file in files {
-            match file.it.unit() {
+            match file.unit() {
                 Some(name) => units.entry((name, file.host)).or_default().push(file),
                 None => self.unnamed_units.push(file.file),
             }
@@ -186,8 +192,8 @@ impl<'c> HostFiles<'c> {
                 .cloned()
                 .collect();
             // A file in `/etc` replaces the packaged file of the same name.
-            files.sort_by_key(|file| (file.it.drop_in(), !file.it.path.contains("etc/systemd")));
-            files.dedup_by_key(|file| file.it.drop_in());
+            files.sort_by_key(|file| (file.drop_in(), !file.path.contains("etc/systemd")));
+            files.dedup_by_key(|file| file.drop_in());
             self.units.push(Unit {
                 name: name.clone(),
                 host,
@@ -226,7 +232,7 @@ impl<'c> HostFiles<'c> {
         let local = self.lvm_local.iter().filter(|it| it.host == conf.host);
         local
             .chain([conf])
-            .find_map(|it| Some((it.file, it.it.get(section, key)?)))
+            .find_map(|it| Some((it.file, it.get(section, key)?)))
     }
 
     /// Returns the DRBD resources of all files. A resource appears once for each copy.
@@ -234,14 +240,14 @@ impl<'c> HostFiles<'c> {
         let commons = self
             .drbd
             .iter()
-            .filter_map(|conf| Some((conf, conf.it.sections("common").next()?)));
+            .filter_map(|conf| Some((conf, conf.sections("common").next()?)));
         let commons: Vec<_> = commons.collect();
         let resources = self.drbd.iter().flat_map(|conf| {
             let closest = commons
                 .iter()
                 .min_by_key(|(it, _)| (it.file != conf.file, it.host != conf.host));
             let common = closest.map(|(it, section)| (it.file, *section));
-            let sections = conf.it.sections("resource");
+            let sections = conf.sections("resource");
             sections.map(move |section| DrbdResource {
                 file: conf.file,
                 host: conf.host,
@@ -255,11 +261,11 @@ impl<'c> HostFiles<'c> {
 }
 
 impl<'c> OnHost<'c, &'c SourceFile> {
-    fn with<T>(self, it: T) -> OnHost<'c, T> {
+    fn with<T>(self, value: T) -> OnHost<'c, T> {
         OnHost {
             file: self.file,
             host: self.host,
-            it,
+            it: value,
         }
     }
 
@@ -278,7 +284,7 @@ impl<'c> Unit<'c> {
         let all = self
             .files
             .iter()
-            .flat_map(|file| file.it.settings.iter().map(move |it| (file, it)));
+            .flat_map(|file| file.settings.iter().map(move |it| (file, it)));
         all.filter(move |(_, it)| it.section == section && keys.contains(&it.key.text))
     }
 

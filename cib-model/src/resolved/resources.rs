@@ -163,8 +163,8 @@ impl<'c> Resolver<'c> {
 
     fn meta(&self, chain: &[&'c ClusterResource<'c>]) -> Values<'c> {
         let cluster = self.cluster;
-        let mut values = self.inherited(chain, ClusterResource::meta_attributes, |it| {
-            &it.meta_attributes
+        let mut values = self.inherited(chain, ClusterResource::meta_attributes, |element| {
+            &element.meta_attributes
         });
         if let Some(master) = chain.last().filter(|it| it.tag() == "master") {
             values.by_name.remove("promotable");
@@ -292,8 +292,9 @@ impl<'c> Resolver<'c> {
                 meta.add(value.name, value);
             }
         }
-        meta.replace_invalid(|it| {
-            (it.name == "timeout" && Timeout::read(&it.text).is_err()).then_some(DEFAULT_TIMEOUT)
+        meta.replace_invalid(|pair| {
+            (pair.name == "timeout" && Timeout::read(&pair.text).is_err())
+                .then_some(DEFAULT_TIMEOUT)
         });
         meta.add_default("interval", "0");
         meta.add_default("enabled", "true");

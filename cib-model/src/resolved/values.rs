@@ -172,9 +172,9 @@ impl<'c> Values<'c> {
         };
         for alternative in values.into_values().flatten() {
             let (setting, rules) = (alternative.setting, alternative.rules);
-            let results = rules.iter().map(|it| {
+            let results = rules.iter().map(|rule| {
                 cluster
-                    .evaluate(cluster.resolved_rule(it), environment)
+                    .evaluate(cluster.resolved_rule(rule), environment)
                     .ok()
             });
             let results: Vec<_> = results.collect();

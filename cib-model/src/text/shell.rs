@@ -18,11 +18,8 @@ pub fn shell_word(text: &str) -> String {
 }
 
 /// Quotes a text, if necessary, as one word of a crm definition. crmsh splits definitions with Python's `shlex.split`.
-///
-/// ```
-/// assert_eq!(cib_model::text::crm_word(r#"a "b""#), r#""a \"b\"""#);
-/// ```
-pub fn crm_word(text: &str) -> String {
+/// For example, `a "b"` becomes `"a \"b\""`.
+pub(crate) fn crm_word(text: &str) -> String {
     if is_plain(text) {
         text.to_owned()
     } else {

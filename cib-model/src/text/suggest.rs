@@ -32,7 +32,7 @@ pub fn suggest<'c>(word: &str, candidates: impl Iterator<Item = &'c str>) -> Opt
 /// letter. Such a name is another object and not a typo. Returns `None` if several candidates are equally close.
 ///
 /// ```
-/// use cib_model::text::suggest_name;
+/// use cib_model::internal::suggest_name;
 ///
 /// assert_eq!(suggest_name("nodee2", ["node1", "node2"].into_iter()), Some("node2"));
 /// assert_eq!(suggest_name("node4", ["node1", "node2"].into_iter()), None);

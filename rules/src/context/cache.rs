@@ -3,10 +3,11 @@
 use std::sync::{Arc, OnceLock};
 
 use cib_model::Cluster;
+use cib_model::analysis::{self, ColocationConflict, Need, Uncolocated};
 use cib_model::cib::{Order, Setting};
 use cib_model::cluster::{
-    ColocatedPair, ColocationConflict, FenceDevice, KnownParameter, Need, OnOwnTarget, Ordering,
-    ResolvedPrimitive, Target, Uncolocated, UnmetRequirement, UnplaceableResource,
+    ColocatedPair, FenceDevice, KnownParameter, OnOwnTarget, Ordering, ResolvedPrimitive, Target,
+    UnmetRequirement, UnplaceableResource,
 };
 use cib_model::connection::Defect;
 use cib_model::drill::Drill;
@@ -65,10 +66,10 @@ impl<'c> Context<'c> {
         iter_shared(known.get_or_init(|| self.cluster.colocations().into()))
     }
 
-    /// Returns the cached result of [`Cluster::colocation_conflicts`].
+    /// Returns the cached result of [`analysis::colocation_conflicts`].
     pub(crate) fn colocation_conflicts(&self) -> Vec<ColocationConflict<'c, 'c>> {
         let known = &self.cache.conflicts;
-        let find = || self.cluster.colocation_conflicts();
+        let find = || analysis::colocation_conflicts(self.cluster);
         known.get_or_init(find).clone()
     }
 
@@ -124,16 +125,16 @@ impl<'c> Context<'c> {
         *self.cache.has_unfenceable_node.get_or_init(find)
     }
 
-    /// Returns the cached result of [`Cluster::needs`].
+    /// Returns the cached result of [`analysis::needs`].
     pub(crate) fn needs(&self) -> SharedList<Need<'c, 'c>> {
         let known = &self.cache.needs;
-        Arc::clone(known.get_or_init(|| self.cluster.needs().into()))
+        Arc::clone(known.get_or_init(|| analysis::needs(self.cluster).into()))
     }
 
-    /// Returns the cached result of [`Cluster::uncolocated`].
+    /// Returns the cached result of [`analysis::uncolocated`].
     pub(crate) fn uncolocated(&self) -> impl Iterator<Item = Uncolocated<'c, 'c>> + use<'c> {
         let known = &self.cache.uncolocated;
-        iter_shared(known.get_or_init(|| self.cluster.uncolocated(&self.needs()).into()))
+        iter_shared(known.get_or_init(|| analysis::uncolocated(self.cluster, &self.needs()).into()))
     }
 
     /// Returns the cached result of [`Cluster::unmet_requirements`].

@@ -18,11 +18,11 @@ pub(crate) type ConfFile<'c> = InFile<CorosyncConf<'c>>;
 pub(crate) fn corosync_confs<'c>(cx: &Context<'c>) -> Vec<&'c ConfFile<'c>> {
     let mut corosync_confs: Vec<&ConfFile<'_>> = Vec::new();
     for conf in &cx.companions.corosync {
-        let text = conf.it.source.text();
+        let text = conf.source.text();
         let is_new = !corosync_confs
             .iter()
-            .any(|other| other.it.source.text() == text);
-        if is_new && conf.it.is_whole() {
+            .any(|other| other.source.text() == text);
+        if is_new && conf.is_whole() {
             corosync_confs.push(conf);
         }
     }
@@ -33,7 +33,7 @@ pub(crate) fn corosync_confs<'c>(cx: &Context<'c>) -> Vec<&'c ConfFile<'c>> {
 /// outdated setting.
 pub(crate) fn confs_after_corosync_1<'c>(cx: &Context<'c>) -> Vec<&'c ConfFile<'c>> {
     let mut all = corosync_confs(cx);
-    all.retain(|conf| !conf.it.is_for_corosync_1());
+    all.retain(|conf| !conf.is_for_corosync_1());
     all
 }
 
@@ -44,7 +44,7 @@ pub(crate) fn confs_and_excerpts<'c>(cx: &Context<'c>) -> Vec<&'c ConfFile<'c>> 
         cx.companions
             .corosync
             .iter()
-            .filter(|conf| conf.it.is_excerpt()),
+            .filter(|conf| conf.is_excerpt()),
     );
     all
 }
@@ -54,7 +54,7 @@ pub(crate) fn has_quorum_device(cx: &Context<'_>) -> bool {
     let policy = cx.cluster.no_quorum_policy_at(cx.now);
     let respects_quorum = policy.is_none_or(|(policy, _)| policy != NoQuorumPolicy::Ignore);
     let corosync_confs = corosync_confs(cx);
-    let mut devices = corosync_confs.iter().map(|conf| conf.it.quorum_device());
+    let mut devices = corosync_confs.iter().map(|conf| conf.quorum_device());
     respects_quorum && devices.any(|device| device.is_some())
 }
 
@@ -69,7 +69,7 @@ impl Finding {
     /// Adapts a finding that applies only to corosync 3: drops it for older releases, and makes it an info if the
     /// release is not known.
     pub(crate) fn only_for_corosync_3(self, conf: &ConfFile<'_>) -> Option<Self> {
-        match conf.it.is_read_by_corosync_3() {
+        match conf.is_read_by_corosync_3() {
             Some(true) => Some(self),
             Some(false) => None,
             None => Some(self.severity(Severity::Info)),
@@ -122,7 +122,7 @@ impl Finding {
 
 /// Returns the dotted path of an entry, such as `totem.token`.
 pub(crate) fn entry_path(conf: &ConfFile<'_>, entry: &Entry<'_>) -> String {
-    match conf.it.section_of(entry) {
+    match conf.section_of(entry) {
         Some(section) if !section.path.is_empty() => format!("{}.{}", section.path, entry.key),
         _ => entry.key.to_owned(),
     }

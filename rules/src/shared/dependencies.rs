@@ -1,7 +1,8 @@
 //! Helpers for the rules about dependencies between resources that no constraint enforces.
 
 use cib_model::Cluster;
-use cib_model::cluster::{ClusterResource, Need, NeedOrder, NeedPlace};
+use cib_model::analysis::{Need, NeedOrder, NeedPlace};
+use cib_model::cluster::ClusterResource;
 use cib_model::text::quote_value;
 use foldhash::{HashSet, HashSetExt as _};
 
@@ -51,12 +52,12 @@ pub(crate) fn constraint_ends<'v, 'c>(
         let outermost = cluster.outermost(resource);
         cluster.resource(outermost.id()).unwrap_or(resource)
     };
-    let (taker, giver) = (outermost(need.taker), outermost(need.giver));
-    if taker.is(giver) {
+    let (dependent, provider) = (outermost(need.dependent()), outermost(need.provider()));
+    if dependent.is(provider) {
         // Both are in one group, where the order of the members matters.
-        [taker, need.giver]
+        [dependent, need.provider()]
     } else {
-        [taker, giver]
+        [dependent, provider]
     }
 }
 
@@ -66,26 +67,26 @@ pub(crate) fn never_promoted_finding(
     cluster: &Cluster<'_>,
     need: &Need<'_, '_>,
 ) -> Option<Finding> {
-    if !need.is_promoted || cluster.is_promotable(need.giver) != Some(false) {
+    if !need.is_promoted || cluster.is_promotable(need.provider()) != Some(false) {
         return None;
     }
-    let giver = quote_value(constraint_ends(cluster, need)[1].id());
+    let provider = quote_value(constraint_ends(cluster, need)[1].id());
     let finding = finding(need, "that is never promoted");
-    Some(finding.help(format!("make {giver} a promotable clone")))
+    Some(finding.help(format!("make {provider} a promotable clone")))
 }
 
 /// Creates a finding with the message "`a` needs ... from `b`, but `problem`".
 pub(crate) fn finding(need: &Need<'_, '_>, problem: &str) -> Finding {
-    let (taker, giver) = (need.taker, need.giver);
+    let (dependent, provider) = (need.dependent(), need.provider());
     let message = format!(
         "{} needs {} from {}, but {problem}",
-        quote_value(taker.id()),
+        quote_value(dependent.id()),
         need.title(quote_value),
-        quote_value(giver.id())
+        quote_value(provider.id())
     );
-    let finding = Finding::for_resource(taker, taker.span(), message);
+    let finding = Finding::for_resource(dependent, dependent.span(), message);
     let provides = format!("provides {}", need.title(quote_value));
-    finding.related(giver.span(), provides)
+    finding.related(provider.span(), provides)
 }
 
 /// Lowers the severity of a finding about a dependency if it relies on a copied agent.
@@ -94,7 +95,7 @@ pub(crate) fn lower_for_copies<'c>(
     need: &Need<'_, 'c>,
     finding: Finding,
 ) -> Finding {
-    let mut ends = [need.giver, need.taker]
+    let mut ends = [need.provider(), need.dependent()]
         .into_iter()
         .filter_map(|it| cluster.resolved(it));
     match ends.find(|it| it.copied_agent().is_some()) {

@@ -1,6 +1,6 @@
 //! Helper for the rules about renamed, deprecated and removed cluster options.
 
-use cib_model::cluster::RetiredOption;
+use cib_model::analysis::{self, RetiredOption};
 use foldhash::HashSet;
 
 use crate::context::Context;
@@ -11,7 +11,7 @@ impl<'c> Context<'c> {
     /// Without an upgrade, returns those that the running release ignores or warns about. Options that the schema
     /// rejects or that another value overrides are omitted, because Pacemaker does not warn about them.
     pub(crate) fn retired_options(&self) -> Vec<RetiredOption<'c>> {
-        let mut options = self.cluster.retired_options(self.upgrade);
+        let mut options = analysis::retired_options(self.cluster, self.upgrade);
         if self.upgrade.is_none() && !options.is_empty() {
             let violations = self.judgement.violations.iter();
             let refused: HashSet<_> = violations.map(|it| it.span).collect();

@@ -16,5 +16,5 @@ pub(crate) fn has_one_vote(cx: &Context<'_>) -> bool {
 
 fn corosync_has_at_most_one_node(cx: &Context<'_>) -> bool {
     let mut corosync_confs = corosync_confs(cx).into_iter();
-    corosync_confs.all(|conf| conf.it.members().len() < 2)
+    corosync_confs.all(|conf| conf.members().len() < 2)
 }

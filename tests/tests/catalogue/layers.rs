@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 const LAYERS: [(&str, &str); 5] = [
     (
         "cib-model/src",
-        "text value xml facts cib schema corosync libvirt host connection input secrets cluster resolved drill diff change compat",
+        "text value xml facts cib schema corosync libvirt host connection input secrets cluster analysis resolved drill diff change internal compat",
     ),
     (
         "cib-model/src/drill",
@@ -32,8 +32,12 @@ const LAYERS: [(&str, &str); 5] = [
     ),
 ];
 
-/// The one upward import: the message of a parser error must not quote a password.
-const EXCEPTION: &str = "cib-model/src/xml/error.rs imports secrets";
+const EXCEPTIONS: [&str; 2] = [
+    // Keeps the earlier paths of the types of `analysis`.
+    "cib-model/src/cluster.rs imports compat",
+    // The message of a parser error must not quote a password.
+    "cib-model/src/xml/error.rs imports secrets",
+];
 
 fn rust_files(folder: &Path) -> Vec<PathBuf> {
     let paths = fs::read_dir(folder)
@@ -102,7 +106,8 @@ fn modules_import_only_from_lower_layers() {
             }
         }
     }
-    assert_eq!(upward, [EXCEPTION]);
+    upward.sort();
+    assert_eq!(upward, EXCEPTIONS);
 }
 
 #[test]

@@ -4,14 +4,12 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 use cib_lint::{Config, Linter};
-use cib_model::change::Commands;
-use cib_model::cluster::{FenceDevice, FencingVerdict, ResolvedPrimitive, Upgrade, Weakness};
+use cib_model::analysis::Upgrade;
+use cib_model::cluster::{FenceDevice, FencingVerdict, ResolvedPrimitive, Weakness};
 use cib_model::input::Companions;
 use cib_model::schema::ValidationReport;
-use cib_model::text::Language;
 use cib_model::value::{Scalar as _, Score};
 use cib_model::{Cluster, SourceFile, parse};
-use cib_rules::finding::Finding;
 use cib_rules::{ALL, Context, Rule, Subject};
 use cib_tests::cases;
 use cib_tests::repeated::{self, Nodes};
@@ -22,29 +20,6 @@ fn with_each_case(mut check: impl FnMut(&Cluster<'_>, &str)) {
         let source = SourceFile::new("cib.xml", cases::unmark(example.xml).0);
         if let Ok(parsed) = parse(&source) {
             check(&Cluster::new(&parsed, example.pacemaker), example.title);
-        }
-    }
-}
-
-/// Calls `check` with each rule's findings for each of its cases, once with a context flag off and once with it on.
-fn with_both_settings(
-    set: fn(&mut Context<'_>, bool),
-    mut check: impl FnMut(&Cluster<'_>, [Vec<Finding>; 2], &str),
-) {
-    let companions = Companions::default();
-    for rule in ALL {
-        for example in cases::all(rule) {
-            let source = SourceFile::new("cib.xml", cases::unmark(example.xml).0);
-            let Ok(parsed) = parse(&source) else { continue };
-            let cluster = Cluster::new(&parsed, example.pacemaker);
-            let validation = ValidationReport::new(&parsed, None, example.pacemaker);
-            let found = [false, true].map(|is_on| {
-                let mut context = Context::new(&cluster, &validation, &companions);
-                set(&mut context, is_on);
-                (rule.check)(&mut context);
-                context.take_findings()
-            });
-            check(&cluster, found, &format!("{}: {}", rule.id, example.title));
         }
     }
 }
@@ -148,23 +123,6 @@ fn operations_where_evaluates_each_distinct_operation() {
 }
 
 #[test]
-fn disabling_commands_does_not_change_xml_help() {
-    let mut left_out = 0;
-    let set = |context: &mut Context<'_>, is_on| context.shows_commands = is_on;
-    with_both_settings(set, |cluster, [fewer, all], title| {
-        left_out += usize::from(fewer != all);
-        let commands = Commands::new(cluster, Language::Xml);
-        let [fewer, all] = [fewer, all].map(|found| {
-            let found = found.into_iter();
-            let shown = found.map(|it| (commands.of(&it.changes), cib_rules::Finding::from(it)));
-            shown.collect::<Vec<_>>()
-        });
-        assert_eq!(fewer, all, "{title}");
-    });
-    assert!(left_out > 0);
-}
-
-#[test]
 fn own_boards_are_the_unshared_only_boards() {
     let (mut own, mut shared) = (0, 0);
     with_each_case(|cluster, title| {
@@ -235,22 +193,6 @@ fn idle_rules_never_find_anything() {
         }
     }
     assert!(idle > 0);
-}
-
-#[test]
-fn disabling_advice_does_not_change_findings() {
-    let mut left_out = 0;
-    let set = |context: &mut Context<'_>, is_on| context.advises = is_on;
-    with_both_settings(set, |_, [brief, whole], title| {
-        left_out += brief.iter().filter(|it| it.help.is_none()).count();
-        let [brief, whole] = [brief, whole].map(|found| {
-            let found = found.into_iter();
-            let reported = found.map(|it| (it.primary.span, it.severity, it.subject, it.message));
-            reported.collect::<Vec<_>>()
-        });
-        assert_eq!(brief, whole, "{title}");
-    });
-    assert!(left_out > 0);
 }
 
 #[test]

@@ -7,7 +7,7 @@
 
 use std::fmt::Write as _;
 
-use cib_model::cluster::ColocationConflict;
+use cib_model::analysis::{self, ColocationConflict};
 use cib_model::{Cluster, SourceFile, Version, parse};
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
@@ -92,7 +92,7 @@ fn predicts_stopped(text: &str) -> bool {
     let source = SourceFile::new("cib.xml", text);
     let parsed = parse(&source).unwrap();
     let cluster = Cluster::new(&parsed, Some(INSTALLED_VERSION));
-    let conflicts = cluster.colocation_conflicts();
+    let conflicts = analysis::colocation_conflicts(&cluster);
     let cannot = |conflict: &ColocationConflict<'_, '_>| {
         !matches!(conflict, ColocationConflict::Opposite(_))
     };

@@ -10,6 +10,7 @@
 use std::fmt::Write as _;
 use std::{fs, thread};
 
+use cib_model::analysis;
 use cib_model::{Cluster, SourceFile, Version, parse};
 use cib_tests::run::Invocation;
 use cib_tests::sample_size::{sample_or_full, seed};
@@ -163,7 +164,7 @@ fn detected_loops(constraints: &str) -> (bool, bool) {
     let cluster = Cluster::new(&parsed, Some(INSTALLED_VERSION));
     let orderings = cluster.orderings();
     let with_itself = orderings.iter().any(|it| it.with_itself().is_some());
-    (!cluster.ordering_loops().is_empty(), with_itself)
+    (!analysis::ordering_loops(&cluster).is_empty(), with_itself)
 }
 
 /// Generates a few order constraints, with or without sets.

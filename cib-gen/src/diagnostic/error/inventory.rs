@@ -1,6 +1,6 @@
 //! Errors in turning libvirt domains into guests.
 
-use cib_model::text::suggest_name;
+use cib_model::internal::suggest_name;
 
 use crate::diagnostic::text::{abbreviated_list, quoted_alternatives, quoted_list, redact_uri};
 

@@ -1,6 +1,7 @@
 //! Finds the resources that belong on one node, but run apart after an event.
 
 use cib_model::Cluster;
+use cib_model::analysis;
 
 use super::Redactor;
 use crate::drill::locations::Locations;
@@ -11,7 +12,7 @@ type Pair = (String, String, bool);
 
 /// Sets [`PlayedEvent::apart`] for all events and their possible outcomes.
 pub(super) fn add(cluster: &Cluster<'_>, redactor: &Redactor<'_>, events: &mut [PlayedEvent]) {
-    let pairs = cluster.partners().into_iter();
+    let pairs = analysis::partners(cluster).into_iter();
     let pairs = pairs.map(|it| {
         (
             redactor.name(it.dependent.id()),

@@ -2,6 +2,7 @@
 //! such events, and their complete placements would take most of the time and memory.
 
 use cib_model::Cluster;
+use cib_model::analysis;
 use cib_model::drill::{Instance, Outcome, Placement};
 use foldhash::{HashMap, HashSet};
 
@@ -23,7 +24,7 @@ impl<'r> ServiceIndex<'r> {
                 .chain(&it.containers)
                 .map(move |id| (&**id, at))
         });
-        let partners = cluster.partners().into_iter();
+        let partners = analysis::partners(cluster).into_iter();
         Self {
             services: resources.collect(),
             partners: partners

@@ -20,7 +20,6 @@ pub(in crate::fencing) fn by_device<'c>(
 ) -> BTreeMap<String, Vec<String>> {
     let validation = ValidationReport::new(cluster.parsed(), None, None);
     let mut context = Context::new(cluster, &validation, companions);
-    context.advises = false;
     let secrets = cluster.secrets();
     let mut messages: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for rule in cib_rules::ALL

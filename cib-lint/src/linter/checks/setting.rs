@@ -147,7 +147,7 @@ impl Setting {
     fn read_corosync<'c>(&'c self, input: &Input<'c>) -> Vec<Reading<'c>> {
         let (label, mut readings) = (quote_value(&self.name), Vec::new());
         for conf in &input.companions.corosync {
-            for (span, values) in corosync_values(&conf.it, &self.name) {
+            for (span, values) in corosync_values(conf, &self.name) {
                 let mut reading = Reading::of(label.clone(), &values, &self.name, span);
                 reading.file = conf.file;
                 // The role lets pcs write the file, which adds settings such as `two_node`.

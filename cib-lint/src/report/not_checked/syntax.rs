@@ -34,9 +34,9 @@ pub(crate) fn companion_entries(
     secrets: &Secrets<'_>,
 ) -> Vec<NotChecked> {
     let domains = companions.malformed.iter();
-    let domains = domains.map(|error| (error.file, error.it.span, error.it.message.clone()));
+    let domains = domains.map(|error| (error.file, error.span, error.message.clone()));
     let corosync = companions.corosync.iter().filter_map(|conf| {
-        let problems = conf.it.problems().iter();
+        let problems = conf.problems().iter();
         let mut problems = problems.filter(|it| it.kind.is_structural());
         // A missing brace also leaves the outer sections open: the innermost one has the mistake.
         let other = problems.clone().find(|it| it.kind != ProblemKind::Unclosed);
@@ -44,7 +44,7 @@ pub(crate) fn companion_entries(
         Some((conf.file, problem.span, problem.kind.to_string()))
     });
     let daemons = companions.daemons.iter().filter_map(|conf| {
-        let problem = conf.it.problems.first()?;
+        let problem = conf.problems.first()?;
         Some((
             conf.file,
             problem.span,
@@ -70,7 +70,7 @@ pub(crate) fn host_entries(
     let malformed = hosts
         .malformed
         .iter()
-        .map(|it| (it.file, it.it.span, &*it.it.message));
+        .map(|it| (it.file, it.span, &*it.message));
     let unnamed = hosts
         .unnamed_units
         .iter()

@@ -52,10 +52,7 @@ pub(crate) fn templates(
         "how the settings of corosync fit together, because some are left out or computed";
     const HOST: &str = "the settings of a template with conditions or loops are not checked";
     const QUOTED: &str = "the DRBD or SBD settings in it are not checked";
-    let excerpts = companions
-        .corosync
-        .iter()
-        .filter(|conf| conf.it.is_excerpt());
+    let excerpts = companions.corosync.iter().filter(|conf| conf.is_excerpt());
     let excerpts = excerpts.map(|conf| (conf.file, Cause::Excerpt, COROSYNC));
     let templates = hosts
         .templates

@@ -14,7 +14,7 @@ const MAX_REASONS: usize = 8;
 
 /// A bit set of nodes, indexed by their position in the cluster's node list.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(in crate::cluster) struct NodeSet(Vec<u64>);
+pub(crate) struct NodeSet(Vec<u64>);
 
 impl NodeSet {
     pub(in crate::cluster) fn empty(nodes: usize) -> Self {
@@ -33,21 +33,21 @@ impl NodeSet {
         }
     }
 
-    pub(in crate::cluster) fn contains(&self, index: usize) -> bool {
+    pub(crate) fn contains(&self, index: usize) -> bool {
         let word = self.0.get(index / 64);
         word.is_some_and(|word| word & (1 << (index % 64)) != 0)
     }
 
-    pub(in crate::cluster) fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.0.iter().all(|word| *word == 0)
     }
 
-    pub(in crate::cluster) fn len(&self) -> u32 {
+    pub(crate) fn len(&self) -> u32 {
         self.0.iter().map(|word| word.count_ones()).sum()
     }
 
     /// Returns the index of the node if the set has exactly one.
-    pub(in crate::cluster) fn only(&self) -> Option<usize> {
+    pub(crate) fn only(&self) -> Option<usize> {
         let mut words = self.0.iter().enumerate().filter(|(_, word)| **word != 0);
         let (at, word) = words.next()?;
         (word.is_power_of_two() && words.next().is_none())
@@ -55,7 +55,7 @@ impl NodeSet {
     }
 
     /// Removes the nodes that are not in `other`.
-    pub(in crate::cluster) fn intersect_with(&mut self, other: &Self) {
+    pub(crate) fn intersect_with(&mut self, other: &Self) {
         for (word, other) in self.0.iter_mut().zip(&other.0) {
             *word &= other;
         }
@@ -189,7 +189,7 @@ impl<'c> Cluster<'c> {
     }
 
     /// Returns the constraint that bans a resource from the node with this index.
-    pub(in crate::cluster) fn ban_on_node_index(
+    pub(crate) fn ban_on_node_index(
         &self,
         primitive: &ResolvedPrimitive<'c>,
         index: usize,
@@ -202,10 +202,7 @@ impl<'c> Cluster<'c> {
 
     /// Returns the nodes that a primitive is not definitely banned from, or `None` if it may run on all candidate
     /// nodes.
-    pub(in crate::cluster) fn allowed_nodes(
-        &self,
-        primitive: &ResolvedPrimitive<'c>,
-    ) -> Option<NodeSet> {
+    pub(crate) fn allowed_nodes(&self, primitive: &ResolvedPrimitive<'c>) -> Option<NodeSet> {
         let nodes = self.nodes()?;
         let on = self.constraints_on(primitive);
         let named_nodes = self.node_indexes_named_by(&on);
@@ -336,6 +333,23 @@ impl<'c> Cluster<'c> {
             all.insert(*index);
         }
         Candidates { indexes, all }
+    }
+
+    /// Returns whether location constraints allow both resources on a common node. If not, the same name
+    /// refers to different devices or services.
+    pub fn share_allowed_node(
+        &self,
+        one: &ClusterResource<'c>,
+        other: &ClusterResource<'c>,
+    ) -> bool {
+        let reach = |it| self.allowed_nodes(self.resolved(it)?);
+        match (reach(one), reach(other)) {
+            (Some(mut one), Some(other)) => {
+                one.intersect_with(&other);
+                !one.is_empty()
+            }
+            _ => true,
+        }
     }
 }
 

@@ -1,10 +1,4 @@
-//! Resolves the sets, tags and templates of order constraints, and finds ordering loops.
-
-mod graph;
-mod loops;
-mod tarjan;
-
-pub use loops::{OrderingCause, OrderingLoop, OrderingStep};
+//! Resolves the sets, tags and templates of order constraints.
 
 use crate::cib::{Attr, Order, ResourceSet};
 use crate::cluster::{Cluster, ClusterResource};
@@ -440,7 +434,7 @@ impl<'v, 'c> OrderingsBuilder<'v, 'c> {
 }
 
 /// Returns whether the members of a group start in sequence. A conditional or invalid `ordered` counts as false.
-pub(in crate::cluster) fn is_ordered(cluster: &Cluster<'_>, group: &ClusterResource<'_>) -> bool {
+pub(crate) fn is_ordered(cluster: &Cluster<'_>, group: &ClusterResource<'_>) -> bool {
     let setting = cluster.meta_of(group, "ordered");
     setting.is_none_or(|it| !it.conditional && Boolean::read(it.value.as_str()) == Ok(true))
 }

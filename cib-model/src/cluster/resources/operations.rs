@@ -134,6 +134,26 @@ impl<'c> Cluster<'c> {
     pub fn operation_default(&self, name: &str) -> Option<OperationValue<'c>> {
         OperationValue::from_setting(self.default_operation_meta(name)?)
     }
+
+    /// Returns the timeout of an action that does not recur, and the span of its setting unless it is Pacemaker's default. Returns
+    /// `None` if it depends on a rule.
+    pub(crate) fn action_timeout(
+        &self,
+        of: &ResolvedPrimitive<'c>,
+        action: &str,
+    ) -> Option<(Duration, Option<Span>)> {
+        let operation = self
+            .operations(of)
+            .into_iter()
+            .find(|it| it.action() == action);
+        let Some(own) = operation.and_then(|it| self.operation_value(it, "timeout")) else {
+            return self
+                .default_timeout()
+                .map(|(timeout, setting)| (timeout, setting.map(|it| it.value.span())));
+        };
+        let timeout = Timeout::read(own.text).ok().filter(|_| !own.conditional)?;
+        Some((timeout, Some(own.span)))
+    }
 }
 
 impl Operation<'_> {

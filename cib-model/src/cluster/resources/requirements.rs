@@ -225,6 +225,12 @@ impl<'c> Cluster<'c> {
             _ => None,
         }
     }
+
+    /// Returns whether a resource has `allow-migrate=true`.
+    pub fn allows_migration(&self, primitive: &ResolvedPrimitive<'c>) -> bool {
+        let setting = self.meta(primitive, "allow-migrate");
+        crate::cluster::read::<Boolean>(setting) == Some(true)
+    }
 }
 
 /// Returns a parameter if its value is unconditional, and neither empty, hidden nor a placeholder.

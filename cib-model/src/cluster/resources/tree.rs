@@ -16,7 +16,7 @@ pub struct ClusterResource<'c> {
     /// The XML element that defines the resource.
     pub element: ResourceElement<'c>,
     /// The index of the resource in [`Cluster::resources`].
-    pub(in crate::cluster) at: usize,
+    pub(crate) at: usize,
     container: Option<usize>,
 }
 

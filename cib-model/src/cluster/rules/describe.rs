@@ -36,34 +36,44 @@ fn describe(rule: &Rule<'_>) -> String {
             Some(id) => format!("rule {}", id.as_str()),
             None => format!("({})", describe(inner)),
         },
-        Condition::Expression(it) => {
-            let (attribute, operation) = (text(it.attribute.as_ref()), text(it.operation.as_ref()));
+        Condition::Expression(expression) => {
+            let (attribute, operation) = (
+                text(expression.attribute.as_ref()),
+                text(expression.operation.as_ref()),
+            );
             if operation.ends_with("defined") {
                 return format!("{operation} {attribute}");
             }
             // crmsh omits the type `string`. It matters only in an ordering comparison with a number.
-            let is_numeric =
-                !matches!(operation, "eq" | "ne") && text(it.value.as_ref()).parse::<f64>().is_ok();
-            let kind = it
+            let is_numeric = !matches!(operation, "eq" | "ne")
+                && text(expression.value.as_ref()).parse::<f64>().is_ok();
+            let kind = expression
                 .kind
                 .as_ref()
                 .filter(|kind| is_numeric || kind.as_str() != "string");
-            let source = it
+            let source = expression
                 .value_source
                 .as_ref()
                 .filter(|source| source.as_str() != "literal");
             format!(
                 "{attribute} {operation} {}",
-                words([kind, source, it.value.as_ref()])
+                words([kind, source, expression.value.as_ref()])
             )
         }
         Condition::Date(date) => describe_date(date),
-        Condition::Resource(it) => format!(
+        Condition::Resource(resource) => format!(
             "resource {}",
-            words([it.class.as_ref(), it.provider.as_ref(), it.kind.as_ref()])
+            words([
+                resource.class.as_ref(),
+                resource.provider.as_ref(),
+                resource.kind.as_ref()
+            ])
         ),
-        Condition::Operation(it) => {
-            format!("op {}", words([it.name.as_ref(), it.interval.as_ref()]))
+        Condition::Operation(operation) => {
+            format!(
+                "op {}",
+                words([operation.name.as_ref(), operation.interval.as_ref()])
+            )
         }
     });
     let operator = if rule.is_any() { " or " } else { " and " };

@@ -21,10 +21,10 @@ fn parameters<'v>(cluster: &'v Cluster<'_>, id: &str) -> Option<Vec<Option<&'v s
             return Some(container_parameters(bundle, replicas));
         }
         if replicas.iter().any(|it| it.address.as_deref() == Some(id)) {
-            return network.map(|it| {
+            return network.map(|network| {
                 vec![
-                    text(it.host_interface.as_ref()),
-                    text(it.host_netmask.as_ref()),
+                    text(network.host_interface.as_ref()),
+                    text(network.host_netmask.as_ref()),
                 ]
             });
         }
@@ -34,8 +34,9 @@ fn parameters<'v>(cluster: &'v Cluster<'_>, id: &str) -> Option<Vec<Option<&'v s
         }
     }
     let mut machines = cluster.primitives().iter();
-    let machine = machines.find(|it| {
-        it.own_meta("remote-node")
+    let machine = machines.find(|machine| {
+        machine
+            .own_meta("remote-node")
             .is_some_and(|it| it.value.as_str() == id)
     })?;
     let values = ["remote-addr", "remote-port"]
@@ -49,9 +50,15 @@ fn container_parameters<'v>(
     replicas: &'v [Replica],
 ) -> Vec<Option<&'v str>> {
     let mut values = vec![bundle.primitive.as_ref().map(|_| "primitive")];
-    if let Some(it) = bundle.container() {
+    if let Some(container) = bundle.container() {
         values.extend(
-            [&it.image, &it.run_command, &it.network, &it.options].map(|it| text(it.as_ref())),
+            [
+                &container.image,
+                &container.run_command,
+                &container.network,
+                &container.options,
+            ]
+            .map(|it| text(it.as_ref())),
         );
     }
     if let Some(network) = &bundle.network {
@@ -65,21 +72,21 @@ fn container_parameters<'v>(
                 .filter_map(|it| it.address.as_deref())
                 .map(Some),
         );
-        for it in &network.port_mappings {
+        for mapping in &network.port_mappings {
             values.extend([
-                text(it.port.as_ref()),
-                text(it.internal_port.as_ref()),
-                text(it.range.as_ref()),
+                text(mapping.port.as_ref()),
+                text(mapping.internal_port.as_ref()),
+                text(mapping.range.as_ref()),
             ]);
         }
     }
-    for it in bundle.storage.iter().flat_map(|it| &it.storage_mappings) {
+    for mapping in bundle.storage.iter().flat_map(|it| &it.storage_mappings) {
         values.extend(
             [
-                &it.source_dir,
-                &it.source_dir_root,
-                &it.target_dir,
-                &it.options,
+                &mapping.source_dir,
+                &mapping.source_dir_root,
+                &mapping.target_dir,
+                &mapping.options,
             ]
             .map(|it| text(it.as_ref())),
         );

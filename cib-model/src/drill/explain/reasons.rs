@@ -47,9 +47,11 @@ impl<'d, 'v> Reasons<'d, 'v> {
     ) -> Self {
         let mut placing = ScoreChanges::new();
         let location_scores = model.location_scores.iter();
-        for it in location_scores.filter(|it| it.score != Score::ZERO && traced.contains(it.unit)) {
-            let entries = placing.entry((it.unit, it.node)).or_default();
-            entries.push((it.score, Cause::Location(Some(it.location))));
+        for location in
+            location_scores.filter(|it| it.score != Score::ZERO && traced.contains(it.unit))
+        {
+            let entries = placing.entry((location.unit, location.node)).or_default();
+            entries.push((location.score, Cause::Location(Some(location.location))));
         }
         let add = |changes: &mut ScoreChanges<'v>, recorded: &[ScoreChange<'v>]| {
             for change in recorded {
@@ -124,8 +126,8 @@ impl<'d, 'v> Reasons<'d, 'v> {
         let members = group.filter(|_| self.model.is_group_member(unit));
         let members = members.map_or(&[][..], |group| self.model.children(group));
         let others = members.iter().filter(|it| **it != unit);
-        let fails = |it: &&UnitId| {
-            let mut changes = self.changes_for(**it, node).iter();
+        let fails = |candidate: &&UnitId| {
+            let mut changes = self.changes_for(**candidate, node).iter();
             changes.any(|(_, cause)| matches!(cause, Cause::FailedAndRetried))
         };
         let failing = others.filter(fails);

@@ -44,11 +44,11 @@ impl<'v> Drill<'v, '_> {
         let best = scores.iter().map(|it| it.score).max();
         let parts = scores.iter().flat_map(|node| {
             let is_chosen = is_move && Some(node.score) == best;
-            node.parts.iter().filter(move |it| {
+            node.parts.iter().filter(move |part| {
                 if is_chosen {
-                    it.score > 0
+                    part.score > 0
                 } else {
-                    it.score <= 0
+                    part.score <= 0
                 }
             })
         });

@@ -50,8 +50,9 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
         at: UnitId,
     ) -> Result<UnitKind, NotKnown<'v>> {
         let cluster = self.cluster;
-        let is_free = |it: &Replica| {
-            it.node
+        let is_free = |replica: &Replica| {
+            replica
+                .node
                 .as_ref()
                 .is_none_or(|it| cluster.resource(it).is_none())
         };

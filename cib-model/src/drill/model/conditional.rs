@@ -57,11 +57,14 @@ impl<'v, 'c> Meta<'v, 'c> {
     fn scopes(&self) -> Vec<Vec<&'c AttributeSet<'c>>> {
         let cluster = self.cluster;
         let resources = std::iter::successors(self.resource, |it| cluster.container_of(it));
-        let own = resources.map(|it| {
-            let template = cluster.resolved(it).and_then(|it| it.template).into_iter();
+        let own = resources.map(|resource| {
+            let template = cluster
+                .resolved(resource)
+                .and_then(|it| it.template)
+                .into_iter();
             template
                 .flat_map(|it| &it.meta_attributes)
-                .chain(it.meta_attributes())
+                .chain(resource.meta_attributes())
                 .collect()
         });
         let defaults = cluster

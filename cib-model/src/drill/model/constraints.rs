@@ -376,12 +376,12 @@ fn sort_colocations(model: &mut Model<'_>) {
 /// optional.
 fn add_orderings<'v>(model: &mut Model<'v>, cluster: &'v Cluster<'_>, unit_map: &UnitMap) {
     let mut seen = HashSet::new();
-    let action = |it: &OrderedAction<'_, '_>| {
-        let units = unit_map.get(&it.resource.at())?;
+    let action = |ordered: &OrderedAction<'_, '_>| {
+        let units = unit_map.get(&ordered.resource.at())?;
         let unit = *units.first()?;
-        Some(match it.action {
-            OrderAction::Promote | OrderAction::Demote => (model.role_holder(unit), it.action),
-            OrderAction::Start | OrderAction::Stop => (unit, it.action),
+        Some(match ordered.action {
+            OrderAction::Promote | OrderAction::Demote => (model.role_holder(unit), ordered.action),
+            OrderAction::Start | OrderAction::Stop => (unit, ordered.action),
         })
     };
     let mut orderings = Vec::new();

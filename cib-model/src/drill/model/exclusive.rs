@@ -32,10 +32,13 @@ impl<'v> ExclusiveNodes<'v> {
 fn missing_attribute<'c>(cluster: &Cluster<'c>, location: &'c Location<'c>) -> Option<&'c str> {
     let rule = cluster.resolved_rule(location.rules.first()?);
     let nodes = cluster.nodes()?;
-    let mut names = rule.all_conditions().into_iter().filter_map(|it| match it {
-        Condition::Expression(expression) => Some(expression.attribute.as_ref()?.as_str()),
-        _ => None,
-    });
+    let mut names = rule
+        .all_conditions()
+        .into_iter()
+        .filter_map(|condition| match condition {
+            Condition::Expression(expression) => Some(expression.attribute.as_ref()?.as_str()),
+            _ => None,
+        });
     names.find(|name| {
         let fails = |node| cluster.rule_holds_without(rule, name, node) == Some(false);
         cluster.is_attribute_missing(name) && nodes.iter().all(fails)

@@ -92,8 +92,8 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
                 .map(|it| Boolean::read(it.value.as_str()) == Ok(true))
         };
         let mut unit = self.read_unit(name, None, TreePosition::default())?;
-        unit.is_managed = flag("is-managed").map_or(unit.is_managed, |it| {
-            it && self.model.units[container].is_managed
+        unit.is_managed = flag("is-managed").map_or(unit.is_managed, |is_set| {
+            is_set && self.model.units[container].is_managed
         });
         unit.allow_migrate = flag("remote-allow-migrate").unwrap_or(unit.allow_migrate);
         let connection = self.push(unit)?;
@@ -133,8 +133,8 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
         let Some(container) = container else {
             return Ok(());
         };
-        let is_simple = |it: &ClusterResource<'c>| {
-            self.cluster.resolved(it).is_some() && !self.cluster.is_instance(it)
+        let is_simple = |resource: &ClusterResource<'c>| {
+            self.cluster.resolved(resource).is_some() && !self.cluster.is_instance(resource)
         };
         let (true, Some(&[unit])) = (
             configured.is_none_or(is_simple) && is_simple(resource),

@@ -84,8 +84,9 @@ impl<'v, 'c> RuleEvaluator<'v, 'c> {
 
     fn node_id(&self, node: &ClusterNode<'_>) -> Option<&'v str> {
         let mut nodes = self.cluster.cib.nodes();
-        let element = nodes.find(|it| {
-            it.uname
+        let element = nodes.find(|element| {
+            element
+                .uname
                 .as_ref()
                 .is_some_and(|name| node.is_named(name.as_str()))
         })?;

@@ -138,10 +138,10 @@ impl Component {
                 .first()
                 .is_some_and(|(unit, _)| units.contains(unit))
         });
-        let promotable = units.iter().copied().filter(|it| {
-            let unit = &model.units[*it];
+        let promotable = units.iter().copied().filter(|candidate| {
+            let unit = &model.units[*candidate];
             (unit.number == 0 || unit.is_unique)
-                && model.role_of(*it, InstanceRole::Started) == InstanceRole::Unpromoted
+                && model.role_of(*candidate, InstanceRole::Started) == InstanceRole::Unpromoted
         });
         Self {
             setters: rules

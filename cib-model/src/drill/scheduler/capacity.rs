@@ -115,10 +115,10 @@ impl Scheduler<'_, '_> {
         let mut nodes: Vec<NodeId> = Vec::new();
         for node in self.model.nodes.ids() {
             let rank = |it: NodeId| self.model.nodes[it].rank;
-            let comes_after = |it: &NodeId| {
-                (self.is_up(*it).cmp(&self.is_up(node)))
-                    .then(self.compare_free_capacity(node, *it))
-                    .then(rank(node).cmp(&rank(*it)))
+            let comes_after = |other: &NodeId| {
+                (self.is_up(*other).cmp(&self.is_up(node)))
+                    .then(self.compare_free_capacity(node, *other))
+                    .then(rank(node).cmp(&rank(*other)))
                     .is_lt()
             };
             let at = nodes.iter().position(comes_after).unwrap_or(nodes.len());

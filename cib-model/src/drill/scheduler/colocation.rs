@@ -111,9 +111,9 @@ impl Scheduler<'_, '_> {
             return;
         };
         let place = self.nodes[primary];
-        let is_there = place.is_some_and(|it| {
+        let is_there = place.is_some_and(|place| {
             self.model
-                .same_attribute_value(colocation.attribute, it, node)
+                .same_attribute_value(colocation.attribute, place, node)
         });
         let is_required = role == Role::Promoted && colocation.score == Score::INFINITY;
         let score = if is_there && role == Role::Unpromoted {

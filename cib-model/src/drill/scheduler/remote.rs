@@ -11,8 +11,9 @@ impl Scheduler<'_, '_> {
             .into_iter()
             .flatten();
         if self.assign_state[connection] == AssignState::Assigned {
-            return needed.all(|it| {
-                self.nodes[it].is_some() || self.assign_state[it] != AssignState::Assigned
+            return needed.all(|needed_unit| {
+                self.nodes[needed_unit].is_some()
+                    || self.assign_state[needed_unit] != AssignState::Assigned
             });
         }
         needed.all(|it| self.state.running[it].is_some_and(|it| !it.condition.is_failed()))

@@ -30,11 +30,11 @@ impl<'v> Drill<'v, '_> {
         events.extend(self.hypervisor_events(model));
         let running = placement(model, initial_state).instances.into_iter();
         let running = running.filter(|it| !model.instances_of(it.resource).is_empty());
-        events.extend(running.filter_map(|it| {
+        events.extend(running.filter_map(|active| {
             Some(Event::ResourceFails {
-                resource: it.resource,
-                instance: it.instance,
-                node: it.node?,
+                resource: active.resource,
+                instance: active.instance,
+                node: active.node?,
             })
         }));
         events

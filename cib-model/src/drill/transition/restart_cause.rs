@@ -4,7 +4,6 @@ use super::RestartReason;
 use crate::cib::Attr;
 use crate::cluster::OrderAction;
 use crate::drill::index::{NodeId, PerUnit, UnitId};
-
 use crate::drill::model::Model;
 use crate::drill::outcome::{HarmCause, Restart, ScorePart, parenthesized_names, remark};
 use crate::drill::state::ClusterState;
@@ -16,7 +15,7 @@ pub(in crate::drill) struct RestartCause {
     unit: UnitId,
     node: NodeId,
     action: CausingAction,
-    /// The chain of orderings from the causing instance to the restarted one.
+    /// The chain of orderings from the causing instance to the restarted one, as indexes of `Model::orderings`.
     orderings: Vec<usize>,
     /// The clone that would not have restarted with `interleave`, because the cause is on another node.
     not_interleaved: Option<UnitId>,
@@ -42,15 +41,15 @@ impl RestartCause {
         restarts: &PerUnit<Option<RestartReason>>,
         unit: UnitId,
     ) -> Option<Self> {
-        let mut at = unit;
+        let mut cause = unit;
         let mut orderings = Vec::new();
         let mut not_interleaved = None;
         // Orderings can form a cycle through a promotion, so the length of the chain is limited.
         for _ in 0..restarts.len() {
-            at = match restarts[at] {
+            cause = match restarts[cause] {
                 Some(RestartReason::Ordered { order, first }) => {
                     if model.orderings[order].then_action != OrderAction::Stop
-                        && waits_for_other_node(model, next, order, (first, at))
+                        && waits_for_other_node(model, next, order, (first, cause))
                     {
                         not_interleaved = Some(model.orderings[order].then);
                     }
@@ -64,13 +63,13 @@ impl RestartCause {
             };
         }
         orderings.reverse();
-        let old = state.running[at].map(|it| it.node);
-        let new = next.running[at].map(|it| it.node);
-        if at == unit {
+        let old = state.running[cause].map(|it| it.node);
+        let new = next.running[cause].map(|it| it.node);
+        if cause == unit {
             return Self::from_move(model, next, (unit, old?, new?));
         }
         let action = match orderings.first().map(|it| model.orderings[*it].then_action) {
-            _ if restarts[at].is_some() && old == new => CausingAction::Fail,
+            _ if restarts[cause].is_some() && old == new => CausingAction::Fail,
             Some(OrderAction::Stop) => CausingAction::Stop,
             _ if old == new => CausingAction::Promote,
             _ => CausingAction::Start,
@@ -83,7 +82,7 @@ impl RestartCause {
             | CausingAction::MoveAndReturn => new,
         };
         Some(Self {
-            unit: at,
+            unit: cause,
             node: node?,
             action,
             orderings,
@@ -170,8 +169,8 @@ impl RestartCause {
         model: &Model<'v>,
     ) -> Option<(HarmCause<'v>, Option<Span>)> {
         let mut orderings = self.orderings.iter().map(|it| &model.orderings[*it]);
-        let ordering = orderings.find(|it| {
-            it.then_action == OrderAction::Stop || Some(it.then) == self.not_interleaved
+        let ordering = orderings.find(|ordering| {
+            ordering.then_action == OrderAction::Stop || Some(ordering.then) == self.not_interleaved
         })?;
         let id = ordering.order.id.as_ref();
         let cause = match ordering.then_action {
@@ -190,11 +189,11 @@ impl RestartCause {
     pub(in crate::drill) fn to_restart<'v>(
         cause: Option<&Self>,
         model: &Model<'v>,
-        place: (&'v str, NodeId),
+        (resource, node): (&'v str, NodeId),
     ) -> Restart<'v> {
         Restart {
-            resource: place.0,
-            node: model.nodes[place.1].name,
+            resource,
+            node: model.nodes[node].name,
             reason: cause.map(|it| it.describe(model)),
             via: None,
             span: cause.and_then(|it| it.span(model)),

@@ -137,25 +137,26 @@ impl Actions<'_, '_> {
                         // To what is no clone, only the instance on its own node matters.
                         let is_near_only =
                             self.model.is_clone(*unit) && !self.model.is_clone(order.then);
-                        let is_new = |it: UnitId| match action {
-                            OrderAction::Promote => is_newly_promoted(it),
-                            _ => is_new(it),
+                        let is_new = |candidate: UnitId| match action {
+                            OrderAction::Promote => is_newly_promoted(candidate),
+                            _ => is_new(candidate),
                         };
                         // The restart of an unpromoted instance repeats no promotion.
-                        let is_again = |it: UnitId| {
-                            restarts[it].is_some()
-                                && !quiet[it]
-                                && (*action != OrderAction::Promote || self.promotes[it])
+                        let is_again = |candidate: UnitId| {
+                            restarts[candidate].is_some()
+                                && !quiet[candidate]
+                                && (*action != OrderAction::Promote || self.promotes[candidate])
                         };
                         // A live migration need not wait for a demotion.
                         let migrates = state.running[leaf].map(|it| it.node) != self.nodes[leaf];
-                        first.find(|it| {
+                        first.find(|candidate| {
                             action.is_upward()
                                 && !(migrates && *action == OrderAction::Promote)
-                                && (is_new(*it) || is_again(*it))
+                                && (is_new(*candidate) || is_again(*candidate))
                                 && (!is_near_only
-                                    || self.nodes[*it] == self.nodes[leaf] && !is_demoted(*it))
-                                && self.ordering_applies(order, *unit, *it, leaf)
+                                    || self.nodes[*candidate] == self.nodes[leaf]
+                                        && !is_demoted(*candidate))
+                                && self.ordering_applies(order, *unit, *candidate, leaf)
                         })
                     });
                     restarts[leaf] = first.map(|first| RestartReason::Ordered { order: at, first });

@@ -26,8 +26,8 @@ impl<'v> Drill<'v, '_> {
             .ids()
             .filter(|unit| model.clone_of(*unit).is_none());
         let moved = single.filter(|unit| {
-            let could_stay = old(*unit).is_some_and(|it| {
-                after.state.is_up(it) && !after.state.failed.contains(&(*unit, it))
+            let could_stay = old(*unit).is_some_and(|old_node| {
+                after.state.is_up(old_node) && !after.state.failed.contains(&(*unit, old_node))
             });
             let new = node(&after.state, *unit);
             could_stay && new.is_some() && old(*unit) != new

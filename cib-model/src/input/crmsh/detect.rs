@@ -62,32 +62,34 @@ fn strip_crm_prefix(line: &str) -> &str {
 fn is_unambiguous_command(line: &str) -> bool {
     const PRIMITIVE_KEYWORDS: [&str; 6] =
         ["params", "meta", "op", "operations", "utilization", "\\"];
-    let mut words = first_words(line).into_iter();
-    let (Some(command), Some(id)) = (words.next(), words.next()) else {
+    let words = first_words(line);
+    let [command, id, ref rest @ ..] = words[..] else {
         return false;
     };
-    let next = words.next().unwrap_or("\\");
+    // A definition that ends after its id is treated as continued.
+    let third = rest.first().copied().unwrap_or("\\");
+    let fourth = rest.get(1).copied();
     let is_score = |word: &str| word.strip_suffix(':').is_some_and(super::is_score);
     match command {
+        // `order id Mandatory: a b`
         "colocation" | "order" => {
-            is_score(next) && words.next().is_some() || next == "\\" && line.contains('\\')
+            is_score(third) && fourth.is_some() || third == "\\" && line.contains('\\')
         }
-        "location" => words
-            .next()
-            .is_some_and(|it| is_score(it) || matches!(it, "rule" | "\\")),
-        "group" | "clone" | "ms" => {
-            words.next().is_some_and(|it| matches!(it, "meta" | "\\")) && !is_sentence(line)
-        }
+        // `location id web 100: node1`
+        "location" => fourth.is_some_and(|it| is_score(it) || matches!(it, "rule" | "\\")),
+        // `clone id web meta interleave=true`
+        "group" | "clone" | "ms" => matches!(fourth, Some("meta" | "\\")) && !is_sentence(line),
+        // `primitive id IPaddr2`, or `primitive id apache params ...`
         "primitive" | "rsc_template" => {
-            let behind = words
-                .next()
-                .is_some_and(|word| PRIMITIVE_KEYWORDS.contains(&word));
-            is_agent(next) && !is_sentence(id) || behind
+            is_agent(third) && !is_sentence(id)
+                || fourth.is_some_and(|it| PRIMITIVE_KEYWORDS.contains(&it))
         }
+        // `property id: name=value`, or `property name=value`
         "property" | "rsc_defaults" | "op_defaults" => {
             let is_set = id.ends_with(':') || id.starts_with("$id=") || id == "\\";
-            is_set && (next == "\\" || next.contains('=')) || id.contains('=')
+            is_set && (third == "\\" || third.contains('=')) || id.contains('=')
         }
+        // `node 1: node1`
         "node" => {
             id.starts_with("$id=")
                 || id.ends_with(':') && id.starts_with(|c: char| c.is_ascii_digit())

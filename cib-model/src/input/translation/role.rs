@@ -62,6 +62,7 @@ impl RoleVariables {
     }
 
     /// Adds the SBD file that the role writes, unless `hosts` has a real one.
+    #[doc(hidden)]
     pub fn complete_hosts<'c>(&'c self, hosts: &mut HostFiles<'c>) {
         if let Some((source, _)) = self.sbd.as_ref().filter(|_| hosts.sbd.is_empty()) {
             hosts.sbd.push(OnHost {
@@ -79,6 +80,7 @@ impl RoleVariables {
 
     /// Maps a place in a generated file to the variables, and leaves any other place as it is. Returns `None` for
     /// settings that the role or pcs adds.
+    #[doc(hidden)]
     pub fn locate(&self, file: FileId, span: Span) -> Option<(FileId, Span)> {
         let generated = match file {
             Self::COROSYNC_FILE => &self.corosync,
@@ -92,10 +94,9 @@ impl RoleVariables {
 }
 
 fn copy<T: Clone>(files: &[InFile<T>]) -> Vec<InFile<T>> {
-    let copies = files.iter().map(|InFile { file, it }| InFile {
-        file: *file,
-        it: it.clone(),
-    });
+    let copies = files
+        .iter()
+        .map(|value| InFile::new(value.file, T::clone(value)));
     copies.collect()
 }
 

@@ -1,8 +1,8 @@
 //! `acl-old-syntax`: the ACLs use the syntax of schemas before 2.0
 
 use cib_model::Version;
+use cib_model::analysis::Upgrade;
 use cib_model::cib::{AclRight, AclUser, Attr};
-use cib_model::cluster::Upgrade;
 use cib_model::text::quote_value;
 
 use crate::context::Context;

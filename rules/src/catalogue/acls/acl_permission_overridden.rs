@@ -98,13 +98,13 @@ fn check(cx: &mut Context<'_>) {
 }
 
 /// Returns the attributes that select the elements that a permission applies to.
-fn selecting_attributes<'p>(it: &'p AclPermission<'_>) -> [Option<&'p str>; 4] {
+fn selecting_attributes<'p>(permission: &'p AclPermission<'_>) -> [Option<&'p str>; 4] {
     let text = |attr: &'p Option<Attr<'_>>| attr.as_ref().map(Attr::as_str);
-    let reference = it.reference.as_ref().map(Attr::as_str);
+    let reference = permission.reference.as_ref().map(Attr::as_str);
     [
-        text(&it.xpath),
+        text(&permission.xpath),
         reference,
-        text(&it.object_type),
-        text(&it.attribute),
+        text(&permission.object_type),
+        text(&permission.attribute),
     ]
 }

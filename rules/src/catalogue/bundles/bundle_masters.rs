@@ -1,7 +1,7 @@
 //! `bundle-masters`: the old name of `promoted-max`
 
+use cib_model::analysis::Upgrade;
 use cib_model::cib::{Attr, Bundle, Container, Resource};
-use cib_model::cluster::Upgrade;
 use cib_model::text::quote_value;
 use cib_model::{Cluster, Version};
 

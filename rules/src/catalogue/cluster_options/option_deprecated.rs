@@ -1,7 +1,7 @@
 //! `option-deprecated`: a deprecated cluster option without a replacement
 
 use cib_model::Version;
-use cib_model::cluster::UpgradeEffect;
+use cib_model::analysis::UpgradeEffect;
 use cib_model::text::quote_value;
 
 use crate::context::Context;

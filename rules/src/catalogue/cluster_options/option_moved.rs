@@ -1,7 +1,7 @@
 //! `option-moved`: a former cluster option that is now a default
 
+use cib_model::analysis::{RetiredOption, UpgradeEffect};
 use cib_model::cib::{Attr, AttributeSet, Edits, ElementSpans, NvPair, RscDefaults};
-use cib_model::cluster::{RetiredOption, UpgradeEffect};
 use cib_model::text::quote_value;
 use cib_model::{Cluster, Version};
 

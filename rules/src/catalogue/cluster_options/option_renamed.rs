@@ -1,7 +1,7 @@
 //! `option-renamed`: a cluster option with an old name
 
+use cib_model::analysis::{RetiredOption, UpgradeEffect};
 use cib_model::cib::NvPair;
-use cib_model::cluster::{RetiredOption, UpgradeEffect};
 use cib_model::text::quote_value;
 use cib_model::{Version, facts};
 

@@ -1,6 +1,6 @@
 //! `option-value-renamed`: a cluster option has a value that was renamed
 
-use cib_model::cluster::UpgradeEffect;
+use cib_model::analysis::{self, UpgradeEffect};
 use cib_model::text::quote_value;
 use cib_model::{Version, facts};
 
@@ -73,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(retired) = retired else { continue };
         let fate = match cx.upgrade {
             Some(upgrade) => upgrade.fate(retired),
-            None => cluster.fate(retired),
+            None => analysis::current_effect(cluster, retired),
         };
         let (Some(fate), Some(new)) = (fate, retired.new_value) else {
             continue;

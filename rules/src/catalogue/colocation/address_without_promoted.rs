@@ -1,6 +1,6 @@
 //! `address-without-promoted`: an address can run on another node than the promoted instance
 
-use cib_model::cluster::{AddressApart, ApartReason};
+use cib_model::analysis::{self, AddressApart, ApartReason};
 use cib_model::text::quote_value;
 
 use crate::context::Context;
@@ -62,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for AddressApart { address, promotion } in cx.cluster.addresses_apart() {
+    for AddressApart { address, promotion } in analysis::addresses_apart(cx.cluster) {
         let [id, clone] = [address, promotion.resource].map(|it| quote_value(it.id()));
         let message = format!(
             "{id} starts after {clone} is promoted, but can run on another node than the promoted instance"

@@ -1,7 +1,7 @@
 //! `colocation-impossible`: resources must run together, but no node may run all of them
 
+use cib_model::analysis::ColocationConflict;
 use cib_model::cib::Attr;
-use cib_model::cluster::ColocationConflict;
 use cib_model::text::quote_value;
 
 use crate::context::Context;

@@ -1,7 +1,7 @@
 //! `colocations-opposite`: two resources must run together and must run apart
 
+use cib_model::analysis::{AntiColocationConflict, ColocationConflict, ColocationLink};
 use cib_model::cib::Attr;
-use cib_model::cluster::{AntiColocationConflict, ColocationConflict, ColocationLink};
 use cib_model::text::quote_value;
 
 use crate::context::Context;

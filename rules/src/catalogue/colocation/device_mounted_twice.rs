@@ -1,6 +1,6 @@
 //! `device-mounted-twice`: two resources mount the same device
 
-use cib_model::cluster::MountedTwice;
+use cib_model::analysis::{self, MountedTwice};
 use cib_model::text::quote_value;
 use foldhash::HashSet;
 
@@ -75,7 +75,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let mut reported = HashSet::default();
-    for MountedTwice { first, second } in cx.cluster.devices_mounted_twice() {
+    for MountedTwice { first, second } in analysis::devices_mounted_twice(cx.cluster) {
         let [(one, known), (other, device)] = [first, second];
         reported.insert(other.number());
         let message = format!(
@@ -90,7 +90,7 @@ fn check(cx: &mut Context<'_>) {
                 .help("correct the device of one resource"),
         );
     }
-    for MountedTwice { first, second } in cx.cluster.sources_mounted_twice() {
+    for MountedTwice { first, second } in analysis::sources_mounted_twice(cx.cluster) {
         let [(one, known), (other, device)] = [first, second];
         if reported.contains(&other.number()) {
             continue;

@@ -1,8 +1,8 @@
 //! `needed-resource-elsewhere`: a resource can run on a node without another resource that it needs
 
 use cib_model::Cluster;
+use cib_model::analysis::{ApartReason, Need, NeedOrder, NeedPlace, Uncolocated};
 use cib_model::cib::Attr;
-use cib_model::cluster::{ApartReason, Need, NeedOrder, NeedPlace, Uncolocated};
 use cib_model::text::quote_value;
 
 use crate::context::Context;
@@ -141,7 +141,7 @@ fn finding(cluster: &Cluster<'_>, need: &Need<'_, '_>) -> Finding {
     if let Some(finding) = dependencies::never_promoted_finding(cluster, need) {
         return finding;
     }
-    let [taker, giver] =
+    let [dependent, provider] =
         dependencies::constraint_ends(cluster, need).map(|it| quote_value(it.id()));
     let promoted = if need.is_promoted {
         "the promoted instance of "
@@ -150,25 +150,27 @@ fn finding(cluster: &Cluster<'_>, need: &Need<'_, '_>) -> Finding {
     };
     if let NeedPlace::AnyRole(colocation) = need.place {
         let id = quote_value(colocation.id.as_ref().map_or("", Attr::as_str));
-        let but = format!("can run where {giver} is not promoted");
+        let but = format!("can run where {provider} is not promoted");
         let help =
-            format!("in the colocation constraint {id}, set the role of {giver} to `Promoted`");
+            format!("in the colocation constraint {id}, set the role of {provider} to `Promoted`");
         let label = "does not ask for the promoted instance";
         return dependencies::finding(need, &but)
             .related(colocation.place.tag, label)
             .help(help);
     }
-    let colocate =
-        format!("add a colocation constraint: {taker} with {promoted}{giver}, score `INFINITY`");
+    let colocate = format!(
+        "add a colocation constraint: {dependent} with {promoted}{provider}, score `INFINITY`"
+    );
     if !matches!(need.order, NeedOrder::Missing) {
         let but = if need.is_promoted {
-            format!("can run where {giver} is not promoted")
+            format!("can run where {provider} is not promoted")
         } else {
             "can run on another node".to_owned()
         };
         return dependencies::finding(need, &but).help(colocate);
     }
     let action = if need.is_promoted { "promote" } else { "start" };
-    let help = format!("{colocate}; and an order constraint: {action} {giver}, then start {taker}");
+    let help =
+        format!("{colocate}; and an order constraint: {action} {provider}, then start {dependent}");
     dependencies::finding(need, "neither runs with it nor starts after it").help(help)
 }

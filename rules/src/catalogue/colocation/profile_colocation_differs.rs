@@ -101,8 +101,9 @@ fn check(cx: &mut Context<'_>) {
             .iter()
             .filter_map(|it| by_first.get(it.id()))
             .flatten()
-            .filter(|it| {
-                it.with_rsc
+            .filter(|colocation| {
+                colocation
+                    .with_rsc
                     .as_ref()
                     .is_some_and(|with| others.contains(with.as_str()))
             })

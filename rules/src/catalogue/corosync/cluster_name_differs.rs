@@ -62,7 +62,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(conf) = corosync_confs(cx).first().copied() else {
         return;
     };
-    let named = conf.it.value("totem.cluster_name");
+    let named = conf.value("totem.cluster_name");
     let (Some(setting), Some(entry)) = (cx.cluster.option("cluster-name"), named) else {
         return;
     };

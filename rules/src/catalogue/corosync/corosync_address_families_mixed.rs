@@ -77,7 +77,7 @@ nodelist {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let members = conf.it.members();
+        let members = conf.members();
         for (at, member) in members.iter().enumerate() {
             for link in member.links() {
                 let address = link.address;

@@ -64,10 +64,10 @@ nodelist {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let Some(allowed) = Family::only_allowed_family(&conf.it) else {
+        let Some(allowed) = Family::only_allowed_family(conf) else {
             continue;
         };
-        let addresses = used_address_entries(&conf.it).into_iter();
+        let addresses = used_address_entries(conf).into_iter();
         let mut refused = addresses.filter(|address| {
             let family = address.value.parse().map(Family::from_address);
             family.is_ok_and(|family| family != allowed)
@@ -75,7 +75,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(first) = refused.next() else {
             continue;
         };
-        let written = conf.it.value("totem.ip_version");
+        let written = conf.value("totem.ip_version");
         let reason = if written.is_some() {
             "`ip_version`"
         } else {

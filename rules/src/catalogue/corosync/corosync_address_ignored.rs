@@ -64,12 +64,12 @@ nodelist {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let addresses = AddressMode::from_conf(&conf.it);
-        for entry in conf.it.entries() {
-            let Some(reason) = addresses.reason_ignored(&conf.it, entry) else {
+        let addresses = AddressMode::from_conf(conf);
+        for entry in conf.entries() {
+            let Some(reason) = addresses.reason_ignored(conf, entry) else {
                 continue;
             };
-            let is_certain = conf.it.generation() != Generation::Unknown;
+            let is_certain = conf.generation() != Generation::Unknown;
             let scope = if is_certain { "" } else { " with corosync 3" };
             let message = format!(
                 "{} has no effect{scope}: {reason}",

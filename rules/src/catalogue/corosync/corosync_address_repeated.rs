@@ -69,7 +69,7 @@ nodelist {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let members = conf.it.members();
+        let members = conf.members();
         let mut known: Vec<(&Member<'_, '_>, Link<'_, '_>)> = Vec::new();
         for member in &members {
             for link in member.links() {

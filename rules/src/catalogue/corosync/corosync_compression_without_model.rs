@@ -64,11 +64,11 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        if conf.it.value("totem.knet_compression_model").is_some() {
+        if conf.value("totem.knet_compression_model").is_some() {
             continue;
         }
         for key in ["knet_compression_level", "knet_compression_threshold"] {
-            let Some(entry) = conf.it.value(&format!("totem.{key}")) else {
+            let Some(entry) = conf.value(&format!("totem.{key}")) else {
                 continue;
             };
             let message = format!(

@@ -54,10 +54,10 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let Some(entry) = conf.it.value("totem.consensus") else {
+        let Some(entry) = conf.value("totem.consensus") else {
             continue;
         };
-        let token = conf.it.token();
+        let token = conf.token();
         let least = token.saturating_mul(12).div_ceil(10);
         // Corosync computes with a 32-bit fraction, and tolerates 1 ms less.
         let Some(consensus) = entry
@@ -73,13 +73,13 @@ fn check(cx: &mut Context<'_>) {
         let mut finding = Finding::for_corosync_value(conf, entry, message)
             .help("remove `consensus`: the default is 1.2 times the token timeout");
         // The default token timeout was 2 seconds shorter before corosync 3.1.
-        let may_suffice = conf.it.generation() == Generation::Unknown
-            && conf.it.timeout("totem.token").is_none()
+        let may_suffice = conf.generation() == Generation::Unknown
+            && conf.timeout("totem.token").is_none()
             && consensus >= least.saturating_sub(2400);
-        if conf.it.members().len() == 2 || may_suffice {
+        if conf.members().len() == 2 || may_suffice {
             finding = finding.severity(Severity::Info);
         }
-        if let Some(token) = conf.it.value("totem.token") {
+        if let Some(token) = conf.value("totem.token") {
             finding = finding.related(
                 token.value_span,
                 "the token timeout, without `token_coefficient`",

@@ -66,8 +66,8 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let (cipher, hash) = conf.it.crypto();
-        let value = |key: &str| conf.it.value(&format!("totem.{key}"));
+        let (cipher, hash) = conf.crypto();
+        let value = |key: &str| conf.value(&format!("totem.{key}"));
         let finding = |entry, message: &str, help: &str| {
             Finding::for_corosync_value(conf, entry, message).help(help)
         };
@@ -85,8 +85,8 @@ fn check(cx: &mut Context<'_>) {
                 cx.report(finding(entry, message, help));
             }
         } else if hash != "none"
-            && conf.it.transport() != Transport::Knet
-            && conf.it.generation() != Generation::Older
+            && conf.transport() != Transport::Knet
+            && conf.generation() != Generation::Older
         {
             let own = |key| value(key).filter(|entry| entry.value != "none");
             let Some(entry) = own("crypto_hash").or_else(|| own("secauth")) else {

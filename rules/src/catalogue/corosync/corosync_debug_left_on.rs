@@ -54,11 +54,8 @@ logging {
 
 fn check(cx: &mut Context<'_>) {
     for conf in confs_and_excerpts(cx) {
-        for entry in conf.it.entries() {
-            let section = conf
-                .it
-                .section_of(entry)
-                .map(|section| section.path.as_str());
+        for entry in conf.entries() {
+            let section = conf.section_of(entry).map(|section| section.path.as_str());
             let is_log = matches!(section, Some("logging" | "logging.logger_subsys"));
             if is_log && entry.key == "debug" && matches!(entry.value, "on" | "trace") {
                 let name = entry_path(conf, entry);

@@ -94,8 +94,8 @@ fn check(cx: &mut Context<'_>) {
 /// section.
 fn shared_settings<'a, 'c>(conf: &'a ConfFile<'c>) -> BTreeMap<(String, usize), &'a Entry<'c>> {
     let mut settings = BTreeMap::new();
-    for entry in conf.it.entries() {
-        let Some(section) = conf.it.section_of(entry) else {
+    for entry in conf.entries() {
+        let Some(section) = conf.section_of(entry) else {
             continue;
         };
         let top = section.path.split('.').next().unwrap_or_default();
@@ -106,7 +106,7 @@ fn shared_settings<'a, 'c>(conf: &'a ConfFile<'c>) -> BTreeMap<(String, usize), 
             continue;
         }
         let is_listed = matches!(section.path.as_str(), "nodelist.node" | "totem.interface");
-        let same = conf.it.sections_at(&section.path).filter(|_| is_listed);
+        let same = conf.sections_at(&section.path).filter(|_| is_listed);
         let place = same.take_while(|(id, _)| *id != entry.section).count();
         settings.insert((entry_path(conf, entry), place), entry);
     }
@@ -121,7 +121,7 @@ fn first_difference(
     let found = shared_settings(conf);
     for (key, entry) in &found {
         let Some(other) = expected.get(key) else {
-            if has_section(&first.it, &key.0) {
+            if has_section(first, &key.0) {
                 let message = format!(
                     "{} is missing in the other corosync.conf",
                     quote_value(&key.0)
@@ -140,9 +140,8 @@ fn first_difference(
             return Some(finding.related_in(first.file, other.value_span, "the other value"));
         }
     }
-    let missing = |(key, _): &(&(String, usize), _)| {
-        !found.contains_key(*key) && has_section(&conf.it, &key.0)
-    };
+    let missing =
+        |(key, _): &(&(String, usize), _)| !found.contains_key(*key) && has_section(conf, &key.0);
     let (key, entry) = expected.iter().find(missing)?;
     let message = format!(
         "{} is missing in the other corosync.conf",

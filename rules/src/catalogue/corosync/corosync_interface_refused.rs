@@ -74,17 +74,17 @@ nodelist {
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
         // Older releases have other defaults and are not as strict.
-        if conf.it.generation() == Generation::Older {
+        if conf.generation() == Generation::Older {
             continue;
         }
-        let transport = conf.it.transport();
+        let transport = conf.transport();
         let owners = [
             ("ttl", Transport::Udp),
             ("knet_link_priority", Transport::Knet),
         ];
         for (key, _) in owners.into_iter().filter(|(_, owner)| *owner != transport) {
-            for (id, _) in conf.it.sections_at("totem.interface") {
-                let Some(entry) = conf.it.value_in(id, key) else {
+            for (id, _) in conf.sections_at("totem.interface") {
+                let Some(entry) = conf.value_in(id, key) else {
                     continue;
                 };
                 if entry.number().is_some_and(|number| number != 1) {
@@ -95,7 +95,7 @@ fn check(cx: &mut Context<'_>) {
                     let finding = Finding::for_corosync_value(conf, entry, message)
                         .help(format!("remove `{key}`"));
                     // The default transport of corosync 2 supports `ttl`.
-                    if conf.it.value("totem.transport").is_none() {
+                    if conf.value("totem.transport").is_none() {
                         cx.report_if(finding.only_for_corosync_3(conf));
                     } else {
                         cx.report(finding);
@@ -111,7 +111,7 @@ fn check(cx: &mut Context<'_>) {
 
 /// Returns a finding if the multicast settings prevent corosync from starting.
 fn check_multicast(conf: &ConfFile<'_>) -> Option<Finding> {
-    let value = |key: &str| conf.it.value(&format!("totem.interface.{key}"));
+    let value = |key: &str| conf.value(&format!("totem.interface.{key}"));
     if value("broadcast").is_some_and(|entry| entry.value == "yes") {
         return None;
     }
@@ -125,11 +125,11 @@ fn check_multicast(conf: &ConfFile<'_>) -> Option<Finding> {
         return (!address.is_multicast())
             .then(|| finding.help("write an address from 224.0.0.0/4, or remove `mcastaddr`"));
     }
-    let named = conf.it.value("totem.cluster_name");
+    let named = conf.value("totem.cluster_name");
     if named.is_some() {
         return None;
     }
-    let transport = conf.it.value("totem.transport")?;
+    let transport = conf.value("totem.transport")?;
     let message =
         "the transport `udp` needs `cluster_name` or `mcastaddr`: corosync refuses to start";
     let help = "use the transport `knet`, or set `cluster_name`";

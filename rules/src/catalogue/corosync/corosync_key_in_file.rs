@@ -53,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for conf in confs_and_excerpts(cx) {
-        if let Some(key) = conf.it.value("totem.key") {
+        if let Some(key) = conf.value("totem.key") {
             let message =
                 "corosync.conf contains the cluster key: all users of the node can read it";
             let help = "remove `key`, and create a new key with `corosync-keygen`";

@@ -65,13 +65,13 @@ nodelist {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        if conf.it.transport() == Transport::Knet {
+        if conf.transport() == Transport::Knet {
             continue;
         }
-        for entry in conf.it.entries() {
+        for entry in conf.entries() {
             // `knet_link_priority` prevents corosync from starting, which another rule reports.
             let is_own = entry.key.starts_with("knet_") || entry.key == "link_mode";
-            let is_known = conf.it.known_key(entry).is_some();
+            let is_known = conf.known_key(entry).is_some();
             if !is_own || !is_known || entry.key == "knet_link_priority" {
                 continue;
             }

@@ -73,8 +73,8 @@ nodelist {
 fn check(cx: &mut Context<'_>) {
     let pair = ["knet_ping_interval", "knet_ping_timeout"];
     for conf in corosync_confs(cx) {
-        for (id, _) in conf.it.sections_at("totem.interface") {
-            let (entry, other) = match pair.map(|key| conf.it.value_in(id, key)) {
+        for (id, _) in conf.sections_at("totem.interface") {
+            let (entry, other) = match pair.map(|key| conf.value_in(id, key)) {
                 [Some(entry), None] => (entry, pair[1]),
                 [None, Some(entry)] => (entry, pair[0]),
                 _ => continue,

@@ -67,8 +67,8 @@ nodelist {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        for (id, _) in conf.it.sections_at("totem.interface") {
-            let transport = conf.it.value_in(id, "knet_transport");
+        for (id, _) in conf.sections_at("totem.interface") {
+            let transport = conf.value_in(id, "knet_transport");
             if let Some(entry) = transport.filter(|entry| entry.value == "sctp") {
                 let message = "a corosync link uses SCTP, which is deprecated";
                 let help = "remove `knet_transport`: the default is UDP";

@@ -76,10 +76,10 @@ nodelist {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        if conf.it.transport() != Transport::Knet {
+        if conf.transport() != Transport::Knet {
             continue;
         }
-        let members = conf.it.members();
+        let members = conf.members();
         let numbers = |member: &Member<'_, '_>| -> BTreeSet<u32> {
             member.links().iter().map(|link| link.number).collect()
         };
@@ -101,14 +101,14 @@ fn check(cx: &mut Context<'_>) {
                 );
             }
         }
-        for (id, _) in conf.it.sections_at("totem.interface") {
-            let number = conf.it.link_number(id);
+        for (id, _) in conf.sections_at("totem.interface") {
+            let number = conf.link_number(id);
             let is_known = all.iter().any(|link| u64::from(*link) == number);
             // Another rule reports a link number that is too high.
-            if is_known || all.is_empty() || number > 7 || !conf.it.has_settings(id) {
+            if is_known || all.is_empty() || number > 7 || !conf.has_settings(id) {
                 continue;
             }
-            let Some(entry) = conf.it.value_in(id, "linknumber") else {
+            let Some(entry) = conf.value_in(id, "linknumber") else {
                 continue;
             };
             let message = format!(

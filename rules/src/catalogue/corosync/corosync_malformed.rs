@@ -64,15 +64,14 @@ fn check(cx: &mut Context<'_>) {
     for conf in &companions.corosync {
         // A missing brace leaves all sections around it open, too: only the innermost is reported.
         let unclosed = conf
-            .it
             .problems()
             .iter()
             .rfind(|it| it.kind == ProblemKind::Unclosed);
-        for problem in conf.it.problems() {
+        for problem in conf.problems() {
             if problem.kind == ProblemKind::Unclosed && Some(problem) != unclosed {
                 continue;
             }
-            let is_tolerated = conf.it.generation() == Generation::Older
+            let is_tolerated = conf.generation() == Generation::Older
                 && matches!(
                     problem.kind,
                     ProblemKind::BehindBrace | ProblemKind::BesideBrace | ProblemKind::Neither

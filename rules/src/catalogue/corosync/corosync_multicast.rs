@@ -65,13 +65,13 @@ nodelist {
 
 fn check(cx: &mut Context<'_>) {
     for conf in confs_after_corosync_1(cx) {
-        let is_default = conf.it.value("totem.transport").is_none();
-        if conf.it.transport() != Transport::Udp || !is_default {
+        let is_default = conf.value("totem.transport").is_none();
+        if conf.transport() != Transport::Udp || !is_default {
             continue;
         }
-        let broadcast = conf.it.value("totem.interface.broadcast");
+        let broadcast = conf.value("totem.interface.broadcast");
         let broadcast = broadcast.filter(|entry| entry.value == "yes");
-        let Some(entry) = broadcast.or_else(|| conf.it.value("totem.interface.mcastaddr")) else {
+        let Some(entry) = broadcast.or_else(|| conf.value("totem.interface.mcastaddr")) else {
             continue;
         };
         let message = "the nodes communicate by multicast or broadcast, which many networks drop";

@@ -71,7 +71,7 @@ nodelist {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let members = conf.it.members();
+        let members = conf.members();
         for (at, member) in members.iter().enumerate() {
             let Some(id) = member.value("nodeid").filter(|_| member.id().is_some()) else {
                 continue;

@@ -72,7 +72,7 @@ nodelist {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let members = conf.it.members();
+        let members = conf.members();
         let names: Vec<_> = members
             .iter()
             .filter_map(|member| Some((member, member.name().filter(|name| !name.is_hidden())?)))

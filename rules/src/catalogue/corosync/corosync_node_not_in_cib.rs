@@ -67,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
     for conf in corosync_confs(cx) {
-        for member in conf.it.members() {
+        for member in conf.members() {
             let Some(name) = member
                 .name()
                 .filter(|name| cluster.node(name.value).is_none())

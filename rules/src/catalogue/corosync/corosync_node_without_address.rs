@@ -72,7 +72,7 @@ nodelist {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        for member in conf.it.members() {
+        for member in conf.members() {
             let links = member.links();
             for link in links.iter().filter(|link| link.address.value.is_empty()) {
                 let message = format!(

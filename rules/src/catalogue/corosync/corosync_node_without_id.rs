@@ -66,8 +66,8 @@ nodelist {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let transport = conf.it.transport();
-        for member in conf.it.members() {
+        let transport = conf.transport();
+        for member in conf.members() {
             let address = member.value("ring0_addr");
             let is_ipv6 = address.is_some_and(|address| address.value.parse::<Ipv6Addr>().is_ok());
             let needs = transport == Transport::Knet || is_ipv6;

@@ -68,9 +68,9 @@ nodelist {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let members = conf.it.members();
+        let members = conf.members();
         let has_links = members.iter().any(|member| member.links().len() > 1);
-        let is_knet = conf.it.transport() == Transport::Knet;
+        let is_knet = conf.transport() == Transport::Knet;
         let unnamed = members.iter().filter(|member| member.name().is_none());
         // Corosync accepts an empty name, Pacemaker does not.
         let (empty, absent): (Vec<_>, Vec<_>) =

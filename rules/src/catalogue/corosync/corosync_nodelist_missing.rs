@@ -62,18 +62,17 @@ nodelist {
 
 fn check(cx: &mut Context<'_>) {
     for conf in confs_after_corosync_1(cx) {
-        let (Some(totem), true) = (conf.it.section("totem"), conf.it.members().is_empty()) else {
+        let (Some(totem), true) = (conf.section("totem"), conf.members().is_empty()) else {
             continue;
         };
-        let list = conf.it.section("nodelist");
+        let list = conf.section("nodelist");
         let span = list.map_or(totem.span, |list| list.span);
         let message = "the `nodelist` is missing or empty: corosync 3 refuses to start";
         let finding = Finding::new(Subject::new("nodelist", ""), span, message)
             .in_file(conf.file)
             .help("add a `nodelist` with the `name`, `nodeid` and `ring0_addr` of every node");
         // Corosync 1 and 2 accept an `interface` instead.
-        if conf.it.section("totem.interface").is_some() || conf.it.generation() == Generation::Older
-        {
+        if conf.section("totem.interface").is_some() || conf.generation() == Generation::Older {
             cx.report_if(finding.only_for_corosync_3(conf));
         } else {
             cx.report(finding);

@@ -74,14 +74,14 @@ quorum {
 
 fn check(cx: &mut Context<'_>) {
     for conf in confs_after_corosync_1(cx) {
-        let is_corosync_3 = conf.it.is_read_by_corosync_3();
+        let is_corosync_3 = conf.is_read_by_corosync_3();
         // Returns whether the cluster's release lacks what `until` removed. Corosync 1 is too rare to assume.
-        let is_removed = |until: Version| match conf.it.release() {
+        let is_removed = |until: Version| match conf.release() {
             Some(release) => Some(release >= until),
             None if until.major < 3 => Some(true),
             None => is_corosync_3,
         };
-        for (_, section) in conf.it.sections().skip(1) {
+        for (_, section) in conf.sections().skip(1) {
             let known = facts::corosync_section(&section.path);
             let Some((known, until)) = known.and_then(|known| Some((known, known.until?))) else {
                 continue;
@@ -96,8 +96,8 @@ fn check(cx: &mut Context<'_>) {
                 );
             }
         }
-        for entry in conf.it.entries() {
-            let key = conf.it.known_key(entry);
+        for entry in conf.entries() {
+            let key = conf.known_key(entry);
             let Some((key, until)) = key.and_then(|key| Some((key, key.until?))) else {
                 continue;
             };

@@ -67,10 +67,10 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for conf in confs_and_excerpts(cx) {
-        for (_, section) in conf.it.sections().skip(1) {
+        for (_, section) in conf.sections().skip(1) {
             report(cx, unknown_section(conf, section));
         }
-        for entry in conf.it.entries() {
+        for entry in conf.entries() {
             report(cx, unknown_key(conf, entry));
         }
     }
@@ -118,7 +118,7 @@ fn unknown_section(conf: &ConfFile<'_>, section: &Section<'_>) -> Option<Finding
 }
 
 fn unknown_key(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
-    let section = conf.it.known_section(entry)?;
+    let section = conf.known_section(entry)?;
     if section.key(entry.key).is_some() || section.open || is_link_address_key(entry) {
         return None;
     }
@@ -126,7 +126,7 @@ fn unknown_key(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
         .keys
         .iter()
         .map(|key| key.name.trim_end_matches('*'));
-    let (help, severity) = match (suggest(entry.key, names), expected_section(&conf.it, entry)) {
+    let (help, severity) = match (suggest(entry.key, names), expected_section(conf, entry)) {
         (Some(meant), _) => (
             format!("did you mean {}?", quote_value(meant)),
             Severity::Warning,

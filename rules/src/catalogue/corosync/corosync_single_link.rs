@@ -67,12 +67,12 @@ nodelist {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let members = conf.it.members();
-        let Some(list) = conf.it.section("nodelist") else {
+        let members = conf.members();
+        let Some(list) = conf.section("nodelist") else {
             continue;
         };
         let has_one = members.iter().all(|member| member.links().len() == 1);
-        if members.len() < 2 || !has_one || conf.it.transport() != Transport::Knet {
+        if members.len() < 2 || !has_one || conf.transport() != Transport::Knet {
             continue;
         }
         let message = "the nodes have only one link: they lose each other when this network fails";

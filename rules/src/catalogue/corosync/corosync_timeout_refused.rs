@@ -86,18 +86,12 @@ fn check(cx: &mut Context<'_>) {
     ];
     for conf in corosync_confs(cx) {
         for (key, least) in TIMES {
-            let Some(entry) = conf.it.value(&format!("totem.{key}")) else {
+            let Some(entry) = conf.value(&format!("totem.{key}")) else {
                 continue;
             };
             let written = entry.number().filter(|time| *time > 0);
             // Use the effective token timeout, which grows with every node beyond two.
-            let time = written.map(|time| {
-                if key == "token" {
-                    conf.it.token()
-                } else {
-                    time
-                }
-            });
+            let time = written.map(|time| if key == "token" { conf.token() } else { time });
             if let Some(time) = time.filter(|time| *time < least) {
                 let message = format!(
                     "{} is {time} ms: corosync refuses to start with less than {least} ms",
@@ -109,10 +103,10 @@ fn check(cx: &mut Context<'_>) {
                 );
             }
         }
-        if let Some((entry, message, help)) = check_timeout_relations(&conf.it) {
+        if let Some((entry, message, help)) = check_timeout_relations(conf) {
             cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
         }
-        let warning = conf.it.value("totem.token_warning");
+        let warning = conf.value("totem.token_warning");
         if let Some(entry) = warning.filter(|it| it.number().is_some_and(|percent| percent > 100)) {
             let message = "`totem.token_warning` is above 100 percent: corosync refuses to start";
             cx.report(

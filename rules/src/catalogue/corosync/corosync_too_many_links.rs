@@ -73,7 +73,7 @@ const LAST_LINK: u32 = 7;
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let last = match (conf.it.transport(), conf.it.generation()) {
+        let last = match (conf.transport(), conf.generation()) {
             (Transport::Knet, _) => LAST_LINK,
             (_, Generation::Older) => 1,
             _ => 0,
@@ -90,7 +90,7 @@ fn check(cx: &mut Context<'_>) {
             _ => "use the transport `knet`",
         };
         let mut beyond: Option<(u32, Finding)> = None;
-        for member in conf.it.members() {
+        for member in conf.members() {
             let links = member.links();
             let Some(link) = links.iter().find(|link| link.number > last) else {
                 continue;
@@ -111,18 +111,18 @@ fn check(cx: &mut Context<'_>) {
         }
         if let Some((_, finding)) = beyond {
             // Without `rrp_mode`, corosync 2 ignores the addresses of a ring that has no `interface`.
-            if last == 0 && conf.it.section("totem.interface").is_some() {
+            if last == 0 && conf.section("totem.interface").is_some() {
                 cx.report_if(finding.only_for_corosync_3(conf));
             } else {
                 cx.report(finding);
             }
         }
-        for (id, _) in conf.it.sections_at("totem.interface") {
-            let number = conf.it.link_number(id);
-            let Some(entry) = conf.it.value_in(id, "linknumber") else {
+        for (id, _) in conf.sections_at("totem.interface") {
+            let number = conf.link_number(id);
+            let Some(entry) = conf.value_in(id, "linknumber") else {
                 continue;
             };
-            let is_read = number <= u8::MAX.into() && conf.it.has_settings(id);
+            let is_read = number <= u8::MAX.into() && conf.has_settings(id);
             if number > last.into() && is_read {
                 cx.report(Finding::for_corosync_value(conf, entry, message(number)).help(help));
             }

@@ -65,11 +65,11 @@ nodelist {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let Some(entry) = conf.it.value("totem.transport") else {
+        let Some(entry) = conf.value("totem.transport") else {
             continue;
         };
-        let is_old = conf.it.generation() == Generation::Older;
-        if is_old || conf.it.transport() == Transport::Knet {
+        let is_old = conf.generation() == Generation::Older;
+        if is_old || conf.transport() == Transport::Knet {
             continue;
         }
         let message = format!(

@@ -59,22 +59,21 @@ nodelist {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let Some(totem) = conf.it.section("totem") else {
+        let Some(totem) = conf.section("totem") else {
             continue;
         };
-        let can =
-            conf.it.transport() == Transport::Knet || conf.it.generation() == Generation::Older;
-        if conf.it.crypto() != ("none", "none") || !can {
+        let can = conf.transport() == Transport::Knet || conf.generation() == Generation::Older;
+        if conf.crypto() != ("none", "none") || !can {
             continue;
         }
         let mut written = ["crypto_cipher", "crypto_hash", "secauth"].into_iter();
-        let written = written.find_map(|key| conf.it.value(&format!("totem.{key}")));
+        let written = written.find_map(|key| conf.value(&format!("totem.{key}")));
         let message = "the nodes neither encrypt nor sign their messages: others on the network \
                        can forge them";
         let finding = match written {
             Some(entry) => Finding::for_corosync_value(conf, entry, message),
             // Corosync 2 encrypts by default.
-            None if conf.it.generation() == Generation::Unknown => {
+            None if conf.generation() == Generation::Unknown => {
                 let message = format!("with corosync 3, {message}");
                 Finding::for_corosync_setting(conf.file, "totem.crypto_cipher", totem.span, message)
             }

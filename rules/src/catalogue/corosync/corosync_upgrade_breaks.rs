@@ -78,10 +78,10 @@ fn check(cx: &mut Context<'_>) {
         return;
     }
     for conf in corosync_confs(cx) {
-        if conf.it.is_read_by_corosync_3() == Some(true) {
+        if conf.is_read_by_corosync_3() == Some(true) {
             continue;
         }
-        let transport = conf.it.value("totem.transport");
+        let transport = conf.value("totem.transport");
         let udp = transport.filter(|entry| entry.value != "knet");
         cx.report_if(check_nodes(conf, udp));
         cx.report_if(check_crypto(conf, udp));
@@ -91,8 +91,8 @@ fn check(cx: &mut Context<'_>) {
 
 /// Checks the `nodelist`. `udp` is the entry that selects `udp` or `udpu`; without it, corosync 3 uses `knet`.
 fn check_nodes(conf: &ConfFile<'_>, udp: Option<&Entry<'_>>) -> Option<Finding> {
-    let totem = conf.it.section("totem")?;
-    let members = conf.it.members();
+    let totem = conf.section("totem")?;
+    let members = conf.members();
     if members.is_empty() {
         let message = "the `nodelist` is missing or empty: corosync 3 refuses to start";
         let finding = Finding::new(Subject::new("nodelist", ""), totem.span, message);
@@ -123,7 +123,7 @@ fn check_nodes(conf: &ConfFile<'_>, udp: Option<&Entry<'_>>) -> Option<Finding> 
 }
 
 fn check_crypto(conf: &ConfFile<'_>, udp: Option<&Entry<'_>>) -> Option<Finding> {
-    let value = |key: &str| conf.it.value(&format!("totem.{key}"));
+    let value = |key: &str| conf.value(&format!("totem.{key}"));
     let enabled = |key| value(key).filter(|entry| !matches!(entry.value, "none" | "off"));
     let (cipher, hash, secauth) = (
         enabled("crypto_cipher"),
@@ -132,7 +132,7 @@ fn check_crypto(conf: &ConfFile<'_>, udp: Option<&Entry<'_>>) -> Option<Finding>
     );
     let is_disabled = value("crypto_hash").is_some_and(|entry| entry.value == "none");
     let Some(entry) = hash.or(cipher).or(secauth.filter(|_| !is_disabled)) else {
-        let totem = conf.it.section("totem")?;
+        let totem = conf.section("totem")?;
         let message =
             "encryption is not configured: corosync 2 encrypts by default, but corosync 3 does not";
         let finding = Finding::for_corosync_setting(conf.file, "totem.crypto_cipher", totem.span, message)
@@ -166,8 +166,8 @@ fn check_crypto(conf: &ConfFile<'_>, udp: Option<&Entry<'_>>) -> Option<Finding>
 }
 
 fn check_ring_number(conf: &ConfFile<'_>) -> Option<Finding> {
-    let interfaces = conf.it.sections_at("totem.interface");
-    let mut numbers = interfaces.filter_map(|(id, _)| conf.it.value_in(id, "ringnumber"));
+    let interfaces = conf.sections_at("totem.interface");
+    let mut numbers = interfaces.filter_map(|(id, _)| conf.value_in(id, "ringnumber"));
     let entry = numbers.find(|entry| entry.value != "0")?;
     let message = "corosync 3 ignores `ringnumber`: this `interface` then applies to link 0";
     let finding = Finding::for_corosync_key(conf, entry, message).severity(Severity::Warning);

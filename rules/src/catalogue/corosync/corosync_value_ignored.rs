@@ -68,8 +68,8 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        for entry in conf.it.entries().iter().filter(|entry| !entry.is_hidden()) {
-            let Some(key) = conf.it.known_key(entry) else {
+        for entry in conf.entries().iter().filter(|entry| !entry.is_hidden()) {
+            let Some(key) = conf.known_key(entry) else {
                 continue;
             };
             let CorosyncValue::Choice {

@@ -73,24 +73,23 @@ const VERSION: &str = "totem.version";
 fn check(cx: &mut Context<'_>) {
     for conf in confs_and_excerpts(cx) {
         let totem = conf
-            .it
             .section("totem")
-            .filter(|_| conf.it.value(VERSION).is_none() && !conf.it.is_excerpt());
+            .filter(|_| conf.value(VERSION).is_none() && !conf.is_excerpt());
         if let Some(totem) = totem {
             let message = "`totem.version` is missing: corosync refuses to start";
             let finding = Finding::for_corosync_setting(conf.file, VERSION, totem.span, message);
             cx.report(finding.help("write `version: 2`"));
         }
         // The keywords of corosync 2 are not fully known, so only its numbers are checked.
-        let is_old = conf.it.generation() == Generation::Older;
-        for entry in conf.it.entries().iter().filter(|entry| !entry.is_hidden()) {
-            let Some(section) = conf.it.known_section(entry) else {
+        let is_old = conf.generation() == Generation::Older;
+        for entry in conf.entries().iter().filter(|entry| !entry.is_hidden()) {
+            let Some(section) = conf.known_section(entry) else {
                 continue;
             };
             let Some(key) = section.key(entry.key) else {
                 continue;
             };
-            let is_counted = conf.it.counts(entry);
+            let is_counted = conf.counts(entry);
             let refused = match key.kind {
                 CorosyncValue::Number { .. } => true,
                 CorosyncValue::Choice { otherwise, .. } => {

@@ -67,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(conf) = corosync_confs(cx).first().copied() else {
         return;
     };
-    let members = conf.it.members();
+    let members = conf.members();
     for node in cluster.cib.nodes() {
         let (Some(name), Some(id)) = (&node.uname, &node.id) else {
             continue;

@@ -70,7 +70,7 @@ fn check(cx: &mut Context<'_>) {
     let Some(conf) = corosync_confs(cx).first().copied() else {
         return;
     };
-    let members = conf.it.members();
+    let members = conf.members();
     let names: Option<Vec<_>> = members.iter().map(Member::name).collect();
     let Some(names) = names.filter(|names| !names.is_empty()) else {
         return;
@@ -96,7 +96,7 @@ fn check(cx: &mut Context<'_>) {
             message,
         )
         .help("remove the node with `crm_node --remove`, or add it to the `nodelist` on all nodes");
-        if let Some(list) = conf.it.section("nodelist") {
+        if let Some(list) = conf.section("nodelist") {
             finding = finding.related_in(conf.file, list.span, "the node is missing here");
         }
         cx.report(finding);

@@ -91,7 +91,7 @@ fn check(cx: &mut Context<'_>) {
             let name = advice.row.name;
             let description = quote_value(name);
             let subject = Subject::new("setting", name);
-            if let Some(entry) = conf.it.value(name) {
+            if let Some(entry) = conf.value(name) {
                 if entry.is_hidden() || advice.is_met_by(entry.value) {
                     continue;
                 }
@@ -103,7 +103,7 @@ fn check(cx: &mut Context<'_>) {
                 cx.report(finding.in_file(conf.file));
             } else if advice.must_be_set() {
                 let section = name.split('.').next().unwrap_or_default();
-                let Some(section) = conf.it.section(section) else {
+                let Some(section) = conf.section(section) else {
                     continue;
                 };
                 let finding = advice.unset_finding(subject, &description, section.span);

@@ -65,7 +65,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for conf in corosync_confs(cx) {
-        for member in conf.it.members() {
+        for member in conf.members() {
             let Some(name) = member.name() else { continue };
             let Some(node) = cluster.node(name.value) else {
                 continue;

@@ -74,11 +74,11 @@ fn check(cx: &mut Context<'_>) {
             "the {what} {} belongs to two domains: a hypervisor accepts only one of them",
             quote_value(&place.text)
         );
-        let name = domain.it.name().unwrap_or_default();
+        let name = domain.name().unwrap_or_default();
         let finding = Finding::new(Subject::new("domain", name), place.span, message)
             .in_file(domain.file)
             .severity(severity)
-            .related_in(first.file, first.it.span, "the other domain")
+            .related_in(first.file, first.span, "the other domain")
             .help(format!("give one of the domains a different {what}"));
         cx.report(finding);
     }
@@ -90,20 +90,16 @@ fn find_conflict<'d>(
     first: &'d InFile<Domain<'_>>,
     domain: &'d InFile<Domain<'_>>,
 ) -> Option<(&'static str, InFile<&'d DomainText<'d>>, &'d DomainText<'d>)> {
-    let (one, other) = (&first.it, &domain.it);
-    let in_first = |it| InFile {
-        file: first.file,
-        it,
-    };
-    let same_uuid = one.same_uuid(other) == Some(true);
-    let (name, earlier) = (other.name.as_ref()?, one.name.as_ref()?);
+    let in_first = |text| InFile::new(first.file, text);
+    let same_uuid = first.same_uuid(domain) == Some(true);
+    let (name, earlier) = (domain.name.as_ref()?, first.name.as_ref()?);
     if name.text == earlier.text {
-        let apart = match (one.drivers(), other.drivers()) {
+        let apart = match (first.drivers(), domain.drivers()) {
             (Some(one), Some(other)) => !one.iter().any(|driver| other.contains(driver)),
             _ => false,
         };
         return (!same_uuid && !apart).then(|| ("name", in_first(earlier), name));
     }
-    let (uuid, earlier) = (other.uuid.as_ref()?, one.uuid.as_ref()?);
+    let (uuid, earlier) = (domain.uuid.as_ref()?, first.uuid.as_ref()?);
     same_uuid.then(|| ("UUID", in_first(earlier), uuid))
 }

@@ -51,8 +51,8 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for domain in &cx.companions.domains {
-        for (place, wrong, help) in problems(&domain.it) {
-            let name = domain.it.name().unwrap_or_default();
+        for (place, wrong, help) in problems(domain) {
+            let name = domain.name().unwrap_or_default();
             let finding = Finding::new(Subject::new("domain", name), place, wrong)
                 .in_file(domain.file)
                 .help(help);

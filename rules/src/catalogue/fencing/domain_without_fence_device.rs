@@ -77,7 +77,7 @@ fn check(cx: &mut Context<'_>) {
         .domains_without(&machines)
         .into_iter()
         .filter_map(|domain| {
-            let name = domain.it.name.as_ref()?;
+            let name = domain.name.as_ref()?;
             (!may_be_fenced_without_libvirt(cluster, &name.text)).then_some((domain.file, name))
         });
     // One finding for all: the files may be those of a whole host, with many guests that are not cluster nodes.

@@ -98,25 +98,24 @@ fn check(cx: &mut Context<'_>) {
         if is_libvirt {
             finding = finding.severity(Severity::Warning);
         }
-        cx.report_with_details(finding, |finding| {
-            let mut finding = finding.related(target.span, "its only target");
-            let ban = format!("a location constraint for {id} on {name} with the score -INFINITY");
-            // A ban would also apply to the rest of a group, and to colocated resources.
-            if device.resource.container.is_some() || colocated.contains(device.id()) {
-                return finding.help(format!(
-                    "separate {id} from its group, clone or colocations, then add {ban}"
-                ));
-            }
-            let node = cluster
-                .node(target.name)
-                .map_or(target.name, |node| &node.name);
-            finding.fix = is_libvirt.then(|| add_ban(cluster, device, node)).flatten();
-            finding.help(format!("add {ban}")).change(Change::Location {
-                resource: device.id().to_owned(),
-                node: node.to_owned(),
-                allowed: false,
-            })
-        });
+        finding = finding.related(target.span, "its only target");
+        let ban = format!("a location constraint for {id} on {name} with the score -INFINITY");
+        // A ban would also apply to the rest of a group, and to colocated resources.
+        if device.resource.container.is_some() || colocated.contains(device.id()) {
+            let help =
+                format!("separate {id} from its group, clone or colocations, then add {ban}");
+            cx.report(finding.help(help));
+            continue;
+        }
+        let node = cluster
+            .node(target.name)
+            .map_or(target.name, |node| &node.name);
+        finding.fix = is_libvirt.then(|| add_ban(cluster, device, node)).flatten();
+        cx.report(finding.help(format!("add {ban}")).change(Change::Location {
+            resource: device.id().to_owned(),
+            node: node.to_owned(),
+            allowed: false,
+        }));
     }
 }
 

@@ -66,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
         );
         let finding = Finding::for_device(device, device.span(), message)
             .severity(unmonitored_severity(cluster, &device.resource));
-        cx.report_with_details(finding, |finding| add_details(cluster, device, finding));
+        cx.report(add_details(cluster, device, finding));
     }
 }
 

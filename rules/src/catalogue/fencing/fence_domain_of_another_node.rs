@@ -110,7 +110,7 @@ fn finding(cx: &Context<'_>, machine: &FencedDomain<'_, '_>, other: &str) -> Opt
     let expected = machine.domain.to_ascii_lowercase();
     let expected = expected.replacen(&*host_name(other), &host_name(machine.node), 1);
     let own = cx.companions.domains.iter().find(|domain| {
-        let name = domain.it.name().unwrap_or_default();
+        let name = domain.name().unwrap_or_default();
         domain.file != stopped.file
             && (name.eq_ignore_ascii_case(machine.node) || name.eq_ignore_ascii_case(&expected))
     })?;
@@ -118,7 +118,7 @@ fn finding(cx: &Context<'_>, machine: &FencedDomain<'_, '_>, other: &str) -> Opt
         "the fence device {} stops {}, the domain of another node, instead of {}",
         quote_value(machine.device.id()),
         quote_value(machine.domain),
-        quote_value(own.it.name()?)
+        quote_value(own.name()?)
     );
     let finding = Finding::for_device(machine.device, machine.span, message);
     let place =
@@ -127,15 +127,11 @@ fn finding(cx: &Context<'_>, machine: &FencedDomain<'_, '_>, other: &str) -> Opt
         finding
             .related_in(
                 own.file,
-                place(&own.it)?,
+                place(own)?,
                 format!("the domain of {}", quote_value(machine.node)),
             )
-            .related_in(
-                stopped.file,
-                place(&stopped.it)?,
-                "the domain that is stopped",
-            )
-            .help(format!("write {}", quote_value(own.it.name()?))),
+            .related_in(stopped.file, place(stopped)?, "the domain that is stopped")
+            .help(format!("write {}", quote_value(own.name()?))),
     )
 }
 

@@ -85,14 +85,14 @@ fn finding(
         .filter(|driver| driver.supported && driver.hypervisor && !driver.pseudo)?;
     let mut other = None;
     for domain in cx.companions.domains_called(machine.domain) {
-        let drivers = domain.it.drivers()?;
+        let drivers = domain.drivers()?;
         if drivers.contains(&driver.name) {
             return None;
         }
         other = other.or(drivers.first().map(|right| (domain, right)));
     }
     let (domain, right) = other?;
-    let kind = domain.it.kind.as_ref()?;
+    let kind = domain.kind.as_ref()?;
     let message = format!(
         "the fence device {} cannot find the domain {}: its type is {}, but `hypervisor_uri` names the driver `{}`",
         quote_value(machine.device.id()),

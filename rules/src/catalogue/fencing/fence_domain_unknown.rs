@@ -2,8 +2,9 @@
 
 use cib_model::cluster::FencedDomain;
 use cib_model::input::{Companions, InFile};
+use cib_model::internal::suggest_name;
 use cib_model::libvirt::Domain;
-use cib_model::text::{quote_value, suggest_name};
+use cib_model::text::quote_value;
 
 use crate::context::Context;
 use crate::finding::Finding;
@@ -66,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
     let companions = cx.companions;
     // A domain file that cannot be parsed may define the missing domain.
     let domains = &companions.domains;
-    let unread = |domain: &InFile<Domain<'_>>| domain.it.name.is_none();
+    let unread = |domain: &InFile<Domain<'_>>| domain.name.is_none();
     if domains.is_empty() || !companions.malformed.is_empty() || domains.iter().any(unread) {
         return;
     }
@@ -95,14 +96,11 @@ fn finding(
         quote_value(machine.node)
     );
     let finding = Finding::for_device(machine.device, machine.span, message);
-    let names = companions
-        .domains
-        .iter()
-        .filter_map(|domain| domain.it.name());
+    let names = companions.domains.iter().filter_map(|domain| domain.name());
     let meant = suggest_name(machine.domain, names);
     let mut free_domains = free.iter().filter(|_| meant.is_some());
-    let near = free_domains.find(|domain| domain.it.name() == meant);
-    let Some((near, name)) = near.and_then(|near| Some((near, near.it.name.as_ref()?))) else {
+    let near = free_domains.find(|domain| domain.name() == meant);
+    let Some((near, name)) = near.and_then(|near| Some((near, near.name.as_ref()?))) else {
         // The domain is surely missing only if there is one host and its files are given. Another host's files may be
         // omitted.
         let severity = if one_host && !free.is_empty() {

@@ -1,7 +1,7 @@
 //! `fence-parameter-renamed`: a fence device uses a parameter name that Pacemaker 2.0 ignores
 
+use cib_model::analysis::{Upgrade, UpgradeEffect};
 use cib_model::cib::{Attr, AttributeSet, NvPair};
-use cib_model::cluster::{Upgrade, UpgradeEffect};
 use cib_model::text::quote_value;
 use cib_model::{Cluster, Version, facts};
 

@@ -149,9 +149,7 @@ fn is_outside_libvirt(cluster: &Cluster<'_>, node: &str) -> bool {
 /// Returns whether the failure of a host leaves the other nodes with quorum, but unable to fence a guest.
 fn blocks_failover(cx: &Context<'_>, host: &Hypervisor<'_>) -> bool {
     let cluster = cx.cluster;
-    let split = corosync_confs(cx)
-        .iter()
-        .find_map(|conf| conf.it.even_split());
+    let split = corosync_confs(cx).iter().find_map(|conf| conf.even_split());
     let ignores = cluster
         .no_quorum_policy()
         .is_some_and(|(policy, _)| policy == NoQuorumPolicy::Ignore);

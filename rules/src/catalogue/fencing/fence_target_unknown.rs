@@ -4,7 +4,8 @@ use cib_model::Cluster;
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cluster::{ClusterNode, FenceDevice, Target};
 use cib_model::facts::FenceAgent;
-use cib_model::text::{quote_value, suggest_name};
+use cib_model::internal::suggest_name;
+use cib_model::text::quote_value;
 
 use crate::context::Context;
 use crate::finding::Finding;

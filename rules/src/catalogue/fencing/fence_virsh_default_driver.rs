@@ -70,9 +70,9 @@ fn check(cx: &mut Context<'_>) {
         let found = |driver: &&str| matches!(*driver, "qemu" | "xen");
         let mut domains = cx.companions.domains_called(machine.domain);
         let other = domains.find_map(|domain| {
-            let drivers = domain.it.drivers()?;
+            let drivers = domain.drivers()?;
             let is_other = !drivers.is_empty() && !drivers.iter().any(found);
-            is_other.then_some((domain.file, domain.it.kind.as_ref()?, drivers.first()?))
+            is_other.then_some((domain.file, domain.kind.as_ref()?, drivers.first()?))
         });
         let Some((file, kind, driver)) = other else {
             continue;

@@ -59,8 +59,7 @@ const CIB_WITH_TCP: &str = r#"<resources>
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for daemon in &cx.companions.daemons {
-        let conf = &daemon.it;
-        let uris = cluster.uris_to(conf).filter(|_| conf.may_listen());
+        let uris = cluster.uris_to(daemon).filter(|_| daemon.may_listen());
         let Some(uris) = uris else {
             continue;
         };
@@ -68,14 +67,14 @@ fn check(cx: &mut Context<'_>) {
             ("tcp", "auth_tcp", "listen_tcp"),
             ("tls", "auth_tls", "listen_tls"),
         ] {
-            let Some(how @ ("sasl" | "polkit")) = conf.text(auth) else {
+            let Some(how @ ("sasl" | "polkit")) = daemon.text(auth) else {
                 continue;
             };
             let asked = |uri: &HypervisorUri<'_, '_>| {
                 uri.goes_over(transport) && (how == "polkit" || !uri.has_parameter("authfile"))
             };
             let mismatched = uris.at_odds(asked);
-            let setting = conf.get(auth).or_else(|| conf.get(listen));
+            let setting = daemon.get(auth).or_else(|| daemon.get(listen));
             if let (Some(uri), Some(setting)) = (mismatched.first(), setting) {
                 let finding = finding(uri, auth, how, setting.span).in_file(daemon.file);
                 let words = "cannot answer a prompt";

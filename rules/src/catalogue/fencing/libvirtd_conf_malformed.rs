@@ -52,7 +52,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for conf in &cx.companions.daemons {
-        for problem in &conf.it.problems {
+        for problem in &conf.problems {
             let name = problem.setting.unwrap_or_default();
             let what = match problem.setting {
                 Some(name) => format!("the setting {}", quote_value(name)),

@@ -51,9 +51,9 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for daemon in &cx.companions.daemons {
-        let finding = match daemon.it.daemon {
-            Some(driver) if !driver.network => check_driver_daemon(&daemon.it, driver.name),
-            _ => check_listen_flags(&daemon.it),
+        let finding = match daemon.daemon {
+            Some(driver) if !driver.network => check_driver_daemon(daemon, driver.name),
+            _ => check_listen_flags(daemon),
         };
         if let Some(finding) = finding {
             cx.report(finding.in_file(daemon.file));

@@ -69,20 +69,21 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let companions = cx.companions;
     for daemon in companions.network_daemons() {
-        let conf = &daemon.it;
-        let (Some((setting, address)), Some(uris)) = (listen_address(conf), cluster.uris_to(conf))
+        let (Some((setting, address)), Some(uris)) =
+            (listen_address(daemon), cluster.uris_to(daemon))
         else {
             continue;
         };
         let is_open = |uri: &HypervisorUri<'_, '_>| {
-            let over = |transport, flag| uri.goes_over(transport) && conf.flag(flag) == Some(true);
+            let over =
+                |transport, flag| uri.goes_over(transport) && daemon.flag(flag) == Some(true);
             over("tcp", "listen_tcp") || over("tls", "listen_tls")
         };
         // The URI may be meant for another daemon on the same host.
         let missed = |uri: &HypervisorUri<'_, '_>| {
             let mut daemons = companions
                 .network_daemons()
-                .map(|daemon| listen_address(&daemon.it));
+                .map(|daemon| listen_address(daemon));
             daemons
                 .all(|listens| listens.is_some_and(|(_, address)| points_elsewhere(uri, address)))
         };

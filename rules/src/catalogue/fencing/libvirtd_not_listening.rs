@@ -53,17 +53,17 @@ fn check(cx: &mut Context<'_>) {
     let companions = cx.companions;
     for (transport, flag) in [("tcp", "listen_tcp"), ("tls", "listen_tls")] {
         let daemons = || companions.network_daemons();
-        if daemons().any(|daemon| daemon.it.flag(flag) != Some(false)) {
+        if daemons().any(|daemon| daemon.flag(flag) != Some(false)) {
             continue;
         }
         let mut said: Vec<_> = daemons()
-            .filter(|daemon| daemon.it.get(flag).is_some())
+            .filter(|daemon| daemon.get(flag).is_some())
             .collect();
         if said.is_empty() {
             said.extend(daemons().next());
         }
         for daemon in said {
-            let Some(uris) = cluster.uris_to(&daemon.it) else {
+            let Some(uris) = cluster.uris_to(daemon) else {
                 continue;
             };
             let mismatched = uris.at_odds(|uri| uri.goes_over(transport));
@@ -83,10 +83,10 @@ fn finding(
 ) -> Option<Finding> {
     let first = uris.first()?;
     let protocol = transport.to_uppercase();
-    let sockets = daemon.it.sockets(transport).join("` or `");
+    let sockets = daemon.sockets(transport).join("` or `");
     let help = format!("enable `{sockets}`, or use `+ssh` in the `hypervisor_uri`");
     let device = quote_value(first.device.id());
-    let Some(setting) = daemon.it.get(flag) else {
+    let Some(setting) = daemon.get(flag) else {
         let message = format!(
             "the `hypervisor_uri` of the fence device {device} uses {protocol}, but the daemon's file does not enable it"
         );

@@ -46,10 +46,9 @@ const CIB_WITH_SSH: &str = r#"<resources>
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for daemon in &cx.companions.daemons {
-        let conf = &daemon.it;
-        let is_open = conf.may_listen() && conf.flag("listen_tcp") == Some(true);
-        let setting = conf.get("listen_tcp").filter(|_| is_open);
-        let (Some(setting), Some(uris)) = (setting, cluster.uris_to(conf)) else {
+        let is_open = daemon.may_listen() && daemon.flag("listen_tcp") == Some(true);
+        let setting = daemon.get("listen_tcp").filter(|_| is_open);
+        let (Some(setting), Some(uris)) = (setting, cluster.uris_to(daemon)) else {
             continue;
         };
         if uris.all().iter().any(|uri| uri.goes_over("tcp")) {

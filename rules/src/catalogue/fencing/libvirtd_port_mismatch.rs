@@ -59,14 +59,14 @@ fn check(cx: &mut Context<'_>) {
         ("tcp", "tcp_port", "listen_tcp"),
         ("tls", "tls_port", "listen_tls"),
     ] {
-        let port = |daemon: &InFile<LibvirtdConf<'_>>| daemon.it.text(name)?.parse::<u16>().ok();
+        let port = |daemon: &InFile<LibvirtdConf<'_>>| daemon.text(name)?.parse::<u16>().ok();
         // A port given as a service name, or another daemon on the same host, may match the URI.
         let fits = |uri: &HypervisorUri<'_, '_>| {
             let mut ports = companions.network_daemons().map(port);
             ports.any(|port| port.is_none() || port == uri.port())
         };
         for daemon in companions.network_daemons() {
-            let (Some(port), Some(uris)) = (port(daemon), cluster.uris_to(&daemon.it)) else {
+            let (Some(port), Some(uris)) = (port(daemon), cluster.uris_to(daemon)) else {
                 continue;
             };
             let mismatched = uris.at_odds(|uri| uri.goes_over(transport) && !fits(uri));
@@ -97,15 +97,14 @@ fn finding(
     let related = |finding: Finding, uri: &&HypervisorUri<'_, '_>| {
         finding.related_in(FileId::Cib, uri.port_span(), "connects to another port")
     };
-    if let Some(setting) = daemon.it.get(name) {
+    if let Some(setting) = daemon.get(name) {
         let subject = Subject::new("setting", setting.name);
         let finding = Finding::new(subject, setting.span, message).in_file(daemon.file);
         return Some(uris.iter().fold(finding, related).help(help));
     }
     let listen = daemon
-        .it
         .get(flag)
-        .filter(|_| daemon.it.flag(flag) == Some(true))?;
+        .filter(|_| daemon.flag(flag) == Some(true))?;
     let finding = Finding::for_device(first.device, first.port_span(), message).related_in(
         daemon.file,
         listen.span,

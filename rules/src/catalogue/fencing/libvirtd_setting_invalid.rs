@@ -49,7 +49,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     for conf in &cx.companions.daemons {
         for setting in facts::daemon_settings() {
-            let Some(written) = conf.it.get(setting.name) else {
+            let Some(written) = conf.get(setting.name) else {
                 continue;
             };
             let Some((severity, wrong)) = value_problem(setting, written) else {

@@ -38,8 +38,8 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for conf in &cx.companions.daemons {
-        for setting in &conf.it.settings {
-            let Some(first) = conf.it.get(setting.name) else {
+        for setting in &conf.settings {
+            let Some(first) = conf.get(setting.name) else {
                 continue;
             };
             if first.value == setting.value {

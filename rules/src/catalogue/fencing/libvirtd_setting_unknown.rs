@@ -49,7 +49,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for conf in &cx.companions.daemons {
-        for setting in &conf.it.settings {
+        for setting in &conf.settings {
             if facts::daemon_setting(setting.name).is_some() {
                 continue;
             }

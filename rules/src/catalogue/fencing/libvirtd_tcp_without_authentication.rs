@@ -53,18 +53,17 @@ const CIB_WITH_DEVICE: &str = r#"<resources>
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for daemon in &cx.companions.daemons {
-        let conf = &daemon.it;
-        let Some(setting) = conf.get("auth_tcp").filter(|_| conf.may_listen()) else {
+        let Some(setting) = daemon.get("auth_tcp").filter(|_| daemon.may_listen()) else {
             continue;
         };
         if setting.value.text() != Some("none") {
             continue;
         }
-        let uris = cluster.uris_to(conf);
+        let uris = cluster.uris_to(daemon);
         let over_tcp = uris.iter().flat_map(UrisTo::all);
         let mut over_tcp = over_tcp.filter(|uri| uri.goes_over("tcp"));
         let used = over_tcp.next();
-        let (severity, who) = severity_and_who_gets_access(conf, used.is_some());
+        let (severity, who) = severity_and_who_gets_access(daemon, used.is_some());
         let message = format!("`auth_tcp` is `none`: {who} is root on this hypervisor");
         let subject = Subject::new("setting", setting.name);
         let mut finding = Finding::new(subject, setting.span, message)
@@ -74,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
         if let Some(uri) = used {
             finding = finding.related_in(FileId::Cib, uri.transport_span(), "needs the open port");
         }
-        if let Some(listen) = conf.get("listen_tcp") {
+        if let Some(listen) = daemon.get("listen_tcp") {
             finding = finding.related(listen.span, "opens or closes the port");
         }
         cx.report(finding);

@@ -62,17 +62,16 @@ const CIB_WITH_DEVICE: &str = r#"<resources>
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for daemon in &cx.companions.daemons {
-        let conf = &daemon.it;
-        let is_open = conf.flag("tls_no_verify_certificate") == Some(true)
-            && conf.text("auth_tls") == Some("none");
-        let setting = conf.get("tls_no_verify_certificate");
-        let Some(setting) = setting.filter(|_| is_open && conf.may_listen()) else {
+        let is_open = daemon.flag("tls_no_verify_certificate") == Some(true)
+            && daemon.text("auth_tls") == Some("none");
+        let setting = daemon.get("tls_no_verify_certificate");
+        let Some(setting) = setting.filter(|_| is_open && daemon.may_listen()) else {
             continue;
         };
-        let uris = cluster.uris_to(conf);
+        let uris = cluster.uris_to(daemon);
         let over_tls = uris.iter().flat_map(UrisTo::all);
         let used = over_tls.into_iter().find(|uri| uri.goes_over("tls"));
-        let listens = conf.get("listen_tls").and(conf.flag("listen_tls")) == Some(true);
+        let listens = daemon.get("listen_tls").and(daemon.flag("listen_tls")) == Some(true);
         let severity = if listens || used.is_some() {
             Severity::Error
         } else {

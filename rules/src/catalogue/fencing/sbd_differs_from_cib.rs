@@ -88,12 +88,12 @@ fn other_disks<'c>(
     config: &Config<'_>,
     device: &FenceDevice<'c>,
 ) -> Option<Finding> {
-    let (disks, id) = (config.it.devices(), quote_value(device.id()));
+    let (disks, id) = (config.devices(), quote_value(device.id()));
     if disks.is_empty() {
         let message = format!(
             "the fence device {id} writes to a disk, but `SBD_DEVICE` is not set: no node reads the message"
         );
-        let finding = Finding::on_host("SBD_DEVICE", (config.file, config.it.start), message);
+        let finding = Finding::on_host("SBD_DEVICE", (config.file, config.start), message);
         return Some(
             finding
                 .related_in(FileId::Cib, device.span(), "needs a disk")
@@ -149,8 +149,7 @@ fn naming_schemes<'p>(paths: &BTreeSet<&'p str>) -> BTreeSet<(&'p str, &'p str)>
 
 fn without_fence_device(cluster: &Cluster<'_>, config: &Config<'_>) -> Option<Finding> {
     let has_others = !cluster.fence_devices().is_empty();
-    let (span, message, help) = match (config.it.devices().first(), cluster.sets_watchdog_timeout())
-    {
+    let (span, message, help) = match (config.devices().first(), cluster.sets_watchdog_timeout()) {
         (Some(disk), true) => (
             disk.span,
             "sbd has a disk, but the cluster relies on `stonith-watchdog-timeout`: a node that can read the disk may keep running",
@@ -162,7 +161,7 @@ fn without_fence_device(cluster: &Cluster<'_>, config: &Config<'_>) -> Option<Fi
             "add a `fence_sbd` device for the disks in `SBD_DEVICE`",
         ),
         (None, false) if !has_others => (
-            config.it.start,
+            config.start,
             "sbd has no disk, and `stonith-watchdog-timeout` is not set: the cluster never considers a lost node fenced",
             "set `stonith-watchdog-timeout` to twice `SBD_WATCHDOG_TIMEOUT`",
         ),

@@ -53,12 +53,11 @@ fn check(cx: &mut Context<'_>) {
 }
 
 fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
-    let sbd = &config.it;
-    let devices = sbd.devices();
+    let devices = config.devices();
     let at = |name, word: Word<'_>, message: &str, help| {
         Finding::on_host(name, (config.file, word.span), message).help(help)
     };
-    let watchdog = sbd.watchdog_off().map(|word| {
+    let watchdog = config.watchdog_off().map(|word| {
         let message =
             "sbd runs without a watchdog: a node that hangs counts as fenced, but can resume";
         at(
@@ -68,7 +67,7 @@ fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
             "set `SBD_WATCHDOG_DEV=/dev/watchdog`, and remove `SBD_WATCHDOG` and each `-W`",
         )
     });
-    let pacemaker = sbd.pacemaker_off().map(|word| {
+    let pacemaker = config.pacemaker_off().map(|word| {
         let mut message = if devices.is_empty() {
             "sbd has no disk and does not watch Pacemaker: a node that loses quorum keeps running"
         } else {
@@ -76,7 +75,7 @@ fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
         }
         .to_owned();
         // The default of the variable is `yes`, unless the distribution builds sbd with another.
-        if sbd.value("SBD_SYNC_RESOURCE_STARTUP").is_none() {
+        if config.value("SBD_SYNC_RESOURCE_STARTUP").is_none() {
             message.push_str(", and sbd 1.5.2 and later usually refuse to start");
         }
         at(
@@ -86,11 +85,11 @@ fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
             "set `SBD_PACEMAKER=yes`, and remove each `-P`",
         )
     });
-    let corosync = sbd.corosync_off().map(|word| {
+    let corosync = config.corosync_off().map(|word| {
         let message = "sbd does not watch corosync: a node keeps running when corosync hangs";
         at("corosync", word, message, "remove each `-c`")
     });
-    let debug = sbd.debug_mode().map(|word| {
+    let debug = config.debug_mode().map(|word| {
         at(
             "debug",
             word,
@@ -117,7 +116,7 @@ fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
         let message = "the SBD disk is on DRBD: a fencing message does not reach a node that is disconnected";
         at("device", *word, message, "use a disk that all nodes share")
     });
-    let clean = sbd
+    let clean = config
         .clean_start()
         .filter(|_| !devices.is_empty())
         .map(|word| {
@@ -143,11 +142,11 @@ fn watchdog_rivals(hosts: &HostFiles<'_>) -> Vec<Finding> {
     let daemons = hosts
         .unit_states
         .iter()
-        .filter(|it| it.it.unit == "watchdog.service" && it.it.state.text == "enabled");
+        .filter(|it| it.unit == "watchdog.service" && it.state.text == "enabled");
     let daemons = daemons.map(|unit| {
         (
             unit.file,
-            unit.it.state.span,
+            unit.state.span,
             "the watchdog daemon",
             "disable `watchdog.service`",
         )

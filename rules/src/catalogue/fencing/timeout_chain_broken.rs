@@ -1,7 +1,7 @@
 //! `timeout-chain-broken`: a timeout is too short for the timeouts of the layers below it
 
 use cib_model::Span;
-use cib_model::cluster::{TimeoutLink, TimerOrigin};
+use cib_model::analysis::{self, TimeoutLink, TimerOrigin};
 use cib_model::facts::Harm;
 use cib_model::input::FileId;
 use cib_model::value::Duration;
@@ -67,7 +67,7 @@ Timeout (msgwait)  : 120
 };
 
 fn check(cx: &mut Context<'_>) {
-    let links = cx.cluster.timeout_chain(cx.companions, cx.hosts).links();
+    let links = analysis::timeout_chain(cx.cluster, cx.companions, cx.hosts).links();
     let mut found = Vec::new();
     // One setting can be too short for several others. The first inequality is the most basic one.
     let mut reported = HashSet::default();

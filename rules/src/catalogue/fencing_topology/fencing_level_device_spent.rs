@@ -109,8 +109,8 @@ fn at_most_one_other_node_can_run<'c>(
     cluster: &Cluster<'c>,
 ) -> bool {
     let is_usable = device.is_usable() != Some(false);
-    let it = device.device.filter(|_| is_usable);
-    it.is_some_and(|it| cluster.only_other_executor(it, target).is_some())
+    let usable = device.device.filter(|_| is_usable);
+    usable.is_some_and(|it| cluster.only_other_executor(it, target).is_some())
 }
 
 fn finding(

@@ -4,7 +4,8 @@ use std::cell::LazyCell;
 
 use cib_model::cib::Attr;
 use cib_model::cluster::{FenceDevice, ResolvedPrimitive, WATCHDOG};
-use cib_model::text::{quote_value, suggest_name};
+use cib_model::internal::suggest_name;
+use cib_model::text::quote_value;
 use foldhash::HashSet;
 
 use crate::context::Context;

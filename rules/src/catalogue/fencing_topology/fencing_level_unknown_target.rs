@@ -1,7 +1,8 @@
 //! `fencing-level-unknown-target`: a fencing level matches no node
 
 use cib_model::cib::{Attr, FencingLevel};
-use cib_model::text::{quote_value, suggest_name};
+use cib_model::internal::suggest_name;
+use cib_model::text::quote_value;
 
 use crate::context::Context;
 use crate::finding::{Finding, Subject};

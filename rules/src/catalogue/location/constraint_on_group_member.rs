@@ -1,8 +1,9 @@
 //! `constraint-on-group-member`: a constraint names a group member instead of the group
 
 use cib_model::Cluster;
+use cib_model::analysis::{AntiColocationConflict, ColocationConflict};
 use cib_model::cib::{Attr, Location, Rule as Conditions};
-use cib_model::cluster::{AntiColocationConflict, ClusterResource, ColocationConflict};
+use cib_model::cluster::ClusterResource;
 use cib_model::text::quote_value;
 use foldhash::{HashSet, HashSetExt as _};
 

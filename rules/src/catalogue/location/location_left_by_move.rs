@@ -2,6 +2,7 @@
 
 use std::cell::LazyCell;
 
+use cib_model::analysis;
 use cib_model::change::Change;
 use cib_model::cib::{Attr, DateExpression, Rule as Conditions};
 use cib_model::facts;
@@ -59,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let confined = LazyCell::new(|| {
-        let confined = cluster.confined_services().into_iter().rev();
+        let confined = analysis::confined_services(cluster).into_iter().rev();
         let by_ban = confined.filter_map(|it| Some((it.ban?.place.whole, it)));
         by_ban.collect::<HashMap<_, _>>()
     });
@@ -76,10 +77,10 @@ fn check(cx: &mut Context<'_>) {
         let resource = quote_value(location.rsc.as_ref().map_or("", Attr::as_str));
         let is_chosen = cluster.parsed().is_script && id.as_str().starts_with("cli-ban-");
         let message = match confined.get(&location.place.whole) {
-            Some(it) => format!(
+            Some(confined) => format!(
                 "{} cannot fail over: {name}, which remains from {by}, leaves it only {}",
-                quote_value(cluster.outermost(it.service).id()),
-                quote_value(&it.node.name)
+                quote_value(cluster.outermost(confined.service).id()),
+                quote_value(&confined.node.name)
             ),
             None if is_chosen => {
                 format!("the ban of {resource} applies until an administrator clears it")

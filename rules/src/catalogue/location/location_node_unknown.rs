@@ -3,7 +3,8 @@
 use cib_model::change::Change;
 use cib_model::cib::{Attr, Expression, Rule as Conditions};
 use cib_model::facts;
-use cib_model::text::{quote_value, suggest_name};
+use cib_model::internal::suggest_name;
+use cib_model::text::quote_value;
 
 use crate::context::Context;
 use crate::finding::{Finding, Subject};

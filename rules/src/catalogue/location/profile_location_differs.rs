@@ -78,17 +78,17 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
     for advice in recommendations.constraints(ConstraintKind::Location) {
-        let it = advice.row;
-        let whose = it.rsc.iter().flat_map(|of| recommendations.resources(of));
+        let row = advice.row;
+        let whose = row.rsc.iter().flat_map(|of| recommendations.resources(of));
         let whose: Vec<_> = whose.collect();
-        if whose.is_empty() && !it.rsc.is_empty() {
+        if whose.is_empty() && !row.rsc.is_empty() {
             continue;
         }
         let names = whose
             .iter()
             .flat_map(|it| [it.id(), cluster.outermost(it).id()]);
         let names: HashSet<_> = names.collect();
-        let attribute = it.with.first().copied().unwrap_or_default();
+        let attribute = row.with.first().copied().unwrap_or_default();
         let found = cluster.cib.locations().find_map(|location| {
             let rsc = location.rsc.as_ref();
             let is_for = names.is_empty() || rsc.is_some_and(|rsc| names.contains(rsc.as_str()));
@@ -98,11 +98,11 @@ fn check(cx: &mut Context<'_>) {
                 .find(|rule| uses_attribute(rule, attribute));
             rule.filter(|_| is_for).map(|rule| (location, rule))
         });
-        let given = &it.given;
+        let given = &row.given;
         let by = format!("profile `{}`, {}", advice.profile, vendor_names(given));
         let see = source_url(given);
         let finding = match found {
-            Some((location, _)) if it.unset => {
+            Some((location, _)) if row.unset => {
                 let message = format!(
                     "a location constraint uses {}, which is not recommended ({by})",
                     quote_value(&format!("{attribute}…")),
@@ -111,8 +111,8 @@ fn check(cx: &mut Context<'_>) {
                 let help = format!("remove the constraint {id}; see {see}");
                 Some(location_finding(location, message).help(help))
             }
-            Some((location, rule)) => wrong_score(it.score, rule).map(|(score, span)| {
-                let wanted = quote_value(it.score.first().unwrap_or(&""));
+            Some((location, rule)) => wrong_score(row.score, rule).map(|(score, span)| {
+                let wanted = quote_value(row.score.first().unwrap_or(&""));
                 let message = format!(
                     "the score of the rule is {} instead of {wanted} ({by})",
                     quote_value(score)
@@ -122,7 +122,7 @@ fn check(cx: &mut Context<'_>) {
                 finding.primary.span = span;
                 finding
             }),
-            None if it.unset => None,
+            None if row.unset => None,
             None => {
                 let place = whose
                     .first()

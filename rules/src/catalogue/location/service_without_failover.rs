@@ -1,8 +1,8 @@
 //! `service-without-failover`: a service can run on only one node
 
 use cib_model::Cluster;
+use cib_model::analysis::{self, Confined};
 use cib_model::cib::Attr;
-use cib_model::cluster::Confined;
 use cib_model::text::quote_value;
 use foldhash::{HashMap, HashSet};
 
@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let confined = cluster.confined_services();
+    let confined = analysis::confined_services(cluster);
     // The instances of a template unit are one service.
     let agent = |entry: &Confined<'_, '_>| {
         let name = cluster.resolved(entry.service)?.agent_name();
@@ -84,9 +84,9 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-fn finding<'c>(cluster: &Cluster<'c>, it: &Confined<'_, 'c>) -> Finding {
-    let [service, cause] = [it.service, it.cause].map(|it| cluster.outermost(it));
-    let [id, other, node] = [service.id(), cause.id(), &it.node.name].map(quote_value);
+fn finding<'c>(cluster: &Cluster<'c>, confined: &Confined<'_, 'c>) -> Finding {
+    let [service, cause] = [confined.service, confined.cause].map(|it| cluster.outermost(it));
+    let [id, other, node] = [service.id(), cause.id(), &confined.node.name].map(quote_value);
     let (reason, severity) = if service.is(&cause) {
         (format!("it can run only on {node}"), Severity::Info)
     } else {
@@ -96,7 +96,7 @@ fn finding<'c>(cluster: &Cluster<'c>, it: &Confined<'_, 'c>) -> Finding {
         )
     };
     let message = format!("{id} cannot fail over: {reason}");
-    let span = it.ban.map_or(cause.span(), |ban| {
+    let span = confined.ban.map_or(cause.span(), |ban| {
         ban.id.as_ref().map_or(ban.place.tag, Attr::span)
     });
     Finding::for_resource(&service, span, message)

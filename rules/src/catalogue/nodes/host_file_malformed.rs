@@ -46,9 +46,9 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for error in &cx.hosts.malformed {
-        let mut finding = Finding::for_host_error(error.file, &error.it);
+        let mut finding = Finding::for_host_error(error.file, error);
         // The size limit has no span, and says nothing about the tool.
-        if !error.it.span.is_empty() {
+        if !error.span.is_empty() {
             finding
                 .message
                 .push_str(": the whole configuration is refused");

@@ -147,35 +147,34 @@ fn check(cx: &mut Context<'_>) {
 
 fn add_sbd(hosts: &HostFiles<'_>, copies: &mut Copies) {
     for config in &hosts.sbd {
-        let sbd = &config.it;
-        let at = |word: Option<Word<'_>>| (config.file, word.map_or(sbd.start, |it| it.span));
-        let mut devices: Vec<_> = sbd.devices().iter().map(|it| it.text).collect();
+        let at = |word: Option<Word<'_>>| (config.file, word.map_or(config.start, |it| it.span));
+        let mut devices: Vec<_> = config.devices().iter().map(|it| it.text).collect();
         devices.sort_unstable();
         // The timeout on the disk overrides the variable.
-        if let Some((timeout, word)) = sbd.watchdog_timeout().filter(|_| devices.is_empty()) {
+        if let Some((timeout, word)) = config.watchdog_timeout().filter(|_| devices.is_empty()) {
             copies.add("`SBD_WATCHDOG_TIMEOUT`", timeout, at(word));
         }
-        copies.add("`SBD_DEVICE`", devices, at(sbd.value("SBD_DEVICE")));
+        copies.add("`SBD_DEVICE`", devices, at(config.value("SBD_DEVICE")));
         copies.add(
             "`SBD_DELAY_START`",
-            sbd.start_delay(),
-            at(sbd.value("SBD_DELAY_START")),
+            config.start_delay(),
+            at(config.value("SBD_DELAY_START")),
         );
         copies.add(
             "`SBD_PACEMAKER`",
-            sbd.pacemaker_off().is_some(),
-            at(sbd.value("SBD_PACEMAKER")),
+            config.pacemaker_off().is_some(),
+            at(config.value("SBD_PACEMAKER")),
         );
         copies.add(
             "`SBD_STARTMODE`",
-            sbd.clean_start().is_some(),
-            at(sbd.value("SBD_STARTMODE")),
+            config.clean_start().is_some(),
+            at(config.value("SBD_STARTMODE")),
         );
     }
     for header in &hosts.sbd_headers {
         for (name, time) in [
-            ("the watchdog timeout", header.it.watchdog),
-            ("`msgwait`", header.it.msgwait),
+            ("the watchdog timeout", header.watchdog),
+            ("`msgwait`", header.msgwait),
         ] {
             if let Some((time, span)) = time {
                 copies.add(
@@ -238,7 +237,7 @@ fn add_lvm(hosts: &HostFiles<'_>, copies: &mut Copies) {
         ] {
             if let Some((file, setting)) = hosts.lvm_setting(conf, "global", key) {
                 copies.add(format!("`{key}`"), setting.text(), (file, setting.span()));
-            } else if let Some(span) = conf.it.place_for("global", key) {
+            } else if let Some(span) = conf.place_for("global", key) {
                 copies.add(format!("`{key}`"), default, (conf.file, span));
             }
         }

@@ -83,17 +83,14 @@ fn check(cx: &mut Context<'_>) {
         .sbd
         .iter()
         .filter(|_| cluster.uses_sbd(hosts))
-        .map(|it| (it.file, it.it.invalid_settings()));
-    let drbd = hosts
-        .drbd
-        .iter()
-        .map(|it| (it.file, it.it.invalid_settings()));
+        .map(|it| (it.file, it.invalid_settings()));
+    let drbd = hosts.drbd.iter().map(|it| (it.file, it.invalid_settings()));
     let mut found = Vec::new();
     for (file, errors) in sbd.chain(drbd) {
         found.extend(errors.iter().map(|it| Finding::for_host_error(file, it)));
     }
     for conf in &hosts.drbd {
-        let doubts = conf.it.release_dependent_settings().into_iter();
+        let doubts = conf.release_dependent_settings().into_iter();
         found.extend(
             doubts.map(|it| Finding::for_host_error(conf.file, &it).severity(Severity::Info)),
         );
@@ -102,8 +99,7 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.volume_groups().is_empty() {
         for conf in hosts.lvm.iter().chain(&hosts.lvm_local) {
             found.extend(
-                conf.it
-                    .settings()
+                conf.settings()
                     .iter()
                     .filter_map(|it| lvm_setting(conf.file, it)),
             );
@@ -115,8 +111,7 @@ fn check(cx: &mut Context<'_>) {
     for unit in units.filter(|it| !it.name.contains(".mount") && !it.name.contains(".socket")) {
         for file in &unit.files {
             found.extend(
-                file.it
-                    .settings
+                file.settings
                     .iter()
                     .filter_map(|it| unit_setting(&unit.name, file.file, it)),
             );

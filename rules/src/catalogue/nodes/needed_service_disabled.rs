@@ -67,7 +67,7 @@ type States<'c> = BTreeMap<&'c str, &'c OnHost<'c, UnitState<'c>>>;
 fn check(cx: &mut Context<'_>) {
     let mut by_host: BTreeMap<_, States<'_>> = BTreeMap::new();
     for state in &cx.hosts.unit_states {
-        if let Some(name) = state.it.unit.strip_suffix(".service") {
+        if let Some(name) = state.unit.strip_suffix(".service") {
             by_host.entry(state.host).or_default().insert(name, state);
         }
     }
@@ -75,20 +75,21 @@ fn check(cx: &mut Context<'_>) {
     for states in by_host.values() {
         let managed = cx.cluster.managed_units();
         for (name, consequence) in needed(cx, states) {
-            let state = states
+            let disabled = states
                 .get(name)
-                .filter(|it| matches!(it.it.state.text, "disabled" | "masked"));
-            if let Some(OnHost { file, it, .. }) =
-                state.filter(|it| !managed.contains_key(&it.it.unit))
-            {
+                .filter(|it| matches!(it.state.text, "disabled" | "masked"));
+            if let Some(service) = disabled.filter(|it| !managed.contains_key(&it.unit)) {
                 let message = format!(
                     "{} is {}: after a boot, {consequence}",
-                    quote_value(&it.unit),
-                    it.state.text
+                    quote_value(&service.unit),
+                    service.state.text
                 );
                 found.push(
-                    Finding::on_host(&it.unit, (*file, it.state.span), message)
-                        .help(format!("enable {} on all nodes", quote_value(&it.unit))),
+                    Finding::on_host(&service.unit, (service.file, service.state.span), message)
+                        .help(format!(
+                            "enable {} on all nodes",
+                            quote_value(&service.unit)
+                        )),
                 );
             }
         }
@@ -102,7 +103,7 @@ fn needed(cx: &Context<'_>, states: &States<'_>) -> Vec<(&'static str, &'static 
     let is_enabled = |name: &str| {
         states
             .get(name)
-            .is_some_and(|it| it.it.state.text.starts_with("enabled"))
+            .is_some_and(|it| it.state.text.starts_with("enabled"))
     };
     // Many clusters are started by hand after a boot. pcs and crmsh then start the client of the quorum device too.
     let starts = is_enabled("pacemaker") || is_enabled("corosync");
@@ -110,7 +111,7 @@ fn needed(cx: &Context<'_>, states: &States<'_>) -> Vec<(&'static str, &'static 
         .sbd
         .iter()
         .filter(|_| cluster.uses_sbd(hosts))
-        .flat_map(|it| it.it.devices())
+        .flat_map(|it| it.devices())
         .map(|it| it.text);
     let parameters = cluster
         .primitives()
@@ -135,7 +136,7 @@ fn needed(cx: &Context<'_>, states: &States<'_>) -> Vec<(&'static str, &'static 
         .companions
         .corosync
         .iter()
-        .any(|it| it.it.quorum_device().is_some());
+        .any(|it| it.quorum_device().is_some());
     let waits = states
         .keys()
         .any(|it| it.ends_with("-wait-online") && is_enabled(it));

@@ -1,7 +1,7 @@
 //! `node-type-normal`: a cluster node has the obsolete type `normal`
 
 use cib_model::Version;
-use cib_model::cluster::Upgrade;
+use cib_model::analysis::Upgrade;
 use cib_model::text::quote_value;
 
 use crate::context::Context;

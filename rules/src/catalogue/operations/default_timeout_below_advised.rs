@@ -94,9 +94,9 @@ fn check(cx: &mut Context<'_>) {
             .collect();
         let asked = asked.join(", ");
         let (subject, name, help) = match primitive {
-            Some(it) => (
+            Some(primitive) => (
                 "the resource",
-                it.agent_name(),
+                primitive.agent_name(),
                 "add the operations with these timeouts, or raise the default",
             ),
             None => (

@@ -2,8 +2,8 @@
 
 use std::cell::LazyCell;
 
+use cib_model::analysis::Upgrade;
 use cib_model::cib::{Attr, AttributeSet, NvPair, Operation, Scope, ScopedSet, SetKind};
-use cib_model::cluster::Upgrade;
 use cib_model::text::quote_value;
 use cib_model::{Cluster, Version, facts};
 use foldhash::{HashMap, HashMapExt as _};

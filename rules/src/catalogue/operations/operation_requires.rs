@@ -1,7 +1,7 @@
 //! `operation-requires`: an operation sets `requires`, which now belongs to the resource
 
+use cib_model::analysis::Upgrade;
 use cib_model::cib::{Attr, AttributeSet, Edits, NvPair, Operation, Scope};
-use cib_model::cluster::Upgrade;
 use cib_model::text::quote_value;
 use cib_model::{Cluster, Span, Version};
 

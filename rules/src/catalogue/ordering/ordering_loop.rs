@@ -3,8 +3,9 @@
 use std::fmt::Write as _;
 
 use cib_model::Span;
+use cib_model::analysis::{self, OrderingCause, OrderingLoop, OrderingStep};
 use cib_model::cib::Attr;
-use cib_model::cluster::{ClusterResource, OrderAction, OrderingCause, OrderingLoop, OrderingStep};
+use cib_model::cluster::{ClusterResource, OrderAction};
 use cib_model::text::quote_value;
 
 use crate::context::Context;
@@ -64,7 +65,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for found in cx.cluster.ordering_loops() {
+    for found in analysis::ordering_loops(cx.cluster) {
         cx.report(finding(&found));
     }
 }

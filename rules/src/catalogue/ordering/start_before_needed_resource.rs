@@ -1,8 +1,9 @@
 //! `start-before-needed-resource`: a resource can start before another resource that it needs
 
 use cib_model::Cluster;
+use cib_model::analysis::{self, Need, NeedOrder, Unordered};
 use cib_model::cib::Attr;
-use cib_model::cluster::{ClusterResource, Need, NeedOrder, Unordered};
+use cib_model::cluster::ClusterResource;
 use cib_model::facts::ResourceKind;
 use cib_model::text::quote_value;
 use foldhash::HashSet;
@@ -111,50 +112,57 @@ fn check(cx: &mut Context<'_>) {
             finding(cluster, &need),
         ));
     }
-    for unordered in cluster.unordered(&cx.needs()) {
+    for unordered in analysis::unordered(cluster, &cx.needs()) {
         cx.report(finding_by_kind(cluster, &unordered));
     }
     let mut reported = HashSet::default();
     let mut is_new = |need: &Need<'_, '_>| {
-        reported.insert([need.taker.id(), need.giver.id()].map(str::to_owned))
+        reported.insert([need.dependent().id(), need.provider().id()].map(str::to_owned))
     };
-    for need in cluster
-        .unordered_stops(&cx.needs())
+    for need in analysis::unordered_stops(cluster, &cx.needs())
         .into_iter()
         .filter(|it| is_new(it))
     {
-        let [taker, giver] =
+        let [dependent, provider] =
             dependencies::constraint_ends(cluster, need).map(|it| quote_value(it.id()));
         let but = "can still run when that stops: the order constraint is not symmetrical";
-        let help = format!("remove `symmetrical=\"false\"` from the order of {giver} and {taker}");
+        let help =
+            format!("remove `symmetrical=\"false\"` from the order of {provider} and {dependent}");
         cx.report(dependencies::finding(need, but).help(help));
     }
-    for need in cluster.unordered_mentions().iter().filter(|it| is_new(it)) {
-        let [taker, giver] = [need.taker, need.giver].map(|it| quote_value(it.id()));
-        let message =
-            format!("{taker} has the address of {giver} in a parameter, but can start before it");
-        let span = need.named.map_or(need.taker.span(), |it| it.value.span());
+    for need in analysis::unordered_mentions(cluster)
+        .iter()
+        .filter(|it| is_new(it))
+    {
+        let [dependent, provider] =
+            [need.dependent(), need.provider()].map(|it| quote_value(it.id()));
+        let message = format!(
+            "{dependent} has the address of {provider} in a parameter, but can start before it"
+        );
+        let span = need
+            .named
+            .map_or(need.dependent().span(), |it| it.value.span());
         cx.report(
-            Finding::for_resource(need.taker, span, message)
+            Finding::for_resource(need.dependent(), span, message)
                 .severity(Severity::Info)
                 .help(format!(
-                    "if {taker} connects to the address when it starts, order it after {giver}"
+                    "if {dependent} connects to the address when it starts, order it after {provider}"
                 )),
         );
     }
 }
 
-fn finding_by_kind<'c>(cluster: &Cluster<'c>, it: &Unordered<'_, 'c>) -> Finding {
-    let [dependent, provider] = [it.dependent, it.provider].map(|it| quote_value(it.id()));
+fn finding_by_kind<'c>(cluster: &Cluster<'c>, gap: &Unordered<'_, 'c>) -> Finding {
+    let [dependent, provider] = [gap.dependent, gap.provider].map(|it| quote_value(it.id()));
     let [then, first] =
-        [it.dependent, it.provider].map(|it| dependencies::top_level_id(cluster, it));
-    let (noun, harm) = match it.kind {
+        [gap.dependent, gap.provider].map(|it| dependencies::top_level_id(cluster, it));
+    let (noun, harm) = match gap.kind {
         ResourceKind::Address => ("address", "it fails if it listens on that address"),
         ResourceKind::Mount => ("file system", "any data that it has there is missing"),
         ResourceKind::Service => ("service", "a colocation does not order their starts"),
         _ => ("device", "it fails if it uses that device"),
     };
-    let starts = if it.is_reversed {
+    let starts = if gap.is_reversed {
         "starts"
     } else {
         "can start"
@@ -163,25 +171,25 @@ fn finding_by_kind<'c>(cluster: &Cluster<'c>, it: &Unordered<'_, 'c>) -> Finding
         format!("{dependent} runs with the {noun} {provider}, but {starts} before it: {harm}");
     let help = if first == then {
         format!("move {provider} before {dependent} in {first}")
-    } else if it.is_reversed {
+    } else if gap.is_reversed {
         format!("reverse the order: start {first}, then start {then}")
-    } else if cluster.outermost(it.dependent).is_clone() && it.kind == ResourceKind::Address {
+    } else if cluster.outermost(gap.dependent).is_clone() && gap.kind == ResourceKind::Address {
         format!(
             "add an order constraint: start {first}, then start {then}, with `kind=\"Optional\"`"
         )
     } else {
         format!("add an order constraint: start {first}, then start {then}")
     };
-    let colocation = it.colocation.filter(|_| !it.is_reversed);
-    let span = colocation.map_or(it.dependent.span(), |colocation| {
+    let colocation = gap.colocation.filter(|_| !gap.is_reversed);
+    let span = colocation.map_or(gap.dependent.span(), |colocation| {
         colocation
             .id
             .as_ref()
             .map_or(colocation.place.tag, Attr::span)
     });
-    Finding::for_resource(it.dependent, span, message)
-        .related(it.provider.span(), format!("the {noun}"))
-        .severity(dependencies::severity_by_kind(it.is_likely))
+    Finding::for_resource(gap.dependent, span, message)
+        .related(gap.provider.span(), format!("the {noun}"))
+        .severity(dependencies::severity_by_kind(gap.is_likely))
         .help(help)
 }
 
@@ -189,14 +197,14 @@ fn finding(cluster: &Cluster<'_>, need: &Need<'_, '_>) -> Finding {
     if let Some(finding) = dependencies::never_promoted_finding(cluster, need) {
         return finding;
     }
-    let [taker, giver] =
+    let [dependent, provider] =
         dependencies::constraint_ends(cluster, need).map(|it| quote_value(it.id()));
     let action = if need.is_promoted { "promote" } else { "start" };
-    let add = format!("add an order constraint: {action} {giver}, then start {taker}");
+    let add = format!("add an order constraint: {action} {provider}, then start {dependent}");
     match need.order {
         NeedOrder::BeforePromotion(said) => {
             let mut finding =
-                dependencies::finding(need, &format!("can start before {giver} is promoted"));
+                dependencies::finding(need, &format!("can start before {provider} is promoted"));
             let Some(said) = said else {
                 return finding.help(add);
             };
@@ -206,7 +214,7 @@ fn finding(cluster: &Cluster<'_>, need: &Need<'_, '_>) -> Finding {
         NeedOrder::NotInMigration => {
             let but = "that can stop while it migrates: the order constraint is optional";
             let help = format!(
-                "add an order constraint: stop {taker}, then stop {giver}, with `symmetrical=\"false\"`"
+                "add an order constraint: stop {dependent}, then stop {provider}, with `symmetrical=\"false\"`"
             );
             dependencies::finding(need, but).help(help)
         }
@@ -215,12 +223,12 @@ fn finding(cluster: &Cluster<'_>, need: &Need<'_, '_>) -> Finding {
             match common_group(cluster, need) {
                 Some(group) => finding.help(format!(
                     "move {} before {} in the group {}",
-                    quote_value(need.giver.id()),
-                    quote_value(need.taker.id()),
+                    quote_value(need.provider().id()),
+                    quote_value(need.dependent().id()),
                     quote_value(group.id())
                 )),
                 None => finding.help(format!(
-                    "reverse the order: {action} {giver}, then start {taker}"
+                    "reverse the order: {action} {provider}, then start {dependent}"
                 )),
             }
         }
@@ -235,7 +243,7 @@ fn common_group<'v, 'c>(
     cluster: &'v Cluster<'c>,
     need: &Need<'v, 'c>,
 ) -> Option<&'v ClusterResource<'c>> {
-    let group = cluster.container_of(need.taker)?;
-    let is_common = cluster.container_of(need.giver)?.is(group);
+    let group = cluster.container_of(need.dependent())?;
+    let is_common = cluster.container_of(need.provider())?.is(group);
     (is_common && group.is_group()).then_some(group)
 }

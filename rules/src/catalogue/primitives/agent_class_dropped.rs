@@ -1,8 +1,8 @@
 //! `agent-class-dropped`: an agent class that is no longer supported
 
 use cib_model::Version;
+use cib_model::analysis::{Upgrade, UpgradeEffect};
 use cib_model::cib::Attr;
-use cib_model::cluster::{Upgrade, UpgradeEffect};
 use cib_model::facts::{self, Platform};
 use cib_model::text::quote_value;
 

@@ -1,7 +1,8 @@
 //! `agent-removed`: an agent that is no longer shipped after the upgrade
 
 use cib_model::Version;
-use cib_model::cluster::{ResolvedPrimitive, Upgrade};
+use cib_model::analysis::Upgrade;
+use cib_model::cluster::ResolvedPrimitive;
 use cib_model::facts::{self, FormerAgent, Platform};
 use cib_model::text::quote_value;
 

@@ -1,8 +1,9 @@
 //! `agent-replaced`: an agent that has a successor
 
 use cib_model::Cluster;
+use cib_model::analysis::Upgrade;
 use cib_model::change::Change;
-use cib_model::cluster::{ResolvedPrimitive, Upgrade};
+use cib_model::cluster::ResolvedPrimitive;
 use cib_model::facts::{self, FormerAgent};
 use cib_model::text::quote_value;
 

@@ -1,8 +1,8 @@
 //! `dropped-with-resource`: constraints, groups and sets that the upgrade removes with a resource
 
 use cib_model::Version;
+use cib_model::analysis::{self, DropReason, DroppedWith};
 use cib_model::cib::Attr;
-use cib_model::cluster::{DropReason, DroppedWith};
 use cib_model::text::quote_value;
 
 use crate::context::Context;
@@ -60,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let Some(upgrade) = cx.upgrade else { return };
-    for dropped in cx.cluster.dropped_with_resources(upgrade) {
+    for dropped in analysis::dropped_with_resources(cx.cluster, upgrade) {
         cx.report(finding(&dropped));
     }
 }

@@ -132,10 +132,10 @@ fn never_activated<'c>(cx: &Context<'c>, conf: &'c Conf<'c>) -> Vec<Finding> {
     let local = hosts
         .mounts
         .iter()
-        .filter(|it| it.host == conf.host && it.it.is_automatic() && !managed.is_empty());
+        .filter(|it| it.host == conf.host && it.is_automatic() && !managed.is_empty());
     let devices = mounts
         .chain(drbd.filter_map(|it| Some(it.disk?.text)))
-        .chain(local.map(|it| it.it.device.text));
+        .chain(local.map(|it| it.device.text));
     let lists = ["volume_list", "auto_activation_volume_list"]
         .map(|key| hosts.lvm_setting(conf, "activation", key));
     let found = devices.filter_map(|device| {
@@ -143,7 +143,7 @@ fn never_activated<'c>(cx: &Context<'c>, conf: &'c Conf<'c>) -> Vec<Finding> {
         let may_include = |entry: &Word<'_>| entry.text.starts_with('@') || entry.is_unknown() || entry.text.split('/').next() == Some(&*name);
         let (file, list) = lists.into_iter().flatten().find(|it| !it.1.values.iter().any(may_include))?;
         // The initramfs activates the root file system without regard to the second list.
-        let is_local = hosts.mounts.iter().any(|it| it.it.device.text == device);
+        let is_local = hosts.mounts.iter().any(|it| it.device.text == device);
         let message = format!("`{}` leaves out the volume group {}, and no resource activates it: it is missing after a boot", list.key.text, quote_value(&name));
         let finding = Finding::on_host(&name, (file, list.key.span), message).help("add the volume group to the list, or add a resource for it");
         (!is_local || list.key.text == "volume_list").then_some(finding)
@@ -174,7 +174,7 @@ fn global_settings<'c>(
     needed.iter().find_map(|&(key, default, wanted)| {
         let (value, location) = match cx.hosts.lvm_setting(conf, "global", key) {
             Some((file, setting)) => (setting.text(), (file, setting.span())),
-            None => (default, (conf.file, conf.it.place_for("global", key)?)),
+            None => (default, (conf.file, conf.place_for("global", key)?)),
         };
         let effect = match group.access {
             VolumeAccess::SystemId => {
@@ -216,7 +216,6 @@ fn volume_list<'c>(
     let name = group.name.value.as_str();
     let Some((file, list)) = hosts.lvm_setting(conf, "activation", "volume_list") else {
         let span = conf
-            .it
             .place_for("activation", "volume_list")
             .filter(|_| matches!(group.access, VolumeAccess::Tag(_)))?;
         let help = "list the local volume groups in `volume_list`";

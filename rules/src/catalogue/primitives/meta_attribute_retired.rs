@@ -1,8 +1,8 @@
 //! `meta-attribute-retired`: a meta-attribute that is deprecated or removed
 
 use cib_model::Version;
+use cib_model::analysis::Upgrade;
 use cib_model::cib::{Attr, Scope, SetKind};
-use cib_model::cluster::Upgrade;
 use cib_model::facts::{self, MetaOf, OldMeta};
 use cib_model::text::quote_value;
 

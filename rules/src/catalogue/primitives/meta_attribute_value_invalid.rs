@@ -1,8 +1,8 @@
 //! `meta-attribute-value-invalid`: a meta-attribute has an invalid value, so Pacemaker uses another one
 
 use cib_model::Version;
+use cib_model::analysis::Upgrade;
 use cib_model::cib::ScopedMeta;
-use cib_model::cluster::Upgrade;
 use cib_model::facts::{self, MetaAttribute, OptionKind};
 use cib_model::text::{quote_value, suggest};
 use cib_model::value::{Boolean, Duration, Scalar as _, Score};

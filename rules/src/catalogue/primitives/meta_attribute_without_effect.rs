@@ -1,7 +1,8 @@
 //! `meta-attribute-without-effect`: a meta-attribute on a resource that does not support it
 
+use cib_model::analysis::Upgrade;
 use cib_model::cib::{Attr, Scope, ScopedMeta};
-use cib_model::cluster::{ClusterResource, ResourceElement, Upgrade};
+use cib_model::cluster::{ClusterResource, ResourceElement};
 use cib_model::facts::{self, MetaAttribute, MetaKind};
 use cib_model::text::{prose_list, quote_value};
 use cib_model::value::{Boolean, Integer, Scalar as _};

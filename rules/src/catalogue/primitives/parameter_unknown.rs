@@ -139,21 +139,18 @@ fn check(cx: &mut Context<'_>) {
         } else {
             finding(given, first, &info.words, needed.flatten())
         };
-        let shows_commands = cx.shows_commands;
-        cx.report_with_details(finding, |finding| {
-            let finding = add_help_and_fix(cluster, &unknown, finding, &mut valid_names);
-            // The value is needed under the intended name, which is only a guess.
-            let is_needed = || {
-                unknown
-                    .intended_name()
-                    .is_some_and(|it| !is_set(cluster, first, it))
-            };
-            if !shows_commands || is_shared || finding.fix.is_some() || is_needed() {
-                return finding;
-            }
+        let mut finding = add_help_and_fix(cluster, &unknown, finding, &mut valid_names);
+        // The value is needed under the intended name, which is only a guess.
+        let is_needed = || {
+            unknown
+                .intended_name()
+                .is_some_and(|it| !is_set(cluster, first, it))
+        };
+        if !is_shared && finding.fix.is_none() && !is_needed() {
             let changes = remove_or_move_changes(first.id(), &given.setting);
-            changes.into_iter().fold(finding, Finding::change)
-        });
+            finding = changes.into_iter().fold(finding, Finding::change);
+        }
+        cx.report(finding);
     }
 }
 
@@ -208,10 +205,17 @@ fn add_help_and_fix<'v, 'c>(
     let (given, meant) = (unknown.given, unknown.intended_name());
     let setting = given.setting;
     let is_set = |name: &str| given.to.iter().any(|to| is_set(cluster, to, name));
-    let it = quote_value(setting.name);
-    let help = correction_help(setting.name, &it, meant, meant.is_some_and(is_set));
-    let help = help
-        .unwrap_or_else(|| ["remove ", &it, ": ", valid_names.help_for(unknown.agent)].concat());
+    let quoted = quote_value(setting.name);
+    let help = correction_help(setting.name, &quoted, meant, meant.is_some_and(is_set));
+    let help = help.unwrap_or_else(|| {
+        [
+            "remove ",
+            &quoted,
+            ": ",
+            valid_names.help_for(unknown.agent),
+        ]
+        .concat()
+    });
     let finding = finding.help(help);
     let typo = unknown.typo_of().filter(|typo| !is_set(typo));
     let Some((place, meant)) = setting.pair.name.as_ref().zip(typo) else {
@@ -219,7 +223,7 @@ fn add_help_and_fix<'v, 'c>(
     };
     let mut edits = cluster.edits();
     edits.set(place, meant);
-    let title = format!("rename {it} to {}", quote_value(meant));
+    let title = format!("rename {quoted} to {}", quote_value(meant));
     finding.fix(Fix::new(Safety::Unsafe, title, edits))
 }
 
@@ -267,9 +271,9 @@ fn describe_agents(users: &[&ResolvedPrimitive<'_>]) -> String {
 }
 
 /// Returns the help for a misplaced or misspelt name. `it` is the quoted name.
-fn correction_help(name: &str, it: &str, meant: Option<&str>, is_set: bool) -> Option<String> {
+fn correction_help(name: &str, quoted: &str, meant: Option<&str>, is_set: bool) -> Option<String> {
     if facts::meta_attribute(name).is_some() {
-        return Some(format!("move {it} to the meta-attributes"));
+        return Some(format!("move {quoted} to the meta-attributes"));
     }
     if let Some(new) = facts::former_meta_attribute(name) {
         return Some(format!(
@@ -279,13 +283,13 @@ fn correction_help(name: &str, it: &str, meant: Option<&str>, is_set: bool) -> O
     }
     if facts::is_option_of_operations(name) {
         return Some(format!(
-            "move {it} to the `<op>` for which it is meant: it is an option of operations"
+            "move {quoted} to the `<op>` for which it is meant: it is an option of operations"
         ));
     }
     let meant = meant?;
     Some(if is_set {
         format!(
-            "remove {it}, or correct the name: {} is already set",
+            "remove {quoted}, or correct the name: {} is already set",
             quote_value(meant)
         )
     } else if meant.eq_ignore_ascii_case(name) {

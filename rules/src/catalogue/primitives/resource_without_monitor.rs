@@ -94,7 +94,7 @@ fn check(cx: &mut Context<'_>) {
         let subject = Subject::new("primitive", resource.id());
         let finding =
             Finding::new(subject, place, message).severity(unmonitored_severity(cluster, resource));
-        cx.report_with_details(finding, |finding| add_details(cluster, resource, finding));
+        cx.report(add_details(cluster, resource, finding));
     }
 }
 

@@ -100,10 +100,10 @@ fn check(cx: &mut Context<'_>) {
 }
 
 fn masked(hosts: &HostFiles<'_>, name: &str) -> Option<Finding> {
-    let state = hosts.unit_states.iter().find(|it| it.it.masks(name))?;
-    let unit = quote_value(&state.it.unit);
+    let state = hosts.unit_states.iter().find(|it| it.masks(name))?;
+    let unit = quote_value(&state.unit);
     let message = format!("{unit} is masked: the cluster cannot start it on this node");
-    let finding = Finding::on_host(name, (state.file, state.it.state.span), message);
+    let finding = Finding::on_host(name, (state.file, state.state.span), message);
     Some(finding.help(format!("unmask {unit}, and leave it disabled")))
 }
 
@@ -114,7 +114,7 @@ fn restart(unit: &Unit<'_>, has_override: bool) -> Option<Finding> {
     }
     let name = quote_value(&unit.name);
     let (severity, message) = if has_override
-        && file.it.drop_in().is_none_or(|it| it < PACEMAKER_DROP_IN)
+        && file.drop_in().is_none_or(|it| it < PACEMAKER_DROP_IN)
     {
         (
             Severity::Info,
@@ -129,7 +129,7 @@ fn restart(unit: &Unit<'_>, has_override: bool) -> Option<Finding> {
         )
     };
     // Many packages set `Restart`, and Pacemaker's drop-in is there for them.
-    let is_packaged = severity == Severity::Info && file.it.path.contains("lib/systemd/");
+    let is_packaged = severity == Severity::Info && file.path.contains("lib/systemd/");
     let finding = Finding::on_host(&unit.name, (file.file, setting.value.span), message);
     (!is_packaged).then(|| finding.severity(severity).help("set `Restart=no`"))
 }
@@ -149,7 +149,7 @@ fn oneshot(unit: &Unit<'_>) -> Option<Finding> {
         .next_back()
         .filter(|it| it.1.value.text == "oneshot")?;
     let remains = unit.settings("[Service]", &["RemainAfterExit"]).next_back();
-    let has_unit_file = unit.files.iter().any(|it| it.it.drop_in().is_none());
+    let has_unit_file = unit.files.iter().any(|it| it.drop_in().is_none());
     let ends = remains.map_or(has_unit_file, |setting| {
         Boolean::read(setting.1.value.text) == Ok(false)
     });
@@ -193,12 +193,12 @@ fn unordered(hosts: &HostFiles<'_>, name: &str) -> Option<Finding> {
     let own = hosts
         .units_named(name)
         .flat_map(|it| &it.files)
-        .map(|it| (it.file, it.it.start));
+        .map(|it| (it.file, it.start));
     let listed = hosts
         .unit_states
         .iter()
-        .filter(|it| it.it.unit == name)
-        .map(|it| (it.file, it.it.state.span));
+        .filter(|it| it.unit == name)
+        .map(|it| (it.file, it.state.span));
     let own = own.chain(listed).next()?;
     let pacemaker = || {
         hosts
@@ -215,7 +215,7 @@ fn unordered(hosts: &HostFiles<'_>, name: &str) -> Option<Finding> {
     let drop_in = pacemaker()
         .flat_map(|it| &it.files)
         .last()
-        .map(|it| (it.file, it.it.start));
+        .map(|it| (it.file, it.start));
     let message = format!(
         "no given file orders Pacemaker after {}: at shutdown, systemd stops SAP first, and the node is fenced",
         quote_value(name)

@@ -1,8 +1,8 @@
 //! `value-hidden-by-set`: a value that another one overrides
 
 use cib_model::Version;
+use cib_model::analysis::Upgrade;
 use cib_model::cib::{NvPair, Scope, ScopedSet, SetKind};
-use cib_model::cluster::Upgrade;
 use cib_model::text::quote_value;
 use cib_model::value::Score;
 use foldhash::HashSet;

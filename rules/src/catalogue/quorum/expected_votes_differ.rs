@@ -71,15 +71,15 @@ quorum {
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
         let (Some(entry), Some(expected)) = (
-            conf.it.value("quorum.expected_votes"),
-            conf.it.timeout("quorum.expected_votes"),
+            conf.value("quorum.expected_votes"),
+            conf.timeout("quorum.expected_votes"),
         ) else {
             continue;
         };
         // The sum is known only if the quorum device's votes are explicit, since their default depends on the nodes'
         // votes.
-        let device = conf.it.quorum_device().map(|device| device.votes());
-        let (Some(counted), false) = (conf.it.counted_votes(), device == Some(None)) else {
+        let device = conf.quorum_device().map(|device| device.votes());
+        let (Some(counted), false) = (conf.counted_votes(), device == Some(None)) else {
             continue;
         };
         let sum = format!("`expected_votes` is {expected}, but there are {counted} votes");
@@ -95,7 +95,7 @@ fn check(cx: &mut Context<'_>) {
             }
         };
         let mut finding = finding.help("remove `expected_votes`: corosync counts the nodes");
-        if let Some(list) = conf.it.section("nodelist") {
+        if let Some(list) = conf.section("nodelist") {
             finding = finding.related(list.span, "the nodes that corosync counts");
         }
         cx.report(finding);

@@ -61,12 +61,12 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let mode = conf.it.value("quorum.device.heuristics.mode");
+        let mode = conf.value("quorum.device.heuristics.mode");
         if !mode.is_some_and(|mode| matches!(mode.value, "on" | "sync")) {
             continue;
         }
-        for entry in conf.it.entries() {
-            let section = conf.it.section_of(entry);
+        for entry in conf.entries() {
+            let section = conf.section_of(entry);
             let is_own = section.is_some_and(|it| it.path == "quorum.device.heuristics");
             let command = entry.value.split([' ', '\t']).next().unwrap_or_default();
             let is_whole = command.starts_with(['/', '"', '\\']) || command.is_empty();

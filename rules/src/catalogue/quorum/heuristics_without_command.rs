@@ -61,14 +61,13 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     const SECTION: &str = "quorum.device.heuristics";
     for conf in corosync_confs(cx) {
-        let Some(mode) = conf.it.value("quorum.device.heuristics.mode") else {
+        let Some(mode) = conf.value("quorum.device.heuristics.mode") else {
             continue;
         };
-        let mut entries = conf.it.entries().iter();
+        let mut entries = conf.entries().iter();
         let has_command = entries.any(|entry| {
             entry.key.starts_with("exec_")
                 && conf
-                    .it
                     .section_of(entry)
                     .is_some_and(|section| section.path == SECTION)
         });

@@ -50,11 +50,10 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let is_on = conf.it.is_on("quorum.last_man_standing");
-        let entry = conf.it.value("quorum.last_man_standing").filter(|_| is_on);
-        let is_refused =
-            conf.it.quorum_device().is_some() || conf.it.is_on("quorum.auto_tie_breaker");
-        if let (Some(entry), false, false) = (entry, conf.it.waits_for_all(), is_refused) {
+        let is_on = conf.is_on("quorum.last_man_standing");
+        let entry = conf.value("quorum.last_man_standing").filter(|_| is_on);
+        let is_refused = conf.quorum_device().is_some() || conf.is_on("quorum.auto_tie_breaker");
+        if let (Some(entry), false, false) = (entry, conf.waits_for_all(), is_refused) {
             let message =
                 "`last_man_standing` is set without `wait_for_all`: two partitions can have quorum";
             cx.report(

@@ -58,8 +58,8 @@ fn check(cx: &mut Context<'_>) {
     let message = "quorum loss is ignored: in a split, each partition fences the other to take over its resources";
     let finding = Finding::for_option(&setting, message);
     let two_node = corosync_confs(cx).into_iter().find_map(|conf| {
-        let entry = conf.it.value("quorum.two_node");
-        let entry = entry.filter(|_| conf.it.is_two_node())?;
+        let entry = conf.value("quorum.two_node");
+        let entry = entry.filter(|_| conf.is_two_node())?;
         Some((conf.file, entry.value_span))
     });
     let (advice, change) = replace_ignore(cx.cluster);
@@ -84,8 +84,6 @@ fn check(cx: &mut Context<'_>) {
 
 /// Returns whether `corosync.conf` has a quorum device or `auto_tie_breaker`, neither of which works with `two_node`.
 fn has_tie_breaker(cx: &Context<'_>) -> bool {
-    let mut splits = corosync_confs(cx)
-        .into_iter()
-        .map(|conf| conf.it.even_split());
+    let mut splits = corosync_confs(cx).into_iter().map(|conf| conf.even_split());
     splits.any(|split| matches!(split, Some(EvenSplit::Device | EvenSplit::TieBreaker)))
 }

@@ -63,10 +63,10 @@ const CONNECT_TIMEOUT: std::ops::RangeInclusive<u64> = 1000..=120_000;
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let Some(device) = conf.it.quorum_device() else {
+        let Some(device) = conf.quorum_device() else {
             continue;
         };
-        for entry in conf.it.entries().iter().filter(|entry| !entry.is_hidden()) {
+        for entry in conf.entries().iter().filter(|entry| !entry.is_hidden()) {
             if let Some(finding) = check_value(conf, entry) {
                 cx.report(finding);
             }
@@ -74,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
         if let Some(finding) = check_required_settings(conf, &device) {
             cx.report(finding);
         }
-        if let Some((entry, message, help)) = check_timeout_and_tie_breaker(&conf.it, &device) {
+        if let Some((entry, message, help)) = check_timeout_and_tie_breaker(conf, &device) {
             cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
         }
     }
@@ -82,7 +82,7 @@ fn check(cx: &mut Context<'_>) {
 
 /// Returns a finding if `corosync-qdevice` rejects the value of the entry.
 fn check_value(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
-    let section = conf.it.known_section(entry)?;
+    let section = conf.known_section(entry)?;
     let key = section.key(entry.key)?;
     let is_model = section.path == "quorum.device" && entry.key == "model";
     let is_read = is_model || section.reader.is_some();
@@ -105,14 +105,14 @@ fn check_required_settings(conf: &ConfFile<'_>, device: &QuorumDevice<'_, '_>) -
     let has_host = device
         .net("host")
         .is_some_and(|host| !host.value.is_empty());
-    let is_named = conf.it.value("totem.cluster_name").is_some();
+    let is_named = conf.value("totem.cluster_name").is_some();
     // A file without a `totem` section may be a fragment, so its cluster name is unknown.
     let (message, help) = if !has_host {
         (
             "the quorum device has no `net.host`",
             "set `net.host` to the host that runs `corosync-qnetd`",
         )
-    } else if !is_named && conf.it.section("totem").is_some() {
+    } else if !is_named && conf.section("totem").is_some() {
         (
             "the quorum device needs `totem.cluster_name`",
             "set `cluster_name` in `totem`",

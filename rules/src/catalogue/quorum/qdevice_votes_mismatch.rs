@@ -73,7 +73,7 @@ quorum {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let (Some(device), Some(nodes)) = (conf.it.quorum_device(), conf.it.node_votes()) else {
+        let (Some(device), Some(nodes)) = (conf.quorum_device(), conf.node_votes()) else {
             continue;
         };
         let default = nodes.saturating_sub(1);
@@ -90,7 +90,7 @@ fn check(cx: &mut Context<'_>) {
             "the quorum device has {votes} votes, but `{}` needs {fitting} in this cluster",
             device.algorithm()
         );
-        let entry = conf.it.value("quorum.device.votes").unwrap_or(device.model);
+        let entry = conf.value("quorum.device.votes").unwrap_or(device.model);
         cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
     }
 }

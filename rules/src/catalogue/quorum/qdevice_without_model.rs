@@ -53,10 +53,10 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let Some(section) = conf.it.section("quorum.device") else {
+        let Some(section) = conf.section("quorum.device") else {
             continue;
         };
-        if conf.it.quorum_device().is_none() {
+        if conf.quorum_device().is_none() {
             let message = "the quorum device has no `model`: corosync ignores it";
             let finding = Finding::for_corosync_setting(
                 conf.file,

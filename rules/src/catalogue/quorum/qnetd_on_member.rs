@@ -75,15 +75,11 @@ quorum {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let Some(host) = conf
-            .it
-            .quorum_device()
-            .and_then(|device| device.net("host"))
-        else {
+        let Some(host) = conf.quorum_device().and_then(|device| device.net("host")) else {
             continue;
         };
         let is_host = |text: &str| text.eq_ignore_ascii_case(host.value);
-        let members = conf.it.members();
+        let members = conf.members();
         let mut own = members.iter().filter_map(|member| {
             let name = member.name().filter(|name| is_host(name.value));
             let mut links = member.links().into_iter().map(|link| link.address);

@@ -84,11 +84,11 @@ fn check(cx: &mut Context<'_>) {
     // Watchdog fencing needs `auto_tie_breaker` or a quorum device, so its users have no simple alternative.
     let needs_tie_breaker = cx.cluster.has_watchdog_fencing();
     for conf in corosync_confs(cx) {
-        let members = conf.it.members();
+        let members = conf.members();
         if members.len() < 2 || members.iter().any(|member| member.id().is_none()) {
             continue;
         }
-        let essential = conf.it.essential_members().unwrap_or_default();
+        let essential = conf.essential_members().unwrap_or_default();
         cx.report_if(check_tie_breaker_node(conf).or_else(|| {
             let member = essential.first()?;
             check_node_votes(conf, member)
@@ -98,8 +98,8 @@ fn check(cx: &mut Context<'_>) {
 }
 
 fn check_tie_breaker_node(conf: &ConfFile<'_>) -> Option<Finding> {
-    let entry = conf.it.value("quorum.auto_tie_breaker_node")?;
-    (conf.it.is_on("quorum.auto_tie_breaker") && conf.it.tie_breaker_id().is_none()).then(|| {
+    let entry = conf.value("quorum.auto_tie_breaker_node")?;
+    (conf.is_on("quorum.auto_tie_breaker") && conf.tie_breaker_id().is_none()).then(|| {
         let message = "`auto_tie_breaker_node` names no node: with half of the votes, no partition keeps quorum";
         Finding::for_corosync_value(conf, entry, message).help("write the `nodeid` of a node, `lowest` or `highest`")
     })
@@ -113,9 +113,9 @@ fn check_node_votes(conf: &ConfFile<'_>, member: &Member<'_, '_>) -> Option<Find
         "the node {} has {} of {} votes: if it fails, the other nodes lose quorum",
         quote_value(member.label()),
         member.votes(),
-        conf.it.node_votes()?
+        conf.node_votes()?
     );
-    let help = match conf.it.members().len() {
+    let help = match conf.members().len() {
         2 => "remove `quorum_votes`, and set `two_node: 1`",
         _ => "remove `quorum_votes`: every node then has one vote",
     };
@@ -129,8 +129,8 @@ fn check_auto_tie_breaker(
     member: &Member<'_, '_>,
     is_needed: bool,
 ) -> Option<Finding> {
-    let entry = conf.it.value("quorum.auto_tie_breaker");
-    let entry = entry.filter(|_| conf.it.is_on("quorum.auto_tie_breaker"))?;
+    let entry = conf.value("quorum.auto_tie_breaker");
+    let entry = entry.filter(|_| conf.is_on("quorum.auto_tie_breaker"))?;
     let message = format!(
         "`auto_tie_breaker` gives quorum only to {}: if this node fails, the other one stops all resources",
         quote_value(member.label())

@@ -66,12 +66,12 @@ const NAME: &str = "quorum.provider";
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let quorum = conf.it.section("quorum");
-        let Some(place) = quorum.or_else(|| conf.it.section("totem")) else {
+        let quorum = conf.section("quorum");
+        let Some(place) = quorum.or_else(|| conf.section("totem")) else {
             continue;
         };
-        let provider = conf.it.value(NAME);
-        let known = provider.and_then(|entry| Some((entry, conf.it.known_key(entry)?)));
+        let provider = conf.value(NAME);
+        let known = provider.and_then(|entry| Some((entry, conf.known_key(entry)?)));
         let finding = match known {
             Some((entry, key)) if key.kind.allows(entry.value) || entry.is_hidden() => continue,
             Some((entry, _)) => {
@@ -83,7 +83,7 @@ fn check(cx: &mut Context<'_>) {
             }
             // Another rule reports a misspelt name.
             None if has_misspelt_provider_key(conf) => continue,
-            None if conf.it.is_for_corosync_1() => {
+            None if conf.is_for_corosync_1() => {
                 cx.report(corosync_1_finding(cx, conf, place.span));
                 continue;
             }
@@ -93,7 +93,7 @@ fn check(cx: &mut Context<'_>) {
             }
         };
         // As a plugin of corosync 1, Pacemaker counted the votes itself.
-        let is_plugin = conf.it.generation() == Generation::Older && quorum.is_none();
+        let is_plugin = conf.generation() == Generation::Older && quorum.is_none();
         let severity = if is_plugin {
             Severity::Warning
         } else {
@@ -112,7 +112,7 @@ fn corosync_1_finding(cx: &Context<'_>, conf: &ConfFile<'_>, span: Span) -> Find
                    and later, Pacemaker starts no resources";
     let help = "before you use corosync 2 or later, write a new file with a `nodelist` and the quorum provider \
                 `corosync_votequorum`";
-    let runs_corosync_1 = conf.it.release().is_some() || cx.cluster.is_before_corosync_2();
+    let runs_corosync_1 = conf.release().is_some() || cx.cluster.is_before_corosync_2();
     Finding::for_corosync_setting(conf.file, NAME, span, message)
         .severity(if runs_corosync_1 {
             Severity::Info
@@ -123,8 +123,8 @@ fn corosync_1_finding(cx: &Context<'_>, conf: &ConfFile<'_>, span: Span) -> Find
 }
 
 fn has_misspelt_provider_key(conf: &ConfFile<'_>) -> bool {
-    conf.it.entries().iter().any(|entry| {
-        let section = conf.it.known_section(entry);
+    conf.entries().iter().any(|entry| {
+        let section = conf.known_section(entry);
         section.is_some_and(|section| section.path == "quorum")
             && suggest(entry.key, std::iter::once("provider")).is_some()
     })

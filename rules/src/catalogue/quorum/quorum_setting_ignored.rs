@@ -54,11 +54,11 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
         // A quorum device excludes most of these settings, which `quorum-settings-refused` reports.
-        if conf.it.quorum_device().is_some() {
+        if conf.quorum_device().is_some() {
             continue;
         }
-        for (key, message, help) in ignored_settings(&conf.it) {
-            if let Some(entry) = conf.it.value(&format!("quorum.{key}")) {
+        for (key, message, help) in ignored_settings(conf) {
+            if let Some(entry) = conf.value(&format!("quorum.{key}")) {
                 cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
             }
         }

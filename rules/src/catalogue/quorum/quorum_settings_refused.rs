@@ -58,7 +58,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        if let Some(device) = conf.it.quorum_device() {
+        if let Some(device) = conf.quorum_device() {
             for key in [
                 "two_node",
                 "last_man_standing",
@@ -66,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
                 "allow_downscale",
             ] {
                 let path = format!("quorum.{key}");
-                let Some(entry) = conf.it.value(&path).filter(|_| conf.it.is_on(&path)) else {
+                let Some(entry) = conf.value(&path).filter(|_| conf.is_on(&path)) else {
                     continue;
                 };
                 let message = format!(
@@ -79,10 +79,10 @@ fn check(cx: &mut Context<'_>) {
                         .help(format!("remove `{key}` on all nodes")),
                 );
             }
-            if let Some((entry, message, help)) = check_device_votes(&conf.it) {
+            if let Some((entry, message, help)) = check_device_votes(conf) {
                 cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
             }
-        } else if let Some(entry) = conflicting_tie_breaker(&conf.it) {
+        } else if let Some(entry) = conflicting_tie_breaker(conf) {
             let message = "`auto_tie_breaker` and `last_man_standing` exclude each other with an \
                            odd number of votes: corosync refuses to start";
             let help = "set `wait_for_all: 1`, or remove `last_man_standing`";

@@ -63,15 +63,11 @@ quorum {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let Some(entry) = conf
-            .it
-            .value("quorum.two_node")
-            .filter(|_| conf.it.is_two_node())
-        else {
+        let Some(entry) = conf.value("quorum.two_node").filter(|_| conf.is_two_node()) else {
             continue;
         };
-        let listed = conf.it.members().len() as u64;
-        let expected = conf.it.timeout("quorum.expected_votes").unwrap_or(0);
+        let listed = conf.members().len() as u64;
+        let expected = conf.timeout("quorum.expected_votes").unwrap_or(0);
         let count = if listed > 0 { listed } else { expected };
         let finding = match count {
             0 | 2 => continue,

@@ -68,19 +68,17 @@ fn check(cx: &mut Context<'_>) {
         _ => None,
     };
     for conf in corosync_confs(cx) {
-        let Some(quorum) = conf.it.section("quorum") else {
+        let Some(quorum) = conf.section("quorum") else {
             continue;
         };
-        let expected = conf.it.value("quorum.expected_votes");
+        let expected = conf.value("quorum.expected_votes");
         let votes = conf
-            .it
             .timeout("quorum.expected_votes")
-            .or_else(|| conf.it.node_votes());
-        let count = conf.it.members().len();
+            .or_else(|| conf.node_votes());
+        let count = conf.members().len();
         let is_two = votes == Some(2) && matches!(count, 0 | 2);
-        let is_helped =
-            conf.it.quorum_device().is_some() || conf.it.is_on("quorum.auto_tie_breaker");
-        if !is_two || is_helped || conf.it.is_on("quorum.two_node") {
+        let is_helped = conf.quorum_device().is_some() || conf.is_on("quorum.auto_tie_breaker");
+        if !is_two || is_helped || conf.is_on("quorum.two_node") {
             continue;
         }
         let message = match ignored {
@@ -92,7 +90,7 @@ fn check(cx: &mut Context<'_>) {
                 "`two_node` is not set: when one of the two nodes is lost, the other has no quorum"
             }
         };
-        let finding = match conf.it.value("quorum.two_node").or(expected) {
+        let finding = match conf.value("quorum.two_node").or(expected) {
             Some(entry) => Finding::for_corosync_value(conf, entry, message),
             None => {
                 Finding::for_corosync_setting(conf.file, "quorum.two_node", quorum.span, message)

@@ -51,17 +51,17 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let Some(entry) = conf.it.value("quorum.wait_for_all") else {
+        let Some(entry) = conf.value("quorum.wait_for_all") else {
             continue;
         };
-        if entry.number() != Some(0) || !conf.it.is_two_node() {
+        if entry.number() != Some(0) || !conf.is_two_node() {
             continue;
         }
         let message = "`wait_for_all` is off: a node that starts alone has quorum at once and \
                        fences the other";
         let mut finding = Finding::for_corosync_value(conf, entry, message)
             .help("remove `wait_for_all`: `two_node` turns it on");
-        if let Some(two_node) = conf.it.value("quorum.two_node") {
+        if let Some(two_node) = conf.value("quorum.two_node") {
             finding = finding.related(two_node.value_span, "one vote is enough");
         }
         cx.report(finding);

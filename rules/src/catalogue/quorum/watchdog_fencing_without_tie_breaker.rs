@@ -85,18 +85,13 @@ fn check(cx: &mut Context<'_>) {
     }
     for conf in corosync_confs(cx) {
         let is_even = conf
-            .it
             .node_votes()
             .is_some_and(|votes| votes > 0 && votes % 2 == 0);
-        let is_decided =
-            conf.it.quorum_device().is_some() || conf.it.is_on("quorum.auto_tie_breaker");
-        let (Some(quorum), true, false) = (conf.it.section("quorum"), is_even, is_decided) else {
+        let is_decided = conf.quorum_device().is_some() || conf.is_on("quorum.auto_tie_breaker");
+        let (Some(quorum), true, false) = (conf.section("quorum"), is_even, is_decided) else {
             continue;
         };
-        let two_node = conf
-            .it
-            .value("quorum.two_node")
-            .filter(|_| conf.it.is_two_node());
+        let two_node = conf.value("quorum.two_node").filter(|_| conf.is_two_node());
         let finding = if let Some(entry) = two_node {
             let message = "with `two_node`, both halves of a split keep quorum: watchdog fencing \
                            never resets a node";

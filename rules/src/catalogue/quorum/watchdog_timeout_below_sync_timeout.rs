@@ -67,8 +67,8 @@ fn check(cx: &mut Context<'_>) {
     };
     // SBD's watchdog timeout must be shorter than this option, so the option is an upper bound for it.
     let slow = corosync_confs(cx).into_iter().find_map(|conf| {
-        conf.it.quorum_device()?;
-        let entry = conf.it.value("quorum.device.sync_timeout");
+        conf.quorum_device()?;
+        let entry = conf.value("quorum.device.sync_timeout");
         let waits = entry.map_or(Some(DEFAULT_SYNC_TIMEOUT), Entry::number)?;
         let waits = Duration::from_milliseconds(waits);
         (given <= waits).then_some((conf, entry, waits))

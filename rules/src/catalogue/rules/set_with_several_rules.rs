@@ -1,7 +1,7 @@
 //! `set-with-several-rules`: a set has several rules, but Pacemaker 3.0 uses only the first
 
+use cib_model::analysis::Upgrade;
 use cib_model::cib::{Attr, NvPair, ScopedSet};
-use cib_model::cluster::Upgrade;
 use cib_model::{Cluster, Span, Version};
 
 use crate::context::Context;

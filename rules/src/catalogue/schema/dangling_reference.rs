@@ -1,8 +1,9 @@
 //! `dangling-reference`: a reference to an id that does not exist
 
 use cib_model::cib::{Attr, Resource};
+use cib_model::internal::suggest_name;
 use cib_model::schema::{Owner, Problem};
-use cib_model::text::{quote_value, suggest_name};
+use cib_model::text::quote_value;
 
 use crate::context::Context;
 use crate::references;

@@ -1,7 +1,7 @@
 //! `upgrade-refused`: the target release of the upgrade cannot use the configuration
 
+use cib_model::analysis::{self, Upgrade, UpgradeEffect};
 use cib_model::cib::{Attr, NvPair};
-use cib_model::cluster::{Upgrade, UpgradeEffect};
 use cib_model::schema::Problem;
 use cib_model::text::quote_value;
 use cib_model::{Cluster, Span, Version, facts};
@@ -197,7 +197,7 @@ fn broken_references<'c>(
             )
         }));
     }
-    for option in cluster.retired_options(Some(upgrade)) {
+    for option in analysis::retired_options(cluster, Some(upgrade)) {
         if option.fate == UpgradeEffect::Rewritten(OPTION_UPGRADE_SCHEMA)
             && option.retired.to.is_none()
         {

@@ -4,8 +4,9 @@ use std::cell::LazyCell;
 
 use cib_model::Cluster;
 use cib_model::cib::Attr;
+use cib_model::internal::suggest_name;
 use cib_model::schema::Problem;
-use cib_model::text::{quote_value, suggest_name};
+use cib_model::text::quote_value;
 use foldhash::{HashMap, HashSet};
 
 use crate::context::Context;

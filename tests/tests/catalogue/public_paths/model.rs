@@ -31,6 +31,10 @@ fn paths() {
         is_all_harmless, is_harmless, is_host_list_character, is_loopback, is_ncname, is_ncname_character, is_ncname_start,
         is_readable_uuid, is_uuid, limits, masked_text, nearest, parse, parse_or_salvage, password_in_uri, pattern_groups,
         pattern_refusal, same_uuid, schema, shell_word, shown, xpath_problem, xpath_steps}; }
+    { use cib_model::cluster::{AddressApart, AntiColocationConflict, ApartReason, ColocationConflict, ColocationLink, Confined,
+        DropReason, DroppedWith, Failover, MisnamedAttribute, MountedTwice, Need, NeedOrder, NeedPlace, OrderingCause, OrderingLoop,
+        OrderingStep, Partners, RetiredOption, TimeoutChain, TimeoutLink, TimerOrigin, TimerValue, Uncolocated, Unordered, Upgrade,
+        UpgradeEffect}; }
     { use cib_model::corosync::{CorosyncConf, Entry, EvenSplit, Generation, Link, Member, Problem, ProblemKind, QuorumDevice,
         Section, SectionId, Transport}; }
     { use cib_model::drill::{Alternative, Drill, Event, Instance, InstanceRole, NodeScore, NotKnown, Outcome, Placement,
@@ -275,6 +279,8 @@ fn types() {
     fields!(cib_model::Mention: id tag owner span);
     fields!(cib_model::MountedTwice: first second);
     fields!(cib_model::NamedByConstraint: tag constraint name role);
+    members!(cib_model::Cluster<'_>: confined_services partners sources_mounted_twice timeout_chain uncolocated unordered
+        unordered_mentions unordered_stops worst_failover);
     fields!(cib_model::Need: taker giver thing value provided named is_promoted place order);
     members!(cib_model::Need<'_, '_>: is_met);
     variants!(cib_model::NeedOrder: Ensured, BeforePromotion(_), Reversed, NotInMigration, Missing);

@@ -1,8 +1,9 @@
 //! Rejects names that Pacemaker, corosync or the agents do not know: a misspelt name would never be reported.
 
 use cib_model::facts::{self, CorosyncValue, EnumValue};
+use cib_model::internal::suggest_name;
 use cib_model::resolved::ValueType;
-use cib_model::text::{quote_value, suggest_name};
+use cib_model::text::quote_value;
 
 use super::entry::{Entry, Mistake, unknown_name};
 use crate::linter::checks::selection::{Selection, matches_agent};

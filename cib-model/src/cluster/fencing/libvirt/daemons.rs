@@ -39,7 +39,7 @@ impl<'v, 'c> UrisTo<'v, 'c> {
 impl<'c> Companions<'c> {
     /// Returns the libvirt daemons that may listen on the network.
     pub fn network_daemons(&self) -> impl Iterator<Item = &InFile<LibvirtdConf<'c>>> {
-        self.daemons.iter().filter(|daemon| daemon.it.may_listen())
+        self.daemons.iter().filter(|daemon| daemon.may_listen())
     }
 }
 

@@ -25,7 +25,7 @@ impl<'c> Companions<'c> {
     /// Returns the domain definitions that libvirt would find under this name or UUID.
     pub fn domains_called(&self, called: &str) -> impl Iterator<Item = &InFile<Domain<'c>>> {
         let domains = self.domains.iter();
-        domains.filter(move |domain| domain.it.is_called(called))
+        domains.filter(move |domain| domain.is_called(called))
     }
 
     /// Returns the domain definitions that none of `machines` refers to.
@@ -33,7 +33,7 @@ impl<'c> Companions<'c> {
         let is_one = |domain: &InFile<Domain<'c>>| {
             machines
                 .iter()
-                .any(|machine| domain.it.is_called(machine.domain))
+                .any(|machine| domain.is_called(machine.domain))
         };
         self.domains
             .iter()

@@ -34,10 +34,13 @@ pub(super) fn difference<'c>(cluster: &Cluster<'c>, history: &History<'_, 'c>) -
     let began = records
         .iter()
         .rposition(|it| matches!(it.task(), "start" | "migrate_from"));
-    let current = records.iter().skip(began.unwrap_or(0)).filter(|it| {
-        it.interval_ms() == 0
-            && it.has_succeeded()
-            && matches!(it.task(), "start" | "monitor" | "promote" | "migrate_from")
+    let current = records.iter().skip(began.unwrap_or(0)).filter(|record| {
+        record.interval_ms() == 0
+            && record.has_succeeded()
+            && matches!(
+                record.task(),
+                "start" | "monitor" | "promote" | "migrate_from"
+            )
     });
     let differences = current.map(|record| compare(cluster, primitive, history.node.name, record));
     differences.max().unwrap_or(Difference::None)

@@ -72,11 +72,11 @@ impl FailCounts {
 pub(super) fn counting_unit(model: &Model<'_>, instance: &str) -> Option<UnitId> {
     let (id, number) = split_instance(instance);
     let mut units = model.instances_of(id).iter().copied();
-    units.find(|it| {
-        let unit = &model.units[*it];
+    units.find(|candidate| {
+        let unit = &model.units[*candidate];
         match number {
             Some(number) if unit.is_unique => unit.number == number,
-            Some(_) => model.clone_of(*it).is_some(),
+            Some(_) => model.clone_of(*candidate).is_some(),
             None => true,
         }
     })

@@ -13,8 +13,9 @@ pub(in crate::drill) fn free_instance(
     node: NodeId,
 ) -> Option<UnitId> {
     let instances = model.instances_of(id);
-    let runs_there = |it: &UnitId| {
-        !model.units[*it].is_unique && state.running[*it].is_some_and(|it| it.node == node)
+    let runs_there = |candidate: &UnitId| {
+        !model.units[*candidate].is_unique
+            && state.running[*candidate].is_some_and(|it| it.node == node)
     };
     if instances.iter().any(runs_there) {
         return None;

@@ -104,8 +104,8 @@ fn is_leaving(cluster: &Cluster<'_>, node: &NodeStatus<'_>) -> bool {
 
 /// Returns whether a member stays online with a transient `standby` attribute, which a cold start would lose.
 pub(super) fn has_waiting_member(cluster: &Cluster<'_>) -> bool {
-    cluster.node_statuses().iter().any(|it| {
-        let is_online = it.is_member() && cluster.membership(it) == Membership::Online;
-        is_online && is_leaving(cluster, it) && cluster.shutdown_request(it).is_none()
+    cluster.node_statuses().iter().any(|status| {
+        let is_online = status.is_member() && cluster.membership(status) == Membership::Online;
+        is_online && is_leaving(cluster, status) && cluster.shutdown_request(status).is_none()
     })
 }

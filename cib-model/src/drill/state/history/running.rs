@@ -385,9 +385,9 @@ impl<'r, 'v, 'c> Reader<'r, 'v, 'c> {
         let Some(name) = replay.migration_target() else {
             return;
         };
-        let target = self.model.node_index(name).filter(|it| {
-            self.state.is_online(*it)
-                || !self.state.is_lost(*it) && self.state.to_fence.contains_key(it)
+        let target = self.model.node_index(name).filter(|node| {
+            self.state.is_online(*node)
+                || !self.state.is_lost(*node) && self.state.to_fence.contains_key(node)
         });
         let on_target = self
             .histories

@@ -25,9 +25,11 @@ pub(super) fn apply_recorded(model: &Model<'_>, cluster: &Cluster<'_>, state: &m
     }
     // Another node is unfenced again only if it records the definition with which it was unfenced.
     let statuses = cluster.node_statuses().into_iter();
-    let others = statuses.filter(|it| {
+    let others = statuses.filter(|status| {
         cluster.version >= UNFENCES_ALL_NODES
-            && cluster.transient_attribute(it, "#digests-all").is_some()
+            && cluster
+                .transient_attribute(status, "#digests-all")
+                .is_some()
     });
     nodes.extend(others.filter_map(|it| model.node_index(it.name)));
     for unit in instances(requires_unfencing) {

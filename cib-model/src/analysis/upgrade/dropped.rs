@@ -2,8 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use super::Upgrade;
+use super::retired::UpgradeEffect;
 use crate::cib::{Attr, ElementSpans, Primitive, Resource, ResourceSet};
-use crate::cluster::{Cluster, Upgrade, UpgradeEffect};
+use crate::cluster::Cluster;
 use crate::facts;
 use crate::value::{IdRef, Version};
 
@@ -31,28 +33,26 @@ pub enum DropReason<'c> {
     Empty(ElementSpans),
 }
 
-impl<'c> Cluster<'c> {
-    /// Returns the elements that the upgrade removes along with unsupported resources, templates and bundles.
-    ///
-    /// These are constraints, members of their sets, primitives that use a removed template, and groups and clones that
-    /// become empty.
-    ///
-    /// Source: Pacemaker's `xml/upgrade-3.10-4.xsl`.
-    pub fn dropped_with_resources(&self, upgrade: Upgrade) -> Vec<DroppedWith<'c>> {
-        if !upgrade.transforms(SCHEMA) {
-            return Vec::new();
-        }
-        let mut collector = RemovalCollector {
-            dropped: BTreeSet::new(),
-            found: Vec::new(),
-        };
-        collector.visit_templates(self, upgrade);
-        for resource in self.cib.resources() {
-            collector.visit_resource(resource, upgrade);
-        }
-        collector.visit_constraints(self);
-        collector.found
+/// Returns the elements that the upgrade removes along with unsupported resources, templates and bundles.
+///
+/// These are constraints, members of their sets, primitives that use a removed template, and groups and clones that
+/// become empty.
+///
+/// Source: Pacemaker's `xml/upgrade-3.10-4.xsl`.
+pub fn dropped_with_resources<'c>(cluster: &Cluster<'c>, upgrade: Upgrade) -> Vec<DroppedWith<'c>> {
+    if !upgrade.transforms(SCHEMA) {
+        return Vec::new();
     }
+    let mut collector = RemovalCollector {
+        dropped: BTreeSet::new(),
+        found: Vec::new(),
+    };
+    collector.visit_templates(cluster, upgrade);
+    for resource in cluster.cib.resources() {
+        collector.visit_resource(resource, upgrade);
+    }
+    collector.visit_constraints(cluster);
+    collector.found
 }
 
 /// Walks a configuration and collects the elements that an upgrade removes.

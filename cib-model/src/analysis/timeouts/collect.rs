@@ -86,14 +86,13 @@ impl<'c> Collector<'_, 'c> {
     }
 
     fn corosync(&mut self, companions: &Companions<'_>) {
-        let confs = companions.corosync.iter().filter(|it| it.it.is_whole());
-        let Some(conf) = confs.max_by_key(|it| it.it.token()) else {
+        let confs = companions.corosync.iter().filter(|it| it.is_whole());
+        let Some(conf) = confs.max_by_key(|it| it.token()) else {
             return self.chain.missing.push("corosync.conf");
         };
-        let location = |name| conf.it.value(name).map(|it| (conf.file, it.value_span));
-        let token = conf.it.token();
+        let location = |name| conf.value(name).map(|it| (conf.file, it.value_span));
+        let token = conf.token();
         let consensus = conf
-            .it
             .timeout("totem.consensus")
             .unwrap_or(token.saturating_mul(12) / 10);
         let time = Duration::from_milliseconds;
@@ -110,8 +109,8 @@ impl<'c> Collector<'_, 'c> {
             location("totem.consensus"),
         );
         let key = "quorum.device.sync_timeout";
-        let sync = conf.it.value(key).map_or(Some(SYNC_TIMEOUT), Entry::number);
-        if let Some((_, sync)) = conf.it.quorum_device().zip(sync) {
+        let sync = conf.value(key).map_or(Some(SYNC_TIMEOUT), Entry::number);
+        if let Some((_, sync)) = conf.quorum_device().zip(sync) {
             self.add(
                 Timer::QuorumDevice,
                 "`sync_timeout` of the quorum device",
@@ -127,9 +126,9 @@ impl<'c> Collector<'_, 'c> {
                 (
                     Timer::DiskWatchdog,
                     "the watchdog timeout of the SBD disk",
-                    header.it.watchdog,
+                    header.watchdog,
                 ),
-                (Timer::MessageWait, "`msgwait`", header.it.msgwait),
+                (Timer::MessageWait, "`msgwait`", header.msgwait),
             ];
             for (timer, name, value) in timers {
                 if let Some((value, span)) = value {
@@ -141,7 +140,7 @@ impl<'c> Collector<'_, 'c> {
             self.chain.missing.push("/etc/sysconfig/sbd");
         }
         let has_disk = self.cluster.sbd_fence_devices().next().is_some()
-            || hosts.sbd.iter().any(|it| !it.it.devices().is_empty());
+            || hosts.sbd.iter().any(|it| !it.devices().is_empty());
         if has_disk && hosts.sbd_headers.is_empty() {
             self.chain.missing.push("the output of `sbd dump`");
         }
@@ -158,23 +157,21 @@ impl<'c> Collector<'_, 'c> {
         hosts: &HostFiles<'_>,
     ) {
         const VARIABLE: &str = "`SBD_WATCHDOG_TIMEOUT`";
-        let start = Some((config.file, config.it.start));
+        let start = Some((config.file, config.start));
         let mut automatic = msgwait;
-        if config.it.devices().is_empty() {
-            automatic = config.it.watchdog_timeout().map(|(timeout, setting)| {
+        if config.devices().is_empty() {
+            automatic = config.watchdog_timeout().map(|(timeout, setting)| {
                 let location = setting.map(|it| (config.file, it.span));
-                let name =
-                    if setting.is_none() || setting == config.it.value("SBD_WATCHDOG_TIMEOUT") {
-                        VARIABLE
-                    } else {
-                        "`-1` in `SBD_OPTS`"
-                    };
+                let name = if setting.is_none() || setting == config.value("SBD_WATCHDOG_TIMEOUT") {
+                    VARIABLE
+                } else {
+                    "`-1` in `SBD_OPTS`"
+                };
                 self.add(Timer::Watchdog, name, timeout, location).location = location.or(start);
                 timeout.plus(timeout)
             });
         }
         let variable = config
-            .it
             .timeout_variable()
             .filter(|_| self.cluster.sets_watchdog_timeout());
         for (timer, name, value) in [
@@ -182,14 +179,14 @@ impl<'c> Collector<'_, 'c> {
             (
                 Timer::Crashdump,
                 "`-C` in `SBD_OPTS`",
-                config.it.crashdump_timeout(),
+                config.crashdump_timeout(),
             ),
         ] {
             if let Some((value, span)) = value {
                 self.add(timer, name, value, Some((config.file, span)));
             }
         }
-        let (name, delay) = match (config.it.start_delay(), automatic) {
+        let (name, delay) = match (config.start_delay(), automatic) {
             (Some(StartDelay::Fixed(delay)), _) => ("`SBD_DELAY_START`", delay),
             (Some(StartDelay::Automatic), Some(delay)) => {
                 ("the delay of `SBD_DELAY_START=yes`", delay)
@@ -197,7 +194,6 @@ impl<'c> Collector<'_, 'c> {
             _ => return,
         };
         let location = config
-            .it
             .value("SBD_DELAY_START")
             .map(|it| (config.file, it.span));
         self.add(Timer::StartDelay, name, delay, location).location = location.or(start);

@@ -7,10 +7,10 @@
 
 use std::collections::VecDeque;
 
-use super::allowed_nodes::NodeSet;
-use super::colocations::{Colocated, ColocatedPair};
 use crate::cib::{Colocation, Location};
+use crate::cluster::NodeSet;
 use crate::cluster::{Cluster, ClusterResource, ResourceElement};
+use crate::cluster::{Colocated, ColocatedPair};
 use crate::text::hash::{HashMap, HashSet};
 use crate::value::Role;
 
@@ -59,22 +59,20 @@ pub enum ColocationLink<'v, 'c> {
     Group(&'v ClusterResource<'c>),
 }
 
-impl<'c> Cluster<'c> {
-    /// Returns the mandatory colocations that cannot be satisfied. Of the location constraints, only definite bans
-    /// count.
-    pub fn colocation_conflicts(&self) -> Vec<ColocationConflict<'_, 'c>> {
-        let pairs = self.colocations();
-        let mut components = Components::new(self, &pairs);
-        for group in self.resources().iter().filter(|it| it.is_group()) {
-            components.add_group(group);
-        }
-        for pair in pairs.iter().filter(|pair| pair.is_together()) {
-            components.add_pair(pair);
-        }
-        components.find_unplaceable_clones(&pairs);
-        components.find_anti_colocation_conflicts(&pairs);
-        components.found
+/// Returns the mandatory colocations that cannot be satisfied. Of the location constraints, only definite bans
+/// count.
+pub fn colocation_conflicts<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<ColocationConflict<'v, 'c>> {
+    let pairs = cluster.colocations();
+    let mut components = Components::new(cluster, &pairs);
+    for group in cluster.resources().iter().filter(|it| it.is_group()) {
+        components.add_group(group);
     }
+    for pair in pairs.iter().filter(|pair| pair.is_together()) {
+        components.add_pair(pair);
+    }
+    components.find_unplaceable_clones(&pairs);
+    components.find_anti_colocation_conflicts(&pairs);
+    components.found
 }
 
 /// Returns whether one side of a colocation can take effect. A role other than `Started` needs a promotable resource.

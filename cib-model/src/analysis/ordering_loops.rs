@@ -3,10 +3,13 @@
 use std::collections::VecDeque;
 use std::collections::hash_map::Entry;
 
-use super::graph::{Edge, Event, Graph, Vertex};
-use super::{OrderAction, Ordering, tarjan};
+mod graph;
+mod tarjan;
+
+use graph::{Edge, Event, Graph, Vertex};
+
 use crate::cib::{Attr, Order};
-use crate::cluster::{Cluster, ClusterResource};
+use crate::cluster::{Cluster, ClusterResource, OrderAction, Ordering};
 use crate::text::Span;
 use crate::text::hash::{HashMap, HashSet};
 
@@ -48,20 +51,18 @@ pub enum OrderingCause<'v, 'c> {
     Itself,
 }
 
-impl<'c> Cluster<'c> {
-    /// Returns the loops that order constraints form, alone or with the implicit order of groups.
-    ///
-    /// A transition that contains all actions of a loop never completes. The test `ordering` checks this against
-    /// `crm_simulate` with random input.
-    ///
-    /// Runs in time linear in the size of the order constraints.
-    pub fn ordering_loops(&self) -> Vec<OrderingLoop<'_, 'c>> {
-        let orderings = self.orderings();
-        if orderings.is_empty() {
-            return Vec::new();
-        }
-        LoopFinder::new(self, &orderings).loops()
+/// Returns the loops that order constraints form, alone or with the implicit order of groups.
+///
+/// A transition that contains all actions of a loop never completes. The test `ordering` checks this against
+/// `crm_simulate` with random input.
+///
+/// Runs in time linear in the size of the order constraints.
+pub fn ordering_loops<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<OrderingLoop<'v, 'c>> {
+    let orderings = cluster.orderings();
+    if orderings.is_empty() {
+        return Vec::new();
     }
+    LoopFinder::new(cluster, &orderings).loops()
 }
 
 struct LoopFinder<'o, 'v, 'c> {

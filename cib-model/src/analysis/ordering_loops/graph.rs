@@ -4,8 +4,7 @@
 //! in between. Constraints lead to the begin vertex and from the done vertex. A many-to-many ordering goes through an
 //! extra junction vertex, so the graph is linear, not quadratic, in the size of a set.
 
-use super::{OrderAction, OrderedAction, Ordering};
-use crate::cluster::{Cluster, ClusterResource};
+use crate::cluster::{Cluster, ClusterResource, OrderAction, OrderedAction, Ordering};
 use crate::text::hash::{HashMap, HashSet};
 
 /// The index of a vertex.
@@ -107,7 +106,7 @@ impl Graph {
             self.add_promotion_edges(cluster, resource);
             return;
         }
-        let ordered = super::is_ordered(cluster, resource);
+        let ordered = crate::cluster::is_ordered(cluster, resource);
         let mut before: Option<usize> = None;
         for member in cluster.members_of(resource) {
             for action in [OrderAction::Start, OrderAction::Stop] {

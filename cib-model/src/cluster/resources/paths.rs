@@ -5,7 +5,7 @@ const DRBD_BY_RESOURCE: &str = "/dev/drbd/by-res/";
 
 /// Normalizes an absolute path by removing empty and `.` components. Returns `None` for `/`, a relative path, or a path
 /// with `..`.
-pub(in crate::cluster) fn normalize(path: &str) -> Option<String> {
+pub(crate) fn normalize(path: &str) -> Option<String> {
     let parts: Vec<_> = path
         .strip_prefix('/')?
         .split('/')
@@ -16,7 +16,7 @@ pub(in crate::cluster) fn normalize(path: &str) -> Option<String> {
 }
 
 /// Returns a path and its parent directories, innermost first.
-pub(in crate::cluster) fn ancestors(path: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn ancestors(path: &str) -> impl Iterator<Item = &str> {
     std::iter::successors(Some(path), |path| {
         let (folder, _) = path.rsplit_once('/')?;
         (!folder.is_empty()).then_some(folder)
@@ -25,7 +25,7 @@ pub(in crate::cluster) fn ancestors(path: &str) -> impl Iterator<Item = &str> {
 
 /// Converts a device mapper path `/dev/mapper/vg-lv` to `/dev/vg/lv`. The device mapper doubles each hyphen within a
 /// name.
-pub(in crate::cluster) fn logical_volume(device: &str) -> Option<String> {
+pub(crate) fn logical_volume(device: &str) -> Option<String> {
     let name = device.strip_prefix("/dev/mapper/")?;
     let bytes = name.as_bytes();
     let is_hyphen = |at: usize| bytes.get(at) == Some(&b'-');
@@ -46,7 +46,7 @@ pub(in crate::cluster) fn logical_volume(device: &str) -> Option<String> {
 
 /// Returns one name for all spellings of a block device in a mount, such as `UUID=1a`, `-U 1a` and
 /// `/dev/disk/by-uuid/1a`. Returns `None` for anything else.
-pub(super) fn block_device(source: &str) -> Option<String> {
+pub(crate) fn block_device(source: &str) -> Option<String> {
     for (prefix, by) in [
         ("UUID=", "uuid"),
         ("-U", "uuid"),
@@ -65,31 +65,31 @@ pub(super) fn block_device(source: &str) -> Option<String> {
 }
 
 /// Returns the mount point of a systemd mount unit: `srv-my\x2ddata.mount` is `/srv/my-data`.
-pub(super) fn mount_unit(unit: &str) -> Option<String> {
+pub(crate) fn mount_unit(unit: &str) -> Option<String> {
     let path = unit.strip_suffix(".mount")?.replace('-', "/");
     normalize(&format!("/{}", path.replace("\\x2d", "-")))
 }
 
 /// Returns whether a path is a DRBD device that does not name its DRBD resource, such as `/dev/drbd0`.
 /// `/dev/drbd-vg/lv` is a logical volume instead.
-pub(super) fn is_numbered_drbd(device: &str) -> bool {
+pub(crate) fn is_numbered_drbd(device: &str) -> bool {
     let name = device.strip_prefix("/dev/drbd");
     let is_of_drbd = name.is_some_and(|name| name.starts_with('/') || !name.contains('/'));
     is_of_drbd && !is_named_drbd(device)
 }
 
 /// Returns whether a path is under `/dev/drbd/by-res/`.
-pub(super) fn is_named_drbd(device: &str) -> bool {
+pub(crate) fn is_named_drbd(device: &str) -> bool {
     device.starts_with(DRBD_BY_RESOURCE)
 }
 
 /// Returns the DRBD resource in a path such as `/dev/drbd/by-res/db/0`, ignoring the volume.
-pub(super) fn drbd_resource(device: &str) -> Option<&str> {
+pub(crate) fn drbd_resource(device: &str) -> Option<&str> {
     device.strip_prefix(DRBD_BY_RESOURCE)?.split('/').next()
 }
 
 /// Returns the minor number in a path such as `/dev/drbd7`.
-pub(super) fn drbd_number(device: &str) -> Option<u32> {
+pub(crate) fn drbd_number(device: &str) -> Option<u32> {
     device.strip_prefix("/dev/drbd")?.parse().ok()
 }
 

@@ -39,25 +39,28 @@ impl<'v, 'c> ColocationGraph<'v, 'c> {
         }
     }
 
-    /// Checks whether `taker` runs only on a node with `giver`, or with its promoted instance if `as_promoted` is set.
+    /// Checks whether `dependent` runs only on a node with `provider`, or with its promoted instance if `as_promoted` is set.
     pub(super) fn check_colocation(
         &self,
-        taker: &ClusterResource<'c>,
-        giver: &ClusterResource<'c>,
+        dependent: &ClusterResource<'c>,
+        provider: &ClusterResource<'c>,
         as_promoted: bool,
     ) -> NeedPlace<'c> {
-        let (cluster, searched) = (self.cluster, (giver.at, as_promoted));
+        let (cluster, searched) = (self.cluster, (provider.at, as_promoted));
         // All resources in one clone instance have the same role.
-        if cluster.outermost(taker).is(&cluster.outermost(giver)) {
+        if cluster
+            .outermost(dependent)
+            .is(&cluster.outermost(provider))
+        {
             return NeedPlace::Ensured;
         }
-        let Some(there) = self.instances_on_same_node(taker, searched) else {
+        let Some(there) = self.instances_on_same_node(dependent, searched) else {
             return NeedPlace::Ensured;
         };
-        if there.contains_key(&searched) || cluster.are_pinned_to_same_node(taker, giver) {
+        if there.contains_key(&searched) || are_pinned_to_same_node(cluster, dependent, provider) {
             return NeedPlace::Ensured;
         }
-        match there.get(&(giver.at, !as_promoted)) {
+        match there.get(&(provider.at, !as_promoted)) {
             Some(_) if !as_promoted => NeedPlace::Ensured,
             Some(Some(colocation)) => NeedPlace::AnyRole(colocation),
             Some(None) | None => NeedPlace::Missing,
@@ -79,16 +82,16 @@ impl<'v, 'c> ColocationGraph<'v, 'c> {
         })
     }
 
-    /// Returns the instances that run on the same node as `taker`, each with the last colocation that leads to it.
+    /// Returns the instances that run on the same node as `dependent`, each with the last colocation that leads to it.
     ///
     /// Stops early once `searched` is found. Returns `None` if the search reaches its limit.
     fn instances_on_same_node(
         &self,
-        taker: &ClusterResource<'c>,
+        dependent: &ClusterResource<'c>,
         searched: Instance,
     ) -> Option<HashMap<Instance, Option<&'c Colocation<'c>>>> {
-        let mut there = HashMap::from_iter([((taker.at, false), None)]);
-        let mut queue = VecDeque::from([(taker.at, false)]);
+        let mut there = HashMap::from_iter([((dependent.at, false), None)]);
+        let mut queue = VecDeque::from([(dependent.at, false)]);
         while let Some((at, promoted)) = queue.pop_front() {
             let Some(resource) = self.cluster.resources().get(at) else {
                 continue;
@@ -147,17 +150,15 @@ fn colocated_instances<'c>(
     primary.into_iter().chain(dependent)
 }
 
-impl<'c> Cluster<'c> {
-    /// Returns whether location constraints restrict both resources to the same single node.
-    pub(super) fn are_pinned_to_same_node(
-        &self,
-        one: &ClusterResource<'c>,
-        other: &ClusterResource<'c>,
-    ) -> bool {
-        let reach = |it| self.allowed_nodes(self.resolved(it)?);
-        match (reach(one), reach(other)) {
-            (Some(one), Some(other)) => one.len() == 1 && one == other,
-            _ => self.has_one_node(),
-        }
+/// Returns whether location constraints restrict both resources to the same single node.
+pub(super) fn are_pinned_to_same_node<'c>(
+    cluster: &Cluster<'c>,
+    one: &ClusterResource<'c>,
+    other: &ClusterResource<'c>,
+) -> bool {
+    let reach = |it| cluster.allowed_nodes(cluster.resolved(it)?);
+    match (reach(one), reach(other)) {
+        (Some(one), Some(other)) => one.len() == 1 && one == other,
+        _ => cluster.has_one_node(),
     }
 }

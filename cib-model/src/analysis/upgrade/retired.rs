@@ -1,7 +1,8 @@
 //! Finds the deprecated, removed and rewritten settings that an upgrade affects.
 
+use super::Upgrade;
 use crate::cib::{Attr, AttributeSet, NvPair};
-use crate::cluster::{Cluster, Upgrade};
+use crate::cluster::Cluster;
 use crate::facts::{self, Retired};
 use crate::value::Version;
 use crate::xml::Root;
@@ -70,56 +71,57 @@ fn final_effect_on_option(
     Some(dropped.unwrap_or((retired, first)))
 }
 
-impl<'c> Cluster<'c> {
-    /// Returns how the cluster's current release treats a retired setting, or `None` if that release is unknown.
-    ///
-    /// A setting that the release rewrites in memory still takes effect, so it also gives `None`.
-    pub fn fate(&self, retired: &Retired) -> Option<UpgradeEffect> {
-        let running = self.known_version?;
-        let newest = facts::newest_schema(running);
-        let named = self.cib.validate_with.as_ref();
-        let own = named.and_then(|name| facts::schema(name.as_str()));
-        let is_rewritten = retired.schema.is_some_and(|schema| {
-            let is_older = own.is_some_and(|own| own.version < schema);
-            let may_be_older = self.parsed.root == Root::Section;
-            (is_older || may_be_older) && newest.is_some_and(|newest| newest.version >= schema)
-        });
-        if is_rewritten {
-            return None;
-        }
-        let reached = |release: &Version| *release <= running;
-        let unread = retired.removed.filter(reached).map(UpgradeEffect::Unread);
-        unread.or_else(|| {
-            retired
-                .deprecated
-                .filter(reached)
-                .map(UpgradeEffect::Deprecated)
-        })
+/// Returns how the cluster's current release treats a retired setting, or `None` if that release is unknown.
+///
+/// A setting that the release rewrites in memory still takes effect, so it also gives `None`.
+pub fn current_effect(cluster: &Cluster<'_>, retired: &Retired) -> Option<UpgradeEffect> {
+    let running = cluster.known_version?;
+    let newest = facts::newest_schema(running);
+    let named = cluster.cib.validate_with.as_ref();
+    let own = named.and_then(|name| facts::schema(name.as_str()));
+    let is_rewritten = retired.schema.is_some_and(|schema| {
+        let is_older = own.is_some_and(|own| own.version < schema);
+        let may_be_older = cluster.parsed().root == Root::Section;
+        (is_older || may_be_older) && newest.is_some_and(|newest| newest.version >= schema)
+    });
+    if is_rewritten {
+        return None;
     }
+    let reached = |release: &Version| *release <= running;
+    let unread = retired.removed.filter(reached).map(UpgradeEffect::Unread);
+    unread.or_else(|| {
+        retired
+            .deprecated
+            .filter(reached)
+            .map(UpgradeEffect::Deprecated)
+    })
+}
 
-    /// Returns the cluster options that the upgrade affects or, without an upgrade, those that the current release
-    /// already deprecates or ignores.
-    pub fn retired_options(&self, upgrade: Option<Upgrade>) -> Vec<RetiredOption<'c>> {
-        let fate = |retired: &Retired| match upgrade {
-            Some(upgrade) => upgrade.fate(retired),
-            None => self.fate(retired),
-        };
-        let pairs = self
-            .cib
-            .property_sets()
-            .flat_map(|set| set.pairs.iter().map(move |pair| (set, pair)));
-        let retired = pairs.filter_map(|(set, pair)| {
-            let name = pair.name.as_ref()?;
-            let value = pair.value.as_ref().map_or("", Attr::as_str);
-            let (retired, fate) = final_effect_on_option(name.as_str(), value, fate)?;
-            Some(RetiredOption {
-                set,
-                pair,
-                name,
-                retired,
-                fate,
-            })
-        });
-        retired.collect()
-    }
+/// Returns the cluster options that the upgrade affects or, without an upgrade, those that the current release
+/// already deprecates or ignores.
+pub fn retired_options<'c>(
+    cluster: &Cluster<'c>,
+    upgrade: Option<Upgrade>,
+) -> Vec<RetiredOption<'c>> {
+    let fate = |retired: &Retired| match upgrade {
+        Some(upgrade) => upgrade.fate(retired),
+        None => current_effect(cluster, retired),
+    };
+    let pairs = cluster
+        .cib
+        .property_sets()
+        .flat_map(|set| set.pairs.iter().map(move |pair| (set, pair)));
+    let retired = pairs.filter_map(|(set, pair)| {
+        let name = pair.name.as_ref()?;
+        let value = pair.value.as_ref().map_or("", Attr::as_str);
+        let (retired, fate) = final_effect_on_option(name.as_str(), value, fate)?;
+        Some(RetiredOption {
+            set,
+            pair,
+            name,
+            retired,
+            fate,
+        })
+    });
+    retired.collect()
 }

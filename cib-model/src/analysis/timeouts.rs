@@ -7,7 +7,9 @@ use std::collections::BTreeMap;
 
 pub use failover::Failover;
 
-use super::Cluster;
+pub use failover::worst_failover;
+
+use crate::cluster::Cluster;
 use crate::facts::{self, Inequality, Timer};
 use crate::input::{Companions, FileId, HostFiles};
 use crate::text::{Span, prose_list};
@@ -67,15 +69,13 @@ pub struct TimeoutChain<'c> {
     pub missing: Vec<&'static str>,
 }
 
-impl<'c> Cluster<'c> {
-    /// Collects the timeouts of all layers.
-    pub fn timeout_chain(
-        &self,
-        companions: &Companions<'_>,
-        hosts: &HostFiles<'_>,
-    ) -> TimeoutChain<'c> {
-        collect::chain(self, companions, hosts)
-    }
+/// Collects the timeouts of all layers.
+pub fn timeout_chain<'c>(
+    cluster: &Cluster<'c>,
+    companions: &Companions<'_>,
+    hosts: &HostFiles<'_>,
+) -> TimeoutChain<'c> {
+    collect::chain(cluster, companions, hosts)
 }
 
 impl<'c> TimeoutChain<'c> {

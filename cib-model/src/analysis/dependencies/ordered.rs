@@ -3,7 +3,7 @@
 use std::collections::{BTreeSet, VecDeque};
 
 use super::MAX_STEPS;
-use crate::cluster::constraints::ordering::is_ordered;
+use crate::cluster::is_ordered;
 use crate::cluster::{Cluster, ClusterResource, OrderAction, OrderKind, OrderedAction, Ordering};
 use crate::text::hash::{HashMap, HashSet};
 

@@ -1,0 +1,11 @@
+//! Items that only the crates of this workspace need. They are not part of the API, and may change in any release.
+
+#[cfg(feature = "simulation")]
+pub use crate::change::{
+    definition::definitions,
+    difference::ElementPair,
+    element::{Element, Inexpressible},
+    script::{crm_script, pcs_script},
+};
+pub use crate::secrets::exit_reasons::{secret_values, without_secrets};
+pub use crate::text::suggest::suggest_name;
