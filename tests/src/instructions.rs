@@ -1,6 +1,6 @@
 //! Counts the instructions that a program executes. The count is the same on every run, regardless of load.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::ffi::OsStr;
 use std::path::Path;
 
@@ -33,32 +33,6 @@ pub fn count(
     counting.stdin(stdin).run()?;
     let counts = std::fs::read(counts).map_err(valgrind_error)?;
     Ok(parse_counts(&String::from_utf8_lossy(&counts)))
-}
-
-/// Returns the mangled names of the functions that a program executes.
-///
-/// # Errors
-///
-/// If [`Invocation::run`] fails.
-pub fn executed_function_names(
-    program: &Path,
-    arguments: impl IntoIterator<Item = impl AsRef<OsStr>>,
-) -> Result<BTreeSet<String>, RunError> {
-    let folder = tempfile::tempdir().map_err(valgrind_error)?;
-    let counts = folder.path().join("counts");
-    callgrind(Invocation::new("valgrind"), &counts)
-        .args([
-            "--demangle=no",
-            "--compress-strings=no",
-            "--separate-recs=1",
-            "--show-below-main=yes",
-        ])
-        .arg(program)
-        .args(arguments)
-        .run()?;
-    let counts = std::fs::read_to_string(counts).map_err(valgrind_error)?;
-    let names = counts.lines().filter_map(|line| line.strip_prefix("fn="));
-    Ok(names.map(str::to_owned).collect())
 }
 
 fn callgrind(valgrind: Invocation, counts: &Path) -> Invocation {

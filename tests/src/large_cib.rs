@@ -13,6 +13,8 @@ pub enum Shape {
     SharedDevices,
     /// Nodes with fencing levels that use `target-pattern`.
     LevelPatterns,
+    /// Guests of one hypervisor, each with its own fence device and fencing level.
+    Guests,
     /// Location constraints that use `rsc-pattern`.
     ResourcePatterns,
     /// Parameters that the agent does not support.
@@ -21,11 +23,12 @@ pub enum Shape {
 
 impl Shape {
     /// All shapes.
-    pub const ALL: [Self; 6] = [
+    pub const ALL: [Self; 7] = [
         Self::Ordinary,
         Self::OwnDevices,
         Self::SharedDevices,
         Self::LevelPatterns,
+        Self::Guests,
         Self::ResourcePatterns,
         Self::UnknownParameters,
     ];
@@ -50,6 +53,14 @@ impl Shape {
                     )
                 };
                 (each(own), String::new(), each(level))
+            }
+            Self::Guests => {
+                let level = |at| {
+                    format!(
+                        r#"<fencing-level id="t{at}" target="n{at}" index="1" devices="f{at}"/>"#
+                    )
+                };
+                (each(libvirt_device), String::new(), each(level))
             }
             Self::ResourcePatterns => {
                 let resource = |at| {
@@ -85,6 +96,12 @@ fn device(at: usize, targets: &str) -> String {
         r#"<primitive id="f{at}" class="stonith" type="fence_ipmilan"><instance_attributes id="f{at}-p"><nvpair id="f{at}-ip" name="ip" value="10.1.{}.{}"/><nvpair id="f{at}-u" name="username" value="u"/><nvpair id="f{at}-s" name="password_script" value="/x"/><nvpair id="f{at}-l" name="pcmk_host_list" value="{targets}"/></instance_attributes></primitive>"#,
         at / 250,
         at % 250 + 1
+    )
+}
+
+fn libvirt_device(at: usize) -> String {
+    format!(
+        r#"<primitive id="f{at}" class="stonith" type="external/libvirt"><instance_attributes id="f{at}-p"><nvpair id="f{at}-l" name="hostlist" value="n{at}"/><nvpair id="f{at}-u" name="hypervisor_uri" value="qemu+ssh://root@hv/system"/></instance_attributes></primitive>"#
     )
 }
 

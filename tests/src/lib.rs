@@ -52,7 +52,7 @@ pub mod cluster;
 pub mod commands;
 pub mod corpus;
 pub mod differences;
-pub mod growth;
+pub mod extreme;
 pub mod instructions;
 pub mod large_cib;
 pub mod libvirt_host;

@@ -1,10 +1,10 @@
-//! Tests that the work is linear in the number of guests.
+//! Tests that the work is linear in the number of guests, and in the size of the base.
 
 use std::path::Path;
 
-use cib_tests::instructions;
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
+use cib_tests::{instructions, large_cib};
 
 use crate::common::CIB_GEN;
 
@@ -30,5 +30,32 @@ fn work_is_linear_in_number_of_guests() {
             counted.expect("valgrind runs").total
         });
         assert!(many < few * MAX_GROWTH, "{arguments:?}: {few} and {many}");
+    }
+}
+
+#[test]
+fn work_is_linear_in_size_of_base() {
+    if !require("how the work for a base grows", &[Tool::Valgrind]) {
+        return;
+    }
+    for format in ["patch", "crmsh", "pcs"] {
+        let arguments = [
+            "--base",
+            "-",
+            "--format",
+            format,
+            "--uri",
+            "qemu+ssh://root@hv/system",
+            "node1",
+            "node2",
+        ];
+        let [few, many] = [100, 400].map(|size| {
+            let counted = instructions::count(Path::new(CIB_GEN), arguments, large_cib::cib(size));
+            counted.expect("valgrind runs").total
+        });
+        assert!(
+            (2 * few..few * MAX_GROWTH).contains(&many),
+            "{format}: {few} and {many}"
+        );
     }
 }

@@ -3,6 +3,7 @@
 
 use std::path::Path;
 
+use cib_tests::extreme::Extreme;
 use cib_tests::instructions::{self, Instructions};
 use cib_tests::large_cib::Shape;
 use cib_tests::repeated::{self, Nodes};
@@ -100,6 +101,25 @@ fn rules_are_not_quadratic_in_findings() {
         superlinear_lint_functions(rule, SMALL_COPY_COUNT, |times| {
             repeated::cib(&example, times, nodes).unwrap()
         })
+    });
+    let wrong = wrong.concat();
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn work_for_extreme_documents_is_linear() {
+    if !require(
+        "how the work for extreme documents grows",
+        &[Tool::Valgrind],
+    ) {
+        return;
+    }
+    let wrong = Extreme::ALL.map(|extreme| {
+        let arguments = ["--no-config", "--format", "fancy", "-"];
+        let [few, many] = count_at_both_sizes(&arguments, extreme.large_size() / 100, |size| {
+            extreme.document(size)
+        });
+        superlinear_functions(&format!("{extreme:?}"), &few, &many)
     });
     let wrong = wrong.concat();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));

@@ -55,12 +55,8 @@ fn json_plan_matches_schema_without_secrets() {
 }
 
 #[test]
-fn emit_time_is_linear_in_base_size() {
-    cib_tests::growth::assert_linear_time(5_000, assert_small_output_for_new_device);
-}
-
-/// Asserts that adding one device to a base with `size` resources gives a short output.
-fn assert_small_output_for_new_device(size: usize) {
+fn new_device_in_large_base_gives_short_output() {
+    let size = 5_000;
     let base = cib_tests::large_cib::cib(size);
     assert!(base.len() > 500 * size, "{}", base.len());
     let after = base.replacen(

@@ -1,8 +1,6 @@
 //! Fencing reports for large clusters.
 
-use cib_lint::Linter;
 use cib_lint::fencing::{self, FencingReport};
-use cib_model::SourceFile;
 
 use crate::fencing::{cib, libvirt, report};
 
@@ -78,30 +76,4 @@ fn svg_shows_each_node_once_with_gap_first() {
         y.split('"').next().unwrap().parse::<u32>().unwrap()
     };
     assert!((1..=32).all(|at| at == 21 || top("node21") < top(&format!("node{at:02}"))));
-}
-
-#[test]
-fn lint_time_is_linear_in_node_count() {
-    cib_tests::growth::assert_linear_time(3_000, |size| {
-        let source = cib_with_device_per_node(size);
-        assert!(Linter::default().lint(&source).worst().is_some());
-    });
-}
-
-/// Returns a CIB with `size` nodes, each with its own device and fencing level.
-fn cib_with_device_per_node(size: usize) -> SourceFile {
-    let nodes: Vec<String> = (0..size).map(|at| format!("node{at}")).collect();
-    let devices: String = nodes
-        .iter()
-        .map(|node| libvirt(&format!("fence-{node}"), node, "hv"))
-        .collect();
-    let level = |node: &String| {
-        format!(
-            r#"<fencing-level id="l-{node}" target="{node}" index="1" devices="fence-{node}"/>"#
-        )
-    };
-    let levels = nodes.iter().map(level).collect::<Vec<_>>().concat();
-    let topology = format!("<fencing-topology>{levels}</fencing-topology>");
-    let names: Vec<&str> = nodes.iter().map(String::as_str).collect();
-    SourceFile::new("cib.xml", cib(&names, &devices, &topology))
 }
