@@ -399,8 +399,11 @@ impl DrillReport {
                 let mut all = event.assumed_outcome().placement.iter();
                 all.any(|it| runs(it) && it.member() == stopped.member())
             };
-            stopped.filter(move |it| {
-                !runs(it) && self.should_run(it) && is_sure(*it) && !has_replica(it)
+            stopped.filter(move |instance| {
+                !runs(instance)
+                    && self.should_run(instance)
+                    && is_sure(*instance)
+                    && !has_replica(instance)
             })
         });
         stopped.map(PlacedInstance::member)

@@ -570,8 +570,8 @@ impl Linter {
                 role::map_to_variables(finding, variables) || is_own_id(rule.id)
             });
             if self.config.commands.is_none() {
-                for (_, it) in &mut found {
-                    role::remove_command(it);
+                for (_, finding) in &mut found {
+                    role::remove_command(finding);
                 }
             }
             for finding in role::ignored_keys(variables) {

@@ -96,16 +96,16 @@ impl DiffReport {
         let unfenced = effects
             .iter()
             .flat_map(|it| &it.unfenced)
-            .map(|it| NodeAction {
-                node: builder.redact(&it.node),
+            .map(|unfenced| NodeAction {
+                node: builder.redact(&unfenced.node),
                 action: "unfence",
-                device: builder.redact(&it.device),
+                device: builder.redact(&unfenced.device),
             });
-        let traps = diff.traps.iter().map(|it| Trap {
-            kind: it.kind.name(),
-            change: it.change,
-            message: builder.redact(&it.message),
-            help: builder.redact(&it.help),
+        let traps = diff.traps.iter().map(|trap| Trap {
+            kind: trap.kind.name(),
+            change: trap.change,
+            message: builder.redact(&trap.message),
+            help: builder.redact(&trap.help),
         });
         Ok(Self {
             old: old.source.name().to_owned(),
@@ -116,8 +116,8 @@ impl DiffReport {
                 .as_ref()
                 .err()
                 .map(|it| builder.redact(&it.reason)),
-            start: effects.map(|it| {
-                if it.is_from_status {
+            start: effects.map(|effects| {
+                if effects.is_from_status {
                     "status"
                 } else {
                     "cold-start"
@@ -269,9 +269,9 @@ impl Builder<'_, '_, '_> {
     }
 
     fn action(&self, action: &diff::Action) -> Action {
-        let causes = action.causes.iter().map(|it| Cause {
-            change: it.change,
-            property: it.property,
+        let causes = action.causes.iter().map(|cause| Cause {
+            change: cause.change,
+            property: cause.property,
         });
         Action {
             resource: self.redact(&action.resource),

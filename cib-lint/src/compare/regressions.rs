@@ -49,15 +49,15 @@ impl<'s, 'p> Side<'s, 'p> {
         // `!` follows the name of an archive, or of a folder in git.
         let name = self.project.source.name();
         let folder = name.trim_end_matches(|c| c != '!' && !std::path::is_separator(c));
-        let files = self.related.iter().map(|it| {
-            let path = it.name().strip_prefix(folder).unwrap_or(it.name());
-            (path, it.content().lines().collect())
+        let files = self.related.iter().map(|file| {
+            let path = file.name().strip_prefix(folder).unwrap_or(file.name());
+            (path, file.content().lines().collect())
         });
         files.collect()
     }
 
     /// Returns the fencing and the findings. A side without related files, such as a script, keeps those of the other.
-    fn judge(
+    fn check(
         &self,
         other: &Side<'_, '_>,
         version: Version,
@@ -94,10 +94,10 @@ pub(super) fn find(
         return (Vec::new(), Vec::new());
     }
     let version = old.project.cluster.version;
-    let (old_fencing, old_findings) = old.judge(new, version, linter);
-    let (new_fencing, new_findings) = new.judge(old, version, linter);
-    let removed = diff.changes.iter().filter(|it| {
-        it.kind == ChangeKind::Removed && old.project.cluster.resource(&it.id).is_some()
+    let (old_fencing, old_findings) = old.check(new, version, linter);
+    let (new_fencing, new_findings) = new.check(old, version, linter);
+    let removed = diff.changes.iter().filter(|change| {
+        change.kind == ChangeKind::Removed && old.project.cluster.resource(&change.id).is_some()
     });
     let removed: HashSet<_> = removed.map(|it| &it.id).collect();
 
@@ -279,7 +279,7 @@ fn describe_scenarios(scenarios: &[&Scenario]) -> String {
         ] => format!("if {resource} fails on {node}"),
         [Scenario::ColdStart] => "after a cold start".to_owned(),
         _ => {
-            let resources = scenarios.iter().filter_map(|it| match it {
+            let resources = scenarios.iter().filter_map(|scenario| match scenario {
                 Scenario::ResourceFails { resource, .. } => Some(resource.clone()),
                 _ => None,
             });

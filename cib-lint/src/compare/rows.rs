@@ -158,16 +158,19 @@ pub(super) fn action_groups(report: &DiffReport) -> Vec<ActionGroup> {
     }
     let rows = |verb| {
         let actions = report.fencing.iter().filter(move |it| it.action == verb);
-        actions.map(move |it| ActionRow {
+        actions.map(move |action| ActionRow {
             verb,
             is_disruptive: true,
             subject: if verb == "stop" {
-                format!("node {}", name(&it.node))
+                format!("node {}", name(&action.node))
             } else {
-                name(&it.node)
+                name(&action.node)
             },
             reason: match verb {
-                "unfence" => format!("{} provides unfencing, and has changed", name(&it.device)),
+                "unfence" => format!(
+                    "{} provides unfencing, and has changed",
+                    name(&action.device)
+                ),
                 _ => String::new(),
             },
         })

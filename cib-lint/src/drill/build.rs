@@ -39,8 +39,8 @@ pub(crate) enum Placements {
 /// Returns the drill report for each file, in order. An entry is `None` if the file is not a CIB, cannot be parsed, or
 /// lacks nodes, resources or constraints. For other settings, use [`Project::load_each`].
 pub fn of_files(sources: &[SourceFile], pacemaker: Option<Version>) -> Vec<Option<DrillReport>> {
-    Project::load_each(sources, &Config::for_release(pacemaker), |it| {
-        Some(DrillReport::new(it.cluster)?.with_lines(it))
+    Project::load_each(sources, &Config::for_release(pacemaker), |project| {
+        Some(DrillReport::new(project.cluster)?.with_lines(project))
     })
 }
 
@@ -55,7 +55,7 @@ impl DrillReport {
         let drill = Drill::new(cluster);
         let mut report = Self::empty(cluster)?;
         let events = report.events(cluster, &drill);
-        let mut report = report.play(cluster, &drill, &events, Some(placements));
+        let mut report = report.simulate(cluster, &drill, &events, Some(placements));
         report.unstarted = report.explain_unstarted(cluster, &drill);
         Some(report)
     }
@@ -103,7 +103,7 @@ impl DrillReport {
             report.running = placement(&now, &Redactor::new(cluster), &mut HashMap::default());
         }
         let events = query::matching_events(&report, &events, event)?;
-        let mut report = report.play(cluster, &drill, &events, None);
+        let mut report = report.simulate(cluster, &drill, &events, None);
         let resources = match resource {
             Some(resource) => vec![resource],
             None => report.affected_services(),
@@ -159,10 +159,10 @@ impl DrillReport {
             doubt: None,
             unsettled: None,
             confined: confined
-                .map(|it| {
+                .map(|confined| {
                     (
-                        redactor.name(cluster.outermost(it.service).id()),
-                        redactor.name(&it.node.name),
+                        redactor.name(cluster.outermost(confined.service).id()),
+                        redactor.name(&confined.node.name),
                     )
                 })
                 .collect(),
@@ -189,7 +189,7 @@ impl DrillReport {
     }
 
     /// Simulates the events. `overview` is `None` if the user has selected them, and otherwise adds their variants.
-    fn play<'v>(
+    fn simulate<'v>(
         mut self,
         cluster: &'v Cluster<'_>,
         drill: &Drill<'v, '_>,
@@ -206,22 +206,22 @@ impl DrillReport {
             .filter(|it| *it != Placements::Complete)
             .map(|_| ServiceIndex::new(cluster, &self.services));
         let finds_causes = events.len() == 1 || possible.len() * work <= MAX_EXPLAINED_WORK;
-        let play_all = |events: &[Event<'v>]| -> (Vec<_>, Vec<_>) {
+        let simulate_all = |events: &[Event<'v>]| -> (Vec<_>, Vec<_>) {
             let played = threads::map(threads, events, || {
-                let mut stage =
+                let mut simulator =
                     EventSimulator::new(cluster, drill, services.as_ref(), finds_causes);
-                move |event| stage.play(event)
+                move |event| simulator.simulate(event)
             });
             played.into_iter().unzip()
         };
-        let (mut played, variants) = play_all(possible);
+        let (mut played, variants) = simulate_all(possible);
         let redactor = Redactor::new(cluster);
         played.extend(others.iter().map(|event| PlayedEvent {
             reason: Some(TOO_LARGE.to_owned()),
             ..new_event(event, &redactor)
         }));
         if overview.is_some() {
-            played.extend(play_all(&variants.concat()).0);
+            played.extend(simulate_all(&variants.concat()).0);
         }
         separations::add(cluster, &redactor, &mut played);
         self.events = played;
@@ -349,8 +349,8 @@ fn services(cluster: &Cluster<'_>, redactor: &Redactor<'_>) -> Vec<Service> {
         containers.extend(replicas.map(|it| redactor.name(&it.container)));
         let bundle = matches!(named.element, ResourceElement::Bundle(_)).then(|| named.id());
         let resources = primitives.iter().map(|it| it.id()).chain(bundle);
-        let is_device = |it: &&ClusterResource<'_>| {
-            let primitive = cluster.resolved(it);
+        let is_device = |resource: &&ClusterResource<'_>| {
+            let primitive = cluster.resolved(resource);
             primitive.is_some_and(|it| it.class() == "stonith")
         };
         Service {

@@ -59,17 +59,17 @@ pub(crate) fn check(report: &DrillReport, limit: Limit, known: &[KnownCase]) -> 
     }
     // A resource that is down already does not change in any event.
     let down = report.running.iter().filter(|it| report.is_gap(it));
-    let down = down.filter(|it| {
+    let down = down.filter(|instance| {
         report
             .start()
-            .is_none_or(|start| !start.placement.contains(it))
+            .is_none_or(|start| !start.placement.contains(instance))
     });
     let now = Outcome {
         certain: down
-            .map(|it| Effect {
+            .map(|instance| Effect {
                 kind: Kind::Nowhere,
                 place: Place::Unnamed,
-                resource: it.member(),
+                resource: instance.member(),
             })
             .collect(),
         doubt: report.doubt.as_deref(),
@@ -98,11 +98,11 @@ fn without_failure<'r>(report: &'r DrillReport, event: &'r PlayedEvent) -> Outco
     };
     let down = event.placement.iter().filter(|it| report.is_gap(it));
     let down = down.map(|it| effect(Kind::Nowhere, Place::Unnamed, it.member()));
-    let apart = event.apart.iter().map(|it| {
+    let apart = event.apart.iter().map(|separation| {
         effect(
             Kind::Apart,
-            Place::Without(&it.needs, it.promoted),
-            &it.resource,
+            Place::Without(&separation.needs, separation.promoted),
+            &separation.resource,
         )
     });
     let endless = event

@@ -14,7 +14,7 @@ pub fn html(report: &DrillReport, out: &mut dyn Write) -> io::Result<()> {
     let overview = Overview::new(report);
     let part = markup! {
         h3 { (overview.title) }
-        p { "Result: " (line(&overview.verdict)) }
+        p { "Result: " (span(&overview.verdict)) }
         (tables(&overview))
     };
     out.write_all(part.into_string().as_bytes())
@@ -23,7 +23,7 @@ pub fn html(report: &DrillReport, out: &mut dyn Write) -> io::Result<()> {
 /// Returns the worst result as a phrase, and the tables without a heading.
 pub(crate) fn verdict_and_table(report: &DrillReport) -> (Markup, Markup) {
     let overview = Overview::new(report);
-    (line(&overview.verdict), tables(&overview))
+    (span(&overview.verdict), tables(&overview))
 }
 
 /// Returns whether the worst result is an outage.
@@ -49,7 +49,7 @@ fn table(section: &Section) -> Markup {
                 tr {
                     @if !is_remark { th scope="row" { (row.label) } }
                     td colspan=[is_remark.then_some(2)] {
-                        @for it in &row.lines { p class=[it.is_nested.then_some("nested")] { (line(it)) } }
+                        @for line in &row.lines { p class=[line.is_nested.then_some("nested")] { (span(line)) } }
                     }
                 }
             }
@@ -57,7 +57,7 @@ fn table(section: &Section) -> Markup {
     }
 }
 
-fn line(line: &Line) -> Markup {
+fn span(line: &Line) -> Markup {
     markup! { span class=[css_class(line.style)] { (inline_markup(&line.text)) } }
 }
 

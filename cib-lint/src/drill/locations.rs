@@ -153,8 +153,10 @@ impl PlayedEvent {
     /// Returns whether a primitive was promoted on a node before the event.
     pub(super) fn was_promoted(&self, resource: &str, node: &str) -> bool {
         let mut before = self.before.iter();
-        before.any(|it| {
-            it.resource == resource && it.machine() == Some(node) && it.role == Role::Promoted
+        before.any(|instance| {
+            instance.resource == resource
+                && instance.machine() == Some(node)
+                && instance.role == Role::Promoted
         })
     }
 

@@ -342,9 +342,9 @@ impl DrillReport {
 
     /// Finds a service by its name, or by the id of one of its primitives or containers.
     pub(super) fn service(&self, name: &str) -> Option<&Service> {
-        self.services.iter().find(|it| {
-            let names = it.resources.iter().chain(&it.containers);
-            it.name == name || names.into_iter().any(|it| it == name)
+        self.services.iter().find(|service| {
+            let names = service.resources.iter().chain(&service.containers);
+            service.name == name || names.into_iter().any(|it| it == name)
         })
     }
 }

@@ -96,8 +96,8 @@ fn report(nodes: &str, services: &str, running: &str, events: &[(&str, &str)]) -
         };
         let subject = words.next().map(str::to_owned);
         let mut earlier = events.iter();
-        let failure = earlier.find(|(it, _)| {
-            event == EventKind::NodeReturns && it.strip_prefix("fails ") == subject.as_deref()
+        let failure = earlier.find(|(text, _)| {
+            event == EventKind::NodeReturns && text.strip_prefix("fails ") == subject.as_deref()
         });
         PlayedEvent {
             event,
@@ -163,12 +163,14 @@ fn table_text(report: &DrillReport) -> String {
 
 /// Parses restarted instances from the shorthand for a placement.
 fn restarts(text: &str) -> Vec<RestartedInstance> {
-    let restarts = placement(text).into_iter().map(|it| RestartedInstance {
-        resource: it.resource,
-        node: it.node.unwrap_or_default(),
-        via: None,
-        reason: None,
-    });
+    let restarts = placement(text)
+        .into_iter()
+        .map(|instance| RestartedInstance {
+            resource: instance.resource,
+            node: instance.node.unwrap_or_default(),
+            via: None,
+            reason: None,
+        });
     restarts.collect()
 }
 

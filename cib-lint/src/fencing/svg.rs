@@ -59,7 +59,7 @@ fn to_i64(count: usize) -> i64 {
 /// Draws the title, the verdict and the column captions.
 fn draw_header(canvas: &mut Canvas, report: &FencingReport) {
     let tally = report.tally();
-    let judged = format!("for Pacemaker {}", report.pacemaker);
+    let release = format!("for Pacemaker {}", report.pacemaker);
     let max_width = WIDTH - 2 * MARGIN;
     canvas.text(
         TextStyle::TITLE,
@@ -67,7 +67,7 @@ fn draw_header(canvas: &mut Canvas, report: &FencingReport) {
         max_width - 330,
         &labels::title(report),
     );
-    canvas.text(TextStyle::FAINT, [MARGIN, 76], max_width - 330, &judged);
+    canvas.text(TextStyle::FAINT, [MARGIN, 76], max_width - 330, &release);
     let nodes = labels::count(tally.nodes, "node");
     let [right, y] = [WIDTH - MARGIN, 30];
     if tally.not_fenced > 0 {

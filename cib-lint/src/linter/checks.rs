@@ -112,7 +112,7 @@ impl Check {
     ) {
         let Requirement { setting, condition } = requirement;
         for reading in setting.read(input, object) {
-            match condition.judge(&reading) {
+            match condition.evaluate(&reading) {
                 Verdict::Pass => {}
                 Verdict::Unknown(reason) => outcome.unknown.push(reading.describe(reason)),
                 Verdict::Fail(value) => {
@@ -165,11 +165,15 @@ impl Requirement {
     /// Returns whether a filter is met, or the reason why that is unknown.
     fn holds(&self, input: &Input<'_>, object: Option<&Object<'_>>) -> Result<bool, String> {
         let readings = self.setting.read(input, object);
-        all_hold(readings.iter().map(|it| match self.condition.judge(it) {
-            Verdict::Pass => Ok(true),
-            Verdict::Fail(_) => Ok(false),
-            Verdict::Unknown(reason) => Err(it.describe(reason)),
-        }))
+        all_hold(
+            readings
+                .iter()
+                .map(|reading| match self.condition.evaluate(reading) {
+                    Verdict::Pass => Ok(true),
+                    Verdict::Fail(_) => Ok(false),
+                    Verdict::Unknown(reason) => Err(reading.describe(reason)),
+                }),
+        )
     }
 }
 

@@ -102,7 +102,7 @@ impl<'v> Explanation<'v> {
     }
 
     /// Marks the cause as one that other services can share, and records its line.
-    fn shared_at(self, line: Option<u32>) -> Self {
+    fn into_shared(self, line: Option<u32>) -> Self {
         Self {
             shared: Some(self.message.clone()),
             line,
@@ -232,7 +232,7 @@ impl<'s, 'v> Investigator<'s, 'v> {
             }
             let summary = format!("Pacemaker {verb} {id} next");
             let message = format!("Pacemaker {verb} it next");
-            return Explanation::new(Cause::Pending, summary, message).shared_at(None);
+            return Explanation::new(Cause::Pending, summary, message).into_shared(None);
         };
         let mut explanation = Explanation::from_failures(service.id(), &[last]);
         let expired = if last.is_expired {
@@ -277,6 +277,6 @@ impl<'s, 'v> Investigator<'s, 'v> {
         let explanation = Explanation::new(Cause::Unknown, summary, message);
         explanation
             .with_remedy(Remedy::advice(advice))
-            .shared_at(None)
+            .into_shared(None)
     }
 }

@@ -90,7 +90,7 @@ impl<'v> Investigator<'_, 'v> {
         let (snapshot, service) = (self.snapshot, &self.snapshot.services[index]);
         let mut all = service.instances.iter().chain(&service.parts);
         if let Some(failed) =
-            all.find(|it| it.failure.is_some() && snapshot.lost_with(it).is_none())
+            all.find(|it| it.failure.is_some() && snapshot.lost_host(it).is_none())
         {
             return vec![self.failed(service, failed)];
         }
@@ -99,7 +99,7 @@ impl<'v> Investigator<'_, 'v> {
             let is_needed =
                 !snapshot.runs(service) || needs_promotion && instance.role == Role::Promoted;
             snapshot
-                .lost_with(instance)
+                .lost_host(instance)
                 .filter(|_| is_needed)
                 .map(|node| (instance, node))
         });

@@ -19,7 +19,7 @@ pub(crate) fn section(report: &StatusReport) -> (Markup, Markup) {
         @for problem in &report.problems {
             table {
                 (row(problem.subject(), (problem.state, problem.alarm), &problem.message, problem.step.as_ref()))
-                @for (names, it) in problem.consequence_rows() { (row(&names.join(", "), (it.state, problem.alarm), &it.message, None)) }
+                @for (names, first) in problem.consequence_rows() { (row(&names.join(", "), (first.state, problem.alarm), &first.message, None)) }
             }
         }
         table {

@@ -34,11 +34,14 @@ pub(in crate::cli) fn explain(args: &ExplainArgs, color: Color) -> CommandResult
             let language = Language::from(args.syntax);
             explain::terminal_in(rule, language, look.color, look.width)
         }
-        RuleSelector::Category(it) => {
-            group_page(selector, &format!("category {it}"), it.description(), look)
-        }
-        RuleSelector::Area(it) => {
-            group_page(selector, &format!("area {it}"), it.description(), look)
+        RuleSelector::Category(category) => group_page(
+            selector,
+            &format!("category {category}"),
+            category.description(),
+            look,
+        ),
+        RuleSelector::Area(area) => {
+            group_page(selector, &format!("area {area}"), area.description(), look)
         }
     };
     output::print(Stream::Stdout, |out| out.write_all(page.as_bytes()))?;

@@ -279,10 +279,10 @@ pub(super) fn files_in(folder: &Path) -> Result<Vec<PathBuf>, InputError> {
 pub(super) fn is_file(path: &Path) -> bool {
     match path.metadata() {
         // Skip oversized files, such as disk images, unless they look like a configuration or an archive.
-        Ok(it) if it.len() > limits::TEXT as u64 => {
-            it.is_file() && (names::is_named_like_configuration(path) || is_archive(path))
+        Ok(metadata) if metadata.len() > limits::TEXT as u64 => {
+            metadata.is_file() && (names::is_named_like_configuration(path) || is_archive(path))
         }
-        Ok(it) => it.is_file(),
+        Ok(metadata) => metadata.is_file(),
         Err(_) => names::may_be_configuration(path),
     }
 }

@@ -19,12 +19,12 @@ pub(in crate::cli) fn apply(settings: &Settings, args: &mut LintArgs) -> Result<
     };
     let (mut select, ignore) = (choices(&file.select)?, choices(&file.ignore)?);
     // The checks of a file run even if its `select` names only built-in rules.
-    let names_check = |it: &RuleSelector| {
+    let names_check = |selector: &RuleSelector| {
         settings
             .standard
             .checks
             .iter()
-            .any(|check| it.covers(check.rule))
+            .any(|check| selector.covers(check.rule))
     };
     if !select.is_empty() && !select.iter().any(names_check) {
         select.extend(RuleSelector::own(OWN));

@@ -216,9 +216,9 @@ fn describe(
     filters: &[Requirement],
     requirements: &[Requirement],
 ) -> String {
-    let phrase = |it: &Requirement| {
-        let key = quote_value(&requirements::key(&it.setting));
-        format!("{key} is {}", it.condition.describe())
+    let phrase = |requirement: &Requirement| {
+        let key = quote_value(&requirements::key(&requirement.setting));
+        format!("{key} is {}", requirement.condition.describe())
     };
     let mut text = String::from("It requires that ");
     text += &prose_list(requirements.iter().map(phrase), "and");

@@ -172,11 +172,11 @@ impl DrillReport {
                 let there = there.map(|it| (it.node.clone(), it.role));
                 there.collect::<BTreeSet<_>>()
             };
-            service.first_matching(|it| {
-                event.subject.as_deref() == Some(it)
-                    || unstarted.contains(it)
-                    || !event.restarted_nodes(it).is_empty()
-                    || places(&event.before, it) != places(&event.placement, it)
+            service.first_matching(|resource| {
+                event.subject.as_deref() == Some(resource)
+                    || unstarted.contains(resource)
+                    || !event.restarted_nodes(resource).is_empty()
+                    || places(&event.before, resource) != places(&event.placement, resource)
             })
         });
         changed.collect()

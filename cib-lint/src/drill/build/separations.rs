@@ -12,11 +12,11 @@ type Pair = (String, String, bool);
 /// Sets [`PlayedEvent::apart`] for all events and their possible outcomes.
 pub(super) fn add(cluster: &Cluster<'_>, redactor: &Redactor<'_>, events: &mut [PlayedEvent]) {
     let pairs = cluster.partners().into_iter();
-    let pairs = pairs.map(|it| {
+    let pairs = pairs.map(|pair| {
         (
-            redactor.name(it.dependent.id()),
-            redactor.name(it.provider.id()),
-            it.is_promoted,
+            redactor.name(pair.dependent.id()),
+            redactor.name(pair.provider.id()),
+            pair.is_promoted,
         )
     });
     let mut pairs: Vec<Pair> = pairs.collect();

@@ -45,7 +45,10 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
     }
 
     /// Simulates an event. Also returns its variants, unless the cluster would not react to them.
-    pub(in crate::drill) fn play(&mut self, event: &Event<'v>) -> (PlayedEvent, Vec<Event<'v>>) {
+    pub(in crate::drill) fn simulate(
+        &mut self,
+        event: &Event<'v>,
+    ) -> (PlayedEvent, Vec<Event<'v>>) {
         let mut outcome = self.drill.play(event);
         if self.finds_causes {
             self.drill.find_causes(None, event, &mut outcome.harms);
@@ -102,31 +105,31 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
                     &outcome.unforced,
                     &outcome.harms,
                 );
-                let others = outcome.otherwise.iter().map(|it| PlayedEvent {
-                    before: self.placement(&it.before),
-                    is_default: it.is_default,
-                    condition: it.scores.as_ref().map(|it| self.redactor.message(it)),
+                let others = outcome.otherwise.iter().map(|other| PlayedEvent {
+                    before: self.placement(&other.before),
+                    is_default: other.is_default,
+                    condition: other.scores.as_ref().map(|it| self.redactor.message(it)),
                     ..self.with_outcome(
                         reaction.clone(),
-                        &it.after,
-                        &it.restarts,
-                        &it.unforced,
-                        &it.harms,
+                        &other.after,
+                        &other.restarts,
+                        &other.unforced,
+                        &other.harms,
                     )
                 });
                 played.possible = std::iter::once(assumed).chain(others).collect();
                 played.reason = Some(self.redactor.reason(why));
             }
         }
-        for it in &outcome.alternatives {
+        for alternative in &outcome.alternatives {
             let targets = [
-                (&mut played.alternatives, &it.others),
-                (&mut played.stranded, &it.stranded),
-                (&mut played.rescued, &it.rescued),
+                (&mut played.alternatives, &alternative.others),
+                (&mut played.stranded, &alternative.stranded),
+                (&mut played.rescued, &alternative.rescued),
             ];
             for (all, of_this) in targets {
                 all.push((
-                    self.redactor.name(it.resource),
+                    self.redactor.name(alternative.resource),
                     self.redactor.names(of_this),
                 ));
             }
@@ -213,23 +216,23 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
             let instance = after.instances.iter().find(|it| it.node == Some(node));
             instance.and_then(|it| it.host).unwrap_or(node)
         };
-        let restarts = restarts.iter().map(|it| RestartedInstance {
-            resource: redactor.name(it.resource),
-            node: redactor.name(host(it.node)),
-            via: it.via.map(|it| redactor.name(it)),
-            reason: it.reason.as_ref().map(|it| redactor.message(it)),
+        let restarts = restarts.iter().map(|restart| RestartedInstance {
+            resource: redactor.name(restart.resource),
+            node: redactor.name(host(restart.node)),
+            via: restart.via.map(|it| redactor.name(it)),
+            reason: restart.reason.as_ref().map(|it| redactor.message(it)),
         });
         played.restarts = restarts.collect();
         played.unforced = redactor.names(unforced);
         let harms = harms
             .iter()
             .filter(|_| played.reaction != Reaction::Unmanaged)
-            .map(|it| EventHarm {
-                kind: it.kind,
-                subject: redactor.name(it.subject),
-                cause: it.cause.map(|it| redactor.message(&it.to_string())),
+            .map(|harm| EventHarm {
+                kind: harm.kind,
+                subject: redactor.name(harm.subject),
+                cause: harm.cause.map(|it| redactor.message(&it.to_string())),
                 line: None,
-                span: it.span,
+                span: harm.span,
             });
         played.harms = harms.collect();
         played
@@ -321,10 +324,10 @@ fn unmonitored_reaction(
     if monitors.peek().is_none() {
         return Some(Reaction::Nothing);
     }
-    let is_for_it = |it: &Operation<'_>| {
+    let is_for_it = |operation: &Operation<'_>| {
         // A monitor with an invalid role may be intended for this one.
-        let is_unclear = it.role.is_some() && it.for_role().is_none();
-        is_unclear || is_promoted == (it.for_role() == Some(ModelRole::Promoted))
+        let is_unclear = operation.role.is_some() && operation.for_role().is_none();
+        is_unclear || is_promoted == (operation.for_role() == Some(ModelRole::Promoted))
     };
     let is_noticed = monitors.any(|it| is_for_it(it));
     (!is_noticed).then_some(Reaction::NothingInRole)
@@ -344,14 +347,14 @@ pub(in crate::drill) fn placement<'v>(
     names: &mut HashMap<&'v str, String>,
 ) -> Vec<PlacedInstance> {
     let mut name = |of: &'v str| names.entry(of).or_insert_with(|| redactor.name(of)).clone();
-    let instances = of.instances.iter().map(|it| PlacedInstance {
-        resource: name(it.resource),
-        instance: it.instance,
-        node: it.node.map(&mut name),
-        host: it.host.map(&mut name),
-        is_blocked: it.is_blocked,
-        bundle: it.bundle.map(&mut name),
-        role: match it.role {
+    let instances = of.instances.iter().map(|instance| PlacedInstance {
+        resource: name(instance.resource),
+        instance: instance.instance,
+        node: instance.node.map(&mut name),
+        host: instance.host.map(&mut name),
+        is_blocked: instance.is_blocked,
+        bundle: instance.bundle.map(&mut name),
+        role: match instance.role {
             InstanceRole::Stopped => Role::Stopped,
             InstanceRole::Started => Role::Started,
             InstanceRole::Unpromoted => Role::Unpromoted,

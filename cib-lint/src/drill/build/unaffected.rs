@@ -17,10 +17,11 @@ pub(in crate::drill) struct ServiceIndex<'r> {
 impl<'r> ServiceIndex<'r> {
     pub(super) fn new(cluster: &'r Cluster<'_>, services: &'r [Service]) -> Self {
         let numbered = services.iter().enumerate();
-        let resources = numbered.flat_map(|(at, it)| {
-            it.resources
+        let resources = numbered.flat_map(|(at, service)| {
+            service
+                .resources
                 .iter()
-                .chain(&it.containers)
+                .chain(&service.containers)
                 .map(move |id| (&**id, at))
         });
         let partners = cluster.partners().into_iter();

@@ -77,11 +77,17 @@ impl<'r> Context<'r> {
         }
         effects.extend(self.remaining_group(&after));
         effects.extend(super::harms::effects(self.report, result));
-        effects.extend(result.apart.iter().filter(|it| it.is_new).map(|it| Effect {
-            kind: Kind::Apart,
-            place: Place::Without(&it.needs, it.promoted),
-            resource: &it.resource,
-        }));
+        effects.extend(
+            result
+                .apart
+                .iter()
+                .filter(|it| it.is_new)
+                .map(|separation| Effect {
+                    kind: Kind::Apart,
+                    place: Place::Without(&separation.needs, separation.promoted),
+                    resource: &separation.resource,
+                }),
+        );
         if effects.iter().any(|it| it.kind == Kind::StaysDown) {
             let restart = (Kind::Restarts, Place::Unnamed);
             for effect in effects

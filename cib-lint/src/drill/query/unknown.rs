@@ -44,9 +44,9 @@ pub enum UnknownEvent {
 impl DrillReport {
     pub(in crate::drill) fn unknown_name(&self, name: &str) -> UnknownEvent {
         let services = self.services.iter();
-        let services = services.flat_map(|it| {
-            let names = it.resources.iter().chain(&it.containers);
-            std::iter::once(&it.name).chain(names)
+        let services = services.flat_map(|service| {
+            let names = service.resources.iter().chain(&service.containers);
+            std::iter::once(&service.name).chain(names)
         });
         let known = self.nodes.iter().chain(services);
         let hint = match suggest(name, known.map(String::as_str)) {

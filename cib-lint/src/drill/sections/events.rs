@@ -74,11 +74,11 @@ fn equals_node_failure(report: &DrillReport, standby: &PlayedEvent) -> bool {
             others.any(|it| report.is_same_placement(&one.placement, &it.placement))
         })
     };
-    report.events.iter().any(|it| {
-        (it.event, &it.subject, &it.reason)
+    report.events.iter().any(|failure| {
+        (failure.event, &failure.subject, &failure.reason)
             == (EventKind::NodeFails, &standby.subject, &standby.reason)
-            && covers(it, standby)
-            && covers(standby, it)
+            && covers(failure, standby)
+            && covers(standby, failure)
     })
 }
 
@@ -90,8 +90,9 @@ fn is_harmless_device_failure(report: &DrillReport, event: &PlayedEvent) -> bool
     };
     let outcome = Outcome::new(report, event);
     outcome.doubt.is_none()
-        && outcome.certain.iter().all(|it| {
-            it.kind.is_unnoticed() || (it.kind, it.resource) == (Kind::Moves, &*device.name)
+        && outcome.certain.iter().all(|effect| {
+            effect.kind.is_unnoticed()
+                || (effect.kind, effect.resource) == (Kind::Moves, &*device.name)
         })
 }
 

@@ -29,13 +29,17 @@ pub(super) fn after(report: &DrillReport, event: &PlayedEvent, detail: Detail) -
     } else {
         usize::MAX
     };
-    remarks.extend(event.apart.iter().take(limit).map(|it| {
+    remarks.extend(event.apart.iter().take(limit).map(|separation| {
         let subject = Subject {
-            text: name(&it.resource),
+            text: name(&separation.resource),
             is_plural: false,
         };
-        let text =
-            Kind::Apart.describe(&subject, Place::Without(&it.needs, it.promoted), None, true);
+        let text = Kind::Apart.describe(
+            &subject,
+            Place::Without(&separation.needs, separation.promoted),
+            None,
+            true,
+        );
         Line::new(text, Style::Bad)
     }));
 

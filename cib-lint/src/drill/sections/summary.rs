@@ -34,11 +34,11 @@ pub(super) fn rows(rows: &[EventRow<'_>]) -> Vec<Row> {
         if similar.len() > max {
             vec![summarize(&similar)]
         } else {
-            let row = |it: &&EventRow<'_>| {
-                if it.is_abbreviated() {
-                    summarize(&[*it])
+            let row = |row: &&EventRow<'_>| {
+                if row.is_abbreviated() {
+                    summarize(&[*row])
                 } else {
-                    it.row(Detail::Short)
+                    row.row(Detail::Short)
                 }
             };
             similar.iter().map(row).collect()

@@ -107,9 +107,9 @@ impl DecodedFiles {
 
     fn assign_corosync_releases(&mut self) {
         for file in self.all.iter_mut().filter(|it| it.role == Role::Corosync) {
-            if let Some(it) = self.releases.closest_to(&file.path) {
+            if let Some(release) = self.releases.closest_to(&file.path) {
                 file.source
-                    .set_reader_release([it.major, it.minor, it.patch]);
+                    .set_reader_release([release.major, release.minor, release.patch]);
             }
         }
     }

@@ -42,9 +42,9 @@ pub(super) enum Verdict<'r, 'c> {
 
 impl Condition {
     /// Returns a pass or a failure only if all values that the setting can have agree.
-    pub(super) fn judge<'r, 'c>(&self, reading: &'r Reading<'c>) -> Verdict<'r, 'c> {
-        let counts = |it: &&Value<'_>| {
-            !self.is_own_only || matches!(it.origin, Origin::Own | Origin::Template(_))
+    pub(super) fn evaluate<'r, 'c>(&self, reading: &'r Reading<'c>) -> Verdict<'r, 'c> {
+        let counts = |value: &&Value<'_>| {
+            !self.is_own_only || matches!(value.origin, Origin::Own | Origin::Template(_))
         };
         let values: Vec<_> = reading.values.iter().filter(counts).collect();
         if self.absent == Some(true) {

@@ -17,7 +17,7 @@ pub(super) fn by_root_cause<'v>(
     let parents = parents(&mut diagnoses);
     let mut is_kept = vec![services.is_none(); diagnoses.len()];
     for (index, diagnosis) in diagnoses.iter().enumerate() {
-        if matches!(diagnosis.subject, Subject::Service(it) if services.is_some_and(|all| all.contains(&it)))
+        if matches!(diagnosis.subject, Subject::Service(service) if services.is_some_and(|it| it.contains(&service)))
         {
             for at in std::iter::successors(Some(index), |at| parents[*at]) {
                 is_kept[at] = true;

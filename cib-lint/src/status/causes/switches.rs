@@ -130,7 +130,7 @@ impl<'v> Investigator<'_, 'v> {
                 "Pacemaker starts nothing: fencing is enabled, but there is no fence device";
             Explanation::new(Cause::NoFenceDevice, summary, message)
                 .with_remedy(Remedy::advice("add a fence device for each node"))
-                .shared_at(None)
+                .into_shared(None)
         })
     }
 

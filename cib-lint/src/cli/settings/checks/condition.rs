@@ -43,8 +43,8 @@ pub(super) fn read(entry: Entry<'_>, known: &Known) -> Result<Condition, Mistake
             "not-like" => condition.not_like = part.patterns()?,
             "matches" => {
                 let compile = |text: &str| {
-                    Regex::new(text).map_err(|it| {
-                        part.mistake(format!("the regular expression is invalid: {it}"))
+                    Regex::new(text).map_err(|error| {
+                        part.mistake(format!("the regular expression is invalid: {error}"))
                     })
                 };
                 let text = compile(part.text()?)?.as_str().to_owned();

@@ -81,10 +81,11 @@ pub(super) fn look_up(setting: &Setting, selection: Option<&Selection>) -> Resul
                 Some(CorosyncValue::Text) => (None, Vec::new()),
                 None => {
                     let sections = facts::corosync_sections().iter();
-                    let all = sections.flat_map(|it| {
-                        it.keys
+                    let all = sections.flat_map(|section| {
+                        section
+                            .keys
                             .iter()
-                            .map(|key| format!("{}.{}", it.path, key.name))
+                            .map(|key| format!("{}.{}", section.path, key.name))
                     });
                     let all: Vec<_> = all.collect();
                     return Err(unknown_name(

@@ -149,13 +149,13 @@ fn operation_settings(
     }
     let fields = operation.entries()?.into_iter();
     Ok(fields
-        .map(|it| {
+        .map(|field| {
             (
                 Setting {
-                    field: Some(it.key().to_owned()),
+                    field: Some(field.key().to_owned()),
                     ..setting.clone()
                 },
-                it,
+                field,
             )
         })
         .collect())

@@ -85,7 +85,7 @@ impl<'v> Investigator<'_, 'v> {
         Some(if first.cause == Cause::Failure {
             first
         } else {
-            first.shared_at(line)
+            first.into_shared(line)
         })
     }
 
