@@ -38,71 +38,66 @@ pub(super) struct NodeMarkers {
 
 impl DecodedFiles {
     pub(super) fn decode(members: Vec<Member>, mut budget: Budget, name: NameFn<'_>) -> Self {
-        let mut texts = Self::default();
-        let mut files = Vec::new();
+        let mut files = Self::default();
+        // The markers decide how a damaged CIB is reported, so the configurations come last.
+        let mut configurations = Vec::new();
         for member in members {
-            let marks = match member.role {
-                Role::Running => &mut texts.marks.running,
-                Role::Stopped => &mut texts.marks.stopped,
-                Role::Controller => &mut texts.marks.controller,
-                Role::Packages => {
-                    let list = String::from_utf8_lossy(&member.bytes);
-                    texts.releases.add(&member.path, &list);
-                    continue;
-                }
+            let folder = folder(&member.path).to_owned();
+            let text = || String::from_utf8_lossy(&member.bytes);
+            match member.role {
+                Role::Running => files.marks.running.push(folder),
+                Role::Stopped => files.marks.stopped.push(folder),
+                Role::Controller => files.marks.controller.push(folder),
+                Role::Packages => files.releases.add(&member.path, &text()),
                 Role::Monitor => {
-                    let history = FencingHistory::parse(&String::from_utf8_lossy(&member.bytes));
-                    let folder = folder(&member.path).to_owned();
-                    texts.fencing.extend(history.map(|it| (folder, it)));
-                    continue;
+                    let history = FencingHistory::parse(&text());
+                    files.fencing.extend(history.map(|it| (folder, it)));
                 }
-                _ => {
-                    files.push(member);
-                    continue;
-                }
-            };
-            marks.push(folder(&member.path).to_owned());
-        }
-        for Member { path, role, bytes } in files {
-            if role == Role::Supportconfig {
-                texts.add_parts(
-                    &path,
-                    &SourceFile::new(name(&path), supportconfig::decode(&bytes)),
-                );
-                continue;
-            }
-            match SourceFile::from_bytes(name(&path), bytes) {
-                // A file of the archive can be compressed again.
-                Ok(source) if !budget.reserve(source.text().len() as u64) => {
-                    texts.omissions.push(Omission::TooLarge(path));
-                }
-                Ok(source) => texts.add(DecodedFile {
-                    path,
-                    role,
-                    is_part: false,
-                    source,
-                }),
-                Err(SourceError::Empty | SourceError::Binary) if role == Role::Host => {}
-                Err(reason) if role == Role::Host => {
-                    let name = name(&path);
-                    texts.notes.push(Note::skipped(
-                        &name,
-                        format!("not checked: {} {reason}", plain(&name)),
-                    ));
-                }
-                Err(SourceError::Empty) => texts.reject(&path, role, &name(&path), "is empty"),
-                Err(reason) => {
-                    let name = name(&path);
-                    texts.notes.push(Note::unreadable(
-                        &name,
-                        format!("{} {reason}", plain(&name)),
-                    ));
-                }
+                _ => configurations.push(member),
             }
         }
-        texts.demote_earlier_reports();
-        texts.assign_corosync_releases();
-        texts
+        for member in configurations {
+            let name = name(&member.path);
+            if member.role == Role::Supportconfig {
+                let whole = SourceFile::new(name, supportconfig::decode(&member.bytes));
+                files.add_parts(&member.path, &whole);
+            } else {
+                files.add_member(member, &name, &mut budget);
+            }
+        }
+        files.demote_earlier_reports();
+        files.assign_corosync_releases();
+        files
+    }
+
+    /// Decodes a file that contains one configuration.
+    fn add_member(
+        &mut self,
+        Member { path, role, bytes }: Member,
+        name: &str,
+        budget: &mut Budget,
+    ) {
+        match SourceFile::from_bytes(name, bytes) {
+            // A file of the archive can be compressed again.
+            Ok(source) if !budget.reserve(source.text().len() as u64) => {
+                self.omissions.push(Omission::TooLarge(path));
+            }
+            Ok(source) => self.add(DecodedFile {
+                path,
+                role,
+                is_part: false,
+                source,
+            }),
+            Err(SourceError::Empty) => self.reject(&path, role, name, "is empty"),
+            Err(SourceError::Binary) if role == Role::Host => {}
+            Err(reason) => {
+                let message = format!("{} {reason}", plain(name));
+                self.notes.push(match role {
+                    Role::Host => Note::skipped(name, format!("not checked: {message}")),
+                    _ => Note::unreadable(name, message),
+                });
+            }
+        }
     }
 
     fn assign_corosync_releases(&mut self) {
@@ -114,6 +109,7 @@ impl DecodedFiles {
         }
     }
 
+    /// Splits a file of supportconfig into the files that it has collected.
     fn add_parts(&mut self, path: &str, whole: &SourceFile) {
         self.releases.add(path, whole.text());
         let mut parts = supportconfig::parts(whole);
@@ -141,41 +137,24 @@ impl DecodedFiles {
         }
     }
 
-    fn add(&mut self, text: DecodedFile) {
-        let source = &text.source;
-        if text.role == Role::Host {
-            if host::is_installed(Path::new(&text.path), source)
-                || text.is_part && host::kind(source).is_some()
-            {
-                self.all.push(text);
-            }
-            return;
-        }
-        let is_configuration = match text.role {
-            Role::Corosync => FileKind::of(source) == Some(FileKind::Corosync),
-            Role::CrmOrPcs => is_cib(source),
-            _ => {
-                is_cib(source)
-                    || content::contains_configuration(Path::new(&text.path), source.text())
-            }
-        };
-        if reports::is_report(source) {
-            return;
-        }
-        if is_configuration {
-            self.all.push(text);
-        } else if text.is_part && source.content().is_empty() {
+    /// Keeps a file if its content matches its role.
+    fn add(&mut self, file: DecodedFile) {
+        let (source, name) = (&file.source, file.source.name());
+        match file.role {
+            role if role != Role::Host && reports::is_report(source) => {}
+            _ if has_expected_content(&file) => self.all.push(file),
             // supportconfig also writes a heading for a file that does not exist.
-        } else if text.role == Role::Corosync && text.is_part {
-            self.reject(
-                "corosync.conf",
-                text.role,
-                source.name(),
-                "has a damaged corosync.conf",
-            );
-        } else {
-            let problem = "is not a file that cib-lint can check";
-            self.reject(&text.path, text.role, source.name(), problem);
+            _ if file.is_part && source.content().is_empty() => {}
+            Role::Corosync if file.is_part => {
+                let message = format!("{} has a damaged corosync.conf", plain(name));
+                self.notes.push(Note::unreadable(name, message));
+            }
+            role => self.reject(
+                &file.path,
+                role,
+                name,
+                "is not a file that cib-lint can check",
+            ),
         }
     }
 
@@ -202,22 +181,36 @@ impl DecodedFiles {
     }
 
     /// Treats the earlier reports that supportconfig has collected as copies. They are linted only if they belong to
-    /// another cluster.
+    /// another cluster. Their node files are dropped.
     fn demote_earlier_reports(&mut self) {
         let parts = self
             .all
             .iter()
-            .filter(|it| it.is_part && !matches!(it.role, Role::Corosync | Role::Host));
+            .filter(|it| it.is_part && describes_cib(it.role));
         let homes: Vec<_> = parts.map(|it| folder(&it.path).to_owned()).collect();
-        self.all.retain_mut(|text| {
-            let is_earlier = !text.is_part && homes.iter().any(|home| text.path.starts_with(home));
-            match text.role {
-                Role::Corosync | Role::Host => return !is_earlier,
-                Role::CrmOrPcs => {}
-                _ if is_earlier => text.role = Role::Copy,
-                _ => {}
+        self.all.retain_mut(|file| {
+            let is_earlier = !file.is_part && homes.iter().any(|home| file.path.starts_with(home));
+            if is_earlier && describes_cib(file.role) && file.role != Role::CrmOrPcs {
+                file.role = Role::Copy;
             }
-            true
+            !is_earlier || describes_cib(file.role)
         });
+    }
+}
+
+/// Returns whether a file with this role describes the CIB, rather than one node.
+fn describes_cib(role: Role) -> bool {
+    !matches!(role, Role::Corosync | Role::Host)
+}
+
+fn has_expected_content(file: &DecodedFile) -> bool {
+    let (path, source) = (Path::new(&file.path), &file.source);
+    match file.role {
+        Role::Host => {
+            host::is_installed(path, source) || file.is_part && host::kind(source).is_some()
+        }
+        Role::Corosync => FileKind::of(source) == Some(FileKind::Corosync),
+        Role::CrmOrPcs => is_cib(source),
+        _ => is_cib(source) || content::contains_configuration(path, source.text()),
     }
 }
