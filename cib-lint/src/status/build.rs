@@ -16,8 +16,8 @@ use super::health::Health;
 use super::risks::Risks;
 use super::snapshot::Snapshot;
 use super::{
-    Consequence, FailedOperation, Next, Problem, State, StatusError, StatusOptions, StatusReport,
-    Step, effect, summary, wording,
+    Consequence, FailedOperation, Next, Problem, StatusError, StatusOptions, StatusReport, Step,
+    effect, summary, wording,
 };
 use crate::compare::Action;
 use crate::drill::{PlacedInstance, Role};
@@ -293,29 +293,10 @@ impl Builder<'_, '_> {
 
     fn step(&self, root: &Diagnosis<'_>, is_simulated: bool) -> Option<Step> {
         let remedy = root.explanation.remedy.as_ref()?;
-        let stopped = match (&root.subject, root.state) {
-            (Subject::Service(index), State::Down | State::Stopped | State::Stopping) => {
-                Some(*index)
-            }
-            _ => None,
-        };
         let effect = if is_simulated && !remedy.edits.is_empty() {
-            effect::simulate(self.snapshot, self.forecast, &remedy.edits, stopped)
+            effect::simulate(self.snapshot, self.forecast, &remedy.edits, root)
         } else {
             remedy.effect.clone()
-        };
-        // The simulation reports the actions that a command adds, but not those that it cancels.
-        let effect = match stopped.filter(|_| root.state == State::Stopping) {
-            Some(index)
-                if effect
-                    .as_ref()
-                    .is_some_and(|it| it.ends_with("moves nothing")) =>
-            {
-                let is_stop = self.forecast.nodes_of(index, false).is_empty();
-                let effect = "Pacemaker then cancels the stops, and restarts what has stopped";
-                is_stop.then(|| effect.to_owned())
-            }
-            _ => effect,
         };
         Some(Step {
             advice: self.message(&remedy.advice),

@@ -50,6 +50,8 @@ pub(super) struct Explanation<'v> {
     pub(super) shared: Option<String>,
     /// Whether an administrator has asked for the state.
     pub(super) is_intended: bool,
+    /// Whether the summary already calls a resource a fence device.
+    pub(super) names_fence_device: bool,
 }
 
 impl<'v> Explanation<'v> {
@@ -68,6 +70,7 @@ impl<'v> Explanation<'v> {
             origin: None,
             shared: None,
             is_intended: false,
+            names_fence_device: false,
         }
     }
 

@@ -74,7 +74,7 @@ impl<'v> Investigator<'_, 'v> {
             self.add_counts(service, &mut explanation);
         }
         let id = quote_value(service.id());
-        if service.is_fence_device() && !explanation.summary.contains("fence device") {
+        if service.is_fence_device() && !explanation.names_fence_device {
             let device = format!("the fence device {id}");
             explanation.summary = explanation.summary.replacen(&id, &device, 1);
         }
@@ -90,7 +90,7 @@ impl<'v> Investigator<'_, 'v> {
         let (snapshot, service) = (self.snapshot, &self.snapshot.services[index]);
         let mut all = service.instances.iter().chain(&service.parts);
         if let Some(failed) =
-            all.find(|it| it.failure.is_some() && snapshot.lost_host(it).is_none())
+            all.find(|it| it.failure.is_some() && snapshot.lost_node_of(it).is_none())
         {
             return vec![self.failed(service, failed)];
         }
@@ -99,7 +99,7 @@ impl<'v> Investigator<'_, 'v> {
             let is_needed =
                 !snapshot.runs(service) || needs_promotion && instance.role == Role::Promoted;
             snapshot
-                .lost_host(instance)
+                .lost_node_of(instance)
                 .filter(|_| is_needed)
                 .map(|node| (instance, node))
         });

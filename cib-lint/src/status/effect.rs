@@ -4,17 +4,20 @@ use cib_model::drill::{Drill, PlanAction};
 use cib_model::text::{Edit, apply_edits, quote_value};
 use cib_model::{Cluster, parse};
 
+use super::State;
+use super::causes::Subject;
+use super::diagnosis::Diagnosis;
 use super::forecast::{Forecast, describe_actions};
 use super::snapshot::Snapshot;
 
-/// Describes the actions that the edits add to the forecast. `stopped` is the service that they are meant to start.
+/// Describes the actions that the edits add to the forecast. `root` is the problem that they are meant to solve.
 ///
 /// Returns `None` if the drill cannot predict them.
 pub(super) fn simulate(
     snapshot: &Snapshot<'_>,
     before: &Forecast<'_>,
     edits: &[Edit],
-    stopped: Option<usize>,
+    root: &Diagnosis<'_>,
 ) -> Option<String> {
     let source = snapshot.cluster.parsed().source;
     let source = source.with_text(apply_edits(source.text(), &without_overlaps(edits)));
@@ -31,10 +34,23 @@ pub(super) fn simulate(
     let fenced = fenced.find(|node| before.fenced.iter().all(|it| it.node != *node));
     let mut clauses = Vec::from_iter(fenced.map(|it| format!("fences {}", quote_value(it))));
     clauses.extend(describe_actions(&edited, &actions.collect::<Vec<_>>()));
+    let stopped = match (&root.subject, root.state) {
+        (Subject::Service(index), State::Down | State::Stopped | State::Stopping) => Some(*index),
+        _ => None,
+    };
     let still_stopped = stopped.filter(|it| after.nodes_of(*it, false).is_empty());
     let still_stopped = still_stopped.map(|it| quote_value(snapshot.services[it].id()));
     Some(match (still_stopped, clauses.join("; ")) {
-        (None, actions) if actions.is_empty() => "this starts, stops and moves nothing".to_owned(),
+        (None, actions) if actions.is_empty() => {
+            match stopped.filter(|_| root.state == State::Stopping) {
+                None => "this starts, stops and moves nothing".to_owned(),
+                // The clauses have the actions that the edits add, but not those that they cancel.
+                Some(index) if before.nodes_of(index, false).is_empty() => {
+                    "Pacemaker then cancels the stops, and restarts what has stopped".to_owned()
+                }
+                Some(_) => return None,
+            }
+        }
         (None, actions) => format!("Pacemaker then {actions}"),
         (Some(id), actions) if actions.is_empty() => {
             format!("that alone does not start {id}: run `cib-lint status` again afterwards")

@@ -210,7 +210,7 @@ impl<'v> Snapshot<'v> {
                     all.filter(|it| it.resource == container || it.resource == guest);
                 let responsible = carriers.find_map(|carrier| {
                     let failed = carrier.failure.map(|_| guest);
-                    self.lost_host(carrier).or(failed).map(str::to_owned)
+                    self.lost_node_of(carrier).or(failed).map(str::to_owned)
                 });
                 // Pacemaker also fences a guest that is connected, but whose container is not known to run.
                 let is_active = |id| {
@@ -261,7 +261,7 @@ impl<'v> Snapshot<'v> {
     /// guest is not fenced yet.
     pub(super) fn is_on_lost_guest(&self, instance: &ActiveInstance<'_>) -> bool {
         let node = self.cluster.node(instance.node);
-        node.is_some_and(|it| it.kind == NodeKind::Guest) && self.lost_host(instance).is_some()
+        node.is_some_and(|it| it.kind == NodeKind::Guest) && self.lost_node_of(instance).is_some()
     }
 
     /// Returns the index of the service that an id from the status section, or a remote or guest node, belongs to.
@@ -295,7 +295,7 @@ impl<'v> Snapshot<'v> {
     }
 
     /// Returns the node whose loss makes an instance unreachable.
-    pub(super) fn lost_host(&self, instance: &ActiveInstance<'_>) -> Option<&str> {
+    pub(super) fn lost_node_of(&self, instance: &ActiveInstance<'_>) -> Option<&str> {
         let node = self.lost.get(&instance.node.to_ascii_lowercase());
         node.map(String::as_str)
     }
@@ -312,7 +312,7 @@ impl<'v> Snapshot<'v> {
             !is_split
                 && instance.failure.is_none()
                 && instance.pending != Some("start")
-                && self.lost_host(instance).is_none()
+                && self.lost_node_of(instance).is_none()
         })
     }
 

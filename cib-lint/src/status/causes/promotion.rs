@@ -144,19 +144,18 @@ impl<'v> Investigator<'_, 'v> {
                         .as_ref()
                         .is_some_and(|it| it.get().is_ok_and(Score::is_ban))
             })?;
-            Some((instance.node, Obstacle::Ban(ban)))
+            Some((instance.node, ban))
         });
-        let banned = self.combine(service, bans.collect::<Option<_>>()?)?;
-        Some(Explanation {
-            summary: format!(
-                "a manual ban or move prevents the promotion of {}",
-                quote_value(service.id())
-            ),
-            message: banned
-                .message
-                .replacen("keeps it off", "prevents its promotion on", 1),
-            ..banned
-        })
+        let (nodes, bans): (Vec<_>, Vec<_>) = bans.collect::<Option<_>>()?;
+        if bans.is_empty() {
+            return None;
+        }
+        let (source, line) = self.locations_source(&bans);
+        let (id, nodes) = (quote_value(service.id()), names(&nodes));
+        let summary = format!("a manual ban or move prevents the promotion of {id}");
+        let message = format!("a manual ban or move prevents its promotion on {nodes}{source}");
+        let explanation = Explanation::new(Cause::Ban, summary, message).into_shared(line);
+        Some(explanation.with_remedy(self.remedies.clear(&bans)))
     }
 
     fn unpromoted_by_scheduler(&self, service: &Service<'v>) -> Explanation<'v> {

@@ -69,37 +69,38 @@ impl<'v> Investigator<'_, 'v> {
             flag.filter(|(is_on, _)| *is_on == value)
                 .map(|(_, setting)| setting)
         };
-        let (summary, setting, remedy) =
-            if let Some(option) = cluster.switched_on("maintenance-mode") {
-                let summary = "the cluster is in maintenance mode".to_owned();
-                (summary, option, self.remedies.end_maintenance_mode(option))
-            } else if let Some(setting) =
-                meta("maintenance", true).or_else(|| meta("is-managed", false))
-            {
-                let remedy = self.remedies.manage(service, setting);
-                (format!("{id} is unmanaged"), setting, remedy)
-            } else {
-                let (node, setting) = service.instances.iter().find_map(|instance| {
-                    let setting =
-                        cluster.recorded_attribute(cluster.node(instance.node)?, "maintenance")?;
-                    let is_on = Boolean::read(setting.value.as_str()) == Ok(true);
-                    (is_on && !setting.conditional).then_some((instance.node, setting))
-                })?;
-                let summary = format!("{} is in maintenance mode", quote_value(node));
-                (
-                    summary,
-                    setting,
-                    self.remedies.end_node_maintenance(node, setting),
-                )
-            };
+        // The cluster or node that is in maintenance mode, unless the service itself is unmanaged.
+        let (scope, setting, remedy) = if let Some(option) = cluster.switched_on("maintenance-mode")
+        {
+            let scope = Some("the cluster".to_owned());
+            (scope, option, self.remedies.end_maintenance_mode(option))
+        } else if let Some(setting) =
+            meta("maintenance", true).or_else(|| meta("is-managed", false))
+        {
+            let remedy = self.remedies.manage(service, setting);
+            (None, setting, remedy)
+        } else {
+            let (node, setting) = service.instances.iter().find_map(|instance| {
+                let setting =
+                    cluster.recorded_attribute(cluster.node(instance.node)?, "maintenance")?;
+                let is_on = Boolean::read(setting.value.as_str()) == Ok(true);
+                (is_on && !setting.conditional).then_some((instance.node, setting))
+            })?;
+            let remedy = self.remedies.end_node_maintenance(node, setting);
+            (Some(quote_value(node)), setting, remedy)
+        };
         let (source, line) = self.setting_source(setting);
         let consequence = if is_needed {
             "Pacemaker leaves it as it is"
         } else {
             "Pacemaker would not recover it"
         };
-        let cause = summary.replacen(&format!("{id} is unmanaged"), "it is unmanaged", 1);
-        let message = format!("{cause}{source}, so {consequence}");
+        let cause = |subject: &str| match &scope {
+            Some(scope) => format!("{scope} is in maintenance mode"),
+            None => format!("{subject} is unmanaged"),
+        };
+        let summary = cause(&id);
+        let message = format!("{}{source}, so {consequence}", cause("it"));
         Some(Explanation {
             shared: Some(format!("setting {}", setting.value.span().start())),
             line,

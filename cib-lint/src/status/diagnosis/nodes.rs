@@ -99,6 +99,8 @@ impl<'v> Investigator<'_, 'v> {
         if let Some((summary, details)) = outlook.summary().zip(outlook.details()) {
             explanation.summary = format!("{}; {summary}", explanation.summary);
             explanation.message = format!("{}; {details}", explanation.message);
+            explanation.names_fence_device =
+                !matches!(outlook.fault, None | Some(DeviceFault::Missing));
         } else if outlook.is_pending {
             let pending = format!("; the attempt to fence {name} has not finished");
             explanation.summary += &pending;

@@ -188,6 +188,16 @@ impl<'v> Investigator<'_, 'v> {
         }
     }
 
+    /// Returns a reference to location constraints for a message, and the line of the first one.
+    pub(in crate::status::causes) fn locations_source(
+        &self,
+        locations: &[&Location<'_>],
+    ) -> (String, Option<u32>) {
+        let line = self.snapshot.line(locations[0].place.tag);
+        let ids = names(locations.iter().map(|it| id(it)));
+        (source(&format!("location {ids}"), line), line)
+    }
+
     fn banned(
         &self,
         service: &Service<'v>,
@@ -199,11 +209,7 @@ impl<'v> Investigator<'_, 'v> {
             _ => None,
         });
         let locations: Vec<_> = locations.collect();
-        let line = self.snapshot.line(locations[0].place.tag);
-        let source = source(
-            &format!("location {}", names(locations.iter().map(|it| id(it)))),
-            line,
-        );
+        let (source, line) = self.locations_source(&locations);
         let resource = quote_value(service.id());
         let explanation = if matches!(group[0].1, Obstacle::Ban(_)) {
             let summary = format!("a manual ban or move keeps {resource} off {nodes}");
