@@ -18,6 +18,8 @@
 #[cfg(feature = "cli")]
 mod checkstyle;
 mod common;
+#[cfg(feature = "html")]
+mod compat;
 mod concise;
 #[cfg(feature = "cli")]
 mod fancy;
@@ -35,6 +37,8 @@ mod statistics;
 
 #[cfg(feature = "cli")]
 pub use checkstyle::{checkstyle, checkstyle_review};
+#[cfg(feature = "html")]
+pub use compat::*;
 pub use concise::concise;
 #[cfg(feature = "cli")]
 #[doc(hidden)]
@@ -48,9 +52,7 @@ pub use github::{github, github_review};
 pub(crate) use gitlab::gitlab_review_in;
 pub use gitlab::{gitlab, gitlab_review};
 #[cfg(feature = "html")]
-pub use html::{
-    html, html_body, html_body_with_status, html_status, html_with_drills, html_with_status,
-};
+pub use html::{HtmlOptions, html_review, html_status};
 pub use json::{json, json_review};
 #[cfg(feature = "cli")]
 pub use junit::{junit, junit_review};

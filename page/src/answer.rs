@@ -80,10 +80,12 @@ pub(crate) fn about(files: Vec<(String, Vec<u8>)>, now: DateTime) -> (Vec<Source
         review.not_checked.splice(..0, not_checked);
         let fencing = fencing::of_files(&sources, None);
         let statuses = status::of_files(&sources, None, &StatusOptions::at(now));
+        let mut options = render::HtmlOptions::default();
+        options.fencing = &fencing;
+        options.statuses = &statuses;
+        options.is_body_only = true;
         Report {
-            html: text(|out| {
-                render::html_body_with_status(&review, &sources, &fencing, &statuses, out)
-            }),
+            html: text(|out| render::html_review(&review, &sources, &options, out)),
             markdown: text(|out| render::markdown_review(&review, out)),
         }
     });

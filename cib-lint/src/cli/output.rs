@@ -132,13 +132,7 @@ fn write_as(
     is_verbose: bool,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let ReportData {
-        review,
-        sources,
-        fencing,
-        drills,
-        statuses,
-    } = reported;
+    let (review, sources) = (&reported.review, &reported.sources);
     match format {
         Format::Fancy => TerminalView::new(&review.report, &review.origins, look, is_verbose)
             .write(review, sources, out),
@@ -154,7 +148,15 @@ fn write_as(
         Format::Junit => render::junit_review(review, out),
         Format::Checkstyle => render::checkstyle_review(review, out),
         Format::Markdown => render::markdown_review(review, out),
-        Format::Html => render::html_with_status(review, sources, fencing, drills, statuses, out),
+        Format::Html => {
+            let options = render::HtmlOptions {
+                fencing: &reported.fencing,
+                drills: &reported.drills,
+                statuses: &reported.statuses,
+                is_body_only: false,
+            };
+            render::html_review(review, sources, &options, out)
+        }
     }
 }
 

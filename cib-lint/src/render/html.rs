@@ -28,53 +28,42 @@ use crate::text::sanitize::TOOL;
 const STYLE: &str = include_str!("html/report.css");
 const SCRIPT: &str = include_str!("html/report.js");
 
-/// Writes a page with a verdict, what to fix first, the fencing picture, and the findings, most urgent first.
-///
-/// `sources` and `fencing` must be in the order of the report's files. Use [`of_files`](crate::fencing::of_files) to
-/// compute `fencing`; a file without a fencing report gets no picture.
-pub fn html(
-    review: &Review,
-    sources: &[SourceFile],
-    fencing: &[Option<FencingReport>],
-    out: &mut dyn Write,
-) -> io::Result<()> {
-    html_with_drills(review, sources, fencing, &[], out)
+/// The optional parts and the form of the HTML report. Each slice is in the order of the report's files.
+#[derive(Debug, Clone, Copy, Default)]
+#[non_exhaustive]
+pub struct HtmlOptions<'r> {
+    /// The result of [`fencing::of_files`](crate::fencing::of_files). A file without a fencing report shows no picture,
+    /// drill or status.
+    pub fencing: &'r [Option<FencingReport>],
+    /// The result of [`drill::of_files`](crate::drill::of_files). For `None`, the page refers to `cib-lint drill`.
+    pub drills: &'r [Option<DrillReport>],
+    /// The result of [`status::of_files`].
+    pub statuses: &'r [Option<StatusReport>],
+    /// Whether to write only the body, for a page that already has the styles and the script.
+    pub is_body_only: bool,
 }
 
-/// Like [`html`], with the fire drill of each cluster after its fencing picture.
-///
-/// `drills` must be in the order of the report's files, as from [`of_files`](crate::drill::of_files). For a cluster
-/// whose entry is `None`, the page refers to `cib-lint drill`.
-pub fn html_with_drills(
+/// Writes a page with a verdict, what to fix first, the status, fencing and drill of each cluster, and the findings, most
+/// urgent first. `sources` must be in the order of the report's files.
+pub fn html_review(
     review: &Review,
     sources: &[SourceFile],
-    fencing: &[Option<FencingReport>],
-    drills: &[Option<DrillReport>],
+    options: &HtmlOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    html_with_status(review, sources, fencing, drills, &[], out)
-}
-
-/// Like [`html_with_drills`], with the status of each cluster before its fencing picture.
-///
-/// `statuses` must be in the order of the report's files, as from [`of_files`](crate::status::of_files).
-pub fn html_with_status(
-    review: &Review,
-    sources: &[SourceFile],
-    fencing: &[Option<FencingReport>],
-    drills: &[Option<DrillReport>],
-    statuses: &[Option<StatusReport>],
-    out: &mut dyn Write,
-) -> io::Result<()> {
-    let clusters = overview::clusters(fencing, drills, statuses);
+    let clusters = overview::clusters(options.fencing, options.drills, options.statuses);
+    let problems = by_urgency(problems(&review.report, &review.origins));
+    let body = body(review, &problems, sources, options.fencing, &clusters);
+    if options.is_body_only {
+        return out.write_all(body.into_string().as_bytes());
+    }
     let cluster = clusters.first().filter(|_| clusters.len() == 1);
     let cluster = cluster.and_then(|it| it.name);
-    let problems = by_urgency(problems(&review.report, &review.origins));
     let verdict = overview::verdict(review, &Totals::of(&problems), &clusters);
     let title = markup! { @if let Some(cluster) = cluster { (name(cluster)) ": " } (verdict) };
     let body = markup! {
         a.skip href="#findings" { "Skip to the findings" }
-        (body(review, &problems, sources, fencing, &clusters))
+        (body)
         script type="module" { (PreEscaped(SCRIPT)) }
     };
     write_document(&title, &body, out)
@@ -108,33 +97,6 @@ fn write_document(title: &Markup, body: &Markup, out: &mut dyn Write) -> io::Res
     };
     out.write_all(document.into_string().as_bytes())?;
     out.write_all(b"\n")
-}
-
-/// Writes only the body of the report, for a page that already has the styles and the script.
-pub fn html_body(
-    review: &Review,
-    sources: &[SourceFile],
-    fencing: &[Option<FencingReport>],
-    out: &mut dyn Write,
-) -> io::Result<()> {
-    html_body_with_status(review, sources, fencing, &[], out)
-}
-
-/// Like [`html_body`], with the status of each cluster as in [`html_with_status`].
-pub fn html_body_with_status(
-    review: &Review,
-    sources: &[SourceFile],
-    fencing: &[Option<FencingReport>],
-    statuses: &[Option<StatusReport>],
-    out: &mut dyn Write,
-) -> io::Result<()> {
-    let clusters = overview::clusters(fencing, &[], statuses);
-    let problems = by_urgency(problems(&review.report, &review.origins));
-    out.write_all(
-        body(review, &problems, sources, fencing, &clusters)
-            .into_string()
-            .as_bytes(),
-    )
 }
 
 fn body(

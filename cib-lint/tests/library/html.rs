@@ -20,8 +20,10 @@ fn report(files: &[(&str, &str)]) -> String {
         .collect();
     let review = Linter::new(Config::default()).review(&sources);
     let fencing = fencing::of_files(&sources, None);
+    let mut options = render::HtmlOptions::default();
+    options.fencing = &fencing;
     let mut out = Vec::new();
-    render::html(&review, &sources, &fencing, &mut out).unwrap();
+    render::html_review(&review, &sources, &options, &mut out).unwrap();
     String::from_utf8(out).unwrap()
 }
 
@@ -124,8 +126,11 @@ fn html_body_is_part_of_full_report() {
     let sources = [SourceFile::new("cib.xml", cluster(1, "\n"))];
     let review = Linter::new(Config::default()).review(&sources);
     let fencing = fencing::of_files(&sources, None);
+    let mut options = render::HtmlOptions::default();
+    options.fencing = &fencing;
+    options.is_body_only = true;
     let mut out = Vec::new();
-    render::html_body(&review, &sources, &fencing, &mut out).unwrap();
+    render::html_review(&review, &sources, &options, &mut out).unwrap();
     let part = String::from_utf8(out).unwrap();
     assert!(part.starts_with("<header class=\"head\"><h1>"), "{part}");
     assert!(report(&[("cib.xml", &cluster(1, "\n"))]).contains(&part));

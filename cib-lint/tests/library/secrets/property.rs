@@ -216,7 +216,11 @@ fn render_all(sources: &[SourceFile]) -> Vec<(&'static str, String)> {
     add("json", &|out| render::json(report, out));
     add("sarif", &|out| render::sarif(report, out));
     let fencing = fencing::of_files(sources, None);
-    add("html", &|out| render::html(&review, sources, &fencing, out));
+    let mut options = render::HtmlOptions::default();
+    options.fencing = &fencing;
+    add("html", &|out| {
+        render::html_review(&review, sources, &options, out)
+    });
     for width in [40, 120] {
         let look = TerminalOptions {
             color: false,
