@@ -324,6 +324,16 @@ impl StatusReport {
     pub fn has_alarm(&self) -> bool {
         self.problems.iter().any(|it| it.alarm)
     }
+
+    /// Returns the heading and the sentences of each list below the problems, except the empty ones.
+    fn lists(&self) -> impl Iterator<Item = (&'static str, &Vec<String>)> {
+        let lists = [
+            ("Why", &self.placement),
+            ("Next", &self.next.messages),
+            ("At risk", &self.risks),
+        ];
+        lists.into_iter().filter(|(_, lines)| !lines.is_empty())
+    }
 }
 
 impl Problem {

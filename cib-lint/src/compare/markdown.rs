@@ -22,23 +22,7 @@ pub fn markdown(report: &DiffReport, out: &mut dyn Write) -> io::Result<()> {
         .iter()
         .map(|it| format!("{}. Safe way: {}", it.message, it.help));
     list("Traps", traps, out)?;
-    list(
-        "Worse than before",
-        report
-            .worse
-            .iter()
-            .map(|it| rows::describe_consequence(it, true)),
-        out,
-    )?;
-    list(
-        "Better than before",
-        report
-            .better
-            .iter()
-            .map(|it| rows::describe_consequence(it, false)),
-        out,
-    )?;
-    list("Notes", report.notes.iter().cloned(), out)
+    rows::lists(report).try_for_each(|(heading, _, items)| list(heading, items.into_iter(), out))
 }
 
 /// Writes the changes in a code block. No line can close it, because each one starts with a sign or is indented by four spaces.

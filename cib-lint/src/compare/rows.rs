@@ -4,6 +4,7 @@ use foldhash::HashMap;
 
 use super::{Action, Cause, Change, ChangeKind, Consequence, DiffReport, Property};
 use crate::text::phrases::{count, line, name, short_comma_list};
+use crate::text::terminal::Style;
 
 const MAX_NAMES: usize = 4;
 
@@ -283,17 +284,29 @@ pub(super) fn no_actions(report: &DiffReport) -> String {
     }
 }
 
-pub(super) fn describe_consequence(consequence: &Consequence, is_worse: bool) -> String {
-    match consequence.rule.zip(consequence.severity) {
-        Some((rule, severity)) => {
-            let state = if is_worse { "new" } else { "solved" };
-            format!(
-                "{state} {severity}: {} [{rule}]",
-                line(&consequence.message)
-            )
+/// Returns the heading, style and items of each list at the end of the report, except the empty ones.
+pub(super) fn lists(
+    report: &DiffReport,
+) -> impl Iterator<Item = (&'static str, Style, Vec<String>)> {
+    let worse = describe_consequences(&report.worse, "new");
+    let better = describe_consequences(&report.better, "solved");
+    let lists = [
+        ("Worse than before", Style::Bad, worse),
+        ("Better than before", Style::Good, better),
+        ("Notes", Style::Strong, report.notes.clone()),
+    ];
+    lists.into_iter().filter(|(.., items)| !items.is_empty())
+}
+
+fn describe_consequences(consequences: &[Consequence], state: &str) -> Vec<String> {
+    let describe = |consequence: &Consequence| {
+        let message = line(&consequence.message);
+        match consequence.rule.zip(consequence.severity) {
+            Some((rule, severity)) => format!("{state} {severity}: {message} [{rule}]"),
+            None => message,
         }
-        None => line(&consequence.message),
-    }
+    };
+    consequences.iter().map(describe).collect()
 }
 
 /// Returns the closing line, such as `2 changes: 2 restarts, 1 move. 1 failure is worse. No new findings.`

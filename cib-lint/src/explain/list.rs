@@ -5,10 +5,10 @@ use std::fmt::Write as _;
 use cib_rules::Rule;
 
 use super::fixable::has_fix;
-use super::terminal::{BOLD, paint, severity_style};
+use super::terminal::paint_severity;
 use crate::report::hints::FIX;
 use crate::text::phrases::count;
-use crate::text::terminal::wrap_unbroken;
+use crate::text::terminal::{Style, wrap_unbroken};
 
 /// The width of the list on a terminal that is at least as wide. Summaries end where the columns do.
 const WIDTH: usize = 80;
@@ -30,12 +30,12 @@ pub(crate) fn list(rules: &[&'static Rule], color: bool, width: usize) -> String
     let [ids, severities, categories, _] = widths.map(|it| it + if is_tight { 1 } else { 2 });
     let [id, severity, category, area] = CAPTIONS;
     let header = format!("{id:ids$}{severity:severities$}{category:categories$}{area}");
-    let mut text = paint(BOLD, &header, color) + "\n";
+    let mut text = Style::Strong.paint(&header, color) + "\n";
     // Writing to a string does not fail.
     for (rule, [id, severity, category, area]) in rules.iter().zip(&rows) {
-        let id = paint(BOLD, &format!("{id:ids$}"), color);
+        let id = Style::Strong.paint(&format!("{id:ids$}"), color);
         let severity = format!("{severity:severities$}");
-        let severity = paint(severity_style(rule.severity), &severity, color);
+        let severity = paint_severity(rule.severity, &severity, color);
         let _ = writeln!(text, "{id}{severity}{category:categories$}{area}");
         let profile = rule.requires_profile().then_some("(only with --profile)");
         let words = rule.summary.split(' ').chain(profile);

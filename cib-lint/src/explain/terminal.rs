@@ -1,15 +1,13 @@
 //! The page of a rule for a terminal.
 
-use anstyle::{AnsiColor, Style};
+use anstyle::AnsiColor;
 use cib_model::text::Language;
 use cib_rules::{Rule, Severity};
 
 use super::{COMMANDS, Part, sections_in};
-use crate::text::terminal::wrap_unbroken;
+use crate::text::terminal::{Page, Style};
 
-const INDENT: &str = "  ";
-
-pub(super) const BOLD: Style = Style::new().bold();
+const INDENT: usize = 2;
 
 /// Returns the page of a rule for a terminal with `width` columns. Blank lines only separate sections, so that most
 /// pages fit on one screen.
@@ -20,11 +18,11 @@ pub fn terminal(rule: &'static Rule, color: bool, width: usize) -> String {
 /// Returns the page of [`terminal`] with the examples in the syntax of crm or pcs. An example that cannot be written in
 /// that syntax stays in XML, and its title says so.
 pub fn terminal_in(rule: &'static Rule, language: Language, color: bool, width: usize) -> String {
-    let width = width.clamp(40, 100);
-    let mut page = format!(
-        "{}  {}\n{}.\ncategory {}, area {}, since {}{}\n",
-        paint(BOLD, rule.id, color),
-        paint(severity_style(rule.severity), rule.severity.name(), color),
+    let mut page = Page::new(color, width.clamp(40, 100));
+    let title = format!(
+        "{}  {}\n{}.\ncategory {}, area {}, since {}{}",
+        page.paint(rule.id, Style::Strong),
+        paint_severity(rule.severity, rule.severity.name(), color),
         rule.summary,
         rule.category,
         rule.area,
@@ -35,75 +33,74 @@ pub fn terminal_in(rule: &'static Rule, language: Language, color: bool, width: 
             ""
         },
     );
+    page.line(0, &title, Style::Normal);
     for section in sections_in(rule, language) {
-        page.push('\n');
-        page.push_str(&paint(BOLD, section.title, color));
-        page.push('\n');
+        page.blank_line();
+        page.line(0, section.title, Style::Strong);
         for part in section.parts {
             match part {
-                Part::Prose(words) => wrap(words, width, &mut page),
+                Part::Prose(words) => add_prose(&mut page, words),
                 Part::Example { title, texts } => {
-                    wrap(&format!("{title}:"), width, &mut page);
+                    add_prose(&mut page, &format!("{title}:"));
                     for text in texts {
-                        page.extend(text.name.map(|name| format!("    {name}:\n")));
-                        page.extend(text.text.lines().map(|line| format!("      {line}\n")));
+                        if let Some(name) = text.name {
+                            page.line(2 * INDENT, &format!("{name}:"), Style::Normal);
+                        }
+                        for line in text.text.lines() {
+                            page.line(3 * INDENT, line, Style::Normal);
+                        }
                     }
                 }
                 Part::Commands(commands) => {
-                    wrap(&format!("{COMMANDS}:"), width, &mut page);
-                    page.extend(commands.iter().map(|command| format!("      {command}\n")));
+                    add_prose(&mut page, &format!("{COMMANDS}:"));
+                    for command in commands {
+                        page.line(3 * INDENT, &command, Style::Normal);
+                    }
                 }
-                Part::Link(link) => page.extend(["  ", link, "\n"]),
+                Part::Link(link) => page.line(INDENT, link, Style::Normal),
             }
         }
     }
-    page
+    page.into_string()
 }
 
-pub(super) fn severity_style(severity: Severity) -> Style {
-    match severity {
+pub(super) fn paint_severity(severity: Severity, text: &str, color: bool) -> String {
+    let style = match severity {
+        _ if !color => return text.to_owned(),
         Severity::Error => AnsiColor::Red.on_default(),
         Severity::Warning => AnsiColor::Yellow.on_default(),
         Severity::Info => AnsiColor::Cyan.on_default(),
-    }
-}
-
-pub(super) fn paint(style: Style, text: &str, color: bool) -> String {
-    if color {
-        format!("{style}{text}{style:#}")
-    } else {
-        text.to_owned()
-    }
+    };
+    format!("{style}{text}{style:#}")
 }
 
 /// Wraps and indents Markdown. Keeps paragraphs and list items apart, and leaves code blocks unchanged.
-fn wrap(words: &str, width: usize, page: &mut String) {
+fn add_prose(page: &mut Page, markdown: &str) {
     let mut is_code = false;
     let mut paragraph = Vec::new();
-    for line in words.lines() {
+    for line in markdown.lines() {
         let fence = line.trim_start().starts_with("```");
         let is_verbatim = fence || is_code || line.is_empty();
         is_code ^= fence;
         if is_verbatim || line.starts_with("- ") {
-            flush(&mut paragraph, width, page);
+            flush(page, &mut paragraph);
         }
-        if is_verbatim {
-            let indent = if line.is_empty() { "" } else { INDENT };
-            page.extend([indent, line, "\n"]);
+        if line.is_empty() {
+            page.blank_line();
+        } else if is_verbatim {
+            page.line(INDENT, line, Style::Normal);
         } else {
             paragraph.extend(line.split_whitespace());
         }
     }
-    flush(&mut paragraph, width, page);
+    flush(page, &mut paragraph);
 }
 
-/// Appends the pending paragraph to the page, wrapped to `width`.
-fn flush(paragraph: &mut Vec<&str>, width: usize, page: &mut String) {
-    if paragraph.is_empty() {
-        return;
-    }
-    for line in wrap_unbroken(paragraph.drain(..), width - INDENT.len()) {
-        page.extend([INDENT, &line, "\n"]);
+/// Moves the words of the pending paragraph to the page.
+fn flush(page: &mut Page, paragraph: &mut Vec<&str>) {
+    if !paragraph.is_empty() {
+        page.row("", INDENT, &paragraph.join(" "), Style::Normal);
+        paragraph.clear();
     }
 }
 
@@ -113,9 +110,9 @@ mod tests {
 
     #[track_caller]
     fn wrapped(words: &str) -> String {
-        let mut page = String::new();
-        wrap(words, 14, &mut page);
-        page
+        let mut page = Page::new(false, 14);
+        add_prose(&mut page, words);
+        page.into_string()
     }
 
     #[test]

@@ -4,11 +4,11 @@ use std::io::{self, Write};
 
 mod layout;
 
-use layout::{Block, Cell, Widths, wrap_words};
+use layout::{Block, Cell, Widths, add_lines};
 
 use super::labels::{self, CONDITION, FINDING, NOT_FENCED};
 use super::{Coverage, Device, FencedNode, FencingReport, Split, Timeouts, Way};
-use crate::text::terminal::Style;
+use crate::text::terminal::{Page, Style};
 
 /// The captions of the columns, in their order.
 const CAPTIONS: [&str; 7] = [
@@ -61,70 +61,53 @@ pub fn table_with_timeouts(
         captions[LEVEL] = "";
     }
     let widths = Widths::fit(&captions, &blocks, width);
-    writeln!(
-        out,
-        "{}\n",
-        Style::Strong.paint(&labels::title(report), color)
-    )?;
-    widths.captions(&captions, color, out)?;
+    let mut page = Page::new(color, width);
+    page.line(0, &labels::title(report), Style::Strong);
+    page.blank_line();
+    add_lines(&mut page, widths.captions(&captions));
     let mut was_tall = false;
     for (at, block) in blocks.iter().enumerate() {
-        let is_tall = widths.height(block) > 1;
+        let lines = widths.lines(block);
+        let is_tall = lines.len() > 1;
         if at > 0 && (was_tall || is_tall) {
-            writeln!(out)?;
+            page.blank_line();
         }
-        widths.block(block, color, out)?;
+        add_lines(&mut page, lines);
         was_tall = is_tall;
     }
-    writeln!(out)?;
+    page.blank_line();
     if let Some(timeouts) = timeouts {
-        timeouts.write(color, width, out)?;
+        timeouts.add_to(&mut page);
     }
-    write_findings(report, color, width, out)?;
-    let split = report.split.as_ref().map(Split::describe);
-    for words in labels::describe_unused(&report.idle)
-        .into_iter()
-        .chain(split)
-    {
-        for line in wrap_words(&words, width) {
-            writeln!(out, "{line}")?;
-        }
+    add_findings(&mut page, report);
+    let unused = labels::describe_unused(&report.idle).into_iter();
+    for text in unused.chain(report.split.as_ref().map(Split::describe)) {
+        page.paragraph(&text, Style::Normal);
     }
     let style = match report.tally() {
         tally if tally.not_fenced > 0 => Style::Bad,
         tally if tally.undecided > 0 => Style::Doubtful,
         _ => Style::Good,
     };
-    for line in wrap_words(&labels::summary(report), width) {
-        writeln!(out, "{}", style.paint(&line, color))?;
-    }
-    Ok(())
+    page.paragraph(&labels::summary(report), style);
+    page.write(out)
 }
 
-/// Writes the findings of the lint about the devices.
-fn write_findings(
-    report: &FencingReport,
-    color: bool,
-    width: usize,
-    out: &mut dyn Write,
-) -> io::Result<()> {
+/// Adds the findings of the lint about the devices.
+fn add_findings(page: &mut Page, report: &FencingReport) {
     let findings = labels::findings(report);
-    if findings.is_empty() {
-        return Ok(());
-    }
+    let marker = page.paint("! ", Style::Doubtful);
     for finding in findings.iter().take(MAX_FINDINGS) {
-        let lines = wrap_words(&labels::line(finding), width - 2);
-        let text = format!("! {}", lines.join("\n  "));
-        writeln!(out, "{}", Style::Doubtful.paint(&text, color))?;
+        page.item(&marker, 2, &labels::line(finding), Style::Doubtful);
     }
     if findings.len() > MAX_FINDINGS {
-        writeln!(
-            out,
-            "! and {} more: run cib-lint to see all",
-            findings.len() - MAX_FINDINGS
-        )?;
+        let more = findings.len() - MAX_FINDINGS;
+        let text = format!("! and {more} more: run cib-lint to see all");
+        page.line(0, &text, Style::Normal);
     }
-    writeln!(out)
+    if !findings.is_empty() {
+        page.blank_line();
+    }
 }
 
 fn block(node: &FencedNode) -> Block {

@@ -1,7 +1,5 @@
 //! The chain of timeouts and the worst case of a failover, as a part of the fencing report.
 
-use std::io::{self, Write};
-
 use cib_model::Cluster;
 use cib_model::cluster::{TimeoutLink, TimerOrigin};
 use cib_model::facts::Timer;
@@ -11,7 +9,7 @@ use cib_model::value::Duration;
 use foldhash::{HashMap, HashSet};
 use serde::Serialize;
 
-use crate::text::terminal::{Style, wrap_unbroken};
+use crate::text::terminal::{Page, Style};
 
 /// The maximum number of timeouts in the table. JSON has all.
 const MAX_ROWS: usize = 20;
@@ -132,21 +130,13 @@ impl Timeouts {
         }
     }
 
-    /// Writes the chain and the failover time for a terminal.
-    pub(super) fn write(&self, color: bool, width: usize, out: &mut dyn Write) -> io::Result<()> {
-        let mut paragraph = |label: &str, text: &str, indent: usize, style: Style| {
-            let text = super::labels::unquoted_line(text);
-            for (at, line) in wrap_unbroken(text.split(' '), width.saturating_sub(indent))
-                .iter()
-                .enumerate()
-            {
-                let label = if at == 0 { label } else { "" };
-                writeln!(out, "{label:indent$}{}", style.paint(line, color))?;
-            }
-            io::Result::Ok(())
+    /// Adds the chain and the failover time to the terminal table.
+    pub(super) fn add_to(&self, page: &mut Page) {
+        let mut row = |value: &str, column, text: &str, style| {
+            page.row(value, column, &super::labels::unquoted_line(text), style);
         };
         if !self.chain.is_empty() {
-            paragraph("", "Timeouts", 0, Style::Strong)?;
+            row("", 0, "Timeouts", Style::Strong);
         }
         let is_broken = |it: &Timeout| it.requirements.iter().any(|it| !it.is_tolerable);
         let rows = self
@@ -157,52 +147,34 @@ impl Timeouts {
         for (_, timeout) in rows.clone() {
             let value = format!("{:>VALUE_WIDTH$}", time(timeout.value_ms));
             let default = if timeout.is_default { " (default)" } else { "" };
-            paragraph(
-                &value,
-                &format!("{}{default}", timeout.name),
-                VALUE_WIDTH + 2,
-                Style::Normal,
-            )?;
+            let text = format!("{}{default}", timeout.name);
+            row(&value, VALUE_WIDTH + 2, &text, Style::Normal);
             for requirement in &timeout.requirements {
                 let (verdict, style) = match (requirement.holds, requirement.is_tolerable) {
                     (true, _) => ("ok:", Style::Faint),
                     (false, true) => ("short: should be", Style::Doubtful),
                     (false, false) => ("TOO SHORT: should be", Style::Bad),
                 };
-                paragraph(
-                    "",
-                    &format!("{verdict} {}", requirement.text),
-                    VALUE_WIDTH + 4,
-                    style,
-                )?;
+                let text = format!("{verdict} {}", requirement.text);
+                row("", VALUE_WIDTH + 4, &text, style);
             }
         }
         let more = self.chain.len() - rows.count();
         if more > 0 {
-            paragraph(
-                "",
-                &format!("and {more} more: see --format json"),
-                VALUE_WIDTH + 2,
-                Style::Normal,
-            )?;
+            let text = format!("and {more} more: see --format json");
+            row("", VALUE_WIDTH + 2, &text, Style::Normal);
         }
-        paragraph("", "Failover at worst", 0, Style::Strong)?;
+        row("", 0, "Failover at worst", Style::Strong);
         for (value, phase) in self.failover.phases() {
             let value = format!("{:>VALUE_WIDTH$}", value.map_or("unknown".to_owned(), time));
-            paragraph(&value, phase, VALUE_WIDTH + 2, Style::Normal)?;
+            row(&value, VALUE_WIDTH + 2, phase, Style::Normal);
         }
         if !self.missing.is_empty() {
-            paragraph(
-                "",
-                &format!(
-                    "For the whole chain, also pass {}.",
-                    prose_list(&self.missing, "and")
-                ),
-                0,
-                Style::Faint,
-            )?;
+            let missing = prose_list(&self.missing, "and");
+            let text = format!("For the whole chain, also pass {missing}.");
+            row("", 0, &text, Style::Faint);
         }
-        writeln!(out)
+        page.blank_line();
     }
 }
 

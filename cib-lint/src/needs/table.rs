@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use super::{Need, NeedsReport, Order, Place};
 use crate::text::sanitize::plain;
-use crate::text::terminal::{Style, wrap_unbroken};
+use crate::text::terminal::{Page, Style};
 
 /// The width of the first column, including the space after it.
 const STATUS_WIDTH: usize = 13;
@@ -24,20 +24,12 @@ pub fn table_with_width(
     if report.needs.is_empty() {
         return writeln!(out, "No dependencies between resources are known.");
     }
+    let mut page = Page::new(color, width);
     let header = format!("{:STATUS_WIDTH$}DEPENDENCY", "STATUS");
-    writeln!(out, "{}", Style::Strong.paint(&header, color))?;
+    page.line(0, &header, Style::Strong);
     let ensured = report.needs.iter().filter(|need| need.is_met());
     for need in report.gaps().chain(ensured) {
-        let (style, mut status) = if need.is_met() {
-            (Style::Good, "ensured")
-        } else {
-            (Style::Bad, "NOT ENSURED")
-        };
-        for line in lines(need, width.saturating_sub(STATUS_WIDTH)) {
-            let padding = " ".repeat(STATUS_WIDTH - status.len());
-            let status = style.paint(std::mem::take(&mut status), color);
-            writeln!(out, "{status}{padding}{line}")?;
-        }
+        add_need(&mut page, need);
     }
     let (all, gaps) = (report.needs.len(), report.gaps().count());
     let noun = if all == 1 {
@@ -50,15 +42,13 @@ pub fn table_with_width(
         all - gaps
     );
     let style = if gaps == 0 { Style::Good } else { Style::Bad };
-    writeln!(out)?;
-    for line in wrap_unbroken(summary.split(' '), width) {
-        writeln!(out, "{}", style.paint(&line, color))?;
-    }
-    Ok(())
+    page.blank_line();
+    page.paragraph(&summary, style);
+    page.write(out)
 }
 
 /// Describes a dependency, and lists what can go wrong with it.
-fn lines(need: &Need, width: usize) -> Vec<String> {
+fn add_need(page: &mut Page, need: &Need) {
     let resource = format!("`{}`", plain(&need.resource));
     let provider = format!("`{}`", plain(&need.provider));
     let role = if need.promoted { "the promoted " } else { "" };
@@ -84,15 +74,14 @@ fn lines(need: &Need, width: usize) -> Vec<String> {
         Order::NotInMigration => Some(format!("{provider} can stop while {resource} migrates")),
         Order::Missing => Some(format!("{resource} can start before {provider}")),
     };
-    let mut lines = wrap_unbroken(sentence.split(' '), width);
+    let status = if need.is_met() {
+        page.paint("ensured", Style::Good)
+    } else {
+        page.paint("NOT ENSURED", Style::Bad)
+    };
+    page.row(&status, STATUS_WIDTH, &sentence, Style::Normal);
+    let bullet = format!("{:STATUS_WIDTH$}- ", "");
     for gap in place.into_iter().chain(order) {
-        let wrapped = wrap_unbroken(gap.split(' '), width.saturating_sub(2));
-        let bullets = std::iter::once("- ").chain(std::iter::repeat("  "));
-        lines.extend(
-            bullets
-                .zip(wrapped)
-                .map(|(bullet, line)| format!("{bullet}{line}")),
-        );
+        page.row(&bullet, bullet.len(), &gap, Style::Normal);
     }
-    lines
 }

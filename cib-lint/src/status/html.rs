@@ -10,11 +10,6 @@ use crate::text::sanitize::plain;
 /// Returns the summary as a phrase, and the details as tables.
 pub(crate) fn section(report: &StatusReport) -> (Markup, Markup) {
     let summary = html! { span class=[report.has_alarm().then_some("error")] { (inline_markup(&report.summary)) } };
-    let lists = [
-        ("Why", &report.placement),
-        ("Next", &report.next.messages),
-        ("At risk", &report.risks),
-    ];
     let details = html! {
         @for problem in &report.problems {
             table {
@@ -23,8 +18,8 @@ pub(crate) fn section(report: &StatusReport) -> (Markup, Markup) {
             }
         }
         table {
-            @for (heading, lines) in lists.iter().filter(|(_, lines)| !lines.is_empty()) {
-                tr { th scope="row" { (heading) } td { @for line in *lines { p { (inline_markup(line)) } } } }
+            @for (heading, lines) in report.lists() {
+                tr { th scope="row" { (heading) } td { @for line in lines { p { (inline_markup(line)) } } } }
             }
         }
         @if let Some(events) = &report.history {

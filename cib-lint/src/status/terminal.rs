@@ -6,12 +6,14 @@ use super::wording::readable_time;
 use super::{Event, EventKind, Problem, State, StatusReport, Step};
 use crate::text::phrases::{name, short_comma_list};
 use crate::text::sanitize::plain;
-use crate::text::terminal::{Style, wrap_unbroken};
+use crate::text::terminal::{Page, Style, pad, visible_width, words_and_code, wrap_unbroken};
 
 /// The widest name that has its state on the same line.
 const MAX_NAME_WIDTH: usize = 24;
 /// The maximum number of names in a shared row.
 const MAX_NAMES: usize = 20;
+/// The column of the texts beside "Why:", "Next:" and "At risk:".
+const LIST_COLUMN: usize = 10;
 
 /// Writes the report as text, in lines of at most `width` columns where names and commands allow it.
 pub fn text(
@@ -20,9 +22,9 @@ pub fn text(
     width: usize,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let mut terminal = Terminal { color, width, out };
+    let mut page = Page::new(color, width);
     if let Some(events) = &report.history {
-        terminal.history(events)?;
+        add_history(&mut page, events);
     }
     let style = if report.has_alarm() {
         Style::Bad
@@ -30,37 +32,32 @@ pub fn text(
         Style::Good
     };
     // Scripts and pagers show the first line alone, so it is not wrapped.
-    writeln!(
-        terminal.out,
-        "{}",
-        style.paint(&unquoted(&report.summary), color)
-    )?;
+    page.line(0, &unquoted(&report.summary), style);
     let rows = report.problems.iter().flat_map(|problem| {
-        let others = problem
-            .consequences
-            .iter()
-            .map(|it| (&*it.resource, it.state));
+        let others = problem.consequences.iter();
+        let others = others.map(|it| (&*it.resource, it.state));
         others.chain([(problem.subject(), problem.state)])
     });
     let (mut names, mut states) = (0, 0);
     for (subject, state) in rows {
-        names = Some(columns(subject))
-            .filter(|it| *it <= MAX_NAME_WIDTH)
-            .map_or(names, |it| it.max(names));
+        let width = subject.chars().count();
+        if width <= MAX_NAME_WIDTH {
+            names = names.max(width);
+        }
         states = states.max(state.label(false).len());
     }
     for problem in &report.problems {
-        writeln!(terminal.out)?;
-        terminal.problem(problem, (names, states))?;
+        page.blank_line();
+        add_problem(&mut page, problem, (names, states));
     }
-    writeln!(terminal.out)?;
-    terminal.list("Why:      ", &report.placement)?;
-    terminal.list("Next:     ", &report.next.messages)?;
-    terminal.list("At risk:  ", &report.risks)
-}
-
-fn columns(text: &str) -> usize {
-    text.chars().count()
+    page.blank_line();
+    for (heading, lines) in report.lists() {
+        let mut label = page.paint(&pad(&format!("{heading}:"), LIST_COLUMN), Style::Strong);
+        for line in lines {
+            add_row(&mut page, &std::mem::take(&mut label), LIST_COLUMN, line);
+        }
+    }
+    page.write(out)
 }
 
 /// Returns a text without the backticks around single names. Commands keep them.
@@ -76,133 +73,90 @@ pub(super) fn unquoted(text: &str) -> String {
     parts.collect()
 }
 
-/// Splits a text into words. A command in backticks is one word, so that it can be copied.
-fn words(text: &str) -> impl Iterator<Item = &str> {
-    let mut is_quoted = false;
-    text.split(move |c| {
-        is_quoted ^= c == '`';
-        c == ' ' && !is_quoted
-    })
+/// Adds a label, and a wrapped text that starts at `column`. A command in backticks is not broken, so that it can be copied.
+fn add_row(page: &mut Page, label: &str, column: usize, text: &str) {
+    let width = page.width.saturating_sub(column).max(30);
+    let lines = wrap_unbroken(words_and_code(&unquoted(text)), width);
+    page.lines(&pad(label, column), column, &lines, Style::Normal);
 }
 
-struct Terminal<'o> {
-    color: bool,
-    width: usize,
-    out: &'o mut dyn Write,
-}
-
-impl Terminal<'_> {
-    /// Writes a wrapped text. `head` is `indent` columns wide, and precedes its first line.
-    fn paragraph(&mut self, head: &str, indent: usize, text: &str) -> io::Result<()> {
-        let text = unquoted(text);
-        let lines = wrap_unbroken(words(&text), self.width.saturating_sub(indent).max(30));
-        for (number, line) in lines.iter().enumerate() {
-            let head = if number == 0 { head } else { "" };
-            writeln!(self.out, "{head:indent$}{line}")?;
+fn add_problem(page: &mut Page, problem: &Problem, (names, states): (usize, usize)) {
+    let column = names + states + 4;
+    let add_state = |page: &mut Page, mut subject: &str, state: State, message: &str| {
+        if visible_width(subject) > names {
+            add_row(page, "", 0, std::mem::take(&mut subject));
         }
-        Ok(())
-    }
-
-    fn list(&mut self, heading: &str, lines: &[String]) -> io::Result<()> {
-        let painted = Style::Strong.paint(heading, self.color);
-        for (number, line) in lines.iter().enumerate() {
-            self.paragraph(if number == 0 { &painted } else { "" }, heading.len(), line)?;
-        }
-        Ok(())
-    }
-
-    fn problem(&mut self, problem: &Problem, widths: (usize, usize)) -> io::Result<()> {
-        let is_alarm = |state| problem.alarm && !matches!(state, State::Unmanaged | State::Stopped);
-        let state = (problem.state, is_alarm(problem.state));
-        self.row(&name(problem.subject()), state, &problem.message, widths)?;
-        if let Some(step) = &problem.step {
-            self.step(step, widths.0 + widths.1 + 4)?;
-        }
-        for (names, first) in problem.consequence_rows() {
-            let names = short_comma_list(&names, MAX_NAMES);
-            let state = (first.state, is_alarm(first.state));
-            self.row(&names, state, &first.message, widths)?;
-        }
-        Ok(())
-    }
-
-    fn row(
-        &mut self,
-        subject: &str,
-        (state, is_alarm): (State, bool),
-        message: &str,
-        (names, states): (usize, usize),
-    ) -> io::Result<()> {
-        let is_long = columns(subject) > names;
-        if is_long {
-            self.paragraph("", 0, subject)?;
-        }
+        let is_alarm = problem.alarm && !matches!(state, State::Unmanaged | State::Stopped);
         let style = if is_alarm {
             Style::Bad
         } else {
             Style::Doubtful
         };
-        let state = style.paint(&format!("{:states$}", state.label(is_alarm)), self.color);
-        let head = format!("{:names$}  {state}  ", if is_long { "" } else { subject });
-        self.paragraph(&head, names + states + 4, message)
+        let state = page.paint(&pad(&state.label(is_alarm), states), style);
+        add_row(
+            page,
+            &format!("{subject:names$}  {state}  "),
+            column,
+            message,
+        );
+    };
+    add_state(
+        page,
+        &name(problem.subject()),
+        problem.state,
+        &problem.message,
+    );
+    if let Some(step) = &problem.step {
+        add_step(page, step, column);
     }
+    for (subjects, first) in problem.consequence_rows() {
+        let subjects = short_comma_list(&subjects, MAX_NAMES);
+        add_state(page, &subjects, first.state, &first.message);
+    }
+}
 
-    fn step(&mut self, step: &Step, indent: usize) -> io::Result<()> {
-        let advice = unquoted(&step.advice);
-        let paint = |command: &str| Style::Strong.paint(&plain(command), self.color);
-        let commands: Vec<_> = step.commands.iter().map(|it| paint(it)).collect();
-        match &step.commands[..] {
-            [] => self.paragraph("", indent, &step.advice)?,
-            [only] if indent + columns(&advice) + 2 + columns(only) <= self.width => {
-                writeln!(self.out, "{:indent$}{advice}: {}", "", commands[0])?;
-            }
-            _ => {
-                self.paragraph("", indent, &format!("{}:", step.advice))?;
-                for command in commands {
-                    writeln!(self.out, "{:indent$}  {command}", "")?;
-                }
+fn add_step(page: &mut Page, step: &Step, column: usize) {
+    let advice = unquoted(&step.advice);
+    match &step.commands[..] {
+        [] => add_row(page, "", column, &step.advice),
+        [only] if column + visible_width(&advice) + 2 + only.chars().count() <= page.width => {
+            let command = page.paint(&plain(only), Style::Strong);
+            page.line(column, &format!("{advice}: {command}"), Style::Normal);
+        }
+        commands => {
+            add_row(page, "", column, &format!("{}:", step.advice));
+            for command in commands {
+                page.line(column + 2, &plain(command), Style::Strong);
             }
         }
-        step.effect
-            .iter()
-            .try_for_each(|it| self.paragraph("", indent, it))
     }
+    if let Some(effect) = &step.effect {
+        add_row(page, "", column, effect);
+    }
+}
 
-    fn history(&mut self, events: &[Event]) -> io::Result<()> {
-        writeln!(
-            self.out,
-            "{}",
-            Style::Strong.paint("History (UTC)", self.color)
-        )?;
-        if events.is_empty() {
-            writeln!(self.out, "nothing has changed between the scheduler inputs")?;
-        }
-        let mut last = None;
-        for event in events {
-            let time = event
-                .time
-                .as_deref()
-                .map_or_else(|| "time not known".to_owned(), readable_time);
-            let shown = if last.as_ref() == Some(&time) {
-                ""
-            } else {
-                &time
-            };
-            let style = match event.kind {
-                EventKind::Failure | EventKind::Lost | EventKind::Fenced | EventKind::Quorum => {
-                    Style::Bad
-                }
-                EventKind::Configuration => Style::Doubtful,
-                _ => Style::Normal,
-            };
-            let kind = style.paint(&format!("{:8}", event.kind.label()), self.color);
-            self.paragraph(&format!("{shown:19}  {kind}  "), 31, &event.message)?;
-            last = Some(time);
-        }
-        writeln!(
-            self.out,
-            "\n{}",
-            Style::Strong.paint("At the end of this history", self.color)
-        )
+fn add_history(page: &mut Page, events: &[Event]) {
+    page.line(0, "History (UTC)", Style::Strong);
+    if events.is_empty() {
+        let remark = "nothing has changed between the scheduler inputs";
+        page.line(0, remark, Style::Normal);
     }
+    let mut last = String::new();
+    for event in events {
+        let time = event.time.as_deref().map(readable_time);
+        let time = time.unwrap_or_else(|| "time not known".to_owned());
+        let shown = if time == last { "" } else { &time };
+        let style = match event.kind {
+            EventKind::Failure | EventKind::Lost | EventKind::Fenced | EventKind::Quorum => {
+                Style::Bad
+            }
+            EventKind::Configuration => Style::Doubtful,
+            _ => Style::Normal,
+        };
+        let kind = page.paint(&pad(event.kind.label(), 8), style);
+        add_row(page, &format!("{shown:19}  {kind}  "), 31, &event.message);
+        last = time;
+    }
+    page.blank_line();
+    page.line(0, "At the end of this history", Style::Strong);
 }

@@ -1,6 +1,9 @@
-//! Colours and line wrapping for terminal tables.
+//! Colours, widths and line wrapping for a terminal.
+
+mod page;
 
 use anstyle::AnsiColor;
+pub(crate) use page::Page;
 use textwrap::core::Fragment;
 use textwrap::wrap_algorithms::wrap_first_fit;
 
@@ -39,6 +42,22 @@ impl Style {
     }
 }
 
+/// Returns the number of characters in a text, without those that [`Style::paint`] has added.
+pub(crate) fn visible_width(text: &str) -> usize {
+    let mut is_escape = false;
+    let visible = text.chars().filter(|c| {
+        let is_hidden = is_escape || *c == '\u{1b}';
+        is_escape = is_hidden && *c != 'm';
+        !is_hidden
+    });
+    visible.count()
+}
+
+/// Appends spaces to a text, which may be painted, until it is `width` columns wide.
+pub(crate) fn pad(text: &str, width: usize) -> String {
+    text.to_owned() + &" ".repeat(width.saturating_sub(visible_width(text)))
+}
+
 /// A word that is measured in characters, like the columns of the tables.
 #[derive(Debug)]
 struct Word<'t> {
@@ -71,22 +90,34 @@ fn columns(width: usize) -> f64 {
     u32::try_from(width).unwrap_or(u32::MAX).into()
 }
 
-fn fill(words: &[Word<'_>], width: usize) -> Vec<String> {
+/// Joins words into lines of at most `width` characters. A longer word overflows, because half a name can read as
+/// another name.
+pub(crate) fn wrap_unbroken<'t>(words: impl Iterator<Item = &'t str>, width: usize) -> Vec<String> {
+    wrap_hanging(words, width, 0)
+}
+
+/// Wraps a text at its spaces, like [`wrap_unbroken`].
+pub(crate) fn wrap_words(text: &str, width: usize) -> Vec<String> {
+    wrap_unbroken(text.split(' '), width)
+}
+
+/// Like [`wrap_unbroken`], but leaves room to indent all lines after the first.
+pub(crate) fn wrap_hanging<'t>(
+    words: impl Iterator<Item = &'t str>,
+    width: usize,
+    indent: usize,
+) -> Vec<String> {
+    let words: Vec<_> = words.map(Word::new).collect();
     let join = |line: &[Word<'_>]| {
         let words: Vec<_> = line.iter().map(|word| word.text).collect();
         words.join(" ")
     };
-    let lines = wrap_first_fit(words, &[columns(width)]);
+    let lines = wrap_first_fit(&words, &[width, width - indent].map(columns));
     lines.into_iter().map(join).collect()
 }
 
-/// Joins words into lines of at most `width` characters. A longer word overflows instead of being broken.
-pub(crate) fn wrap_unbroken<'t>(words: impl Iterator<Item = &'t str>, width: usize) -> Vec<String> {
-    fill(&words.map(Word::new).collect::<Vec<_>>(), width)
-}
-
 /// Splits a text at the spaces that are not between backticks.
-#[cfg(feature = "cli")]
+#[cfg(feature = "reports")]
 pub(crate) fn words_and_code(text: &str) -> impl Iterator<Item = &str> {
     let mut is_code = false;
     text.split(move |c| {
@@ -100,10 +131,18 @@ mod tests {
     use super::*;
 
     #[test]
+    fn padding_ignores_colours() {
+        let painted = Style::Alarm.paint("mä", true);
+        assert_eq!(pad(&painted, 4), format!("{painted}  "));
+    }
+
+    #[test]
     fn wraps_only_between_words() {
-        let wrap = |text: &str, width| wrap_unbroken(text.split(' '), width);
-        assert_eq!(wrap("one two three", 7), ["one two", "three"]);
-        assert_eq!(wrap("äöüß é", 4), ["äöüß", "é"]);
-        assert_eq!(wrap("a node1.example.com", 10), ["a", "node1.example.com"]);
+        assert_eq!(wrap_words("one two three", 7), ["one two", "three"]);
+        assert_eq!(wrap_words("äöüß é", 4), ["äöüß", "é"]);
+        assert_eq!(
+            wrap_words("a node1.example.com", 10),
+            ["a", "node1.example.com"]
+        );
     }
 }

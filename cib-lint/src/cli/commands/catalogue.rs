@@ -13,7 +13,7 @@ use crate::explain;
 use crate::linter::selector::{OWN, RuleSelector};
 use crate::render::TerminalOptions;
 use crate::text::sanitize::plain;
-use crate::text::terminal::{Style, wrap_unbroken};
+use crate::text::terminal::{Style, wrap_words};
 
 /// The minimum Jaro-Winkler similarity for a "did you mean" suggestion.
 const MIN_SIMILARITY: f64 = 0.8;
@@ -73,7 +73,7 @@ fn group_page(
     look: TerminalOptions,
 ) -> String {
     let text = format!("{description} To run only these rules, use `--select {selector}`.");
-    let text = wrap_unbroken(text.split(' '), look.width.min(80)).join("\n");
+    let text = wrap_words(&text, look.width.min(80)).join("\n");
     let mut rules = cib_rules::ALL.to_vec();
     rules.retain(|rule| selector.covers(rule));
     let list = explain::list(&rules, look.color, look.width);

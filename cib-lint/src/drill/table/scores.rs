@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use super::Table;
+use super::{add_paragraph, add_rows, label_width, new_page};
 use crate::drill::sections::{Line, Row};
 use crate::drill::{DrillReport, NodeScores, Role};
 use crate::text::phrases::{count, line, name, short_list};
@@ -26,7 +26,7 @@ pub fn scores_table(
     width: usize,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let mut table = Table::new(color, width, out);
+    let mut page = new_page(color, width);
     let open = report.events.first().filter(|it| !it.possible.is_empty());
     if let Some(event) = open.filter(|_| !report.scores.is_empty()) {
         let scores = if event.likely_outcome().is_default {
@@ -34,12 +34,12 @@ pub fn scores_table(
         } else {
             ASSUMED_SCORES
         };
-        table.paragraph(scores, Style::Normal)?;
-        table.blank_line()?;
+        add_paragraph(&mut page, scores, Style::Normal);
+        page.blank_line();
     }
     for (at, scores) in report.scores.iter().take(MAX_RESOURCES).enumerate() {
         if at > 0 {
-            table.blank_line()?;
+            page.blank_line();
         }
         let resource = name(&scores.resource);
         if let Some(reason) = &scores.reason {
@@ -47,7 +47,7 @@ pub fn scores_table(
                 "Why {resource} runs where it does is not known, because {}",
                 line(reason)
             );
-            table.paragraph(&message, Style::Doubtful)?;
+            add_paragraph(&mut page, &message, Style::Doubtful);
             continue;
         }
         let heading = if scores.is_down {
@@ -55,18 +55,19 @@ pub fn scores_table(
         } else {
             format!("{resource} {}", describe_placement(&scores.nodes))
         };
-        table.paragraph(&heading, Style::Strong)?;
+        add_paragraph(&mut page, &heading, Style::Strong);
         let rows = score_rows(&scores.nodes);
-        table.rows(&rows, 0, table.label_width(rows.iter()))?;
+        let labels = label_width(&page, rows.iter());
+        add_rows(&mut page, &rows, 0, labels);
     }
     if let Some(next) = report.scores.get(MAX_RESOURCES) {
         let more = count(report.scores.len() - MAX_RESOURCES, "more resource");
         let next = name(&next.resource);
-        table.blank_line()?;
+        page.blank_line();
         let hint = format!("Not shown: the scores of {more}. To see one, add `--why {next}`.");
-        table.paragraph(&hint, Style::Faint)?;
+        add_paragraph(&mut page, &hint, Style::Faint);
     }
-    Ok(())
+    page.write(out)
 }
 
 /// Returns the score rows. Nodes with the same role, score and reasons share a row.

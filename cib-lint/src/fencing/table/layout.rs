@@ -1,8 +1,6 @@
 //! Fits the columns of the fencing table into the terminal width.
 
-use std::io::{self, Write};
-
-use crate::text::terminal::Style;
+use crate::text::terminal::{Page, Style, pad, wrap_words};
 
 /// The number of spaces between two columns.
 const GAP: usize = 2;
@@ -43,11 +41,6 @@ impl Cell {
     }
 }
 
-/// Wraps a text between words. A longer word overflows, because half a name can read as another name.
-pub(super) fn wrap_words(text: &str, width: usize) -> Vec<String> {
-    crate::text::terminal::wrap_unbroken(text.split(' '), width)
-}
-
 /// The table cells for one node.
 #[derive(Debug)]
 pub(super) struct Block {
@@ -62,7 +55,7 @@ pub(super) struct Block {
 }
 
 /// A cell, and the terminal column where it starts.
-type PositionedCell = (usize, Cell);
+pub(super) type PositionedCell = (usize, Cell);
 
 /// The widths of the table columns. A column of width 0 is omitted.
 #[derive(Debug)]
@@ -96,30 +89,15 @@ impl Widths {
         }
     }
 
-    /// Returns the number of lines of a block.
-    pub(super) fn height(&self, block: &Block) -> usize {
-        self.lines(block).len()
-    }
-
-    /// Writes the captions of the columns.
-    pub(super) fn captions(
-        &self,
-        captions: &[&str],
-        color: bool,
-        out: &mut dyn Write,
-    ) -> io::Result<()> {
+    /// Lays out the captions of the columns.
+    pub(super) fn captions(&self, captions: &[&str]) -> Vec<Vec<PositionedCell>> {
         let mut lines = Vec::new();
         for (at, caption) in captions.iter().enumerate() {
             if self.width(at) > 0 {
                 self.place(&mut lines, 0, at, &Cell::styled(*caption, Style::Faint));
             }
         }
-        write_lines(lines, color, out)
-    }
-
-    /// Writes the lines of one node.
-    pub(super) fn block(&self, block: &Block, color: bool, out: &mut dyn Write) -> io::Result<()> {
-        write_lines(self.lines(block), color, out)
+        lines
     }
 
     fn width(&self, column: usize) -> usize {
@@ -132,7 +110,8 @@ impl Widths {
         before.map(|width| width + GAP).sum()
     }
 
-    fn lines(&self, block: &Block) -> Vec<Vec<PositionedCell>> {
+    /// Lays out the lines of one node.
+    pub(super) fn lines(&self, block: &Block) -> Vec<Vec<PositionedCell>> {
         let last = self.columns.len() - 1;
         let mut lines = self.banner(block, last);
         for row in &block.rows {
@@ -242,24 +221,17 @@ fn stack_cells(
     below
 }
 
-/// Writes the lines without trailing spaces.
-fn write_lines(
-    lines: Vec<Vec<PositionedCell>>,
-    color: bool,
-    out: &mut dyn Write,
-) -> io::Result<()> {
-    for mut line in lines {
-        line.retain(|(_, cell)| !cell.text.is_empty());
-        line.sort_by_key(|(start, _)| *start);
-        let mut column = 0;
-        for (start, cell) in line {
-            let gap = start.saturating_sub(column);
-            write!(out, "{:gap$}{}", "", cell.style.paint(&cell.text, color))?;
-            column = start.max(column) + cell.width();
+/// Adds the lines without trailing spaces.
+pub(super) fn add_lines(page: &mut Page, lines: Vec<Vec<PositionedCell>>) {
+    for mut cells in lines {
+        cells.retain(|(_, cell)| !cell.text.is_empty());
+        cells.sort_by_key(|(start, _)| *start);
+        let mut line = String::new();
+        for (start, cell) in cells {
+            line = pad(&line, start) + &page.paint(&cell.text, cell.style);
         }
-        writeln!(out)?;
+        page.line(0, &line, Style::Normal);
     }
-    Ok(())
 }
 
 #[cfg(test)]
