@@ -10,21 +10,16 @@ use crate::text::sanitize::plain;
 /// Returns the summary as a phrase, and the details as tables.
 pub(crate) fn section(report: &StatusReport) -> (Markup, Markup) {
     let summary = html! { span class=[report.has_alarm().then_some("error")] { (inline_markup(&report.summary)) } };
-    let lists = [
-        ("Why", &report.placement),
-        ("Next", &report.next.messages),
-        ("At risk", &report.risks),
-    ];
     let details = html! {
         @for problem in &report.problems {
             table {
                 (row(problem.subject(), (problem.state, problem.alarm), &problem.message, problem.step.as_ref()))
-                @for (names, it) in problem.consequence_rows() { (row(&names.join(", "), (it.state, problem.alarm), &it.message, None)) }
+                @for (names, first) in problem.consequence_rows() { (row(&names.join(", "), (first.state, problem.alarm), &first.message, None)) }
             }
         }
         table {
-            @for (heading, lines) in lists.iter().filter(|(_, lines)| !lines.is_empty()) {
-                tr { th scope="row" { (heading) } td { @for line in *lines { p { (inline_markup(line)) } } } }
+            @for (heading, lines) in report.lists() {
+                tr { th scope="row" { (heading) } td { @for line in lines { p { (inline_markup(line)) } } } }
             }
         }
         @if let Some(events) = &report.history {
