@@ -176,7 +176,8 @@ impl Diff {
                 .ok()
                 .map(|(_, effects)| effects)
                 .filter(|_| !needs_steps);
-            let played = script::play(&old_cluster, steps, &clusters, &diff.changes, options.now);
+            let played =
+                script::simulate(&old_cluster, steps, &clusters, &diff.changes, options.now);
             played.map(|(it, effects)| (it, script::simplest(effects, at_once)))
         } else {
             result

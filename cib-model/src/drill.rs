@@ -1,7 +1,7 @@
 //! Simulates how a cluster reacts when a node or a resource fails, by reproducing the decisions of Pacemaker's
 //! scheduler.
 //!
-//! [`Drill::play`] returns where every instance runs after one [`Event`], or why that cannot be predicted. Every
+//! [`Drill::simulate`] returns where every instance runs after one [`Event`], or why that cannot be predicted. Every
 //! prediction is meant to agree with `crm_simulate`. The modules are layers, and each imports only from those before it:
 //!
 //! | module | contents |
@@ -19,7 +19,7 @@
 //! | `what_if` | repeats an event with other promotion scores, or with stickiness |
 //! | `explain` | finds the reasons why a resource runs where it does |
 //! | `harm` | judges a result, and finds the line that causes each harm |
-//! | `play`, `plan` | assemble an [`Outcome`], and a [`Plan`] |
+//! | `simulate`, `plan` | assemble an [`Outcome`], and a [`Plan`] |
 //! | `reconfigure` | carries a state over to a new configuration, for [`diff`](crate::diff) |
 //!
 //! ```
@@ -51,11 +51,11 @@ mod model;
 mod on_fail;
 mod outcome;
 mod plan;
-mod play;
 pub(crate) mod reconfigure;
 mod release;
 mod scheduler;
 mod scores;
+mod simulate;
 mod simulator;
 mod state;
 pub(crate) mod steps;

@@ -5,6 +5,8 @@
 pub enum Extreme {
     /// Repeats the second and third text between the first and the last.
     Nested([&'static str; 4]),
+    /// Nests elements that each declare a namespace.
+    Namespaces,
     /// Has a long value in place of `LONG`.
     LongValue(&'static str),
     /// Has a long name in place of `LONG`.
@@ -13,7 +15,7 @@ pub enum Extreme {
 
 impl Extreme {
     /// All kinds, well-formed or not.
-    pub const ALL: [Self; 13] = [
+    pub const ALL: [Self; 14] = [
         Self::Nested(["<resources>", "<x>", "</x>", "</resources>"]),
         Self::Nested(["<resources>", "<clone id='a'>", "</clone>", "</resources>"]),
         Self::Nested(["<resources>", "<group id='a'>", "</group>", "</resources>"]),
@@ -25,6 +27,7 @@ impl Extreme {
         ]),
         Self::Nested(["", "<x>", "</x>", ""]),
         Self::Nested(["<resources>", "<x>", "", "</resources>"]),
+        Self::Namespaces,
         Self::LongValue("<resources><primitive id='LONG'/></resources>"),
         Self::LongValue("<resources><primitive id='LONG'/></resource>"),
         Self::LongName("<LONG/>"),
@@ -38,6 +41,7 @@ impl Extreme {
     pub fn large_size(self) -> usize {
         match self {
             Self::Nested(_) => 100_000,
+            Self::Namespaces => 40_000,
             Self::LongValue(_) => 10_000_000,
             Self::LongName(_) => 1_000_000,
         }
@@ -48,6 +52,10 @@ impl Extreme {
         match self {
             Self::Nested([start, open, close, end]) => {
                 [start, &open.repeat(size), &close.repeat(size), end].concat()
+            }
+            Self::Namespaces => {
+                let open = (0..size).map(|at| format!("<a xmlns:n{at}='u{at}'>"));
+                open.collect::<Vec<_>>().concat() + &"</a>".repeat(size)
             }
             Self::LongValue(text) | Self::LongName(text) => text.replace("LONG", &"x".repeat(size)),
         }

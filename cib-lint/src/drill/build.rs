@@ -255,7 +255,7 @@ impl DrillReport {
         let Some(Event::NodeReturns(node)) = events.first() else {
             return Vec::new();
         };
-        let failure = drill.play(&Event::NodeFails(node));
+        let failure = drill.simulate(&Event::NodeFails(node));
         placement(&failure.before, redactor, &mut HashMap::default())
     }
 }

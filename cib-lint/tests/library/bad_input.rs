@@ -283,11 +283,3 @@ fn xml_fragment() -> impl Strategy<Value = String> {
         1 => ".{0,5}",
     ]
 }
-
-#[test]
-fn rejects_deeply_nested_namespaces_quickly() {
-    assert_scales(40_000, |depth| {
-        let open = (0..depth).map(|at| format!("<a xmlns:n{at}='u{at}'>"));
-        open.collect::<Vec<_>>().concat() + &"</a>".repeat(depth)
-    });
-}

@@ -8,6 +8,8 @@ use crate::cluster::{
     Cluster, ClusterNode, ClusterResource, ConstraintTarget, Endpoint, FenceDevice, FencingStep,
     RequestedAction, ResolvedPrimitive,
 };
+#[cfg(feature = "simulation")]
+use crate::drill::{Drill, Event, Outcome};
 use crate::facts::{ClusterOption, MetaAttribute};
 
 impl<'c> Cluster<'c> {
@@ -150,5 +152,14 @@ impl Cib<'_> {
     #[doc(hidden)]
     pub fn named_by_constraints(&self) -> Vec<ConstraintRef<'_>> {
         self.constraint_refs()
+    }
+}
+
+#[cfg(feature = "simulation")]
+impl<'v> Drill<'v, '_> {
+    #[doc(hidden)]
+    #[deprecated(note = "use `simulate`")]
+    pub fn play(&self, event: &Event<'v>) -> Outcome<'v> {
+        self.simulate(event)
     }
 }

@@ -215,7 +215,7 @@ impl<'v> Side<'_, 'v, '_> {
 
     /// Returns the harms of an event for each set of promotion scores that leads to another outcome.
     fn possible_harms(&self, event: &Event<'v>, expected: &Expected<'v>) -> Vec<Harms<'v>> {
-        let outcome = self.drill.play(event);
+        let outcome = self.drill.simulate(event);
         let assumed = outcome.after.iter().map(|after| (after, &outcome.harms));
         let results = assumed.chain(outcome.otherwise.iter().map(|it| (&it.after, &it.harms)));
         results

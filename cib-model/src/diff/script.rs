@@ -72,7 +72,7 @@ pub(super) fn interpret<'a>(
 }
 
 /// Applies each step, whose configuration is in `clusters`. `total` has the changes of the whole script.
-pub(super) fn play<'v>(
+pub(super) fn simulate<'v>(
     old: &'v Cluster<'v>,
     steps: &[Step<Translation>],
     clusters: &'v [Cluster<'v>],

@@ -292,7 +292,7 @@ fn placements_match_crm_simulate() {
         let cluster = Cluster::new(&parsed, Some(Version::new(2, 1, 5)));
         let drill = Drill::new(&cluster);
         for (event, expected) in case.events {
-            let after = drill.play(event).after.unwrap();
+            let after = drill.simulate(event).after.unwrap();
             assert_eq!(
                 format_placement(&after),
                 *expected,
@@ -334,10 +334,10 @@ fn with_shop_drill(operations: &str, status: &str, check: impl Fn(&Drill<'_, '_>
 fn failed_node_is_fenced_by_its_device() {
     with_shop_drill("", "", |drill| {
         assert_eq!(
-            drill.play(&Event::NodeFails("web1")).fenced_by,
+            drill.simulate(&Event::NodeFails("web1")).fenced_by,
             ["fence-web1"]
         );
-        let standby = drill.play(&Event::NodeStandby("web1"));
+        let standby = drill.simulate(&Event::NodeStandby("web1"));
         assert!(standby.fenced_by.is_empty());
     });
 }
@@ -356,7 +356,7 @@ fn explains_node_scores() {
                 .collect::<Vec<_>>()
         };
         let event = fails("shop", "web2");
-        let started = drill.play(&Event::Start).after.unwrap();
+        let started = drill.simulate(&Event::Start).after.unwrap();
         assert!(
             format_placement(&started).contains("shop web2"),
             "{}",
@@ -399,7 +399,7 @@ fn on_fail_decides_recovery() {
             r#"<operations><op id="m" name="monitor" interval="10s" on-fail="{answer}"/></operations>"#
         );
         with_shop_drill(&operations, "", |drill| {
-            let outcome = drill.play(&fails("shop", "web2"));
+            let outcome = drill.simulate(&fails("shop", "web2"));
             let after = format_placement(&outcome.after.unwrap());
             assert!(after.contains(expected), "{answer}: {after}");
             assert_eq!(outcome.is_left_alone, is_left_alone, "{answer}");
@@ -417,7 +417,7 @@ fn on_fail_decides_recovery() {
     let blocking =
         r#"<operations><op id="m" name="monitor" interval="10s" on-fail="block"/></operations>"#;
     with_shop_drill(blocking, "", |drill| {
-        let after = drill.play(&fails("shop", "web2")).after.unwrap();
+        let after = drill.simulate(&fails("shop", "web2")).after.unwrap();
         let blocked = after.instances.iter().filter(|it| it.is_blocked);
         let blocked: Vec<_> = blocked.map(|it| (it.resource, it.node)).collect();
         assert_eq!(blocked, [("shop", Some("web2"))]);
@@ -445,7 +445,7 @@ fn drill_starts_from_status_section() {
         state("web2", "2", web2)
     );
     with_shop_drill("", &status, |drill| {
-        let outcome = drill.play(&Event::NodeFails("web2"));
+        let outcome = drill.simulate(&Event::NodeFails("web2"));
         let before = format_placement(&outcome.before);
         assert!(before.contains("db web1* web2"), "{before}");
     });

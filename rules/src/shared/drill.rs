@@ -33,7 +33,7 @@ pub(crate) fn is_true_for_all_scores<'c>(
     is_true: impl Fn(&Placement<'c>) -> bool,
 ) -> bool {
     drill
-        .play(event)
+        .simulate(event)
         .otherwise
         .iter()
         .all(|it| is_true(&it.after))
@@ -63,7 +63,7 @@ pub(crate) fn running_instances<'c>(
 
 /// Returns the harms of one kind that an event does whatever the promotion scores are, with their causes.
 pub(crate) fn harms<'c>(drill: &Drill<'c, '_>, event: &Event<'c>, kind: HarmKind) -> Vec<Harm<'c>> {
-    let outcome = drill.play(event);
+    let outcome = drill.simulate(event);
     let mut harms: Vec<_> = outcome
         .certain_harms()
         .filter(|it| it.kind == kind)

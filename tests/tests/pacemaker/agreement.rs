@@ -129,7 +129,7 @@ impl Comparison {
                     self.compare_fencing(name, &fencing, &drill);
                 }
             }
-            if let Ok(started) = drill.play(&Event::Start).known() {
+            if let Ok(started) = drill.simulate(&Event::Start).known() {
                 let running = started.instances.iter().filter(|it| it.node.is_some());
                 let running: BTreeSet<_> = running.map(|it| it.resource).collect();
                 for id in subjects("resource-without-node") {
@@ -160,7 +160,7 @@ impl Comparison {
             );
             // With nothing left to do, the drill ends where the cluster is now.
             if let (Ok(settled), true) = (
-                drill.play(&Event::Now).known(),
+                drill.simulate(&Event::Now).known(),
                 status.next.known
                     && status.next.actions.is_empty()
                     && status.next.fenced.is_empty(),

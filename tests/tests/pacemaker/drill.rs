@@ -76,7 +76,7 @@ impl Tally {
         }
         let events = drill.events().into_iter().skip(1);
         let events = events.filter(is_wanted).flat_map(|event| {
-            let variants = drill.play(&event).variants;
+            let variants = drill.simulate(&event).variants;
             std::iter::once(event).chain(variants)
         });
         for event in events {
@@ -155,7 +155,7 @@ impl Tally {
         expected: &[Entry],
     ) {
         self.events += 1;
-        let outcome = drill.play(event);
+        let outcome = drill.simulate(event);
         let Ok(placement) = &outcome.after else {
             return;
         };

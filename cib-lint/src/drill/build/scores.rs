@@ -53,7 +53,7 @@ impl DrillReport {
         (event, played): (&Event<'v>, &PlayedEvent),
     ) -> Vec<Scores> {
         let redactor = Redactor::new(cluster);
-        let others = played.is_default.then(|| drill.play(event).otherwise);
+        let others = played.is_default.then(|| drill.simulate(event).otherwise);
         let result = others.iter().flatten().find(|it| it.is_default);
         let mut all = Vec::new();
         while let Some(resource) = resources.iter().take(limit).nth(all.len()).cloned() {

@@ -49,7 +49,7 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
         &mut self,
         event: &Event<'v>,
     ) -> (PlayedEvent, Vec<Event<'v>>) {
-        let mut outcome = self.drill.play(event);
+        let mut outcome = self.drill.simulate(event);
         if self.finds_causes {
             self.drill.find_causes(None, event, &mut outcome.harms);
             for other in &mut outcome.otherwise {

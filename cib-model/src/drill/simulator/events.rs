@@ -51,13 +51,13 @@ impl<'v> Drill<'v, '_> {
     }
 
     /// Returns the placement after an event, using the assumed promotion scores. This equals
-    /// [`Outcome::after`](crate::drill::Outcome::after), but is cheaper than [`Drill::play`].
+    /// [`Outcome::after`](crate::drill::Outcome::after), but is cheaper than [`Drill::simulate`].
     pub fn placement_after(&self, event: &Event<'v>) -> Result<Placement<'v>, NotKnown<'v>> {
         let model = self.model.as_ref().map_err(Clone::clone)?;
         Ok(placement(
             model,
             &self
-                .simulate(model, event, &TracedResources::default())?
+                .settled_after(model, event, &TracedResources::default())?
                 .state,
         ))
     }
@@ -105,7 +105,7 @@ impl<'v> Drill<'v, '_> {
     }
 
     /// Applies an event, and runs transitions until the cluster settles.
-    pub(in crate::drill) fn simulate(
+    pub(in crate::drill) fn settled_after(
         &self,
         model: &Model<'v>,
         event: &Event<'v>,

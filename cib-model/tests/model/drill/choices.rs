@@ -25,13 +25,13 @@ fn promotion_score_outweighs_only_weak_colocation() {
         let parsed = parse(&source).unwrap();
         let cluster = Cluster::new(&parsed, None);
         let drill = Drill::new(&cluster);
-        let start = drill.play(&Event::Start);
+        let start = drill.simulate(&Event::Start);
         let [choice] = &start.alternatives[..] else {
             panic!("{score}: {start:?}");
         };
         let (there, elsewhere) = (choice.node, choice.others.clone());
         assert_ne!(elsewhere, [there], "{score}");
-        let outcome = drill.play(&Event::ResourceFails {
+        let outcome = drill.simulate(&Event::ResourceFails {
             resource: "ip",
             instance: None,
             node: there,
@@ -45,7 +45,12 @@ fn promotion_score_outweighs_only_weak_colocation() {
         };
         assert_eq!(choices, expected, "{score}");
         // After a node failure, only one instance is left to promote.
-        assert!(drill.play(&Event::NodeFails(there)).alternatives.is_empty());
+        assert!(
+            drill
+                .simulate(&Event::NodeFails(there))
+                .alternatives
+                .is_empty()
+        );
     }
 }
 
@@ -74,7 +79,7 @@ fn other_promotion_scores_can_rescue_stopped_resource() {
     let parsed = parse(&source).unwrap();
     let cluster = Cluster::new(&parsed, None);
     let drill = Drill::new(&cluster);
-    let node = drill.play(&Event::Start).alternatives[0].node;
+    let node = drill.simulate(&Event::Start).alternatives[0].node;
     let fails = |resource| {
         let instance = None;
         let event = Event::ResourceFails {
@@ -82,7 +87,7 @@ fn other_promotion_scores_can_rescue_stopped_resource() {
             instance,
             node,
         };
-        let choices = drill.play(&event).alternatives.into_iter();
+        let choices = drill.simulate(&event).alternatives.into_iter();
         choices.map(|it| it.rescued).collect::<Vec<_>>()
     };
     assert_eq!(fails("fs"), [["fs"]]);
@@ -96,10 +101,10 @@ fn outcome_is_unknown_if_promotion_scores_matter() {
         let parsed = parse(&source).unwrap();
         let cluster = Cluster::new(&parsed, None);
         let drill = Drill::new(&cluster);
-        let outcome = drill.play(&Event::ResourceFails {
+        let outcome = drill.simulate(&Event::ResourceFails {
             resource: "ip",
             instance: None,
-            node: drill.play(&Event::Start).alternatives[0].node,
+            node: drill.simulate(&Event::Start).alternatives[0].node,
         });
         assert_eq!(outcome.known().is_ok(), is_known, "{score}");
         assert_eq!(outcome.otherwise.is_empty(), is_known, "{score}");

@@ -190,6 +190,6 @@ fn resource_on_lost_node_is_active_until_fenced() {
     let source = SourceFile::new("cib.xml", text.as_str());
     let parsed = parse(&source).unwrap();
     let cluster = Cluster::new(&parsed, None);
-    let after = Drill::new(&cluster).play(&Event::NodeFails("n2")).after;
+    let after = Drill::new(&cluster).simulate(&Event::NodeFails("n2")).after;
     assert_eq!(format_placement(&after.unwrap()), "db n1, f n3, tool n3");
 }

@@ -101,8 +101,8 @@ fn only_a_failed_connection_fences_a_remote_node() {
     let parsed = parse(&source).unwrap();
     let cluster = Cluster::new(&parsed, None);
     let drill = Drill::new(&cluster);
-    assert_eq!(drill.play(&fails("r", "n1")).to_fence, Some("r"));
-    assert_eq!(drill.play(&fails("f", "n2")).to_fence, None);
+    assert_eq!(drill.simulate(&fails("r", "n1")).to_fence, Some("r"));
+    assert_eq!(drill.simulate(&fails("f", "n2")).to_fence, None);
 }
 
 #[test]

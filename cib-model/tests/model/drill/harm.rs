@@ -41,7 +41,7 @@ fn harms(resources: &str, constraints: &str, event: &Event<'static>) -> Vec<Stri
     let parsed = parse(&source).unwrap();
     let cluster = Cluster::new(&parsed, None);
     let drill = Drill::new(&cluster);
-    let mut harms = drill.play(event).harms;
+    let mut harms = drill.simulate(event).harms;
     drill.find_causes(None, event, &mut harms);
     let cause =
         |harm: &cib_model::drill::Harm<'_>| harm.cause.map(|it| it.to_string()).unwrap_or_default();

@@ -38,7 +38,7 @@ fn order_constraint_restarts_dependents_in_place() {
         (Event::NodeReturns("n1"), &["app", "mount"]),
         (fails("app", "n2"), &[]),
     ] {
-        assert_eq!(drill.play(&event).restarted, restarted, "{event:?}");
+        assert_eq!(drill.simulate(&event).restarted, restarted, "{event:?}");
     }
 }
 
@@ -72,7 +72,7 @@ fn only_local_clone_instance_restarts_dependent() {
         let source = SourceFile::new("cib.xml", cluster(node));
         let parsed = parse(&source).unwrap();
         let cluster = Cluster::new(&parsed, None);
-        let outcome = Drill::new(&cluster).play(&event);
+        let outcome = Drill::new(&cluster).simulate(&event);
         let mut restarts = outcome.restarts.iter().filter(|it| it.resource == "app");
         let found = restarts.next().map(|it| it.reason.as_deref().unwrap());
         assert_eq!(found, reason, "{event:?} with the service on {node}");

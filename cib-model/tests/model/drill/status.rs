@@ -300,7 +300,7 @@ fn initial_placement_follows_status_section() {
         let parsed = parse(&source).unwrap();
         let cluster = Cluster::new(&parsed, None);
         let drill = Drill::new(&cluster);
-        let outcome = drill.play(&Event::NodeFails("n1"));
+        let outcome = drill.simulate(&Event::NodeFails("n1"));
         match case.expected {
             Ok(expected) => {
                 assert_eq!(format_placement(&outcome.before), expected, "{}", case.name);

@@ -21,6 +21,7 @@ fn paths() {
     { use cib_lint::needs::{Need, NeedsReport, Order, Place, json, table}; }
     { use cib_lint::page::{index, markdown, profiles, terminal}; }
     { use cib_lint::program::{Answer, run, run_as_daemon}; }
+    { use cib_lint::render::{HtmlOptions, html_body_with_status, html_review, html_with_drills, html_with_status}; }
     { use cib_lint::render::{Look, checkstyle, concise, fancy, fancy_review, github, gitlab, html, html_body, json, json_review,
         junit, markdown, sarif, sarif_review, sarif_with_sources}; }
     { use cib_lint::write::{WriteError, put, put_bytes, replace, replace_bytes}; }

@@ -38,7 +38,7 @@ fn known_results_do_not_depend_on_promotion_scores() {
         let cluster = Cluster::new(&parsed, Some(release()));
         let drill = Drill::at(&cluster, now(), 0);
         for event in drill.events().iter().skip(1) {
-            if drill.play(event).known().is_err() {
+            if drill.simulate(event).known().is_err() {
                 tally.events += 1;
             } else if let Some(expected) = simulation.after(event) {
                 tally.compare(source.name(), &drill, event, &expected);

@@ -17,7 +17,7 @@ use crate::cluster::FencingVerdict;
 
 impl<'v> Drill<'v, '_> {
     /// Simulates an event and returns its outcome.
-    pub fn play(&self, event: &Event<'v>) -> Outcome<'v> {
+    pub fn simulate(&self, event: &Event<'v>) -> Outcome<'v> {
         let mut outcome = self.immediate_reaction(event);
         outcome.after = self.complete_outcome(event, &mut outcome);
         outcome
@@ -30,7 +30,7 @@ impl<'v> Drill<'v, '_> {
     ) -> Option<(Placement<'v>, Vec<Harm<'v>>)> {
         let model = self.model.as_ref().ok()?;
         let after = &self
-            .simulate(model, event, &TracedResources::default())
+            .settled_after(model, event, &TracedResources::default())
             .ok()?;
         let unforced = &self.avoidable_moves(model, event, Assumptions::default(), after);
         let judge = Judge {
@@ -110,7 +110,7 @@ impl<'v> Drill<'v, '_> {
         outcome: &mut Outcome<'v>,
     ) -> Result<Placement<'v>, NotKnown<'v>> {
         let model = self.model.as_ref().map_err(Clone::clone)?;
-        let after = self.simulate(model, event, &TracedResources::default())?;
+        let after = self.settled_after(model, event, &TracedResources::default())?;
         let others = self.what_if_results(model, event, &after);
         outcome.alternatives = alternatives::alternatives(model, &after.state, &others);
         // `Start` is never reported as uncertain, because all other events need it as their baseline.
