@@ -3,6 +3,8 @@
 #
 #   page/build.sh [FILE]        writes target/cib-lint.html, or the file
 #
+# With PAGE_PROFILE=dev, the build takes a fraction of the time, and the page is larger and slower.
+#
 # Needs Rust with the target wasm32-unknown-unknown, which rustup adds. Without it, the script falls back to Debian's
 # Rust packages, which is slower.
 set -euo pipefail
@@ -11,6 +13,7 @@ cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.."
 out=${out:-$PWD/target/cib-lint.html}
 
 target=wasm32-unknown-unknown
+profile=${PAGE_PROFILE:-page}
 cargo=(cargo build)
 if [[ ! -d $(rustc --print sysroot)/lib/rustlib/$target ]] && ! rustup --quiet target add "$target" 2>/dev/null; then
     # Debian ships the standard library for this target only as source.
@@ -23,8 +26,8 @@ if [[ ! -d $(rustc --print sysroot)/lib/rustlib/$target ]] && ! rustup --quiet t
     export RUSTC=/usr/bin/rustc RUSTC_BOOTSTRAP=1 CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_LINKER=$linker
     cargo=(/usr/bin/cargo build "-Zbuild-std=std,panic_abort")
 fi
-"${cargo[@]}" --profile page --package cib-lint-page --target "$target"
-module=${CARGO_TARGET_DIR:-target}/$target/page/cib_lint_page.wasm
+"${cargo[@]}" --profile "$profile" --package cib-lint-page --target "$target"
+module=${CARGO_TARGET_DIR:-target}/$target/${profile/#dev/debug}/cib_lint_page.wasm
 
 # The page extends the styles and script of the HTML report.
 report=cib-lint/src/render/html

@@ -18,6 +18,17 @@ pub fn sample_or_full<T>(usual: T, full: T) -> T {
     if is_full() { full } else { usual }
 }
 
+/// Returns one of each `n` items in a normal run, and all items if [`FULL`] is set. Calls with `n` consecutive values of `turn`
+/// cover all items.
+pub fn one_in<T>(
+    n: usize,
+    turn: usize,
+    items: impl IntoIterator<Item = T>,
+) -> impl Iterator<Item = T> {
+    let n = sample_or_full(n, 1);
+    items.into_iter().skip(turn % n).step_by(n)
+}
+
 /// Returns the seed for random documents, which defaults to 1.
 ///
 /// # Panics

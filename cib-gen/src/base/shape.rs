@@ -40,10 +40,10 @@ fn has_default_namespace(mut tag: &str) -> bool {
             return false;
         };
         let value = rest.get(1..).and_then(|value| value.split_once(quote));
-        let Some((_, behind)) = value else {
+        let Some((_, after)) = value else {
             return false;
         };
-        tag = behind;
+        tag = after;
     }
     false
 }

@@ -101,12 +101,12 @@ fn glue_tests(device: &Device) -> Vec<Item> {
 }
 
 fn virsh_tests(device: &Device) -> Vec<Item> {
-    let status = device.targets.iter().filter_map(|target| {
+    let status_checks = device.targets.iter().filter_map(|target| {
         let text = format!("`{}` finds the domain `{}`.", device.id, target.domain);
         let call = command::domain_status_call(device, target)?;
         Some(Item::new(text).verified_by(call.line(), "`Status: ON`"))
     });
-    status.collect()
+    status_checks.collect()
 }
 
 /// Tests by listing the domains, because `status` also reports `OFF` for a missing domain (tested with fence-virt

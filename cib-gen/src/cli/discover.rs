@@ -103,9 +103,9 @@ fn parse_domain_lists(printed: &str) -> Option<Vec<FoundDomain>> {
     let mut is_transient = false;
     for line in printed.lines() {
         // With --quiet, virsh 9.0 prints no newline after an echo.
-        let behind = line.strip_prefix(SEPARATOR);
-        is_transient |= behind.is_some();
-        let line = behind.unwrap_or(line).trim();
+        let after = line.strip_prefix(SEPARATOR);
+        is_transient |= after.is_some();
+        let line = after.unwrap_or(line).trim();
         if !line.is_empty() {
             let (uuid, name) = line.split_once(' ')?;
             domains.push(FoundDomain {

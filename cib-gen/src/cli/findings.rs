@@ -29,7 +29,7 @@ const CONFLICT_RULES: [&str; 4] = [
 #[derive(Debug)]
 pub(super) struct LintMessage {
     pub(super) is_warning: bool,
-    /// Whether it is an error in a planned device, which cib-gen does not write.
+    /// Whether this is an error in a planned device. If so, cib-gen refuses to write the result.
     pub(super) is_fatal: bool,
     pub(super) message: String,
     /// The location as `file:line:column`, if it is in an input file.

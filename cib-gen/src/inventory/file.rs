@@ -69,11 +69,11 @@ fn normalize_uuid(uuid: &DomainText<'_>) -> Option<String> {
     let mut groups = Vec::new();
     let mut rest = digits.as_str();
     for length in [8, 4, 4, 4, 12] {
-        let Some((group, behind)) = rest.split_at_checked(length) else {
+        let Some((group, after)) = rest.split_at_checked(length) else {
             break;
         };
         groups.push(group);
-        rest = behind;
+        rest = after;
     }
     Some(groups.join("-"))
 }

@@ -210,11 +210,11 @@ fn common_random_delay(spec: &Spec, cluster: &Cluster<'_>) -> Option<String> {
     for device in cluster.fence_devices() {
         let mut guests = spec.guests.iter();
         // Ignore foreign and second-level devices, which do not reflect the specification.
-        let is_said = guests.any(|guest| {
+        let keeps_usual = guests.any(|guest| {
             spec.hypervisor_of(guest).agent.name() == device.agent()
                 && device.target(&guest.node).is_some()
         });
-        if !is_said {
+        if !keeps_usual {
             continue;
         }
         let own = cluster.device_parameter(device, DELAY_MAX)?.value.as_str();
@@ -264,9 +264,9 @@ fn recover_delay(spec: &mut Spec, cluster: &Cluster<'_>) {
     if at > 0 {
         spec.guests[at].delay = Some(text.clone());
     }
-    // The top-level `delay` applies to the first guest, and also counts towards the longest delay.
-    let is_said = at > 0 && usual.as_ref().is_ok_and(|usual| delay >= *usual);
-    if !is_said && usual != Ok(delay) {
+    // The first guest uses the top-level `delay`. For another guest, only lower it, so that the recovered delay is the longest.
+    let keeps_usual = at > 0 && usual.as_ref().is_ok_and(|usual| delay >= *usual);
+    if !keeps_usual && usual != Ok(delay) {
         spec.delay = text;
     }
 }

@@ -155,6 +155,7 @@ fn guest_names_become_valid_xml_ids() {
 
 #[test]
 fn huge_inputs_do_not_overflow_stack() {
+    let count = sample_or_full(10_000, 100_000);
     let deep = |open: &str, close: &str| open.repeat(100_000) + &close.repeat(100_000);
     let section = |content: &str| {
         format!(
@@ -167,7 +168,7 @@ fn huge_inputs_do_not_overflow_stack() {
         deep("<cib>", "</cib>"),
         deep("<!-- ", ""),
         section(&format!("<x y=\"{}\"/>", "z".repeat(1_000_000))),
-        section(&"<x/>".repeat(100_000)),
+        section(&"<x/>".repeat(count)),
     ] {
         let ran = run(&["--base", "-", "--uri", URI, "a", "b"], base);
         assert!([0, 2].contains(&ran.code), "{}", ran.stderr);
@@ -186,8 +187,8 @@ fn huge_inputs_do_not_overflow_stack() {
     }
     for conf in [
         deep("totem {\n", "}\n"),
-        format!("{COROSYNC}{}", "# \n".repeat(100_000)),
-        "nodelist {\nnode {\nname: a\n}\n".repeat(20_000),
+        format!("{COROSYNC}{}", "# \n".repeat(count)),
+        "nodelist {\nnode {\nname: a\n}\n".repeat(count / 5),
     ] {
         let ran = run(&["--corosync", "-", "--uri", URI, "a", "b"], conf);
         assert!([0, 2].contains(&ran.code), "{}", ran.stderr);

@@ -163,7 +163,7 @@ fn messages(errors: &[ReportedFinding]) -> Vec<&str> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { max_global_rejects: u32::MAX, ..ProptestConfig::with_cases(sample_or_full(500, 20_000)) })]
+    #![proptest_config(ProptestConfig { max_global_rejects: u32::MAX, ..ProptestConfig::with_cases(sample_or_full(250, 20_000)) })]
 
     #[test]
     fn lint_has_error_exactly_if_node_is_unfenceable((xml, _) in cluster(SOUND.to_vec())) {

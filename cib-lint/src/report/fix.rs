@@ -59,8 +59,8 @@ fn writes_secret(edits: &[Edit], text: &str) -> bool {
     };
     let before = text.get(..first.span.range().start).unwrap_or(text);
     let start = before.rfind('<').unwrap_or(0);
-    let behind = text.get(last.span.range().end..).unwrap_or_default();
-    let end = text.len() - behind.len() + behind.find('<').unwrap_or(behind.len());
+    let following = text.get(last.span.range().end..).unwrap_or_default();
+    let end = text.len() - following.len() + following.find('<').unwrap_or(following.len());
     let shifted = |at: u32| at.saturating_sub(u32::try_from(start).unwrap_or(u32::MAX));
     let within = edits.iter().map(|edit| Edit {
         span: Span::new(shifted(edit.span.start()), shifted(edit.span.end())),

@@ -210,8 +210,8 @@ fn session_processes(session: u32) -> Vec<Pid> {
     let is_in_session = |number: &i32| {
         let stat = fs::read_to_string(format!("/proc/{number}/stat")).unwrap_or_default();
         // The name can contain any character. After it come the state, parent, group and session: see proc(5).
-        let behind = stat.rsplit_once(')').map_or("", |(_, behind)| behind);
-        let field = behind.split_whitespace().nth(3);
+        let after = stat.rsplit_once(')').map_or("", |(_, after)| after);
+        let field = after.split_whitespace().nth(3);
         field.is_some_and(|field| field.parse() == Ok(session))
     };
     let numbers = numbers.filter(is_in_session);

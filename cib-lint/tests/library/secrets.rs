@@ -15,6 +15,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
+use cib_tests::sample_size::one_in;
 use marked::{SECRET, assert_hidden, names};
 use tempfile::TempDir;
 
@@ -117,7 +118,12 @@ fn assert_no_leak(title: &str, files: &[(&str, &str)]) {
         }
     };
     write();
-    for arguments in OUTPUT_ARGUMENTS {
+    // An input with many secrets is slow. Each has many variants, which take turns with the outputs.
+    let is_large = files
+        .iter()
+        .any(|(_, text)| text.matches(SECRET).count() > 20);
+    let turn = title.bytes().map(usize::from).sum();
+    for arguments in one_in(if is_large { 3 } else { 1 }, turn, OUTPUT_ARGUMENTS) {
         assert_run_hides_secret(title, arguments, folder.path());
     }
     for fixing in [

@@ -95,8 +95,8 @@ impl<'c> ConfigIndex<'c> {
     fn pair_at(&self, span: Span) -> Option<&IndexedPair<'c>> {
         let starts_before =
             |indexed_pair: &IndexedPair<'_>| indexed_pair.pair.place.whole.start() < span.end();
-        let behind = self.indexed_pairs.partition_point(starts_before);
-        let indexed_pair = self.indexed_pairs.get(behind.checked_sub(1)?)?;
+        let after = self.indexed_pairs.partition_point(starts_before);
+        let indexed_pair = self.indexed_pairs.get(after.checked_sub(1)?)?;
         (span.end() <= indexed_pair.pair.place.whole.end()).then_some(indexed_pair)
     }
 }

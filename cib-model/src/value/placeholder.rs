@@ -80,8 +80,8 @@ fn backtick_command_length(text: &str) -> Option<usize> {
 
 /// Detects `$VIP`, `${VIP}`, `$1` and `$(hostname)`, but not the `$` that ends a regular expression.
 fn has_variable(value: &str) -> bool {
-    let mut behind = value.split('$').skip(1);
-    behind.any(|rest| {
+    let mut after = value.split('$').skip(1);
+    after.any(|rest| {
         rest.starts_with(|c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '{' | '('))
     })
 }
@@ -89,10 +89,10 @@ fn has_variable(value: &str) -> bool {
 /// Detects a placeholder such as `{vip}`, `[vip]` or `@VIP@`.
 fn has_enclosed_name(value: &str, open: char, close: char) -> bool {
     value.match_indices(open).any(|(at, _)| {
-        let name = &value[at + 1..];
-        let after =
-            name.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || "_-".contains(c));
-        name.starts_with(|c: char| c.is_ascii_alphabetic()) && after.starts_with(close)
+        let after_open = &value[at + 1..];
+        let after_name =
+            after_open.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || "_-".contains(c));
+        after_open.starts_with(|c: char| c.is_ascii_alphabetic()) && after_name.starts_with(close)
     })
 }
 

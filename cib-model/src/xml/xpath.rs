@@ -60,8 +60,8 @@ pub(crate) fn xpath_words(expression: &str) -> Vec<String> {
     let mut words = Vec::new();
     let mut rest = expression;
     while let Some(start) = rest.find(['"', '\'']) {
-        let (quote, behind) = rest[start..].split_at(1);
-        let Some((word, after)) = behind.split_once(quote) else {
+        let (quote, following) = rest[start..].split_at(1);
+        let Some((word, after)) = following.split_once(quote) else {
             break;
         };
         words.push(word.to_owned());

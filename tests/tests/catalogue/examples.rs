@@ -12,6 +12,7 @@ use cib_lint::{Config, Linter, Report, ReportedFix, Safety};
 use cib_model::{SourceFile, Span, facts, parse};
 use cib_rules::{ALL, Area, Example, Rule, Severity};
 use cib_tests::cases::{self, unmark, whole_document};
+use cib_tests::sample_size::one_in;
 use cib_tests::skip::require;
 use cib_tests::tools::{self, Tool};
 
@@ -256,9 +257,11 @@ fn counts_by_rule(report: &Report) -> BTreeMap<&'static str, usize> {
 fn fixes_resolve_their_finding_and_add_none() {
     let mut count = 0;
     for rule in ALL {
-        for example in cases::bad(rule) {
+        for (turn, example) in cases::bad(rule).into_iter().enumerate() {
             let title = format!("{}: {}", rule.id, example.title);
-            for ExampleSources { sources, .. } in equivalent_variants(example) {
+            for ExampleSources { sources, .. } in
+                one_in(3, turn + rule.id.len(), equivalent_variants(example))
+            {
                 let report = lint(rule, example, &sources);
                 let Some(fix) = report.findings().find_map(|finding| finding.fix.as_ref()) else {
                     continue;

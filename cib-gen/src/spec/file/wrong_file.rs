@@ -14,10 +14,10 @@ const SHOWN: &str = "name a specification: docs/cib-gen/specification.md shows o
 pub(crate) fn detect_wrong_spec(text: &str) -> Option<Error> {
     let source = SourceFile::new("", text);
     // Also recognize a CIB that follows a pasted shell prompt.
-    let behind = || XmlRecovery::of(&source).rest().map(|_| FileKind::Cib);
+    let after = || XmlRecovery::of(&source).rest().map(|_| FileKind::Cib);
     let (name, help) = match (
         OtherFormat::of(&source),
-        FileKind::of(&source).or_else(behind),
+        FileKind::of(&source).or_else(after),
     ) {
         (Some(kind), _) => (kind.name(), SHOWN),
         (None, Some(FileKind::Cib)) => (

@@ -58,11 +58,11 @@ impl<'r> ServiceIndex<'r> {
             .flatten()
             .collect();
         affected.extend(partners);
-        let others = outcome
+        let alternative_placements = outcome
             .otherwise
             .iter_mut()
             .flat_map(|it| [&mut it.before, &mut it.after]);
-        for placement in others
+        for placement in alternative_placements
             .chain([&mut outcome.before])
             .chain(&mut outcome.after)
         {

@@ -143,7 +143,7 @@ impl Unpacker<'_> {
         let is_folder = matches!(entry.kind, Kind::Folder);
         let path = normalize_path(&entry.path);
         if let Some(path) = path.as_ref().filter(|it| !it.starts_with("__MACOSX")) {
-            listing.root.observe(path, is_folder);
+            listing.root.update_with_entry(path, is_folder);
         }
         let Some(role) = Role::from_path(&entry.path).filter(|_| !is_folder) else {
             if let Some(path) = path.filter(|it| !is_folder && member::may_be_document(it)) {

@@ -57,10 +57,10 @@ pub(super) fn parts(whole: &SourceFile) -> impl Iterator<Item = (Role, SourceFil
 
 /// Returns the role of the block under a heading, or `None` for other blocks, such as earlier versions of the CIB.
 fn role(kind: &str, name: &str) -> Option<Role> {
-    let program = || name.rsplit('/').next().unwrap_or_default();
+    let command_line = || name.rsplit('/').next().unwrap_or_default();
     match kind {
-        "Command" if program().starts_with("cibadmin -Q") => Some(Role::LiveCib),
-        "Command" if program() == "crm configure show" => Some(Role::CrmOrPcs),
+        "Command" if command_line().starts_with("cibadmin -Q") => Some(Role::LiveCib),
+        "Command" if command_line() == "crm configure show" => Some(Role::CrmOrPcs),
         "Configuration File" if name.ends_with("/cib.xml") => Some(Role::Cib),
         "Configuration File" if name.ends_with("/corosync.conf") => Some(Role::Corosync),
         "Command" if name.contains("sbd -d") && name.ends_with(" dump") => Some(Role::Host),

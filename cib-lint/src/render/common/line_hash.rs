@@ -25,9 +25,9 @@ pub(crate) struct LineHashes(Vec<Option<String>>);
 impl LineHashes {
     pub(crate) fn new(source: &SourceFile) -> Self {
         let units = units(source.text(), &masked_text(source));
-        let behind = units.iter().zip(1..);
-        let behind = behind.filter(|(unit, _)| unit.value == u16::from(b'\n'));
-        let starts = std::iter::once(0).chain(behind.map(|(_, behind)| behind));
+        let after = units.iter().zip(1..);
+        let after = after.filter(|(unit, _)| unit.value == u16::from(b'\n'));
+        let starts = std::iter::once(0).chain(after.map(|(_, after)| after));
         let mut before = HashMap::<u64, u32>::new();
         let hashes = starts.map(|start| {
             let window = &units[start..units.len().min(start + WINDOW)];

@@ -43,8 +43,10 @@ fn known_case_covers_only_its_event_and_subject() {
         Some(1)
     );
     assert_eq!(code(KNOWN_OUTAGES, "harm"), Some(1));
-    let restarts =
-        "[[drill.allow]]\nevent = '* keeps failing*'\nsubject = '*'\nreason = 'monitored'\n";
+    let allow = |event| {
+        format!("[[drill.allow]]\nevent = '{event}'\nsubject = '*'\nreason = 'monitored'\n")
+    };
+    let restarts = allow("* keeps failing*") + &allow("* fails to start once");
     assert_eq!(code(&format!("{KNOWN_OUTAGES}{restarts}"), "harm"), Some(0));
 }
 

@@ -6,6 +6,7 @@ use cib_lint::system::diff;
 use cib_lint::{Config, Linter, Safety};
 use cib_model::input::Companions;
 use cib_model::{Cluster, SourceFile, parse};
+use cib_tests::sample_size::sample_or_full;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use proptest::test_runner::{RngAlgorithm, TestRng, TestRunner};
@@ -204,7 +205,10 @@ fn script() -> impl Strategy<Value = String> {
 /// Renders these files in every output format.
 fn render_all(sources: &[SourceFile]) -> Vec<(&'static str, String)> {
     let linter = Linter::new(Config::default());
-    let review = linter.review(sources);
+    let mut review = linter.review(sources);
+    // SARIF describes every rule that ran, which would take most of the time.
+    let fired: Vec<_> = review.report.findings().map(|it| it.rule.id).collect();
+    review.report.rules.retain(|rule| fired.contains(&rule.id));
     let report = &review.report;
     let mut texts = Vec::new();
     let mut add = |format, write: &dyn Fn(&mut Vec<u8>) -> std::io::Result<()>| {
@@ -277,7 +281,7 @@ fn assert_never_leaks(cases: u32, texts: impl Strategy<Value = [String; 2]>, wit
 #[test]
 fn no_format_leaks_secret_from_any_position() {
     assert_never_leaks(
-        80,
+        sample_or_full(50, 1_000),
         (cib(), corosync()).prop_map(|(cib, conf)| [cib, conf]),
         false,
     );
@@ -286,7 +290,7 @@ fn no_format_leaks_secret_from_any_position() {
 #[test]
 fn no_format_leaks_secret_from_a_script() {
     assert_never_leaks(
-        200,
+        sample_or_full(120, 2_000),
         script().prop_map(|script| [script, COROSYNC.to_owned()]),
         false,
     );

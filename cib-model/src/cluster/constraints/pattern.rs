@@ -210,10 +210,10 @@ pub(crate) fn posix_regex_error(expression: &str) -> Option<&'static str> {
                 is_start = false;
             }
             '[' => {
-                let Some(behind) = skip_bracket_expression(rest) else {
+                let Some(after) = skip_bracket_expression(rest) else {
                     return Some("a `[` without a `]`");
                 };
-                rest = behind;
+                rest = after;
                 is_start = false;
             }
             '(' => {
@@ -229,7 +229,7 @@ pub(crate) fn posix_regex_error(expression: &str) -> Option<&'static str> {
                 return Some("a repetition without a character before it");
             }
             '{' => match rest.split_once('}') {
-                Some((times, behind)) if is_repetition_count(times) => rest = behind,
+                Some((times, after)) if is_repetition_count(times) => rest = after,
                 _ => return Some("a `{` without a valid number of repetitions"),
             },
             _ => is_start = false,

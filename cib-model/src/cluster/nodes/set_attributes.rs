@@ -200,7 +200,8 @@ impl<'c> Cluster<'c> {
         in_rules: &HashSet<&str>,
     ) -> Option<bool> {
         let name = self.published_attribute(of);
-        // Pacemaker itself uses the names with `#`. Any custom name in a rule may be a misspelling of this one.
+        // Pacemaker itself uses an attribute that starts with `#`. Any other counts as used if a rule tests a custom attribute,
+        // whose name may be a misspelling of it.
         let is_used = name.is_some_and(|it| it.starts_with('#'))
             || in_rules.iter().any(|it| !it.starts_with('#'));
         self.knows_constraints().then_some(is_used)

@@ -243,17 +243,17 @@ impl<'d, 'v> Reasons<'d, 'v> {
             UnitKind::Group { members } => members.last().copied().unwrap_or(colocation.primary),
             _ => colocation.primary,
         };
-        let mut behind = Vec::new();
+        let mut after = Vec::new();
         if score.is_ban() && colocation.score == Score::INFINITY && self.depth.get() < MAX_DEPTH {
             self.depth.update(|depth| depth + 1);
-            behind = self.bans(other, node);
-            if behind.is_empty() {
-                behind = self.instance_bans(other, node);
+            after = self.bans(other, node);
+            if after.is_empty() {
+                after = self.instance_bans(other, node);
             }
             self.depth.update(|depth| depth - 1);
         }
-        if behind.is_empty() {
-            behind.push(Reason {
+        if after.is_empty() {
+            after.push(Reason {
                 unit: other,
                 cause: Cause::Colocation(at),
                 own: score,
@@ -261,10 +261,10 @@ impl<'d, 'v> Reasons<'d, 'v> {
                 score,
             });
         }
-        for reason in &mut behind {
+        for reason in &mut after {
             reason.colocations.insert(0, at);
         }
-        behind
+        after
     }
 
     /// Returns the reasons why all instances of a clone are banned from a node, or nothing if one is allowed.

@@ -75,7 +75,7 @@ pub(super) fn carry_over<'v>(
         stop_orphans(model, cluster, &orphans, steps);
     }
 
-    let key = |(unit, node): &(UnitId, NodeId)| {
+    let to_new_ids = |(unit, node): &(UnitId, NodeId)| {
         let old = &old_model.units[*unit];
         let mut instances = model.instances_of(old.id).iter().copied();
         Some((
@@ -89,7 +89,7 @@ pub(super) fn carry_over<'v>(
         .filter(|(key, score)| old_model.promotion.get(key) != Some(score));
     state
         .promotion_mut()
-        .extend(transient.filter_map(|(old, score)| Some((key(old)?, *score))));
+        .extend(transient.filter_map(|(old, score)| Some((to_new_ids(old)?, *score))));
     let recorded = old_state.recorded_scores.iter();
     state.recorded_scores = recorded
         .filter_map(|(old, score)| Some((key(old)?, *score)))

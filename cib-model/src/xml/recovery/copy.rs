@@ -69,7 +69,7 @@ impl EditedCopy {
 
     /// Returns the segment that contains offset `at`, and the next segment.
     fn segment_at(&self, at: u32) -> (Segment, Option<Segment>) {
-        let behind = self
+        let after = self
             .segments
             .partition_point(|segment| segment.copy_offset <= at);
         let start = Segment {
@@ -77,8 +77,8 @@ impl EditedCopy {
             source_offset: 0,
             is_kept: true,
         };
-        let segment = self.segments.get(behind.saturating_sub(1)).copied();
-        (segment.unwrap_or(start), self.segments.get(behind).copied())
+        let segment = self.segments.get(after.saturating_sub(1)).copied();
+        (segment.unwrap_or(start), self.segments.get(after).copied())
     }
 }
 

@@ -211,12 +211,12 @@ impl Reader<'_> {
                 return;
             }
         }
-        let behind = self.at..self.text.len();
-        if behind.is_empty() {
+        let after = self.at..self.text.len();
+        if after.is_empty() {
             return;
         }
-        self.found.replace(&behind, "");
-        let first = first_line(self.text, behind);
+        self.found.replace(&after, "");
+        let first = first_line(self.text, after);
         // In a web page, other tags surround the document.
         let is_in_page = self.text[..self.start].contains('<');
         if self.rest().starts_with("</") && !is_in_page {

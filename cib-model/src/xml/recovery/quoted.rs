@@ -45,7 +45,7 @@ pub(super) fn read(reader: &mut Reader<'_>) -> Option<bool> {
 pub(super) fn is_complete_value(text: &str) -> bool {
     let quote = text.chars().next().unwrap_or_default();
     let value = text[quote.len_utf8()..].split_once(quote);
-    value.is_some_and(|(value, behind)| !value.contains(['<', '=']) && continues_tag(behind))
+    value.is_some_and(|(value, after)| !value.contains(['<', '=']) && continues_tag(after))
 }
 
 /// Scans a value that starts with `"` or `'`.
@@ -64,17 +64,17 @@ fn read_ascii_quoted(reader: &mut Reader<'_>, quote: char) -> Option<()> {
         return None;
     };
     let value = &rest[..length];
-    let behind = &rest[length + 1..];
+    let after = &rest[length + 1..];
     let is_apart =
-        !behind.starts_with(|c: char| c.is_alphanumeric() || is_name_punctuation_or_quote(c));
+        !after.starts_with(|c: char| c.is_alphanumeric() || is_name_punctuation_or_quote(c));
     let has_tag = value.contains('<');
     let is_complete_value = if has_tag {
         is_apart
             && !value.contains('\n')
             && !value.trim_end().ends_with('=')
-            && continues_tag(behind)
+            && continues_tag(after)
     } else {
-        is_apart || continues_tag(behind) && !value.trim_end().ends_with('=')
+        is_apart || continues_tag(after) && !value.trim_end().ends_with('=')
     };
     if is_complete_value {
         escape(reader.text, open.end..open.end + length, &mut reader.found);
@@ -105,8 +105,8 @@ fn try_close_with_typographic_quote(reader: &mut Reader<'_>, quote: char, rest: 
         .char_indices()
         .filter(|(_, c)| is_typographic_quote(*c));
     let close = quotes.find(|(at, c)| {
-        let behind = start + at + c.len_utf8();
-        continues_tag(&reader.text[behind..])
+        let after = start + at + c.len_utf8();
+        continues_tag(&reader.text[after..])
     });
     let Some((length, close)) = close else {
         return false;

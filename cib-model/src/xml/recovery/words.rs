@@ -22,8 +22,8 @@ pub(super) fn continues_tag(text: &str) -> bool {
         return true;
     }
     let name = name_length(text);
-    let behind = &text[name..];
-    name > 0 && behind[trim(behind)..].starts_with('=')
+    let after = &text[name..];
+    name > 0 && after[trim(after)..].starts_with('=')
 }
 
 /// Returns the length of the XML name at the start of `text`.

@@ -62,11 +62,11 @@ fn check(cx: &mut Context<'_>) {
             .host_netmask
             .as_ref()
             .map(|it| ("host-netmask", it.name_span()));
-        let hosts = network
+        let add_host = network
             .add_host
             .as_ref()
             .map(|it| ("add-host", it.name_span()));
-        let Some((name, span)) = interface.or(mask).or(hosts) else {
+        let Some((name, span)) = interface.or(mask).or(add_host) else {
             continue;
         };
         let message = format!(

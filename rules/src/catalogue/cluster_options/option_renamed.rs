@@ -139,12 +139,12 @@ fn finding(cx: &Context<'_>, option: &RetiredOption<'_>, new: &str) -> Finding {
 
 /// Returns the pair with the new name, if it follows the old name in the same set.
 fn later_pair_with_new_name<'c>(option: &RetiredOption<'c>, new: &str) -> Option<&'c NvPair<'c>> {
-    let behind = option
+    let after = option
         .set
         .pairs
         .iter()
         .skip_while(|pair| !std::ptr::eq(*pair, option.pair));
-    behind.skip(1).find(|pair| pair.is_named(new))
+    after.skip(1).find(|pair| pair.is_named(new))
 }
 
 fn add_help_and_fix(

@@ -59,7 +59,7 @@ fn check(cx: &mut Context<'_>) {
     report_defects(cx, DefectKind::Domain);
     let cluster = cx.cluster;
     for device in cluster.fence_devices() {
-        // `hostlist-numeric-domain` reports the list of `external/libvirt`.
+        // Skip `external/libvirt`: the rule `hostlist-numeric-domain` checks its `hostlist`.
         let uses_map = device
             .known
             .is_some_and(|agent| agent.libvirt && agent.targets.is_none());

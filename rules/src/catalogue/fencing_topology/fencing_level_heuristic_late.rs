@@ -82,11 +82,8 @@ fn check(cx: &mut Context<'_>) {
                     "is used only after the other levels have failed",
                 )
             } else {
-                let behind = before.iter().any(|(_, _, agent)| fences(*agent));
-                (
-                    behind,
-                    "runs its check only after the node was switched off",
-                )
+                let after = before.iter().any(|(_, _, agent)| fences(*agent));
+                (after, "runs its check only after the node was switched off")
             };
             if wrong {
                 found.push((*name, *span, words, known.confirms));

@@ -75,11 +75,11 @@ fn check(cx: &mut Context<'_>) {
                 critical = Some(member);
                 continue;
             };
-            let Some(behind) = critical else { continue };
+            let Some(after) = critical else { continue };
             let message = format!(
                 "{} is not critical, but when it fails, {} after it in the group {} stops too",
                 quote_value(member.id()),
-                quote_value(behind.id()),
+                quote_value(after.id()),
                 quote_value(group.id())
             );
             cx.report(
@@ -88,7 +88,7 @@ fn check(cx: &mut Context<'_>) {
                     setting.value.span(),
                     message,
                 )
-                .related(behind.span(), "comes after it")
+                .related(after.span(), "comes after it")
                 .help(format!(
                     "move {} to the end of the group",
                     quote_value(member.id())

@@ -76,9 +76,9 @@ fn check(cx: &mut Context<'_>) {
         let (Some(first), Some(then)) = (&order.first, &order.then) else {
             continue;
         };
-        let behind = guests.get(then.as_str()).map(|guest| (first, then, guest));
+        let after = guests.get(then.as_str()).map(|guest| (first, then, guest));
         let before = guests.get(first.as_str()).map(|guest| (then, first, guest));
-        let Some((inner, vm, guest)) = behind.or(before) else {
+        let Some((inner, vm, guest)) = after.or(before) else {
             continue;
         };
         let node = guest.value.as_str();
@@ -90,7 +90,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(vm.as_str()),
             quote_value(node),
         );
-        let finding = if behind.is_some() {
+        let finding = if after.is_some() {
             let resource = cluster.resource(inner.as_str());
             let is_primitive = resource.and_then(|it| cluster.resolved(it)).is_some();
             let then = if is_primitive {

@@ -57,7 +57,7 @@ pub(super) enum Root {
 }
 
 impl Root {
-    pub(super) fn observe(&mut self, path: &str, is_folder: bool) {
+    pub(super) fn update_with_entry(&mut self, path: &str, is_folder: bool) {
         if path.is_empty() {
             return;
         }

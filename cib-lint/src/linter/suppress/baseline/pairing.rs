@@ -20,12 +20,12 @@ pub(super) fn pair(
 ) -> Vec<Option<usize>> {
     let unknown = Identity::default();
     let main_file_of = |file: usize| review.origins.get(file).map_or(0, |it| it.main_file);
-    let may_be_same = |main_file: usize, saved: usize| {
+    let may_be_same = |main_file: usize, saved_index: usize| {
         let identity = review
             .origins
             .get(main_file)
             .map_or(&unknown, |it| &it.identity);
-        !identity.differs_from(&baseline.clusters[saved].identity)
+        !identity.differs_from(&baseline.clusters[saved_index].identity)
     };
     let mut by_name = HashMap::default();
     for (at, cluster) in baseline.clusters.iter().enumerate() {
@@ -34,9 +34,9 @@ pub(super) fn pair(
     let files = review.report.files.iter().enumerate();
     let named = files.map(|(at, file)| {
         let find = |name: &str| by_name.get(&normalized(name)).copied();
-        let saved = alias(&file.name).and_then(|name| find(&name));
-        let saved = saved.or_else(|| find(&file.name));
-        saved.filter(|saved| wanted(at) && may_be_same(main_file_of(at), *saved))
+        let saved_index = alias(&file.name).and_then(|name| find(&name));
+        let saved_index = saved_index.or_else(|| find(&file.name));
+        saved_index.filter(|saved_index| wanted(at) && may_be_same(main_file_of(at), *saved_index))
     });
     let mut paired: Vec<_> = named.collect();
 
@@ -47,17 +47,18 @@ pub(super) fn pair(
     if baseline.is_fresh || baseline.clusters.len() == 1 {
         for &main_file in &main_files {
             let all = 0..baseline.clusters.len();
-            let saved = single_item(all.filter(|saved| may_be_same(main_file, *saved)));
-            let has_no_rival = |saved: &usize| {
+            let saved_index =
+                single_item(all.filter(|saved_index| may_be_same(main_file, *saved_index)));
+            let has_no_rival = |saved_index: &usize| {
                 single_item(
                     main_files
                         .iter()
-                        .filter(|main_file| may_be_same(**main_file, *saved)),
+                        .filter(|main_file| may_be_same(**main_file, *saved_index)),
                 )
                 .is_some()
             };
             if let Some(slot @ None) = paired.get_mut(main_file) {
-                *slot = saved.filter(has_no_rival);
+                *slot = saved_index.filter(has_no_rival);
             }
         }
     }

@@ -178,8 +178,8 @@ fn object<'s>(store: &'s mut Store, id: &SpannedText) -> Outcome<&'s mut Element
         .map_or_else(|| missing("object", id), Ok)
 }
 
-/// Deletes an object, unless it has disappeared together with an earlier one. The members of a group or clone remain,
-/// and the first one inherits its constraints.
+/// Deletes an object. Does nothing if an earlier deletion in the same command removed it. A group or clone leaves its members
+/// behind, and the first member inherits its constraints.
 fn delete(store: &mut Store, id: &SpannedText) -> Outcome {
     let name = id.text();
     if store.find(id).is_ok_and(|it| it.tag() == "bundle") {

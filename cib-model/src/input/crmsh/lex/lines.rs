@@ -120,8 +120,8 @@ impl Line {
 fn strip_backslash(line: &SpannedText) -> (SpannedText, bool) {
     let text = line.text();
     let before_comment = text.rfind("\\ ").filter(|at| {
-        let behind = text[at + 1..].trim_start();
-        behind.starts_with('#')
+        let after = text[at + 1..].trim_start();
+        after.starts_with('#')
     });
     let text = before_comment.map_or(text, |at| &text[..=at]);
     let kept = text.trim_end_matches(['\\']);
