@@ -159,9 +159,9 @@ impl<'c> ExistingLevels<'c> {
             node: node.to_owned(),
             level: level_id_or_empty(level).to_owned(),
         }));
-        let after = theirs.iter().map(|(index, _)| *index).max();
+        let last_index = theirs.iter().map(|(index, _)| *index).max();
         let mut taken: Vec<_> = self.levels.iter().map(|(index, _)| *index).collect();
-        let mut last = after.unwrap_or(0);
+        let mut last = last_index.unwrap_or(0);
         let mut levels = Vec::new();
         for (at, device) in wanted.iter().enumerate() {
             let Some((index, level)) = found.get(at).copied().flatten() else {
@@ -249,11 +249,11 @@ fn sort_by_index<'c>(levels: impl Iterator<Item = &'c FencingLevel<'c>>) -> Vec<
 fn free_index(last: u8, later: Option<u8>, taken: &[u8]) -> Option<u8> {
     let end = later.unwrap_or(FencingLevel::HIGHEST_INDEX + 1);
     let mut between = (last + 1..end).filter(|index| !taken.contains(index));
-    let after = || {
+    let last_index = || {
         let index = taken.iter().max()? + 1;
         (index <= FencingLevel::HIGHEST_INDEX).then_some(index)
     };
-    between.next().or_else(after)
+    between.next().or_else(last_index)
 }
 
 /// Returns the existing levels that apply to a node. `None` if that cannot be determined offline.

@@ -49,8 +49,8 @@ fn lint_and_render(text: &str) -> String {
     let linter = Linter::new(Config::default());
     let mut report = linter.lint(&source);
     // SARIF describes every rule that ran, which would take most of the time.
-    let fired: Vec<_> = report.findings().map(|finding| finding.rule.id).collect();
-    report.rules.retain(|rule| fired.contains(&rule.id));
+    let rule_ids: Vec<_> = report.findings().map(|finding| finding.rule.id).collect();
+    report.rules.retain(|rule| rule_ids.contains(&rule.id));
     let mut shown = String::new();
     if report.findings().any(|finding| finding.fix.is_some()) {
         let fixed = linter.fix(&source, Safety::Unsafe);

@@ -80,8 +80,8 @@ fn backtick_command_length(text: &str) -> Option<usize> {
 
 /// Detects `$VIP`, `${VIP}`, `$1` and `$(hostname)`, but not the `$` that ends a regular expression.
 fn has_variable(value: &str) -> bool {
-    let mut after = value.split('$').skip(1);
-    after.any(|rest| {
+    let mut after_dollar = value.split('$').skip(1);
+    after_dollar.any(|rest| {
         rest.starts_with(|c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '{' | '('))
     })
 }

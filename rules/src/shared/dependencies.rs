@@ -85,8 +85,8 @@ pub(crate) fn finding(need: &Need<'_, '_>, problem: &str) -> Finding {
         quote_value(provider.id())
     );
     let finding = Finding::for_resource(dependent, dependent.span(), message);
-    let provides = format!("provides {}", need.title(quote_value));
-    finding.related(provider.span(), provides)
+    let label = format!("provides {}", need.title(quote_value));
+    finding.related(provider.span(), label)
 }
 
 /// Lowers the severity of a finding about a dependency if it relies on a copied agent.

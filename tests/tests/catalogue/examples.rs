@@ -257,7 +257,7 @@ fn counts_by_rule(report: &Report) -> BTreeMap<&'static str, usize> {
 fn fixes_resolve_their_finding_and_add_none() {
     let mut count = 0;
     for rule in ALL {
-        for (turn, example) in cases::bad(rule).into_iter().enumerate() {
+        for (turn, example) in cases::bad(rule).iter().enumerate() {
             let title = format!("{}: {}", rule.id, example.title);
             for ExampleSources { sources, .. } in
                 one_in(3, turn + rule.id.len(), equivalent_variants(example))

@@ -14,10 +14,10 @@ const SHOWN: &str = "name a specification: docs/cib-gen/specification.md shows o
 pub(crate) fn detect_wrong_spec(text: &str) -> Option<Error> {
     let source = SourceFile::new("", text);
     // Also recognize a CIB that follows a pasted shell prompt.
-    let after = || XmlRecovery::of(&source).rest().map(|_| FileKind::Cib);
+    let recovered_kind = || XmlRecovery::of(&source).rest().map(|_| FileKind::Cib);
     let (name, help) = match (
         OtherFormat::of(&source),
-        FileKind::of(&source).or_else(after),
+        FileKind::of(&source).or_else(recovered_kind),
     ) {
         (Some(kind), _) => (kind.name(), SHOWN),
         (None, Some(FileKind::Cib)) => (

@@ -92,12 +92,7 @@ pub fn unordered<'v, 'c>(
     let reported: HashSet<_> = found
         .iter()
         .map(|it| it.dependent)
-        .chain(
-            needs
-                .iter()
-                .filter(|it| !it.is_met())
-                .map(|it| it.dependent()),
-        )
+        .chain(needs.iter().filter(|it| !it.is_met()).map(Need::dependent))
         .map(|it| cluster.outermost(it).at)
         .collect();
     let services = unordered_services(cluster, &pairs).into_iter();

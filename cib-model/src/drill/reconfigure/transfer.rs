@@ -92,7 +92,7 @@ pub(super) fn carry_over<'v>(
         .extend(transient.filter_map(|(old, score)| Some((to_new_ids(old)?, *score))));
     let recorded = old_state.recorded_scores.iter();
     state.recorded_scores = recorded
-        .filter_map(|(old, score)| Some((key(old)?, *score)))
+        .filter_map(|(old, score)| Some((to_new_ids(old)?, *score)))
         .collect::<BTreeMap<_, _>>();
     state.normalize_clones(model);
     state

@@ -82,8 +82,11 @@ fn check(cx: &mut Context<'_>) {
                     "is used only after the other levels have failed",
                 )
             } else {
-                let after = before.iter().any(|(_, _, agent)| fences(*agent));
-                (after, "runs its check only after the node was switched off")
+                let is_late = before.iter().any(|(_, _, agent)| fences(*agent));
+                (
+                    is_late,
+                    "runs its check only after the node was switched off",
+                )
             };
             if wrong {
                 found.push((*name, *span, words, known.confirms));

@@ -75,11 +75,13 @@ fn check(cx: &mut Context<'_>) {
                 critical = Some(member);
                 continue;
             };
-            let Some(after) = critical else { continue };
+            let Some(later_member) = critical else {
+                continue;
+            };
             let message = format!(
                 "{} is not critical, but when it fails, {} after it in the group {} stops too",
                 quote_value(member.id()),
-                quote_value(after.id()),
+                quote_value(later_member.id()),
                 quote_value(group.id())
             );
             cx.report(
@@ -88,7 +90,7 @@ fn check(cx: &mut Context<'_>) {
                     setting.value.span(),
                     message,
                 )
-                .related(after.span(), "comes after it")
+                .related(later_member.span(), "comes after it")
                 .help(format!(
                     "move {} to the end of the group",
                     quote_value(member.id())

@@ -76,9 +76,9 @@ fn check(cx: &mut Context<'_>) {
         let (Some(first), Some(then)) = (&order.first, &order.then) else {
             continue;
         };
-        let after = guests.get(then.as_str()).map(|guest| (first, then, guest));
+        let guest_second = guests.get(then.as_str()).map(|guest| (first, then, guest));
         let before = guests.get(first.as_str()).map(|guest| (then, first, guest));
-        let Some((inner, vm, guest)) = after.or(before) else {
+        let Some((inner, vm, guest)) = guest_second.or(before) else {
             continue;
         };
         let node = guest.value.as_str();
@@ -90,7 +90,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(vm.as_str()),
             quote_value(node),
         );
-        let finding = if after.is_some() {
+        let finding = if guest_second.is_some() {
             let resource = cluster.resource(inner.as_str());
             let is_primitive = resource.and_then(|it| cluster.resolved(it)).is_some();
             let then = if is_primitive {
