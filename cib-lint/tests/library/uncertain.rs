@@ -225,6 +225,7 @@ fn loop_may_not_run() {
     for head in [
         "while read -r a",
         "until test -e a",
+        "while for i in 1; do :; done; test -e a",
         "for a in $ALL",
         "for a in $(cat list)",
         "for a in {{ all }}",

@@ -15,8 +15,8 @@ pub(super) struct Nesting {
     guard: Option<u32>,
     /// The number of open parentheses in that branch.
     subshells: usize,
-    /// Whether the body after the next `do` may not run at all.
-    is_body_uncertain: bool,
+    /// For each loop whose `do` is still to come: whether its body may not run at all.
+    loop_heads: Vec<bool>,
 }
 
 impl Nesting {
@@ -66,15 +66,17 @@ impl Nesting {
             match word.text() {
                 "for" | "select" => {
                     self.levels.push(self.guard.take());
-                    self.is_body_uncertain = !has_certain_item(&words[at..]);
+                    self.loop_heads.push(!has_certain_item(&words[at..]));
                     return words.len();
                 }
                 "while" | "until" => {
                     self.levels.push(self.guard.take());
-                    self.is_body_uncertain = true;
+                    self.loop_heads.push(true);
                 }
-                "do" if std::mem::take(&mut self.is_body_uncertain) => {
-                    self.start_branch(word.span().start());
+                "do" => {
+                    if self.loop_heads.pop() == Some(true) {
+                        self.start_branch(word.span().start());
+                    }
                 }
                 "case" => {
                     self.levels.push(Some(word.span().start()));
@@ -87,7 +89,7 @@ impl Nesting {
                         .take_if(|(_, depth)| self.levels.len() <= *depth);
                 }
                 "then" | "else" | "elif" => self.start_branch(word.span().start()),
-                "do" | "!" | "function" | "()" => {}
+                "!" | "function" | "()" => {}
                 text if is_function
                     || text.ends_with("()") && !text.contains('=')
                     || text.ends_with("(){") =>
