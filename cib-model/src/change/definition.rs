@@ -12,7 +12,7 @@ use crate::text::Language;
 /// Returns a `configuration` element as crm definitions or pcs commands. They contain its secrets.
 ///
 /// ```
-/// use cib_model::change::{Element, definitions};
+/// use cib_model::internal::{Element, definitions};
 /// use cib_model::text::Language;
 /// use cib_model::{SourceFile, parse};
 ///
