@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::ffi::OsStr;
 use std::path::Path;
+use std::sync::{Mutex, PoisonError};
 
 use crate::run::{Invocation, RunError};
 
@@ -28,7 +29,8 @@ pub fn count(
     let folder = tempfile::tempdir().map_err(valgrind_error)?;
     let counts = folder.path().join("counts");
     // Use one CPU: cached work is charged to the first caller, which would be random with several threads.
-    let on_one = Invocation::new("taskset").args(["--cpu-list", &allowed_cpu_number(), "valgrind"]);
+    let cpu = Cpu::least_used();
+    let on_one = Invocation::new("taskset").args(["--cpu-list", &cpu.0.to_string(), "valgrind"]);
     let counting = callgrind(on_one, &counts).arg(program).args(arguments);
     counting.stdin(stdin).run()?;
     let counts = std::fs::read(counts).map_err(valgrind_error)?;
@@ -48,14 +50,49 @@ fn valgrind_error(source: std::io::Error) -> RunError {
     }
 }
 
-/// Returns the number of a CPU that this process may use.
-fn allowed_cpu_number() -> String {
+/// The CPU of each count that is running.
+static BUSY_CPUS: Mutex<Vec<usize>> = Mutex::new(Vec::new());
+
+/// The number of a CPU, which is in [`BUSY_CPUS`] until it is dropped.
+struct Cpu(usize);
+
+impl Cpu {
+    /// Takes the CPU with the fewest counts, of those that this process may use.
+    fn least_used() -> Self {
+        let mut busy = BUSY_CPUS.lock().unwrap_or_else(PoisonError::into_inner);
+        let least_used = allowed_cpus()
+            .into_iter()
+            .min_by_key(|cpu| busy.iter().filter(|it| *it == cpu).count());
+        let cpu = least_used.unwrap_or(0);
+        busy.push(cpu);
+        Self(cpu)
+    }
+}
+
+impl Drop for Cpu {
+    fn drop(&mut self) {
+        let mut busy = BUSY_CPUS.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(at) = busy.iter().position(|it| *it == self.0) {
+            busy.swap_remove(at);
+        }
+    }
+}
+
+/// Returns the CPUs that this process may use, from a list such as `0-3,8`.
+fn allowed_cpus() -> Vec<usize> {
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
-    let allowed = status
+    let list = status
         .lines()
         .find_map(|it| it.strip_prefix("Cpus_allowed_list:"));
-    let first = allowed.and_then(|it| it.trim().split([',', '-']).next());
-    first.unwrap_or("0").to_owned()
+    let ranges = list
+        .unwrap_or_default()
+        .trim()
+        .split(',')
+        .filter_map(|range| {
+            let (first, last) = range.split_once('-').unwrap_or((range, range));
+            Some(first.parse::<usize>().ok()?..=last.parse().ok()?)
+        });
+    ranges.flatten().collect()
 }
 
 /// Parses callgrind's output file, which is several times faster than running `callgrind_annotate`.

@@ -12,7 +12,7 @@
 //! - [`differences`]: the lists of known differences from Pacemaker.
 //! - [`sample_size`]: the sample size and seed for the slowest comparisons.
 //! - [`large_cib`]: generates CIBs of any size.
-//! - [`growth`]: checks that CPU time grows linearly with the input.
+//! - [`extreme`]: documents with deep nesting, or with very long names or values.
 //! - [`instructions`]: counts instructions, independently of the machine's load.
 //! - [`libvirt_host`]: a live libvirtd in its own namespaces.
 //! - [`skip`]: skips tests on a machine that lacks a tool.

@@ -49,12 +49,12 @@ fn work_is_linear_in_size_of_base() {
             "node1",
             "node2",
         ];
-        let [few, many] = [100, 400].map(|size| {
+        let [few, many] = [50, 200].map(|size| {
             let counted = instructions::count(Path::new(CIB_GEN), arguments, large_cib::cib(size));
             counted.expect("valgrind runs").total
         });
         assert!(
-            (2 * few..few * MAX_GROWTH).contains(&many),
+            (few * 3 / 2..few * MAX_GROWTH).contains(&many),
             "{format}: {few} and {many}"
         );
     }

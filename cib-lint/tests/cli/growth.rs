@@ -7,6 +7,7 @@ use cib_tests::extreme::Extreme;
 use cib_tests::instructions::{self, Instructions};
 use cib_tests::large_cib::Shape;
 use cib_tests::repeated::{self, Nodes};
+use cib_tests::sample_size::{one_in, seed};
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
@@ -39,6 +40,11 @@ const ONCE_QUADRATIC_RULES: [(&str, Nodes); 14] = [
     ("priority-fencing-delay-too-short", Nodes::Own),
     ("replication-stopped-too-early", Nodes::Same),
 ];
+
+/// Returns every fourth item, depending on the seed, or all with `CIB_FULL`. Each item takes up to a minute.
+fn sample<T>(items: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
+    one_in(4, usize::try_from(seed()).unwrap_or_default(), items)
+}
 
 /// Counts the command's instructions for the small and the large input.
 fn count_at_both_sizes(
@@ -94,7 +100,7 @@ fn rules_are_not_quadratic_in_findings() {
     if !require("how the work for many findings grows", &[Tool::Valgrind]) {
         return;
     }
-    let wrong = ONCE_QUADRATIC_RULES.map(|(rule, nodes)| {
+    let wrong = sample(ONCE_QUADRATIC_RULES).flat_map(|(rule, nodes)| {
         let example = cib_rules::find(rule).unwrap().bad[0]
             .xml
             .replace(['«', '»'], "");
@@ -102,7 +108,7 @@ fn rules_are_not_quadratic_in_findings() {
             repeated::cib(&example, times, nodes).unwrap()
         })
     });
-    let wrong = wrong.concat();
+    let wrong: Vec<_> = wrong.collect();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
@@ -114,14 +120,14 @@ fn work_for_extreme_documents_is_linear() {
     ) {
         return;
     }
-    let wrong = Extreme::ALL.map(|extreme| {
+    let wrong = sample(Extreme::ALL).flat_map(|extreme| {
         let arguments = ["--no-config", "--format", "fancy", "-"];
         let [few, many] = count_at_both_sizes(&arguments, extreme.large_size() / 100, |size| {
             extreme.document(size)
         });
         superlinear_functions(&format!("{extreme:?}"), &few, &many)
     });
-    let wrong = wrong.concat();
+    let wrong: Vec<_> = wrong.collect();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
