@@ -81,10 +81,10 @@ impl Drop for Cpu {
 /// Returns the CPUs that this process may use, from a list such as `0-3,8`.
 fn allowed_cpus() -> Vec<usize> {
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
-    let list = status
+    let allowed = status
         .lines()
         .find_map(|it| it.strip_prefix("Cpus_allowed_list:"));
-    let ranges = list
+    let ranges = allowed
         .unwrap_or_default()
         .trim()
         .split(',')
