@@ -4,6 +4,7 @@ mod alike;
 mod bad_input;
 mod calls;
 mod commands;
+mod control_flow;
 mod crm;
 mod documents;
 mod drill;

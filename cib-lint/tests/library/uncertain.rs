@@ -91,8 +91,17 @@ const CERTAIN_IN_PLAYBOOK: [&str; 4] = [
     "- shell: \"{{ item }}\"\n  loop:\n    - CALL",
 ];
 
-const UNCERTAIN_IN_PLAYBOOK: [&str; 8] = [
+const UNCERTAIN_IN_PLAYBOOK: [&str; 17] = [
     "- shell: CALL\n  when: lab_N",
+    "- meta: end_host\n  when: lab\n- shell: CALL",
+    "- stat: path=/file_N\n  register: result\n- shell: CALL\n  when: result.stat.exists",
+    "- shell: CALL\n  args:\n    creates: /file_N",
+    "- shell: removes=/file_N CALL",
+    "- shell: CALL\n  with_dict: '{{ all_N }}'",
+    "- shell: CALL\n  loop: []",
+    "- shell: CALL\n  delegate_to: host-N",
+    "- shell: CALL\n  with_fileglob: [/dir_N/*]",
+    "- state_N:\n    cmd.run:\n      - name: CALL\n      - onchanges_any: [a]",
     "- when: [a, lab_N]\n  block:\n    - shell: CALL",
     "- block:\n    - ping:\n  rescue:\n    - shell: CALL",
     "- shell: CALL\n  tags: [never, tag_N]",
@@ -127,6 +136,16 @@ fn rules(name: &str, text: &str) -> Vec<&'static str> {
 fn is_reported(name: &str, text: &str, rule: &str) -> bool {
     let found = rules(name, text);
     found.contains(&rule) || text.contains("$(") && found.contains(&"command-not-checked")
+}
+
+/// Replaces `OFF` and `ON` with commands that disable and enable fencing.
+pub(crate) fn with_calls(form: &str) -> String {
+    let (mistake, correction, _) = MISTAKES[0];
+    form.replace("OFF", mistake).replace("ON", correction)
+}
+
+pub(crate) fn is_fencing_reported(name: &str, form: &str) -> bool {
+    rules(name, &with_calls(form)).contains(&"fencing-disabled")
 }
 
 /// Puts a call into a place. The number makes its condition differ from that of the other call.
@@ -243,6 +262,103 @@ fn loop_may_not_run() {
     }
     let playbook = format!("- shell: {mistake}\n- shell: {fix}\n  loop: '{{{{ all }}}}'\n");
     assert!(rules("a.yml", &playbook).contains(&rule));
+}
+
+#[test]
+fn skipped_correction_hides_nothing() {
+    for script in [
+        "OFF\nfor n in a b; do test -e $n || continue; ON; done",
+        "for n in a b; do\nOFF\nif t; then\nbreak\nfi\nON\ndone",
+        "for n in a b; do\nt && exit 0\nOFF\ndone\nON",
+        "OFF\nt && exit $STATUS\nON",
+        "OFF\nt && exec ./other.sh\nON",
+        "OFF\n( t || exit 1; ON )",
+        "OFF\n( t ) && ON",
+        "OFF\nt && ( if t; then :; fi; ON )",
+        "OFF\n[ $TOOL = pcs ] && ON",
+        "OFF\nf() { t || return 1; ON; }\nf\necho done",
+        "set -e\nOFF\nf() { t || return 1; ON; }\nf || true",
+        "f() { OFF; }\nf\nON\nf",
+        "f() { t && exit 0; }\nf\nOFF\nf\nON",
+        "f() { ON; }\nf() { :; }\nOFF\nf",
+        "f() { g() { ON; }; }\nOFF\nf",
+        "OFF\nf (){\nON\n}",
+        "OFF\nif t\nthen\nON\nfi",
+        "OFF\nif t\nthen echo\nON\nfi",
+        "OFF\nwhile t\ndo sleep 1\nON\ndone",
+        "if t; then\nOFF\nelse\nON\nfi",
+        "case $A in\na)\nOFF\n;;\nb)\nON\n;;\nesac",
+    ] {
+        assert!(is_fencing_reported("a.sh", script), "{script}");
+        let guide = format!("```sh\n{script}\n```\n");
+        assert!(is_fencing_reported("a.md", &guide), "{guide}");
+    }
+    assert!(is_fencing_reported(
+        "a.yml",
+        "- shell: OFF\n- shell: ON\n  check_mode: true"
+    ));
+}
+
+#[test]
+fn jump_that_skips_no_correction_is_no_condition() {
+    for script in [
+        "OFF\nfor n in a b; do t || continue; echo $n; done\nON",
+        "for n in a b; do t || continue; OFF; ON; done",
+        "OFF\nwhile true; do ON && break; sleep 1; done",
+        "OFF\n( t && exit 0; echo )\nON",
+        "OFF\ncd /tmp || exit\nON",
+        "OFF\nt || exit $?\nON",
+        "OFF\nt &&\necho\nON",
+        "OFF\nf() { t || return 1; ON; }\nf || exit 1\necho done",
+        "set -eu\nOFF\nf() { t || return 1; ON; }\nf\necho done",
+        "f() { ON; }\nf\nOFF\nf",
+        "f() ( ON )\nOFF\nf",
+    ] {
+        assert!(!is_fencing_reported("a.sh", script), "{script}");
+        let guide = format!("```sh\n{script}\n```\n");
+        assert!(!is_fencing_reported("a.md", &guide), "{guide}");
+    }
+    for (name, text) in [
+        ("a.sh", "main() { OFF; t || return 1; ON; }\nmain"),
+        ("a.md", "```\n$ OFF\n$ exit\n$ ON\n```"),
+        (
+            "a.yml",
+            "- meta: end_host\n  when: lab\n- shell: OFF\n- shell: ON",
+        ),
+        (
+            "a.yml",
+            "- ping:\n  register: a\n- {shell: OFF, when: a}\n- {shell: ON, when: a}",
+        ),
+    ] {
+        assert!(!is_fencing_reported(name, text), "{text}");
+    }
+}
+
+#[test]
+fn second_call_repeats_no_finding() {
+    for body in [
+        "pcs resource create vip IPaddr2 ip=192.0.2.3 --group g; pcs constraint location g prefers a",
+        "crm configure primitive vip IPaddr2 params ip=192.0.2.3; crm configure location l vip 1: a",
+        "pcs resource craete vip; pcs resource meta $1 priority=1",
+    ] {
+        let once = format!("f() {{ {body}; }}\nf\n");
+        assert_eq!(rules("a.sh", &format!("{once}f\n")), rules("a.sh", &once));
+    }
+}
+
+#[test]
+fn exceeded_limits_are_reported() {
+    let calls = |name: &str| format!("{name}; ").repeat(20);
+    let repeated = format!(
+        "a() {{ pcs status; }}\nb() {{ {} }}\nc() {{ {} }}\nd() {{ {} }}\nON\n{}",
+        calls("a"),
+        calls("b"),
+        calls("c"),
+        calls("d")
+    );
+    for script in [repeated, "t && ON\n".repeat(102) + "t && OFF\nt && ON"] {
+        assert!(rules("a.sh", &with_calls(&script)).contains(&"line-unreadable"));
+    }
 }
 
 #[test]

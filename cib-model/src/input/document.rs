@@ -17,6 +17,7 @@ mod modules;
 mod playbook;
 mod readable;
 mod session;
+mod task_conditions;
 mod template;
 
 use conditions::Condition;

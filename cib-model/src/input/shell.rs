@@ -5,6 +5,7 @@
 
 mod expansion;
 mod functions;
+mod jumps;
 mod nesting;
 pub(super) mod prompt;
 mod quoting;
@@ -12,7 +13,8 @@ mod scanner;
 pub(super) mod words;
 
 pub(super) use expansion::may_be_secret;
-pub(super) use functions::in_call_order;
+pub(super) use functions::CallOrder;
+pub(super) use jumps::Jump;
 pub(super) use scanner::Scanner;
 
 use crate::input::draft::SpannedText;
@@ -38,8 +40,17 @@ pub(super) enum Separator {
     Pipe,
 }
 
+/// The kind of a compound command.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Construct {
+    Loop,
+    Subshell,
+    /// `if`, `case` or braces.
+    Other,
+}
+
 /// A simple command.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub(super) struct Command {
     /// The program and its arguments, without quotes, keywords and redirections.
     pub(super) words: Vec<SpannedText>,
@@ -50,8 +61,12 @@ pub(super) struct Command {
     pub(super) is_nested: bool,
     /// The offsets of the branches that must be taken for the command to run.
     pub(super) branches: Vec<u32>,
+    /// The earlier jumps that can skip the command. [`CallOrder`] sets them.
+    pub(super) jumps: Vec<Jump>,
+    /// The loops and subshells around the command, with their offsets, starting with the outermost.
+    scopes: Vec<(Construct, u32)>,
     /// The name of the outermost function that contains the command.
-    pub(super) function: Option<String>,
+    function: Option<SpannedText>,
     /// The file after `>`.
     pub(super) output: Option<SpannedText>,
     /// The here-document or here-string.
@@ -66,6 +81,33 @@ impl Command {
     /// Returns the program name without its directory.
     pub(super) fn name(&self) -> &str {
         self.words.first().map_or("", base_name)
+    }
+
+    /// Returns the first argument.
+    fn argument(&self) -> Option<&str> {
+        self.words.get(1).map(SpannedText::text)
+    }
+
+    fn start(&self) -> u32 {
+        self.span.map_or(0, Span::start)
+    }
+
+    /// Returns whether the command is `exit` or `return` with a number other than 0.
+    fn has_error_status(&self) -> bool {
+        let status = self.argument().and_then(|it| it.parse::<i32>().ok());
+        matches!(self.name(), "exit" | "return") && status.is_some_and(|it| it != 0)
+    }
+
+    /// Returns whether the command is expected to succeed, so that it is not a test.
+    fn is_step(&self) -> bool {
+        let has = |names: &[&str]| self.words.iter().any(|it| names.contains(&base_name(it)));
+        // In `which pcs`, the name is not a call.
+        let has_arguments = !matches!(
+            self.words.last().map(base_name),
+            Some("crm" | "pcs" | "]" | "]]")
+        );
+        matches!(self.name(), "cd" | "echo" | "sleep")
+            || has(&["crm", "pcs"]) && has_arguments && !has(&["config", "list", "show", "status"])
     }
 }
 

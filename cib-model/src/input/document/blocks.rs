@@ -6,7 +6,7 @@ use crate::input::calls::{self, Call, Effect, Program, Target, is_sentence};
 use crate::input::crmsh::{self, CrmText, Trust};
 use crate::input::draft::{Repair, SpannedText};
 use crate::input::paste;
-use crate::input::shell::{self, Command, Scanner, Separator, Syntax};
+use crate::input::shell::{self, CallOrder, Command, Scanner, Separator, Syntax};
 use crate::input::skipped::{self, Reason, SkippedCall};
 use crate::text::{Span, SyntaxError};
 
@@ -75,6 +75,7 @@ impl Reader<'_> {
             Syntax::Mixed
         };
         let mut scanner = Scanner::new(block, syntax).with_variables();
+        let mut order = CallOrder::new(syntax, may_call);
         let hash_is_prompt =
             !is_script && self.kind != BlockKind::Data && is_hash_a_prompt(text, self.kind);
         let (mut others, mut script, mut at) = (Vec::new(), Vec::new(), 0);
@@ -107,7 +108,11 @@ impl Reader<'_> {
                 );
                 at = end;
                 continue;
-            } else if is_script || lead.is_prompt || may_be_shell(typed) {
+            } else if is_script
+                || lead.is_prompt
+                || scanner.awaits_command()
+                || may_be_shell(typed, self.kind, &order)
+            {
                 let mut line = scanner.read_line(at + lead.length);
                 let repairs = &mut self.contents.repairs;
                 continuation::join_arguments(
@@ -118,7 +123,8 @@ impl Reader<'_> {
                     repairs,
                 );
                 let is_executed = is_script || lead.is_prompt;
-                if is_executed || line.commands.iter().any(is_relevant) {
+                let is_read = |it: &Command| is_relevant(it) || order.has_function(it.name());
+                if is_executed || line.commands.iter().any(is_read) {
                     self.handled.extend(line.comment);
                     self.contents.is_guide |= lead.is_prompt && self.kind == BlockKind::Plain;
                     at = line.end;
@@ -126,16 +132,20 @@ impl Reader<'_> {
                         script.extend(line.commands);
                     } else {
                         languages::read(std::mem::take(&mut others), self.kind, self.contents);
-                        self.read_commands(line.commands, is_executed);
+                        self.read_commands(order.advance(line.commands), is_executed);
                     }
                     continue;
                 }
+                // The line can still be a jump.
+                order.advance(line.commands);
                 scanner.discard_after(end);
             }
             others.extend(paste::lines(&block.slice(at..end)));
             at = end;
         }
-        self.read_commands(shell::in_call_order(script), true);
+        let mut commands = order.advance(script);
+        commands.extend(order.finish(&mut self.contents.errors));
+        self.read_commands(commands, is_script);
         languages::read(others, self.kind, self.contents);
     }
 
@@ -167,6 +177,8 @@ impl Reader<'_> {
         for mut command in commands {
             let branches = command.branches.iter().copied();
             self.conditions.extend(branches.map(Condition::Branch));
+            let jumps = command.jumps.iter().copied();
+            self.conditions.extend(jumps.map(Condition::NoJump));
             let is_optional = command.is_nested || is_guarded;
             is_guarded = command.separator == Separator::Or;
             for inner in std::mem::take(&mut command.substitutions) {
@@ -349,6 +361,13 @@ impl Reader<'_> {
             self.read_nested(&value, BlockKind::Prose, true);
         }
     }
+}
+
+/// Returns whether a command, or a script that it embeds, may call crm or pcs.
+fn may_call(command: &Command) -> bool {
+    let mut scripts = command.substitutions.iter().chain(&command.input);
+    calls::find_target(&command.words, true).is_some()
+        || scripts.any(|it| calls::mentions_program(it.text()))
 }
 
 /// Returns whether a command in mixed text is a call or has a here-document, and so cannot be prose or tool output.

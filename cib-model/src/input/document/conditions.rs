@@ -6,6 +6,7 @@
 use super::{Contents, Part};
 use crate::input::calls::is_listed;
 use crate::input::draft::SpannedText;
+use crate::input::shell::Jump;
 use crate::text::hash::{HashMap, HashSet};
 
 /// The subcommands that change or remove what exists.
@@ -19,6 +20,8 @@ const ADDING: &str = "create add primitive order colocation location";
 pub(in crate::input) enum Condition {
     /// The branch that starts at this offset is taken.
     Branch(u32),
+    /// This jump is not taken.
+    NoJump(Jump),
     /// An expression or host, which means the same wherever it is written.
     Named(String),
     /// Someone runs the text at this offset, which is only printed or saved.

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use super::task_conditions::{TaskConditions, has_salt_test};
 use super::{Block, BlockKind, Condition, modules};
 use crate::input::calls::{Effect, Program, mentions_program};
 use crate::input::draft::{SpannedText, values};
@@ -29,8 +30,6 @@ const DESCRIPTION_KEYS: [&str; 11] = [
     "tags",
     "notify",
 ];
-/// The arguments with which a Salt state may not run.
-const SALT_TESTS: [&str; 5] = ["onlyif", "unless", "onchanges", "onfail", "watch"];
 /// The parameters that Ansible removes from a command in free form.
 const MODULE_PARAMETERS: [&str; 5] = ["creates=", "removes=", "chdir=", "executable=", "warn="];
 
@@ -75,6 +74,7 @@ pub(super) fn blocks(
         blocks: Vec::new(),
         read: comments(text).collect(),
         loop_bytes: 0,
+        tasks: TaskConditions::default(),
         errors,
         skipped,
     };
@@ -104,6 +104,7 @@ struct Walker<'y> {
     /// The spans of the comments, and of the strings that are blocks or descriptions.
     read: Vec<Span>,
     loop_bytes: usize,
+    tasks: TaskConditions,
     errors: &'y mut Vec<SyntaxError>,
     skipped: &'y mut Vec<SkippedCall>,
 }
@@ -129,9 +130,7 @@ impl<'y> Walker<'y> {
         let first = self.blocks.len();
         let walk = |used, item: &'y Rc<Node>| self.walk(item, usage, repeated) | used;
         let is_used = items.iter().fold(false, walk);
-        // The arguments of a Salt state are a list.
-        let has_test = |item: &Rc<Node>| SALT_TESTS.iter().any(|key| item.get(key).is_some());
-        if items.iter().all(|it| it.entries().len() <= 1) && items.iter().any(has_test) {
+        if has_salt_test(items) {
             self.restrict(first, &[Condition::Branch(node.span.start())]);
         }
         is_used
@@ -155,6 +154,7 @@ impl<'y> Walker<'y> {
             Some(_) => None,
             None => repeated,
         };
+        let conditions = self.tasks.enter(node);
         let (mut is_used, first) = (false, self.blocks.len());
         for entry in node.entries() {
             let (key, value) = (entry.key.as_str(), &entry.value);
@@ -192,7 +192,7 @@ impl<'y> Walker<'y> {
         if let Some(list) = list.filter(|_| !is_used) {
             is_used = self.walk(list, Usage::Other, None);
         }
-        self.restrict(first, &task_conditions(node));
+        self.restrict(first, &conditions);
         if node.get("when").is_some() {
             self.blocks[first..]
                 .iter_mut()
@@ -227,20 +227,6 @@ impl<'y> Walker<'y> {
         }
         is_used
     }
-}
-
-/// Returns the conditions of a task, block or play.
-fn task_conditions(task: &Node) -> Vec<Condition> {
-    let values = |key| task.get(key).into_iter().flat_map(Node::literals);
-    let tests = values("when").chain(values("hosts").filter(|it| it.text() != "all"));
-    // A list that comes from a variable can be empty.
-    let lists = LOOP_KEYS.iter().filter_map(|key| task.get(key)?.literal());
-    let tests = tests.chain(lists);
-    let is_on_request = values("tags").any(|it| it.text().contains("never"));
-    tests
-        .chain(values("tags").filter(|_| is_on_request))
-        .map(|it| Condition::Named(it.text().trim().to_owned()))
-        .collect()
 }
 
 /// Returns the id of a Salt state if that is its command.

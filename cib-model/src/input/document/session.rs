@@ -4,7 +4,7 @@ use super::BlockKind;
 use crate::input::calls::{self, Program, is_sentence};
 use crate::input::crmsh;
 use crate::input::draft::SpannedText;
-use crate::input::shell::{self, line_end, prompt};
+use crate::input::shell::{self, CallOrder, line_end, prompt};
 
 /// The prompt or list marker before a command.
 #[derive(Default)]
@@ -93,14 +93,16 @@ pub(super) fn emphasized(line: &SpannedText) -> Option<SpannedText> {
 }
 
 /// Returns whether a line in mixed text can be a call, or can affect one.
-pub(super) fn may_be_shell(line: &str) -> bool {
+pub(super) fn may_be_shell(line: &str, kind: BlockKind, order: &CallOrder) -> bool {
+    const KEYWORDS: &str = "export set if elif else fi for while until done case esac function break continue return exit exec";
+    const OPERATORS: [&str; 7] = ["<<", "&&", "||", ";;", "()", "; then", "; do"];
     let first = line.split([' ', ';', '\n']).next().unwrap_or_default();
     calls::mentions_program(line)
-        || line.contains("<<")
-        || line.starts_with(['$', '{', '}'])
+        || OPERATORS.iter().any(|it| line.contains(it))
+        || line.starts_with(['$', '{', '}', '(', ')'])
         || shell::assigned_name(first).is_some()
-        || matches!(
-            first,
-            "export" | "if" | "fi" | "for" | "while" | "done" | "case" | "esac"
-        )
+        || calls::is_listed(KEYWORDS, first)
+        || order.has_function(first)
+        // These also start the lines of wrapped sentences.
+        || matches!(first, "then" | "do") && (first == line || matches!(kind, BlockKind::Code | BlockKind::Data))
 }

@@ -1,66 +1,165 @@
 //! Puts the commands of a script into the order in which they run.
 
-use super::{Command, MAX_BRANCHES};
-use crate::text::Span;
+use super::jumps::Jumps;
+use super::{Command, MAX_BRANCHES, Syntax};
+use crate::input::draft::SpannedText;
 use crate::text::hash::HashMap;
+use crate::text::{Span, SyntaxError};
 
 /// The limit for functions that call functions.
 const MAX_DEPTH: usize = 8;
+/// The limit for the text that repeated calls add to a script, in KiB.
+const MAX_REPEATED_KIB: usize = 256;
 
-/// Moves the commands of each function to its first call. Functions that are not called come last, each as a branch.
-pub(in crate::input) fn in_call_order(commands: Vec<Command>) -> Vec<Command> {
-    let (mut main, mut names, mut order) = (Vec::new(), Vec::new(), CallOrder::default());
-    for mut command in commands {
-        match command.function.take() {
-            Some(name) => {
-                let body = order.functions.entry(name.clone()).or_default();
-                names.extend(body.is_empty().then_some(name));
-                body.push(command);
-            }
-            None => main.push(command),
-        }
-    }
-    order.append(main, &[], 0);
-    for name in names {
-        let body = order.functions.remove(&name).unwrap_or_default();
-        let branch = Vec::from_iter(body.first().map(start));
-        order.append(body, &branch, 0);
-    }
-    order.all
+/// Inserts the commands of a function after each of its calls.
+pub(in crate::input) struct CallOrder {
+    ordered: Vec<Command>,
+    functions: Vec<Function>,
+    /// For each name: the index of its latest definition.
+    by_name: HashMap<String, usize>,
+    jumps: Jumps,
+    syntax: Syntax,
+    /// Whether `set -e` is in effect.
+    exits_on_error: bool,
+    /// Selects the commands for which a function is read again at each call.
+    is_relevant: fn(&Command) -> bool,
+    repeated_bytes: usize,
+    limit_error: Option<SyntaxError>,
 }
 
-#[derive(Default)]
-struct CallOrder {
-    all: Vec<Command>,
-    /// The functions that have not been called yet.
-    functions: HashMap<String, Vec<Command>>,
-    /// The offset of the latest `exit`. What follows it is a branch.
-    exit: Option<u32>,
+struct Function {
+    name: Span,
+    body: Vec<Command>,
+    is_called: bool,
 }
 
 impl CallOrder {
-    fn append(&mut self, body: Vec<Command>, outer: &[u32], depth: usize) {
-        let mut returned = None;
-        for mut command in body {
-            // A script that gives up after an error has not built its cluster.
-            let is_success = command.words.get(1).is_none_or(|it| it.text() == "0");
-            let ends = is_success || command.branches.is_empty() && outer.is_empty();
-            command.branches.extend(outer.iter().chain(&returned));
+    pub(in crate::input) fn new(syntax: Syntax, is_relevant: fn(&Command) -> bool) -> Self {
+        Self {
+            ordered: Vec::new(),
+            functions: Vec::new(),
+            by_name: HashMap::default(),
+            jumps: Jumps::new(syntax),
+            syntax,
+            exits_on_error: false,
+            is_relevant,
+            repeated_bytes: 0,
+            limit_error: None,
+        }
+    }
+
+    pub(in crate::input) fn has_function(&self, name: &str) -> bool {
+        self.by_name.contains_key(name)
+    }
+
+    /// Takes the next commands of the text, and returns those that run now.
+    pub(in crate::input) fn advance(&mut self, commands: Vec<Command>) -> Vec<Command> {
+        self.append(commands, &[], 0);
+        std::mem::take(&mut self.ordered)
+    }
+
+    /// Returns the commands of the functions that were not called, each function as a branch.
+    pub(in crate::input) fn finish(mut self, errors: &mut Vec<SyntaxError>) -> Vec<Command> {
+        for index in 0..self.functions.len() {
+            let function = &self.functions[index];
+            if !function.is_called {
+                self.call(index, &[function.name.start()], true, 0);
+            }
+        }
+        errors.extend(self.limit_error);
+        self.ordered
+    }
+
+    fn append(&mut self, commands: Vec<Command>, outer: &[u32], depth: usize) {
+        let mut commands = commands.into_iter();
+        let mut previous = None;
+        while let Some(mut command) = commands.next() {
+            if let Some(name) = command.function.take() {
+                self.define(&name, command);
+                continue;
+            }
+            self.exits_on_error = errexit_setting(&command).unwrap_or(self.exits_on_error);
+            let called = self.by_name.get(command.name()).copied();
+            let is_checked = called.is_some() && self.is_checked(&command, commands.as_slice());
+            command.branches.extend(outer);
             command.branches.truncate(MAX_BRANCHES);
             let branches = command.branches.clone();
-            command.branches.extend(self.exit);
-            match command.name() {
-                "exit" if ends => self.exit = Some(start(&command)),
-                "return" if is_success => returned = Some(start(&command)),
-                _ => {}
+            self.jumps
+                .pass(&mut command, previous.map(|at| &self.ordered[at]));
+            previous = Some(self.ordered.len());
+            self.ordered.push(command);
+            if let Some(index) = called.filter(|_| depth < MAX_DEPTH) {
+                self.call(index, &branches, is_checked, depth + 1);
             }
-            let called = (depth < MAX_DEPTH).then(|| self.functions.remove(command.name()));
-            self.all.push(command);
-            self.append(called.flatten().unwrap_or_default(), &branches, depth + 1);
         }
+    }
+
+    /// Adds a command to the body of its function.
+    fn define(&mut self, name: &SpannedText, command: Command) {
+        match self.functions.last_mut() {
+            Some(function) if function.name == name.span() => function.body.push(command),
+            _ => {
+                self.by_name
+                    .insert(name.text().to_owned(), self.functions.len());
+                self.functions.push(Function {
+                    name: name.span(),
+                    body: vec![command],
+                    is_called: false,
+                });
+            }
+        }
+    }
+
+    fn call(&mut self, index: usize, branches: &[u32], is_checked: bool, depth: usize) {
+        let function = &mut self.functions[index];
+        // Without its body, a recursive call adds nothing.
+        let body = std::mem::take(&mut function.body);
+        if std::mem::replace(&mut function.is_called, true) {
+            self.repeated_bytes += body.iter().map(length).sum::<usize>();
+            if self.repeated_bytes > MAX_REPEATED_KIB * 1024 {
+                self.limit_error.get_or_insert_with(|| SyntaxError {
+                    message: format!("the function calls expand to more than {MAX_REPEATED_KIB} KiB: the remaining ones are not checked"),
+                    help: "run the script on a test cluster, then check the output of `cibadmin --query`".to_owned(),
+                    span: Span::new(function.name.start(), function.name.start()),
+                });
+                return;
+            }
+        }
+        let first = self.ordered.len();
+        self.jumps.enter_call(is_checked);
+        self.append(body.clone(), branches, depth);
+        self.jumps.leave_call();
+        let matters = |it: &Command| matches!(it.name(), "exit" | "exec") || (self.is_relevant)(it);
+        if self.ordered[first..].iter().any(matters) {
+            self.functions[index].body = body;
+        }
+    }
+
+    /// Returns whether the caller fails if this call does, as in `setup || exit 1`.
+    fn is_checked(&self, call: &Command, following: &[Command]) -> bool {
+        const MAX_HANDLER_COMMANDS: usize = 8;
+        let depends_on_call = |it: &&Command| it.branches.iter().any(|at| *at > call.start());
+        let next = following.iter().take(MAX_HANDLER_COMMANDS);
+        let mut handler = next.take_while(depends_on_call).peekable();
+        if handler.peek().is_none() {
+            // Mixed text arrives line by line, so its last command is unknown.
+            let is_last =
+                following.is_empty() && call.scopes.is_empty() && self.syntax == Syntax::Script;
+            return self.exits_on_error || is_last;
+        }
+        handler.any(|it| it.has_error_status() || matches!(it.name(), "die" | "fatal" | "abort"))
     }
 }
 
-fn start(command: &Command) -> u32 {
-    command.span.map_or(0, Span::start)
+/// Returns whether a command such as `set -eu` or `set +o errexit` turns that option on, if it changes it.
+fn errexit_setting(command: &Command) -> Option<bool> {
+    let flags = command.argument().filter(|_| command.name() == "set")?;
+    let is_named = command.words.iter().any(|it| it.text() == "errexit");
+    (is_named || flags.contains('e')).then(|| flags.starts_with('-'))
+}
+
+/// Returns the length of a command and its here-document, in bytes.
+fn length(command: &Command) -> usize {
+    let texts = command.words.iter().chain(&command.input);
+    texts.map(|it| it.text().len() + 1).sum()
 }

@@ -1,40 +1,51 @@
 //! Tracks the conditions, loops and functions around the commands of a script.
 
-use super::{Command, MAX_BRANCHES, Separator, base_name};
+use super::{Command, Construct, MAX_BRANCHES, Separator};
 use crate::input::draft::SpannedText;
-use crate::text::Span;
 
 /// The state between two commands. A branch is identified by the offset at which it starts.
 #[derive(Default)]
 pub(super) struct Nesting {
-    /// For each open condition, loop, group and function: its current branch, unless its commands always run.
-    levels: Vec<Option<u32>>,
-    /// The open function, and the number of levels outside of it.
-    function: Option<(String, usize)>,
+    levels: Vec<Level>,
+    /// The name of the open function, and the number of levels outside of it.
+    function: Option<(SpannedText, usize)>,
     /// The branch after `&&` or `||`.
     guard: Option<u32>,
-    /// The number of open parentheses in that branch.
-    subshells: usize,
-    /// For each loop whose `do` is still to come: whether its body may not run at all.
-    loop_heads: Vec<bool>,
+    /// The offsets of the loops whose test is being read, and may fail at once.
+    loop_tests: Vec<u32>,
+}
+
+/// A construct that is open.
+struct Level {
+    construct: Construct,
+    start: u32,
+    /// The current branch of this or an outer construct, unless the commands always run.
+    branch: Option<u32>,
 }
 
 impl Nesting {
-    /// Removes the keywords at the start of the next command, and records what surrounds it.
-    pub(super) fn place(&mut self, command: &mut Command) {
+    /// Removes the keywords at the start of the next command, and records what surrounds it. `end` is the offset of
+    /// its separator.
+    pub(super) fn place(&mut self, command: &mut Command, end: u32) {
         let keywords = self.read_keywords(&command.words);
         command.words.drain(..keywords);
-        command.is_nested = !self.levels.is_empty();
+        if !command.words.is_empty() {
+            self.end_function();
+        }
         command.function = self.function.as_ref().map(|(name, _)| name.clone());
-        let levels = self.levels.iter().rev().take(MAX_BRANCHES);
-        command.branches = levels.chain([&self.guard]).flatten().copied().collect();
-        let end = command.span.map(Span::end);
+        let inner = || self.levels.iter().rev().take(MAX_BRANCHES);
+        command.is_nested =
+            inner().any(|it| it.construct != Construct::Subshell || it.branch.is_some());
+        let branches = inner().filter_map(|it| it.branch);
+        command.branches = self.guard.into_iter().chain(branches).collect();
+        command.branches.dedup();
+        let outer = self.levels.iter().take(MAX_BRANCHES);
+        let scopes = outer.filter(|it| it.construct != Construct::Other);
+        command.scopes = scopes.map(|it| (it.construct, it.start)).collect();
         match command.separator {
-            Separator::Or => self.guard = end,
-            Separator::And if !is_step(command) => self.guard = end,
-            Separator::Sequence if !command.words.is_empty() && self.subshells == 0 => {
-                self.guard = None;
-            }
+            Separator::Or => self.guard = Some(end),
+            Separator::And if !command.is_step() => self.guard = Some(end),
+            Separator::Sequence if !command.words.is_empty() => self.guard = None,
             _ => {}
         }
     }
@@ -42,19 +53,46 @@ impl Nesting {
     /// Passes the operator at the start of `rest`, after the command that it ends.
     pub(super) fn pass_operator(&mut self, rest: &str, offset: u32) {
         match rest.as_bytes() {
-            [b';', b';', ..] => self.start_branch(offset),
-            [b'(', ..] if self.guard.is_some() => self.subshells += 1,
-            [b')', ..] if self.subshells > 0 => {
-                self.subshells -= 1;
-                self.guard.take_if(|_| self.subshells == 0);
-            }
+            [b';', b';' | b'&', ..] => self.start_branch(offset),
+            [b'(', ..] => self.open(Construct::Subshell, offset),
+            // Any other parenthesis ends a pattern of `case`.
+            [b')', ..] if self.is_in_subshell() => self.close(),
             _ => {}
         }
     }
 
+    /// Returns whether the next command follows `&&` or `||`.
+    pub(super) fn is_guarded(&self) -> bool {
+        self.guard.is_some()
+    }
+
+    fn open(&mut self, construct: Construct, start: u32) {
+        let branch = self.guard.take().or_else(|| self.levels.last()?.branch);
+        self.levels.push(Level {
+            construct,
+            start,
+            branch,
+        });
+    }
+
+    fn close(&mut self) {
+        self.levels.pop();
+        self.end_function();
+    }
+
+    /// Ends the function if its body is not open.
+    fn end_function(&mut self) {
+        self.function
+            .take_if(|(_, depth)| self.levels.len() <= *depth);
+    }
+
+    fn is_in_subshell(&self) -> bool {
+        self.levels.last().map(|it| it.construct) == Some(Construct::Subshell)
+    }
+
     fn start_branch(&mut self, offset: u32) {
         if let Some(level) = self.levels.last_mut() {
-            *level = Some(offset);
+            level.branch = Some(offset);
         }
     }
 
@@ -62,42 +100,60 @@ impl Nesting {
     fn read_keywords(&mut self, words: &[SpannedText]) -> usize {
         for (at, word) in words.iter().enumerate() {
             let next = words.get(at + 1).map_or("", SpannedText::text);
-            let is_function = next == "()" || at > 0 && words[at - 1].text() == "function";
+            let is_function =
+                matches!(next, "()" | "(){") || at > 0 && words[at - 1].text() == "function";
+            let start = word.span().start();
             match word.text() {
                 "for" | "select" => {
-                    self.levels.push(self.guard.take());
-                    self.loop_heads.push(!has_certain_item(&words[at..]));
+                    self.open(Construct::Loop, start);
+                    if !has_certain_item(&words[at..]) {
+                        self.start_branch(start);
+                    }
                     return words.len();
                 }
-                "while" | "until" => {
-                    self.levels.push(self.guard.take());
-                    self.loop_heads.push(true);
+                keyword @ ("while" | "until") => {
+                    self.open(Construct::Loop, start);
+                    let is_endless = keyword == "while" && matches!(next, "true" | ":");
+                    self.loop_tests.extend((!is_endless).then_some(start));
                 }
                 "do" => {
-                    if self.loop_heads.pop() == Some(true) {
-                        self.start_branch(word.span().start());
+                    let innermost = self.levels.last().map(|it| it.start);
+                    if self
+                        .loop_tests
+                        .pop_if(|it| Some(*it) == innermost)
+                        .is_some()
+                    {
+                        self.start_branch(start);
                     }
                 }
                 "case" => {
-                    self.levels.push(Some(word.span().start()));
+                    self.open(Construct::Other, start);
+                    self.start_branch(start);
                     return words.len();
                 }
-                "if" | "{" => self.levels.push(self.guard.take()),
+                "if" | "{" => self.open(Construct::Other, start),
                 "fi" | "done" | "esac" | "}" => {
-                    self.levels.pop();
-                    self.function
-                        .take_if(|(_, depth)| self.levels.len() <= *depth);
+                    // A parenthesis that is still open was not a subshell.
+                    while self.is_in_subshell() {
+                        self.close();
+                    }
+                    self.close();
                 }
-                "then" | "else" | "elif" => self.start_branch(word.span().start()),
+                "then" | "else" | "elif" => self.start_branch(start),
                 "!" | "function" | "()" => {}
                 text if is_function
                     || text.ends_with("()") && !text.contains('=')
                     || text.ends_with("(){") =>
                 {
-                    let name = text.trim_end_matches(['(', ')', '{']);
-                    self.function
-                        .get_or_insert((name.to_owned(), self.levels.len()));
-                    self.levels.extend(text.ends_with('{').then_some(None));
+                    let name = word.slice(0..text.trim_end_matches(['(', ')', '{']).len());
+                    let (_, depth) = self.function.get_or_insert((name, self.levels.len()));
+                    // The calls of an inner function are not followed.
+                    if *depth < self.levels.len() {
+                        self.guard = Some(start);
+                    }
+                    if text.ends_with('{') {
+                        self.open(Construct::Other, start);
+                    }
                 }
                 _ => return at,
             }
@@ -117,16 +173,4 @@ fn has_certain_item(head: &[SpannedText]) -> bool {
         }
         _ => false,
     }
-}
-
-/// Returns whether a command before `&&` is expected to succeed, so that it is not a test.
-fn is_step(command: &Command) -> bool {
-    let has = |names: &[&str]| {
-        command
-            .words
-            .iter()
-            .any(|it| names.contains(&base_name(it)))
-    };
-    matches!(command.name(), "cd" | "echo" | "sleep")
-        || has(&["crm", "pcs"]) && !has(&["config", "list", "show", "status"])
 }

@@ -105,10 +105,11 @@ impl<'t> Scanner<'t> {
             let offset = self.span(self.at..self.at + length).start();
             self.at += length;
             command.separator = separator;
-            self.finish(std::mem::take(&mut command), &mut line);
+            self.finish(std::mem::take(&mut command), offset, &mut line);
             self.nesting.pass_operator(rest, offset);
         }
-        self.finish(command, &mut line);
+        let end = command.span.map_or(0, Span::end);
+        self.finish(command, end, &mut line);
         self.at = self.text.len().min(self.at + 1);
         for document in documents {
             self.read_document(&document, &mut line);
@@ -117,6 +118,11 @@ impl<'t> Scanner<'t> {
             .retain(|it| !it.words.is_empty() || it.error.is_some());
         line.end = self.at;
         line
+    }
+
+    /// Returns whether the last line ended with `&&` or `||` after a test.
+    pub(in crate::input) fn awaits_command(&self) -> bool {
+        self.nesting.is_guarded()
     }
 
     /// Records that the caller continues at `offset`, because the last line was not shell syntax after all.
@@ -327,8 +333,8 @@ impl<'t> Scanner<'t> {
         }
     }
 
-    fn finish(&mut self, mut command: Command, line: &mut Line) {
-        self.nesting.place(&mut command);
+    fn finish(&mut self, mut command: Command, end: u32, line: &mut Line) {
+        self.nesting.place(&mut command, end);
         let is_declaration = matches!(command.name(), "export" | "local" | "readonly" | "declare");
         let words = &command.words[usize::from(is_declaration)..];
         if let [word] = words

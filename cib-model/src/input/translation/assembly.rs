@@ -43,12 +43,8 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
     let mut translations = translations.filter(|it| known.insert(it.source.text().to_owned()));
     let main = translations.next();
     let alternatives: Vec<_> = translations.by_ref().take(MAX_CONFIGURATIONS - 1).collect();
-    if let Some(next) = translations.next() {
-        notes.unread.push(SyntaxError {
-            message: format!("the file has more than {MAX_CONFIGURATIONS} alternatives: the remaining ones are not checked"),
-            help: "split the file".to_owned(),
-            span: next.start(),
-        });
+    if translations.next().is_some() {
+        notes.unread.push(limit_error());
     }
     let mut notes = Translation::new(source, Language::Pcs, notes);
     for errors in [&mut notes.unread, &mut notes.ignored] {
@@ -72,6 +68,16 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
         secrets,
         has_commands,
         ..notes
+    }
+}
+
+fn limit_error() -> SyntaxError {
+    SyntaxError {
+        message: format!(
+            "the file has more than {MAX_CONFIGURATIONS} alternatives: the remaining ones are not checked"
+        ),
+        help: "split the file".to_owned(),
+        span: Span::new(0, 0),
     }
 }
 
@@ -123,10 +129,11 @@ fn read(contents: &mut Contents, notes: &mut Draft) -> Vec<(Language, Draft)> {
     {
         draft.gaps.retain(|gap| *gap != Gap::Constraints);
     }
-    for parts in contents
-        .without_uncertain_changes()
-        .take(MAX_CONFIGURATIONS)
-    {
+    for (count, parts) in contents.without_uncertain_changes().enumerate() {
+        if count == MAX_CONFIGURATIONS {
+            notes.unread.push(limit_error());
+            break;
+        }
         let (_, others) = read_parts(parts, contents, &mut Repairs::default());
         // The first reading has all diagnostics.
         let bare = |(language, draft): (Language, Draft)| {
