@@ -131,6 +131,7 @@ impl Invocation {
 
     /// Runs the program and waits for it to exit.
     pub fn run(mut self) -> Result<RunOutput, RunError> {
+        crate::skip::assert_required(&self.program);
         self.run_with_files().map_err(|source| RunError::Io {
             program: self.program.clone(),
             source,
@@ -291,7 +292,7 @@ mod tests {
     #[test]
     fn missing_program_is_an_error() {
         assert!(matches!(
-            Invocation::new("no-such-program").run(),
+            Invocation::new("./no-such-program").run(),
             Err(RunError::Io { .. })
         ));
     }

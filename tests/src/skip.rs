@@ -7,6 +7,7 @@
 //! can still work on this project. A skipped check must never be silent: each such line reaches the terminal even for a
 //! passing test, is appended to the file in [`COLLECTED_IN`], and fails the test if [`REQUIRED`] is set.
 
+use std::cell::Cell;
 use std::env;
 use std::fs::OpenOptions;
 use std::io::{self, Write as _};
@@ -23,14 +24,33 @@ pub const REQUIRED: &str = "CIB_REQUIRE_REAL_TOOLS";
 /// The environment variable that names a file to which every `NOT CHECKED` line is appended.
 pub const COLLECTED_IN: &str = "CIB_NOT_CHECKED_FILE";
 
+thread_local! {
+    /// Whether the test on this thread has checked that real tools are enabled.
+    static HAS_CHECKED: Cell<bool> = const { Cell::new(false) };
+}
+
+/// Fails a test that runs an installed tool without [`require`]. It would pass here, and fail where the tool is missing.
+pub(crate) fn assert_required(program: &str) {
+    // The thread of a test has its path as name. Benchmarks and worker threads do not.
+    let is_test = std::thread::current()
+        .name()
+        .is_some_and(|it| it.contains("::"));
+    let is_tool = !program.contains('/') && !matches!(program, "sh" | "bash");
+    assert!(
+        !is_test || !is_tool || HAS_CHECKED.get(),
+        "call `require` before running {program}"
+    );
+}
+
 /// Returns whether tests may run real tools. If not, prints a notice once, and the test must return immediately.
 #[must_use = "a test that may not ask has to return"]
 pub fn real_tools_enabled() -> bool {
     static NOTIFIED: Once = Once::new();
+    HAS_CHECKED.set(true);
     let is_set = |name| env::var_os(name).is_some_and(|value| value == "1");
     let asked = is_set(ASKED) || is_set(REQUIRED);
     if !asked {
-        let line = "NOT CHECKED: what asks real tools (run tests/with-real-tools.sh)\n";
+        let line = "NOT CHECKED: the comparisons with real tools (run tests/with-real-tools.sh)\n";
         NOTIFIED.call_once(|| print_uncaptured(line));
     }
     asked
@@ -123,6 +143,12 @@ mod tests {
             notice_line("the moon", "a rocket"),
             "NOT CHECKED: the moon (needs a rocket)\n"
         );
+    }
+
+    #[test]
+    #[should_panic(expected = "call `require` before running cibadmin")]
+    fn tool_without_require_fails_the_test() {
+        crate::cib_file::CibFile::empty().ok();
     }
 
     #[test]

@@ -74,7 +74,14 @@ pub(crate) const TICKET: &str = r#"<rsc_ticket id="t" rsc="vip" ticket="T"/>"#;
 /// Returns pairs of a base and a specification to merge into it.
 pub(crate) fn merge_cases() -> Vec<(String, Spec)> {
     let two = || spec(&["a", "b:vm-b"]);
-    let empty = CibFile::empty().unwrap().text().unwrap();
+    let empty = if require(
+        "the output of `cibadmin --empty` as a base",
+        &[Tool::Cibadmin],
+    ) {
+        CibFile::empty().unwrap().text().unwrap()
+    } else {
+        cib([""; 4])
+    };
     let names = nodes(&["a", "b"]);
     let others = cib([ON, &names, VIP, TICKET]);
     let uri = ("hypervisor_uri", "lxc+ssh://root@other/");
