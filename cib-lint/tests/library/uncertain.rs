@@ -232,6 +232,7 @@ fn correction_that_certainly_runs_removes_the_finding() {
 #[test]
 fn only_the_trap_for_exit_certainly_runs() {
     let (mistake, correction, rule) = MISTAKES[0];
+    assert!(is_fencing_reported("a.sh", "trap 'OFF' EXIT\nON"));
     for (signal, is_reported) in [("ERR", true), ("EXIT", false)] {
         let text = format!("{mistake}\ntrap '{correction}' {signal}\n");
         assert_eq!(rules("a.sh", &text).contains(&rule), is_reported, "{text}");
@@ -274,6 +275,15 @@ fn skipped_correction_hides_nothing() {
         "OFF\nt && exec ./other.sh\nON",
         "OFF\n( t || exit 1; ON )",
         "OFF\n( t ) && ON",
+        "OFF\n$DRY ON",
+        "OFF\nxargs -r ON",
+        "OFF\nCIB_file=new.xml ON",
+        "OFF\nON -f new.xml",
+        "OFF\nON -f new.xml\npcs cluster cib-push old.xml",
+        "( trap 'ON' EXIT )\nOFF",
+        "OFF\nON -f new.xml\nt && pcs cluster cib-push new.xml",
+        "crm configure property stonith-enabled=false\ncrm -c new configure property stonith-enabled=true",
+        "trap 'ON' EXIT\nOFF\ntrap - EXIT",
         "OFF\nt && ( if t; then :; fi; ON )",
         "OFF\n[ $TOOL = pcs ] && ON",
         "OFF\nf() { t || return 1; ON; }\nf\necho done",
@@ -300,7 +310,7 @@ fn skipped_correction_hides_nothing() {
 }
 
 #[test]
-fn jump_that_skips_no_correction_is_no_condition() {
+fn correction_that_nothing_skips_removes_the_finding() {
     for script in [
         "OFF\nfor n in a b; do t || continue; echo $n; done\nON",
         "for n in a b; do t || continue; OFF; ON; done",
@@ -312,6 +322,8 @@ fn jump_that_skips_no_correction_is_no_condition() {
         "OFF\nf() { t || return 1; ON; }\nf || exit 1\necho done",
         "set -eu\nOFF\nf() { t || return 1; ON; }\nf\necho done",
         "f() { ON; }\nf\nOFF\nf",
+        "OFF -f new.xml\nON -f new.xml",
+        "OFF\nON -f new.xml\npcs cluster cib-push new.xml",
         "f() ( ON )\nOFF\nf",
     ] {
         assert!(!is_fencing_reported("a.sh", script), "{script}");
@@ -319,6 +331,10 @@ fn jump_that_skips_no_correction_is_no_condition() {
         assert!(!is_fencing_reported("a.md", &guide), "{guide}");
     }
     for (name, text) in [
+        ("a.sh", "trap 'ON' EXIT\nOFF\nt && exit 0"),
+        ("a.sh", "f() { ON; }\ntrap f EXIT\nOFF"),
+        ("a.sh", "$DRY OFF\n$DRY ON"),
+        ("a.sh", "OFF\nretry 3 ON"),
         ("a.sh", "main() { OFF; t || return 1; ON; }\nmain"),
         ("a.md", "```\n$ OFF\n$ exit\n$ ON\n```"),
         (

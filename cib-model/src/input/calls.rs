@@ -1,8 +1,10 @@
 //! Finds the call of `crm` or `pcs` in a shell command, and classifies it.
 
+mod copies;
 mod effect;
 mod prose;
 
+pub(crate) use copies::{changed_copy, pushed_copies};
 pub(crate) use effect::{Effect, is_configure, is_edit, is_reset, operands};
 pub(crate) use prose::is_sentence;
 
@@ -149,8 +151,11 @@ pub(crate) fn is_introduction(text: &str) -> bool {
     const KEYWORDS: &str = "if then else elif do while until";
     const KEYS: &str = "command shell cmd raw name argv run";
     // A prompt is recognized by what follows it.
-    let prompt = shell::prompt::length(&format!("{text}pcs ")).unwrap_or_default();
-    let mut words = text.get(prompt..).unwrap_or_default().split_whitespace();
+    let prompt_length = shell::prompt::length(&format!("{text}pcs ")).unwrap_or_default();
+    let mut words = text
+        .get(prompt_length..)
+        .unwrap_or_default()
+        .split_whitespace();
     words.all(|written| {
         let word = written.trim_matches(|c: char| !c.is_alphanumeric());
         let key = word.trim_start_matches("ansible.builtin.");
@@ -166,6 +171,17 @@ pub(crate) fn is_introduction(text: &str) -> bool {
 pub(crate) fn remote_target(before: &[SpannedText]) -> Option<String> {
     let is_remote = before.iter().any(|it| is_listed(REMOTE, base_name(it)));
     is_remote.then(|| SpannedText::join(before).text().to_owned())
+}
+
+/// Returns the wrapper before a call if it may decide not to run the call, as `$DRY_RUN` or `on_primary` may.
+pub(crate) fn unknown_wrapper(before: &[SpannedText]) -> Option<String> {
+    let first = before
+        .iter()
+        .find(|it| shell::assigned_name(it.text()).is_none());
+    let name = base_name(first?).to_ascii_lowercase();
+    let always_runs = is_listed(WRAPPERS, &name) && name != "xargs"
+        || ["sudo", "retry", "trap"].iter().any(|it| name.contains(it));
+    (!always_runs).then_some(name)
 }
 
 /// Returns the program that a word names, directly or as a variable such as `$PCS`.

@@ -28,6 +28,7 @@ use super::calls::Call;
 use super::crmsh::CrmText;
 use super::draft::{Repairs, SpannedText};
 use super::skipped::{SkippedCall, find_mentions};
+use crate::text::hash::HashMap;
 use crate::text::{SourceFile, Span, SyntaxError};
 
 /// A piece of a file that has one origin, such as a code block or a here-document.
@@ -82,6 +83,8 @@ pub(super) struct Contents {
     pub(super) parts: Vec<Part>,
     /// The conditions of each part.
     conditions: Vec<Vec<Condition>>,
+    /// For each copy of the CIB: the indexes of the parts that have changed it since its last push.
+    unpushed: HashMap<String, Vec<usize>>,
     /// The lines of each `corosync.conf`.
     pub(super) corosync: Vec<Vec<Span>>,
     /// The fragments of CIB XML.

@@ -61,7 +61,7 @@ pub(super) struct Command {
     pub(super) is_nested: bool,
     /// The offsets of the branches that must be taken for the command to run.
     pub(super) branches: Vec<u32>,
-    /// The earlier jumps that can skip the command. [`CallOrder`] sets them.
+    /// The earlier jumps that can skip the command.
     pub(super) jumps: Vec<Jump>,
     /// The loops and subshells around the command, with their offsets, starting with the outermost.
     scopes: Vec<(Construct, u32)>,
@@ -81,6 +81,11 @@ impl Command {
     /// Returns the program name without its directory.
     pub(super) fn name(&self) -> &str {
         self.words.first().map_or("", base_name)
+    }
+
+    /// Returns whether the command sets or clears the trap that runs when the script ends.
+    pub(super) fn is_exit_trap(&self) -> bool {
+        self.name() == "trap" && self.words.iter().any(|it| it.text() == "EXIT")
     }
 
     /// Returns the first argument.
@@ -123,7 +128,7 @@ pub(super) struct Line {
     pub(super) end: usize,
 }
 
-/// Returns all commands of a script, without expanding its variables.
+/// Returns all commands of a script, without expanding its variables or calling its functions.
 pub(super) fn commands(script: &SpannedText) -> Vec<Command> {
     let mut scanner = Scanner::new(script, Syntax::Script);
     let (mut commands, mut at) = (Vec::new(), 0);
@@ -131,6 +136,11 @@ pub(super) fn commands(script: &SpannedText) -> Vec<Command> {
         let line = scanner.read_line(at);
         commands.extend(line.commands);
         at = line.end;
+    }
+    let (mut jumps, mut previous) = (jumps::Jumps::new(Syntax::Script), None);
+    for command in commands.iter_mut().filter(|it| it.function.is_none()) {
+        jumps.pass(command, previous);
+        previous = Some(&*command);
     }
     commands
 }

@@ -193,11 +193,18 @@ impl Reader<'_> {
             }
             let target = calls::find_target(&command.words, is_executed);
             if let Some(Target::Program(at, _) | Target::Script(at)) = target {
-                let host = calls::remote_target(&command.words[..at]);
-                self.conditions.extend(host.map(Condition::Named));
+                let before = &command.words[..at];
+                let wrapper =
+                    calls::remote_target(before).or_else(|| calls::unknown_wrapper(before));
+                self.conditions.extend(wrapper.map(Condition::Named));
+            }
+            for copy in calls::pushed_copies(&command.words) {
+                self.contents.record_push(&copy, &self.conditions);
             }
             match target {
                 Some(Target::Program(at, program)) => {
+                    let copy = calls::changed_copy(&command.words, at, program);
+                    self.conditions.extend(copy.map(Condition::Pushed));
                     let name = command.words[at].clone();
                     let end = command.span.map_or(0, Span::end).max(name.span().end());
                     let call = Call {
@@ -224,8 +231,7 @@ impl Reader<'_> {
                         at + 1
                     };
                     let script = SpannedText::join(&command.words[at..end]);
-                    let is_for_exit = command.words.iter().any(|it| it.text() == "EXIT");
-                    if command.name() == "trap" && !is_for_exit {
+                    if command.name() == "trap" && !command.is_exit_trap() {
                         self.conditions
                             .push(Condition::Quoted(script.span().start()));
                     }

@@ -26,18 +26,33 @@ pub(in crate::input) enum Condition {
     Named(String),
     /// Someone runs the text at this offset, which is only printed or saved.
     Quoted(u32),
+    /// Someone loads this copy of the CIB into the cluster.
+    Pushed(String),
 }
 
 impl Contents {
     /// Gives these conditions to the parts that have none yet.
     pub(super) fn record_conditions(&mut self, conditions: &[Condition]) {
         for part in &self.parts[self.conditions.len()..] {
+            if let Some(Condition::Pushed(copy)) = conditions.last() {
+                let changes = self.unpushed.entry(copy.clone()).or_default();
+                changes.push(self.conditions.len());
+            }
             // A script saves definitions in order to load them.
             let applies = |condition: &&Condition| {
                 matches!(part, Part::Call(_)) || !matches!(condition, Condition::Quoted(_))
             };
             self.conditions
                 .push(conditions.iter().filter(applies).cloned().collect());
+        }
+    }
+
+    /// Makes the earlier changes to a copy of the CIB depend on the conditions of the command that pushes it.
+    pub(super) fn record_push(&mut self, copy: &str, of_push: &[Condition]) {
+        for index in self.unpushed.remove(copy).unwrap_or_default() {
+            let conditions = &mut self.conditions[index];
+            conditions.retain(|it| !matches!(it, Condition::Pushed(_)));
+            conditions.extend_from_slice(of_push);
         }
     }
 

@@ -44,7 +44,7 @@ impl TaskConditions {
                 "when" | "delegate_to" => conditions.extend(tests),
                 "hosts" if value.as_str() != "all" => conditions.extend(tests),
                 "tags" if value.literals().any(|it| it.text().contains("never")) => {
-                    conditions.extend(tests)
+                    conditions.extend(tests);
                 }
                 "check_mode" if value.is_truthy() => conditions.push(self.named(key)),
                 _ if is_loop && matches!(&value.value, Value::List(items) if items.is_empty()) => {
@@ -52,7 +52,7 @@ impl TaskConditions {
                 }
                 // A list that comes from a variable or a lookup can be empty.
                 _ if is_loop && (value.literal().is_some() || key == "with_fileglob") => {
-                    conditions.extend(tests)
+                    conditions.extend(tests);
                 }
                 _ if has_file_test(value) => conditions.push(Condition::Branch(start)),
                 _ => {}

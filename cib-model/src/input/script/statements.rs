@@ -1,7 +1,6 @@
 //! Classifies the commands of a shell script, and finds out which of them always run.
 
-use crate::input::calls::is_listed;
-use crate::input::calls::{Effect, Program};
+use crate::input::calls::{Effect, Program, changed_copy, is_listed, is_reset};
 use crate::input::draft::SpannedText;
 use crate::input::shell::{self, Command, Separator};
 use crate::input::store::refusal::command_span;
@@ -103,6 +102,8 @@ impl Statement {
 pub(super) fn statements(all: &SpannedText) -> Vec<Statement> {
     let mut statements: Vec<Statement> = Vec::new();
     let (mut is_guarded, mut may_fail) = (false, false);
+    // A jump before the first change skips the whole script, but a later one leaves it half applied.
+    let mut initial_jumps = None;
     for mut command in shell::commands(all) {
         let text = SpannedText::join(&command.words).text().to_owned();
         let wrappers: Vec<_> = command
@@ -125,6 +126,19 @@ pub(super) fn statements(all: &SpannedText) -> Vec<Statement> {
         if name == "exit" && !is_conditional {
             break;
         }
+        let is_change = match kind {
+            Kind::Call(program) => {
+                (program.effect(&words[1..]) != Effect::Nothing || is_reset(program, &words[1..]))
+                    && changed_copy(&words, 0, program).is_none()
+            }
+            _ => matches!(kind, Kind::Unknown),
+        };
+        if is_change {
+            initial_jumps.get_or_insert_with(|| command.jumps.clone());
+        }
+        let may_be_skipped = initial_jumps
+            .as_ref()
+            .is_some_and(|it| *it != command.jumps);
         may_fail |= match kind {
             Kind::Call(program) => {
                 program.effect(&words[1..]) == Effect::Nothing && !is_saving(&words)
@@ -141,7 +155,7 @@ pub(super) fn statements(all: &SpannedText) -> Vec<Statement> {
             kind,
             words,
             span: command.span.unwrap_or(Span::NONE),
-            is_conditional,
+            is_conditional: is_conditional || may_be_skipped,
             host,
             output: command.output,
             input: command.input,

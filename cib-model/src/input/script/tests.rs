@@ -63,6 +63,7 @@ fn keeps_the_base_if_nothing_changes() {
         "pcs resource ban a n1 && pcs resource clear a || exit 1\n",
         "crm resource move a n1\r\ncrm resource clear a\r\n",
         "pcs resource bundle update box container image=i\n",
+        "test -f x && exit 0\npcs resource ban a n1 || exit 1\npcs resource clear a\n",
         "if pcs status; then\n  echo up\nfi\n",
     ] {
         assert_eq!(result(script), BASE, "{script}");
@@ -169,6 +170,11 @@ fn reports_commands_that_cannot_be_applied() {
         ("if true; then\npcs resource disable a\nfi", "condition"),
         ("pcs status || pcs resource disable a", "condition"),
         ("test -f x && crm resource stop a", "condition"),
+        ("test -f x && (sleep 1; crm resource stop a)", "condition"),
+        (
+            "pcs node unstandby n1\ntest -f x && exit 0\npcs node standby n1",
+            "conditional `exit`",
+        ),
         ("f() {\n crm configure <<E\ndelete b\nE\n}", "function"),
         ("#!/bin/sh\n$PCS node unstandby n1", "plain call"),
         ("#!/bin/sh\nx=$(pcs resource delete b)", "plain call"),

@@ -19,6 +19,7 @@ pub(in crate::input) struct CallOrder {
     by_name: HashMap<String, usize>,
     jumps: Jumps,
     syntax: Syntax,
+    exit_traps: Vec<Command>,
     /// Whether `set -e` is in effect.
     exits_on_error: bool,
     /// Selects the commands for which a function is read again at each call.
@@ -41,6 +42,7 @@ impl CallOrder {
             by_name: HashMap::default(),
             jumps: Jumps::new(syntax),
             syntax,
+            exit_traps: Vec::new(),
             exits_on_error: false,
             is_relevant,
             repeated_bytes: 0,
@@ -58,8 +60,14 @@ impl CallOrder {
         std::mem::take(&mut self.ordered)
     }
 
-    /// Returns the commands of the functions that were not called, each function as a branch.
+    /// Returns the commands of the exit traps, then those of the functions that were not called, each as a branch.
     pub(in crate::input) fn finish(mut self, errors: &mut Vec<SyntaxError>) -> Vec<Command> {
+        for trap in std::mem::take(&mut self.exit_traps) {
+            match trap.argument().and_then(|it| self.by_name.get(it)) {
+                Some(&index) => self.call(index, &trap.branches, true, 0),
+                None => self.ordered.push(trap),
+            }
+        }
         for index in 0..self.functions.len() {
             let function = &self.functions[index];
             if !function.is_called {
@@ -67,6 +75,8 @@ impl CallOrder {
             }
         }
         errors.extend(self.limit_error);
+        // These functions can set further traps.
+        self.ordered.append(&mut self.exit_traps);
         self.ordered
     }
 
@@ -86,6 +96,15 @@ impl CallOrder {
             let branches = command.branches.clone();
             self.jumps
                 .pass(&mut command, previous.map(|at| &self.ordered[at]));
+            if command.is_exit_trap() && command.scopes.is_empty() {
+                // It can replace the earlier trap.
+                if let Some(earlier) = self.exit_traps.last_mut() {
+                    earlier.branches.push(earlier.start());
+                }
+                self.exit_traps.push(command);
+                previous = None;
+                continue;
+            }
             previous = Some(self.ordered.len());
             self.ordered.push(command);
             if let Some(index) = called.filter(|_| depth < MAX_DEPTH) {

@@ -32,7 +32,7 @@ pub(in crate::input) fn unsupported<T>(span: Span) -> Outcome<T> {
 }
 
 pub(in crate::input) fn conditional<T>(span: Span) -> Outcome<T> {
-    let problem = "it runs in a condition, loop or function";
+    let problem = "it runs in a condition, loop or function, or after a conditional `exit`";
     refuse(
         span,
         problem,
