@@ -53,8 +53,9 @@ Exit status:
         override_usage = "cib-lint drill [OPTIONS] PATH\n       cib-lint drill [OPTIONS] --live",
         after_help = "\
 Exit status:
-  0  every service runs, as far as is known
-  1  a service cannot run after a cold start, or with --event or --why
+  0  every service can run after a cold start, as far as is known
+  1  a service cannot run after a cold start, or with --event or --why;
+     or --fail-on matches
   2  usage error, or a file cannot be read
 
 Examples:

@@ -106,6 +106,11 @@ fn check(cx: &mut Context<'_>) {
             // The running release would reject the new value and use the default.
             _ => Safety::Manual,
         };
+        // A build log shows the message without the help.
+        let message = match safety {
+            Safety::Manual => format!("{message}, which is invalid before the upgrade"),
+            _ => message,
+        };
         cx.report(
             Finding::new(Subject::new("option", name.as_str()), value.span(), message)
                 .severity(severity)
