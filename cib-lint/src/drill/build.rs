@@ -197,16 +197,18 @@ impl DrillReport {
         events: &[Event<'v>],
         overview: Option<Placements>,
     ) -> Self {
-        let work = event_cost(cluster, self.nodes.len());
-        let (possible, others) = events.split_at(events.len().min((MAX_WORK / work).max(4)));
-        let threads = match possible.len() * work {
+        let work_per_event = event_cost(cluster, self.nodes.len());
+        let (possible, others) =
+            events.split_at(events.len().min((MAX_WORK / work_per_event).max(4)));
+        let threads = match possible.len() * work_per_event {
             MIN_PARALLEL_WORK.. => threads::available(),
             _ => 1,
         };
         let services = overview
             .filter(|it| *it != Placements::Complete)
             .map(|_| ServiceIndex::new(cluster, &self.services));
-        let finds_causes = events.len() == 1 || possible.len() * work <= MAX_EXPLAINED_WORK;
+        let finds_causes =
+            events.len() == 1 || possible.len() * work_per_event <= MAX_EXPLAINED_WORK;
         let simulate_all = |events: &[Event<'v>]| -> (Vec<_>, Vec<_>) {
             let played = threads::map(threads, events, || {
                 let mut simulator =

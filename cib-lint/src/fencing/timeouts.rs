@@ -130,7 +130,7 @@ impl Timeouts {
         }
     }
 
-    /// Adds the chain and the failover time to the terminal table.
+    /// Adds the timeouts and the failover time to the terminal table.
     pub(super) fn add_to(&self, page: &mut Page) {
         let mut row = |value: &str, column, text: &str, style| {
             page.row(value, column, &super::labels::unquoted_line(text), style);

@@ -48,8 +48,14 @@ impl Linter {
                 continue;
             };
             let (alone, unused) = (&RelatedFiles::default(), &mut CibInfo::default());
-            let original = |place| alternative.original(place);
-            let own = self.lint_derived(&parsed, alone, alternative.language(), unused, original);
+            let to_original_span = |place| alternative.original(place);
+            let own = self.lint_derived(
+                &parsed,
+                alone,
+                alternative.language(),
+                unused,
+                to_original_span,
+            );
             found.extend(own.into_iter().filter(|(rule, finding)| {
                 !spans.contains(&(rule.id, finding.primary.span))
                     && !messages.contains(&(rule.id, finding.message.clone()))

@@ -114,7 +114,7 @@ impl<'d, 'c> Explainer<'d, 'c> {
                     .or_insert_with(|| explanation.clone());
             }
         }
-        self.spread_placement(actions, &mut placed);
+        self.propagate_placement_causes(actions, &mut placed);
 
         let mut explanations = own;
         for (action, explanation) in actions.iter().zip(&mut explanations) {
@@ -237,7 +237,7 @@ impl<'d, 'c> Explainer<'d, 'c> {
     }
 
     /// Explains the resources that follow others through groups, colocations and orders, nearest first.
-    fn spread_placement<'a>(
+    fn propagate_placement_causes<'a>(
         &'a self,
         actions: &[PlannedAction<'c>],
         placed: &mut HashMap<&'a str, Explanation>,

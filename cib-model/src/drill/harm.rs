@@ -152,12 +152,15 @@ impl<'v> Judge<'_, 'v, '_> {
                     }
                 )
             });
-            let wanted = match model.units[unit].target_role {
+            let expected_role = match model.units[unit].target_role {
                 TargetRole::Stopped => return None,
                 TargetRole::Promoted if is_promotable => InstanceRole::Promoted,
                 _ => InstanceRole::Started,
             };
-            let kind = outage(wanted, &self.locations(&self.after.state.running, id))?;
+            let kind = outage(
+                expected_role,
+                &self.locations(&self.after.state.running, id),
+            )?;
             self.is_service(id).then(|| Harm::new(kind, id))
         })
     }
@@ -243,16 +246,16 @@ impl<'v> Judge<'_, 'v, '_> {
                 continue;
             }
             let (before, after) = (self.locations(first, id), self.locations(last, id));
-            let wanted = self
+            let expected_role = self
                 .locations(&initial.running, id)
                 .iter()
                 .map(|it| it.1)
                 .max();
             // An unpromoted instance serves no user while another one is promoted.
-            let serving = |it: &&(NodeId, InstanceRole)| Some(it.1) >= wanted;
+            let serving = |it: &&(NodeId, InstanceRole)| Some(it.1) >= expected_role;
             let leaves = before.iter().filter(serving).any(|it| !after.contains(it));
             let unit = &model.units[units[0]];
-            let kind = match (wanted.and_then(|it| outage(it, &after)), self.event) {
+            let kind = match (expected_role.and_then(|it| outage(it, &after)), self.event) {
                 (Some(kind), _) => kind,
                 // The connection to a remote node moves without an interruption.
                 _ if !leaves || unit.connects_to.is_some() => continue,
@@ -279,13 +282,12 @@ impl<'v> Judge<'_, 'v, '_> {
     }
 }
 
-/// Returns the outage of a primitive that should have the role `wanted`, if it has one.
-fn outage(wanted: InstanceRole, locations: &Locations) -> Option<HarmKind> {
+/// Returns the outage of a primitive that should have the role `expected_role`, if it has one.
+fn outage(expected_role: InstanceRole, locations: &Locations) -> Option<HarmKind> {
     match locations.iter().map(|it| it.1).max() {
         None => Some(HarmKind::RunsNowhere),
-        Some(role) => {
-            (wanted == InstanceRole::Promoted && role < wanted).then_some(HarmKind::NotPromoted)
-        }
+        Some(role) => (expected_role == InstanceRole::Promoted && role < expected_role)
+            .then_some(HarmKind::NotPromoted),
     }
 }
 

@@ -16,7 +16,7 @@ use scalar::Scalar;
 const MAX_DEPTH: usize = 64;
 /// The maximum total weight of the values that aliases repeat.
 const MAX_REPEATED_WEIGHT: usize = 100_000;
-/// A value weighs 1, and 1 more for each run of this many bytes.
+/// The weight approximates the size of a value. A scalar weighs `1 + length / BYTES_PER_WEIGHT`.
 const BYTES_PER_WEIGHT: usize = 40;
 
 /// Replaces `{{` while a template is parsed. It is a private-use character.
@@ -137,7 +137,7 @@ impl Node {
     }
 }
 
-/// A node with the measures that the limits apply to.
+/// A node with its weight and nesting depth, both of which are limited.
 #[derive(Clone)]
 struct Measured {
     node: Rc<Node>,

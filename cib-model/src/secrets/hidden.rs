@@ -48,7 +48,7 @@ impl SourceFile {
 fn find_hidden(source: &SourceFile) -> HiddenRanges {
     #[cfg(feature = "readers")]
     if let Some(translation) = crate::input::Translation::of(source) {
-        return super::translated::hidden(source, &translation);
+        return super::translated::hidden_ranges(source, &translation);
     }
     HiddenRanges {
         secrets: secrets_in_file(source),

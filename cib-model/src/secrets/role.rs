@@ -9,7 +9,11 @@ use crate::input::{RoleVariables, Translation};
 use crate::text::Span;
 use crate::text::source::HiddenRanges;
 
-pub(super) fn hidden(text: &str, translation: &Translation, role: &RoleVariables) -> HiddenRanges {
+pub(super) fn hidden_ranges(
+    text: &str,
+    translation: &Translation,
+    role: &RoleVariables,
+) -> HiddenRanges {
     let values = role.values.iter().filter(|value| {
         let written = text.get(value.span.range()).unwrap_or_default();
         has_secret(&value.name, &value.text) || has_secret(&value.name, written)

@@ -7,9 +7,9 @@ use crate::input::Translation;
 use crate::text::source::HiddenRanges;
 use crate::text::{SourceFile, Span};
 
-pub(super) fn hidden(source: &SourceFile, translation: &Translation) -> HiddenRanges {
+pub(super) fn hidden_ranges(source: &SourceFile, translation: &Translation) -> HiddenRanges {
     if let Some(variables) = translation.role() {
-        let mut hidden = role::hidden(source.text(), translation, variables);
+        let mut hidden = role::hidden_ranges(source.text(), translation, variables);
         // The alternatives are the tasks beside the role.
         if !translation.alternatives().is_empty() {
             hidden.secrets = merge_ranges([hidden.secrets, secrets(source, translation)].concat());

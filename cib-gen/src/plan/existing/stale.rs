@@ -47,14 +47,14 @@ pub(crate) fn stale_levels<'c>(
     left.retain(|level| level.valid_index().is_some());
     gone.extend(left.iter().filter(|level| {
         let node = topology::level_target_or_empty(level);
-        let mut own = left.iter().filter(|own| topology::names_node(own, node));
-        topology::is_copy(level) && !is_for(node) && own.all(|own| topology::is_copy(own))
+        let mut node_levels = left.iter().filter(|it| topology::names_node(it, node));
+        topology::is_copy(level) && !is_for(node) && node_levels.all(|it| topology::is_copy(it))
     }));
     for node in topology::target_nodes(planned) {
-        let mut own = left
+        let mut node_levels = left
             .iter()
             .filter(|level| topology::names_node(level, node));
-        if let (Some(last), None) = (own.next(), own.next())
+        if let (Some(last), None) = (node_levels.next(), node_levels.next())
             && let [only] = topology::wanted_devices(spec, planned, node).as_slice()
             && topology::is_generated_with_only(last, only)
         {

@@ -65,8 +65,8 @@ pub(in crate::spec) fn check_known(agent: &str, name: &str) -> Result<Option<Not
             help,
         })
     };
-    let known = facts::agent(&format!("stonith:{agent}"));
-    let parameters = known.iter().flat_map(|agent| &agent.parameters);
+    let agent_metadata = facts::agent(&format!("stonith:{agent}"));
+    let parameters = agent_metadata.iter().flat_map(|agent| &agent.parameters);
     let parameters = parameters.map(|parameter| parameter.name.as_ref());
     let all: Vec<_> = parameters
         .chain(facts::fence_parameters().iter().copied())
@@ -84,7 +84,7 @@ pub(in crate::spec) fn check_known(agent: &str, name: &str) -> Result<Option<Not
         return refuse("is not a parameter of a fence device", help);
     }
     // The installed agent may be newer than the built-in metadata. A custom agent has no metadata and gets no note.
-    Ok(known.map(|_| Note::ParameterUnknown {
+    Ok(agent_metadata.map(|_| Note::ParameterUnknown {
         agent: agent.to_owned(),
         name: name.to_owned(),
     }))

@@ -93,10 +93,10 @@ pub(crate) fn may_be_document(path: &str) -> bool {
     const EXTENSIONS: [&str; 10] = [
         "adoc", "bash", "erb", "j2", "md", "rst", "sh", "sls", "yaml", "yml",
     ];
-    const SYSTEM: [&str; 8] = ["boot", "etc", "lib", "opt", "root", "run", "usr", "var"];
+    const SYSTEM_FOLDERS: [&str; 8] = ["boot", "etc", "lib", "opt", "root", "run", "usr", "var"];
     let name = path.rsplit('/').next().unwrap_or_default();
     let (stem, extension) = name.rsplit_once('.').unwrap_or_default();
-    let is_system = |step: &str| SYSTEM.contains(&step) || step.starts_with("sos_");
+    let is_system = |step: &str| SYSTEM_FOLDERS.contains(&step) || step.starts_with("sos_");
     (EXTENSIONS.contains(&extension) || stem == "fstab")
         && !path.split('/').any(is_system)
         && !names::is_sidecar(Path::new(name))

@@ -220,8 +220,8 @@ impl<'d, 'v> Reasons<'d, 'v> {
         match direct[..] {
             [(own, cause)] if *own == propagated.own => vec![reason(*own, *cause, score)],
             _ if sum == propagated.own && is_whole => {
-                let is_against = (score < Score::ZERO) != (propagated.own < Score::ZERO);
-                let sign = if is_against { -1 } else { 1 };
+                let has_opposite_sign = (score < Score::ZERO) != (propagated.own < Score::ZERO);
+                let sign = if has_opposite_sign { -1 } else { 1 };
                 let share = |own: Score| Score::new(sign * i64::from(own.number()));
                 let reasons = direct.iter();
                 let reasons = reasons.map(|(own, cause)| reason(*own, *cause, share(*own)));

@@ -48,13 +48,13 @@ impl Scheduler<'_, '_> {
     pub(super) fn add_promotion_scores(&mut self, instances: &[UnitId]) {
         let taken = self.occupied_nodes(instances);
         for instance in instances {
-            let names = self.model.promotion_score_keys(instances, *instance);
+            let score_keys = self.model.promotion_score_keys(instances, *instance);
             for node in self.model.nodes.ids() {
                 let is_allowed = self.is_up(node) && self.scores[*instance].allows(node);
                 if !is_allowed || !self.promotion_score_applies(&taken, *instance, node) {
                     continue;
                 }
-                let score = self.promotion_score(names, node);
+                let score = self.promotion_score(score_keys, node);
                 if let Some(score) = score.filter(|it| *it > Score::ZERO) {
                     let before = self.snapshot_scores(*instance);
                     self.scores[*instance].add(node, score);
@@ -72,12 +72,12 @@ impl Scheduler<'_, '_> {
         for instance in self.sorted[clone].clone() {
             if let Some(node) = self.nodes[instance] {
                 let applies = self.promotion_score_applies(&taken, instance, node);
-                let names = self.model.promotion_score_keys(instances, instance);
+                let score_keys = self.model.promotion_score_keys(instances, instance);
                 self.priorities[instance] = self.promotion_priority(
                     clone,
                     instance,
                     node,
-                    if applies { names } else { &[] },
+                    if applies { score_keys } else { &[] },
                 );
                 self.apply_promotion_colocations(instance, node);
                 self.apply_bundle_colocations(instance, node);
@@ -142,7 +142,7 @@ impl Scheduler<'_, '_> {
         clone: UnitId,
         instance: UnitId,
         node: NodeId,
-        names: &[UnitId],
+        score_keys: &[UnitId],
     ) -> Score {
         let model = self.model;
         let place = (instance, node);
@@ -161,7 +161,7 @@ impl Scheduler<'_, '_> {
         if let Some(fixed) = self.fixed_promotion_priority(instance, node) {
             return fixed;
         }
-        let known = self.promotion_score(names, node);
+        let known = self.promotion_score(score_keys, node);
         let mut score = known.unwrap_or(Score::new(-1));
         self.record_promotion_change(place, score, Cause::Promotion);
         for (more, location) in self.promotion_locations(clone, node) {

@@ -59,13 +59,13 @@ fn ignores_text_around_output() {
                   provider=heartbeat type=IPaddr2)\n    Attributes: ip-ia\n      ip=192.0.2.1\n\nCluster Properties:\n \
                   stonith-enabled: false\n";
     let whole = translate_to_xml(output);
-    let marked = format!("> {}\n", output.trim_end().replace('\n', "\n> "));
+    let quoted = format!("> {}\n", output.trim_end().replace('\n', "\n> "));
     for text in [
         format!("[root@a ~]# pcs config\n{output}[root@a ~]# pcs status\nCluster name: web\n"),
         format!("Hello,\nhere it is:\n```\n{output}```\nBye!\n"),
         format!("Warning: x\n{output}"),
         output.replace("\n ", "\n  ").replace("\nP", "\n P"),
-        marked,
+        quoted,
     ] {
         let found = translate_to_xml(&text);
         assert_eq!(found, whole, "{text}");

@@ -53,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        // A quorum device excludes most of these settings, which `quorum-settings-refused` reports.
+        // Most of these settings conflict with a quorum device, and `quorum-settings-refused` reports that.
         if conf.quorum_device().is_some() {
             continue;
         }

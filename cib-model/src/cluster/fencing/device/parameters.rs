@@ -31,8 +31,8 @@ impl<'c> Cluster<'c> {
             let repeated = all().filter(|(_, (_, it))| !seen.insert(std::ptr::from_ref(it.pair)));
             repeated.map(|(number, _)| number).collect()
         });
-        let first = all().filter(|(number, _)| !repeated.contains(number));
-        first.map(|(_, (device, setting))| (device, *setting))
+        let first_occurrences = all().filter(|(number, _)| !repeated.contains(number));
+        first_occurrences.map(|(_, (device, setting))| (device, *setting))
     }
 
     /// Returns the fence device parameters whose name satisfies the predicate.
