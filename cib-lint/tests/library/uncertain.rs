@@ -279,6 +279,11 @@ fn skipped_correction_hides_nothing() {
         "OFF\nxargs -r ON",
         "OFF\nCIB_file=new.xml ON",
         "OFF\nON -f new.xml",
+        "OFF\nON -f new.xml\necho now run pcs cluster cib-push new.xml",
+        "OFF\nON -f new.xml\ncrm_diff -o old.xml -n new.xml",
+        "OFF -f new.xml\nON\npcs cluster cib-push new.xml --config",
+        "f() { OFF; }\nf\nON\nretry 3 f",
+        "f() { OFF; }\nf\nON\nout=$(f)",
         "OFF\nON -f new.xml\npcs cluster cib-push old.xml",
         "( trap 'ON' EXIT )\nOFF",
         "OFF\nON -f new.xml\nt && pcs cluster cib-push new.xml",
@@ -324,6 +329,7 @@ fn correction_that_nothing_skips_removes_the_finding() {
         "f() { ON; }\nf\nOFF\nf",
         "OFF -f new.xml\nON -f new.xml",
         "OFF\nON -f new.xml\npcs cluster cib-push new.xml",
+        "f() { OFF; }\nf\nretry 3 f\nON\necho f",
         "f() ( ON )\nOFF\nf",
     ] {
         assert!(!is_fencing_reported("a.sh", script), "{script}");
@@ -335,6 +341,10 @@ fn correction_that_nothing_skips_removes_the_finding() {
         ("a.sh", "f() { ON; }\ntrap f EXIT\nOFF"),
         ("a.sh", "$DRY OFF\n$DRY ON"),
         ("a.sh", "OFF\nretry 3 ON"),
+        (
+            "a.yml",
+            "- shell: OFF\n- hosts: [all]\n  tasks:\n    - shell: ON",
+        ),
         ("a.sh", "main() { OFF; t || return 1; ON; }\nmain"),
         ("a.md", "```\n$ OFF\n$ exit\n$ ON\n```"),
         (

@@ -1,6 +1,6 @@
 //! Recognizes the commands that work on a copy of the CIB: a file or a shadow CIB.
 
-use super::{Program, is_listed};
+use super::{Program, is_listed, is_printer};
 use crate::input::draft::SpannedText;
 use crate::input::shell::base_name;
 
@@ -29,9 +29,8 @@ pub(crate) fn pushed_copies(words: &[SpannedText]) -> impl Iterator<Item = Strin
     let is_push = has("cib-push")
         || has("cib") && has("commit push")
         || has("cibadmin") && has("-R --replace")
-        || has("crm_shadow") && has("-C --commit")
-        // Its patch goes to `cibadmin`.
-        || has("crm_diff");
+        || has("crm_shadow") && has("-C --commit");
+    let is_push = is_push && !is_printer(base_name(&words[0]));
     words
         .iter()
         .filter(move |_| is_push)

@@ -123,7 +123,7 @@ impl Reader<'_> {
                     repairs,
                 );
                 let is_executed = is_script || lead.is_prompt;
-                let is_read = |it: &Command| is_relevant(it) || order.has_function(it.name());
+                let is_read = |it: &Command| is_relevant(it) || order.calls_function(it);
                 if is_executed || line.commands.iter().any(is_read) {
                     self.handled.extend(line.comment);
                     self.contents.is_guide |= lead.is_prompt && self.kind == BlockKind::Plain;

@@ -28,6 +28,8 @@ pub(in crate::input) enum Condition {
     Quoted(u32),
     /// Someone loads this copy of the CIB into the cluster.
     Pushed(String),
+    /// The push of an older copy of the CIB does not undo the command.
+    NotOverwritten,
 }
 
 impl Contents {
@@ -49,7 +51,19 @@ impl Contents {
 
     /// Makes the earlier changes to a copy of the CIB depend on the conditions of the command that pushes it.
     pub(super) fn record_push(&mut self, copy: &str, of_push: &[Condition]) {
-        for index in self.unpushed.remove(copy).unwrap_or_default() {
+        let Some(changes) = self.unpushed.remove(copy) else {
+            return;
+        };
+        // The copy lacks what has changed in the cluster meanwhile.
+        for conditions in &mut self.conditions[changes[0]..] {
+            if !matches!(
+                conditions.last(),
+                Some(Condition::Pushed(_) | Condition::NotOverwritten)
+            ) {
+                conditions.push(Condition::NotOverwritten);
+            }
+        }
+        for index in changes {
             let conditions = &mut self.conditions[index];
             conditions.retain(|it| !matches!(it, Condition::Pushed(_)));
             conditions.extend_from_slice(of_push);

@@ -102,7 +102,7 @@ pub(super) fn may_be_shell(line: &str, kind: BlockKind, order: &CallOrder) -> bo
         || line.starts_with(['$', '{', '}', '(', ')'])
         || shell::assigned_name(first).is_some()
         || calls::is_listed(KEYWORDS, first)
-        || order.has_function(first)
+        || line.split([' ', ';']).any(|it| order.has_function(it))
         // These also start the lines of wrapped sentences.
         || matches!(first, "then" | "do") && (first == line || matches!(kind, BlockKind::Code | BlockKind::Data))
 }

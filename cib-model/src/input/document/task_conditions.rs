@@ -42,7 +42,9 @@ impl TaskConditions {
             let is_loop = key == "loop" || key.starts_with("with_");
             match key {
                 "when" | "delegate_to" => conditions.extend(tests),
-                "hosts" if value.as_str() != "all" => conditions.extend(tests),
+                "hosts" if value.literals().all(|it| it.text() != "all") => {
+                    conditions.extend(tests);
+                }
                 "tags" if value.literals().any(|it| it.text().contains("never")) => {
                     conditions.extend(tests);
                 }

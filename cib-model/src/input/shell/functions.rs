@@ -50,6 +50,11 @@ impl CallOrder {
         }
     }
 
+    /// Returns whether a command may call one of the functions that are defined so far.
+    pub(in crate::input) fn calls_function(&self, command: &Command) -> bool {
+        self.has_function(command.name()) || self.indirect_call(command).is_some()
+    }
+
     pub(in crate::input) fn has_function(&self, name: &str) -> bool {
         self.by_name.contains_key(name)
     }
@@ -105,12 +110,28 @@ impl CallOrder {
                 previous = None;
                 continue;
             }
+            let (indirect, start) = (self.indirect_call(&command), command.start());
             previous = Some(self.ordered.len());
             self.ordered.push(command);
             if let Some(index) = called.filter(|_| depth < MAX_DEPTH) {
                 self.call(index, &branches, is_checked, depth + 1);
             }
+            if let Some(index) = indirect.filter(|_| depth < MAX_DEPTH) {
+                self.call(index, &[&[start], &branches[..]].concat(), false, depth + 1);
+            }
         }
+    }
+
+    /// Returns the function that a command may call again, as in `retry 3 setup` or `out=$(setup)`.
+    fn indirect_call(&self, command: &Command) -> Option<usize> {
+        let arguments = command.words.iter().skip(1).filter(|_| !command.is_step());
+        let substituted = command
+            .substitutions
+            .iter()
+            .filter_map(|it| it.text().split_whitespace().next());
+        let names = arguments.map(SpannedText::text).chain(substituted);
+        let mut indexes = names.filter_map(|it| self.by_name.get(it).copied());
+        indexes.find(|index| self.functions[*index].is_called)
     }
 
     /// Adds a command to the body of its function.
