@@ -322,6 +322,12 @@ impl<'h, 'c> DrbdResource<'h, 'c> {
         sections.find_map(|(file, section)| Some((file, section.find(keyword)?)))
     }
 
+    /// Returns the option `allow-two-primaries` if it is on.
+    pub fn allows_two_primaries(&self) -> Option<(FileId, &'h Statement<'c>)> {
+        self.option("allow-two-primaries")
+            .filter(|(_, option)| option.text() != "no")
+    }
+
     /// Iterates over the resource as each of its connections sees it. Without any, DRBD connects two hosts implicitly.
     pub fn connections(self) -> impl Iterator<Item = Self> {
         let mut sections = self.section.children().filter(|it| it.is_connection());

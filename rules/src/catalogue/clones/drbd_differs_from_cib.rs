@@ -150,11 +150,11 @@ fn primaries<'c>(
     let (name, id) = (quote_value(resource.name()), quote_value(primitive.id()));
     let at = |location, message| Finding::on_host(resource.name(), location, message);
     let allowing = resource.connections().filter_map(|connection| {
-        let option = connection.option("allow-two-primaries");
+        let option = connection.allows_two_primaries()?;
         let protocol = connection
             .option("protocol")
             .filter(|it| !it.1.text().eq_ignore_ascii_case("C"));
-        Some((option.filter(|it| it.1.text() != "no")?, protocol))
+        Some((option, protocol))
     });
     let allowing = allowing.max_by_key(|it| it.1.is_some());
     match (several_promoted(cluster, primitive), allowing) {
