@@ -7,6 +7,7 @@
 
 mod crm;
 mod marked;
+mod outputs;
 mod pcs;
 mod property;
 
@@ -15,12 +16,15 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
+use cib_lint::{Config, Linter};
+use cib_model::change::Language;
+use cib_model::{SourceFile, Version, facts};
 use cib_tests::sample_size::one_in;
 use marked::{SECRET, assert_hidden, names};
 use tempfile::TempDir;
 
-/// The arguments for every kind of output, except `--fix`, which rewrites the files.
-const OUTPUT_ARGUMENTS: [&[&str]; 16] = [
+/// The arguments for every kind of output.
+const OUTPUT_ARGUMENTS: [&[&str]; 18] = [
     &["--format", "concise"],
     &["--format", "fancy"],
     &["--format", "json"],
@@ -37,6 +41,8 @@ const OUTPUT_ARGUMENTS: [&[&str]; 16] = [
     &["fencing", "--format", "mermaid"],
     &["--category", "state", "--format", "fancy"],
     &["--profile", "sap-hana,azure,sbd", "--format", "fancy"],
+    &["--fix"],
+    &["--fix", "--unsafe-fixes", "--format", "fancy"],
 ];
 
 /// The number of pairs in each nvset. All sets together cover every secret name.
@@ -110,29 +116,38 @@ fn config_with_pairs(pair: &dyn Fn(&str, &str) -> String) -> String {
 /// Asserts that no output of any command shows the secret in these files.
 #[track_caller]
 fn assert_no_leak(title: &str, files: &[(&str, &str)]) {
-    let folder = TempDir::new().unwrap();
-    let write = || {
+    let turn = title.bytes().map(usize::from).sum();
+    let linter = linter_with_all_rules([Language::Crm, Language::Pcs][turn % 2]);
+    let mut sources = Vec::new();
+    for (name, text) in files {
+        assert!(text.contains(SECRET), "{title}: no secret in {name}");
+        sources.push(SourceFile::new(*name, *text));
+    }
+    let mut rendered = outputs::render_all(&linter, &sources);
+    rendered.extend(outputs::render_fixes(&linter, &sources[0]));
+    for (format, text) in rendered {
+        assert_hidden(&format!("{title}: {format}"), &text);
+    }
+    // The command adds messages of its own. It lints again for each output, so the inputs take turns with the outputs.
+    for arguments in one_in(OUTPUT_ARGUMENTS.len(), turn, OUTPUT_ARGUMENTS) {
+        let folder = TempDir::new().unwrap();
         for (name, text) in files {
-            assert!(text.contains(SECRET), "{title}: no secret in {name}");
             fs::write(folder.path().join(name), text).unwrap();
         }
-    };
-    write();
-    // An input with many secrets is slow. Each has many variants, which take turns with the outputs.
-    let is_large = files
-        .iter()
-        .any(|(_, text)| text.matches(SECRET).count() > 20);
-    let turn = title.bytes().map(usize::from).sum();
-    for arguments in one_in(if is_large { 3 } else { 1 }, turn, OUTPUT_ARGUMENTS) {
         assert_run_hides_secret(title, arguments, folder.path());
     }
-    for fixing in [
-        &["--fix"][..],
-        &["--fix", "--unsafe-fixes", "--format", "fancy"],
-    ] {
-        write();
-        assert_run_hides_secret(title, fixing, folder.path());
-    }
+}
+
+/// Returns a linter that also checks the state, an upgrade and profiles, and prints commands.
+fn linter_with_all_rules(commands: Language) -> Linter {
+    let mut config = Config::default();
+    config.rules = cib_rules::ALL.to_vec();
+    config.target = Some(Version::new(3, 0, 0));
+    config.profiles = ["sap-hana", "azure", "sbd"]
+        .map(|name| facts::profile(name).unwrap())
+        .to_vec();
+    config.commands = Some(commands);
+    Linter::new(config)
 }
 
 #[track_caller]

@@ -1,17 +1,14 @@
 //! Property tests: no format shows a secret, whatever its name, position or quoting.
 
-use cib_lint::fencing::{self, FencingReport};
-use cib_lint::render::{self, TerminalOptions};
-use cib_lint::system::diff;
-use cib_lint::{Config, Linter, Safety};
-use cib_model::input::Companions;
-use cib_model::{Cluster, SourceFile, parse};
+use cib_lint::{Config, Linter};
+use cib_model::SourceFile;
 use cib_tests::sample_size::sample_or_full;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use proptest::test_runner::{RngAlgorithm, TestRng, TestRunner};
 
 use crate::secrets::marked::{SECRET, assert_hidden, names};
+use crate::secrets::outputs::{render_all, render_fixes};
 
 /// A CIB with one of everything that rules quote in their messages.
 const CIB: &str = r#"<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.1" admin_epoch="0" epoch="1" num_updates="0">
@@ -202,51 +199,6 @@ fn script() -> impl Strategy<Value = String> {
     )
 }
 
-/// Renders these files in every output format.
-fn render_all(sources: &[SourceFile]) -> Vec<(&'static str, String)> {
-    let linter = Linter::new(Config::default());
-    let mut review = linter.review(sources);
-    // SARIF describes every rule that ran, which would take most of the time.
-    let fired: Vec<_> = review.report.findings().map(|it| it.rule.id).collect();
-    review.report.rules.retain(|rule| fired.contains(&rule.id));
-    let report = &review.report;
-    let mut texts = Vec::new();
-    let mut add = |format, write: &dyn Fn(&mut Vec<u8>) -> std::io::Result<()>| {
-        let mut out = Vec::new();
-        write(&mut out).unwrap();
-        texts.push((format, String::from_utf8(out).unwrap()));
-    };
-    add("concise", &|out| render::concise(report, out));
-    add("json", &|out| render::json(report, out));
-    add("sarif", &|out| render::sarif(report, out));
-    let fencing = fencing::of_files(sources, None);
-    let mut options = render::HtmlOptions::default();
-    options.fencing = &fencing;
-    add("html", &|out| {
-        render::html_review(&review, sources, &options, out)
-    });
-    for width in [40, 120] {
-        let look = TerminalOptions {
-            color: false,
-            width,
-        };
-        add("fancy", &|out| render::fancy(report, sources, look, out));
-    }
-    if let Ok(parsed) = parse(&sources[0]) {
-        let cluster = Cluster::new(&parsed, None);
-        if let Some(report) = FencingReport::new(&cluster, &Companions::read(sources)) {
-            add("fencing json", &|out| fencing::json(&report, out));
-            add("fencing table", &|out| {
-                fencing::table(&report, false, 80, out)
-            });
-            texts.push(("svg", fencing::svg(&report)));
-            texts.push(("dot", fencing::dot(&report)));
-            texts.push(("mermaid", fencing::mermaid(&report)));
-        }
-    }
-    texts
-}
-
 /// Asserts that no output shows the secret. The random inputs are the same in every run.
 fn assert_never_leaks(cases: u32, texts: impl Strategy<Value = [String; 2]>, with_diff: bool) {
     let config = ProptestConfig {
@@ -261,13 +213,10 @@ fn assert_never_leaks(cases: u32, texts: impl Strategy<Value = [String; 2]>, wit
             SourceFile::new("cib.xml", cib),
             SourceFile::new("corosync.conf", conf),
         ];
-        let mut rendered = render_all(&sources);
+        let linter = Linter::new(Config::default());
+        let mut rendered = render_all(&linter, &sources);
         if with_diff {
-            let fixed = Linter::new(Config::default()).fix(&sources[0], Safety::Unsafe);
-            let titles = fixed.applied.iter().map(|it| it.title.as_str());
-            rendered.push(("titles", titles.collect()));
-            let difference = diff::unified(&sources[0], &fixed.source, false);
-            rendered.push(("diff", difference));
+            rendered.extend(render_fixes(&linter, &sources[0]));
         }
         for (format, text) in rendered {
             assert_hidden(format, &text);

@@ -1,0 +1,62 @@
+//! Renders every output in this process, so that one lint serves all formats.
+
+use cib_lint::fencing::{self, FencingReport};
+use cib_lint::render::{self, TerminalOptions};
+use cib_lint::system::diff;
+use cib_lint::{Linter, Safety};
+use cib_model::input::Companions;
+use cib_model::{Cluster, SourceFile, parse};
+
+/// Renders these files in every output format.
+pub(super) fn render_all(linter: &Linter, sources: &[SourceFile]) -> Vec<(&'static str, String)> {
+    let mut review = linter.review(sources);
+    // SARIF describes every rule that ran, which would take most of the time.
+    let fired: Vec<_> = review.report.findings().map(|it| it.rule.id).collect();
+    review.report.rules.retain(|rule| fired.contains(&rule.id));
+    let report = &review.report;
+    let mut texts = Vec::new();
+    let mut add = |format, write: &dyn Fn(&mut Vec<u8>) -> std::io::Result<()>| {
+        let mut out = Vec::new();
+        write(&mut out).unwrap();
+        texts.push((format, String::from_utf8(out).unwrap()));
+    };
+    add("concise", &|out| render::concise(report, out));
+    add("json", &|out| render::json(report, out));
+    add("sarif", &|out| render::sarif(report, out));
+    let fencing = fencing::of_files(sources, None);
+    let mut options = render::HtmlOptions::default();
+    options.fencing = &fencing;
+    add("html", &|out| {
+        render::html_review(&review, sources, &options, out)
+    });
+    for width in [40, 120] {
+        let look = TerminalOptions {
+            color: false,
+            width,
+        };
+        add("fancy", &|out| render::fancy(report, sources, look, out));
+    }
+    if let Ok(parsed) = parse(&sources[0]) {
+        let cluster = Cluster::new(&parsed, None);
+        if let Some(report) = FencingReport::new(&cluster, &Companions::read(sources)) {
+            add("fencing json", &|out| fencing::json(&report, out));
+            add("fencing table", &|out| {
+                fencing::table(&report, false, 80, out)
+            });
+            texts.push(("svg", fencing::svg(&report)));
+            texts.push(("dot", fencing::dot(&report)));
+            texts.push(("mermaid", fencing::mermaid(&report)));
+        }
+    }
+    texts
+}
+
+/// Applies all fixes, and returns their titles and the diff.
+pub(super) fn render_fixes(linter: &Linter, source: &SourceFile) -> [(&'static str, String); 2] {
+    let fixed = linter.fix(source, Safety::Unsafe);
+    let titles = fixed.applied.iter().map(|fix| fix.title.as_str());
+    [
+        ("titles", titles.collect()),
+        ("diff", diff::unified(source, &fixed.source, false)),
+    ]
+}
