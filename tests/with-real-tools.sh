@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# Runs all tests, including those that need real tools.
+# Runs tests, including those that `cargo test` ignores because they need real tools.
 #
 #   tests/with-real-tools.sh [ARGUMENT OF cargo test]...
+#   tests/with-real-tools.sh --group GROUP      only the tests that are marked #[ignore = "GROUP: needs ..."]
 #
 # As root on Debian, first installs missing packages, and then treats any tool that is still missing as a failure.
 # Otherwise, reports the missing tools and continues without them. The last lines list what was not checked.
@@ -11,92 +12,37 @@ cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.."
 # Ordinary Debian users lack the sbin folders, and a shell that has not read its profile lacks rustup's folder.
 PATH=$PATH:/usr/sbin:/sbin:${CARGO_HOME:-${HOME:-/root}/.cargo}/bin
 
-packages=(pacemaker pacemaker-cli-utils corosync cluster-glue resource-agents
-    libvirt-daemon libvirt-daemon-driver-lxc libvirt-clients crmsh pcs fence-agents fence-virt fence-virtd
-    booth-pacemaker resource-agents-paf sbd drbd-utils
-    openssh-client openssh-server netcat-openbsd libxml2-utils iproute2 procps util-linux graphviz jq chromium gcc libc6-dev valgrind)
-policy=/usr/sbin/policy-rc.d
-scratch=$(mktemp -d)
-made_policy=
+# Each group is run by one step of .ci/run or .ci/full.
+groups='offline|corpus|main-job|live|crm-pcs|growth|page'
 
-# shellcheck disable=SC2317 # the trap calls it
-clean_up() {
-    rm -rf "$scratch"
-    if [[ $made_policy ]]; then rm -f "$policy"; fi
-}
-trap clean_up EXIT
-
-say() { printf '%s: %s\n' "${0##*/}" "$*" >&2; }
-
-# Prints the missing programs.
-missing() {
-    local program
-    for program in pacemakerd crm_verify corosync stonith libvirtd virsh crm pcs fence_virsh fence_xvm fence_virtd xmllint \
-        ip pgrep unshare ssh sshd nc dot chromium cc sbd drbdadm boothd valgrind; do
-        command -v "$program" >/dev/null || printf '%s ' "$program"
-    done
-    [[ -e /usr/lib/libvirt/libvirt_lxc ]] || printf 'libvirt-daemon-driver-lxc '
-    [[ -e /usr/lib/ocf/resource.d/heartbeat/Dummy ]] || printf 'resource-agents '
-    [[ -e /usr/lib/ocf/resource.d/heartbeat/pgsqlms ]] || printf 'resource-agents-paf '
+fail() {
+    printf '%s: %s\n' "${0##*/}" "$*" >&2
+    exit 2
 }
 
-# Package scripts call this file before starting a service, and 101 forbids that. No cluster service may start here.
-forbid_services() {
-    if [[ ! -e $policy ]]; then
-        made_policy=1
-        printf '#!/bin/sh\nexit 101\n' >"$policy"
-        chmod 755 "$policy"
-    fi
-    local answer=0
-    "$policy" corosync start >/dev/null 2>&1 || answer=$?
-    if [[ $answer != 101 ]]; then
-        say "installs nothing: $policy would let corosync start. Install yourself: ${packages[*]}"
-        return 1
-    fi
-}
+tests/install-tools.sh
+if [[ $EUID = 0 ]]; then export CIB_REQUIRE_REAL_TOOLS=1; fi
 
-install_packages() {
-    local log=$scratch/apt.log daemon services=()
-    # Disable only newly installed services, because the user may want those that were already there.
-    for daemon in corosync pacemakerd=pacemaker pcsd fence_virtd sshd=ssh sbd boothd=booth drbdadm=drbd; do
-        command -v "${daemon%=*}" >/dev/null || services+=("${daemon#*=}")
-    done
-    forbid_services
-    say "installs ${packages[*]}"
-    export DEBIAN_FRONTEND=noninteractive
-    if ! { apt-get -q -o DPkg::Lock::Timeout=300 update &&
-        apt-get -q -o DPkg::Lock::Timeout=300 install -y --no-install-recommends "${packages[@]}"; } >"$log" 2>&1; then
-        cat "$log" >&2
-        say "could not install the packages: see above"
-        return 1
+if [[ ${1:-} = --group ]]; then
+    [[ $# = 2 && $2 =~ ^($groups)$ ]] || fail "--group takes one of $groups"
+    # `--list` omits the reasons. `--bench` runs no test either, and prints `test NAME ... ignored, REASON`.
+    ignored=$(cargo test --quiet --tests -- --ignored --bench --format pretty | grep '^test .* \.\.\. ignored')
+    if grep -vE "ignored, ($groups): needs " <<<"$ignored"; then
+        fail "no step would run these tests: start their reason with one of $groups"
     fi
-    # Also keep them from starting at the next boot.
-    if ((${#services[@]})) && command -v systemctl >/dev/null; then
-        systemctl --quiet disable "${services[@]}" >>"$log" 2>&1 || say "may start at the next boot: ${services[*]}"
-    fi
-}
-
-if [[ $EUID = 0 ]]; then
-    export CIB_REQUIRE_REAL_TOOLS=1
-    if [[ $(missing) ]] && command -v apt-get >/dev/null; then install_packages; fi
-fi
-if [[ $(missing) ]]; then
-    say "NOT ALL WILL BE CHECKED. Missing: $(missing)"
-    say "As root on Debian, this script installs them. By hand: apt-get install --no-install-recommends ${packages[*]}"
-fi
-
-export CIB_REAL_TOOLS=1
-export CIB_NOT_CHECKED_FILE=$scratch/not-checked
-status=0
-cargo test --workspace --all-features --no-fail-fast "$@" || status=$?
-# Print these lines last, even if both streams go to the same place.
-if [[ -s $CIB_NOT_CHECKED_FILE ]]; then
-    sort -u "$CIB_NOT_CHECKED_FILE"
-elif [[ " $* " = *" --no-run "* ]]; then
-    :
-elif [[ $status = 0 ]]; then
-    echo "Everything was checked."
+    mapfile -t names < <(grep "ignored, $2: " <<<"$ignored" | cut -d ' ' -f 2)
+    ((${#names[@]})) || fail "the group $2 has no tests"
+    set -- --tests -- --ignored --exact "${names[@]}"
+elif [[ " $* " = *" -- "* ]]; then
+    set -- "$@" --include-ignored
 else
-    echo "Tests failed; none was left out for want of a tool."
+    set -- "$@" -- --include-ignored
 fi
+
+CIB_NOT_CHECKED_FILE=$(mktemp)
+export CIB_NOT_CHECKED_FILE
+trap 'rm -f "$CIB_NOT_CHECKED_FILE"' EXIT
+status=0
+cargo test --no-fail-fast "$@" || status=$?
+sort -u "$CIB_NOT_CHECKED_FILE"
 exit "$status"

@@ -86,9 +86,7 @@ impl OneNodeCluster {
     ///
     /// If the cluster fails to start on a machine that can run one, or is required to.
     pub fn require(what: &str, seed_cib: Option<&str>) -> Option<Self> {
-        if !skip::real_tools_enabled() {
-            return None;
-        }
+        skip::assert_ignored();
         match Self::start(seed_cib) {
             Ok(cluster) => Some(cluster),
             Err(ClusterError::Unavailable(needs)) => {

@@ -124,6 +124,7 @@ mod tests {
     use crate::tools::Tool;
 
     #[test]
+    #[ignore = "offline: needs cibadmin, crm, pcs and virsh"]
     fn reports_unknown_commands_and_options() {
         let tools = [Tool::Cibadmin, Tool::Virsh, Tool::Crm, Tool::Pcs];
         if !require("commands that do not exist", &tools) {

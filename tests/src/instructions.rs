@@ -7,6 +7,9 @@ use std::sync::{Mutex, PoisonError};
 
 use crate::run::{Invocation, RunError};
 
+/// The environment variable that names a folder with optimized builds of the programs, which valgrind runs much faster.
+pub const OPTIMIZED: &str = "CIB_OPTIMIZED";
+
 /// The instruction counts of one program run.
 #[derive(Debug)]
 pub struct Instructions {
@@ -16,7 +19,8 @@ pub struct Instructions {
     pub by_function: BTreeMap<String, u64>,
 }
 
-/// Runs a program under valgrind's callgrind, and returns its instruction counts.
+/// Runs a program under valgrind's callgrind, and returns its instruction counts. If [`OPTIMIZED`] is set, runs
+/// the program of the same name in that folder.
 ///
 /// # Errors
 ///
@@ -26,6 +30,10 @@ pub fn count(
     arguments: impl IntoIterator<Item = impl AsRef<OsStr>>,
     stdin: impl Into<Vec<u8>>,
 ) -> Result<Instructions, RunError> {
+    let program = match (std::env::var_os(OPTIMIZED), program.file_name()) {
+        (Some(folder), Some(name)) => Path::new(&folder).join(name),
+        _ => program.to_owned(),
+    };
     let folder = tempfile::tempdir().map_err(valgrind_error)?;
     let counts = folder.path().join("counts");
     // Use one CPU: cached work is charged to the first caller, which would be random with several threads.

@@ -20,7 +20,7 @@
 //! - [`repeated`]: enlarges a CIB by repeating its elements.
 //! - [`run`]: runs a program with a clean environment and a time limit.
 //!
-//! A test first declares what it needs, and returns early if that is missing:
+//! A test that needs a tool is ignored by default. It first declares what it needs, and returns early if that is missing:
 //!
 //! ```no_run
 //! use cib_tests::cluster::OneNodeCluster;
@@ -28,6 +28,7 @@
 //! use cib_tests::tools::{self, Tool};
 //!
 //! // #[test]
+//! // #[ignore = "offline: needs crm_verify"]
 //! fn crm_verify_accepts_our_cib() {
 //!     if !require("our CIB with crm_verify", &[Tool::CrmVerify]) {
 //!         return;
@@ -37,6 +38,7 @@
 //! }
 //!
 //! // #[test]
+//! // #[ignore = "live: needs a cluster"]
 //! fn live_cluster_accepts_our_cib() {
 //!     let Some(cluster) = OneNodeCluster::require("our CIB with a live cluster", None) else {
 //!         return;

@@ -1,22 +1,18 @@
 //! Decides whether tests run real tools, and reports the checks that are skipped.
 //!
-//! Real tools run only if [`ASKED`] is set, as `tests/with-real-tools.sh` does. A plain `cargo test` therefore takes
-//! minutes and starts no cluster, whatever is installed. Each test program then reports once that checks were skipped.
+//! A test that needs a real tool is marked `#[ignore = "GROUP: needs TOOL"]`, so a plain `cargo test` starts no cluster,
+//! whatever is installed. `tests/with-real-tools.sh` lists the groups, and runs them.
 //!
-//! If real tools are enabled but one is missing, the test reports that and passes, so that developers without Pacemaker
-//! can still work on this project. A skipped check must never be silent: each such line reaches the terminal even for a
-//! passing test, is appended to the file in [`COLLECTED_IN`], and fails the test if [`REQUIRED`] is set.
+//! If such a test is run and its tool is missing, it reports that. A skipped check must never be silent: each such line
+//! reaches the terminal even for a passing test, is appended to the file in [`COLLECTED_IN`], and fails the test if
+//! [`REQUIRED`] is set.
 
 use std::cell::Cell;
 use std::env;
 use std::fs::OpenOptions;
 use std::io::{self, Write as _};
-use std::sync::Once;
 
 use crate::tools::Tool;
-
-/// The environment variable that lets tests run real tools and start clusters if set to `1`.
-pub const ASKED: &str = "CIB_REAL_TOOLS";
 
 /// The environment variable that, set to `1`, turns a missing tool into a failure of the test.
 pub const REQUIRED: &str = "CIB_REQUIRE_REAL_TOOLS";
@@ -42,32 +38,34 @@ pub(crate) fn assert_required(program: &str) {
     );
 }
 
-/// Returns whether tests may run real tools. If not, prints a notice once, and the test must return immediately.
-#[must_use = "a test that may not ask has to return"]
-pub fn real_tools_enabled() -> bool {
-    static NOTIFIED: Once = Once::new();
+/// Returns whether this run includes the ignored tests, which may run real tools.
+pub(crate) fn real_tools_enabled() -> bool {
     HAS_CHECKED.set(true);
-    let is_set = |name| env::var_os(name).is_some_and(|value| value == "1");
-    let asked = is_set(ASKED) || is_set(REQUIRED);
-    if !asked {
-        let line = "NOT CHECKED: the comparisons with real tools (run tests/with-real-tools.sh)\n";
-        NOTIFIED.call_once(|| print_uncaptured(line));
-    }
-    asked
+    env::args_os().any(|argument| argument == "--ignored" || argument == "--include-ignored")
 }
 
-/// Returns whether real tools are enabled and all `tools` are installed. If not, the test must return immediately.
+/// Declares that the test needs real tools, which it looks for by itself.
+///
+/// # Panics
+///
+/// If the test is not marked as ignored.
+pub fn assert_ignored() {
+    assert!(
+        real_tools_enabled(),
+        "this test needs real tools: mark it `#[ignore = \"GROUP: needs TOOL\"]`"
+    );
+}
+
+/// Returns whether all `tools` are installed. If not, the test must return immediately.
 ///
 /// `what` completes the sentence "not checked: ...". The notice names the Debian package of each missing tool.
 ///
 /// # Panics
 ///
-/// If a tool is missing and [`REQUIRED`] is `1`.
+/// If the test is not marked as ignored, or if a tool is missing and [`REQUIRED`] is `1`.
 #[must_use = "a test without its tools has to return"]
 pub fn require(what: &str, tools: &[Tool]) -> bool {
-    if !real_tools_enabled() {
-        return false;
-    }
+    assert_ignored();
     let missing: Vec<&str> = tools
         .iter()
         .filter(|tool| !tool.is_present())
@@ -95,9 +93,6 @@ pub fn skip_unless_required(what: &str, needs: &str) {
 
 /// Reports that `what` was not checked because the machine lacks `needs`. Use it for things that are always optional.
 pub fn announce(what: &str, needs: &str) {
-    if !real_tools_enabled() {
-        return;
-    }
     let line = notice_line(what, needs);
     print_uncaptured(&line);
     if let Some(path) = env::var_os(COLLECTED_IN) {

@@ -15,6 +15,8 @@ mod rules;
 use std::collections::BTreeSet;
 
 use cib_gen::Problem;
+use cib_tests::skip::require;
+use cib_tests::tools::Tool;
 
 /// Returns the parts of a text that are in backticks.
 pub(crate) fn code_spans(text: &str) -> impl Iterator<Item = &str> {
@@ -32,6 +34,22 @@ pub(crate) fn name(problem: &Problem) -> String {
 
 #[test]
 fn snippets_in_errors_and_notes_are_valid() {
+    assert_valid_snippets();
+}
+
+#[test]
+#[ignore = "offline: needs the help of Pacemaker's tools, crm, pcs and virsh"]
+fn commands_in_errors_and_notes_exist() {
+    if require(
+        "the commands in errors and notes",
+        &[Tool::Cibadmin, Tool::Crm, Tool::Pcs, Tool::Virsh],
+    ) {
+        assert_valid_snippets();
+    }
+}
+
+/// Validates each snippet. Commands of other programs are checked only in a run with real tools.
+fn assert_valid_snippets() {
     let mut named = BTreeSet::new();
     for tried in errors::all() {
         let said = match tried.outcome {

@@ -241,6 +241,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(sample_or_full(100, 2_000)))]
 
     #[test]
+    #[ignore = "offline: needs cibadmin"]
     fn cibadmin_accepts_output_for_damaged_base(base in damaged(base())) {
         if !require("merges into damaged bases with cibadmin", &[Tool::Cibadmin]) {
             return Ok(());

@@ -25,6 +25,7 @@ fn discover(host: &LibvirtHost, args: &[&str]) -> RunOutput {
 }
 
 #[test]
+#[ignore = "live: needs libvirtd"]
 fn discovered_guests_equal_listed_guests() {
     let Some(host) = LibvirtHost::require("cib-gen --discover", &["web2", "web1", "db"]) else {
         return;
@@ -70,6 +71,7 @@ fn discovered_guests_equal_listed_guests() {
 }
 
 #[test]
+#[ignore = "live: needs libvirtd"]
 fn discovery_times_out_on_silent_host() {
     let Some(host) = LibvirtHost::require("the limit of cib-gen --discover", &["a"]) else {
         return;
@@ -87,6 +89,7 @@ fn discovery_times_out_on_silent_host() {
 
 /// Uses four nodes on two hypervisors. The first also gets a container that is not a node, and a transient one.
 #[test]
+#[ignore = "live: needs a cluster"]
 fn discovered_hypervisors_fence_live_cluster() {
     let site = Site::new(&[&["a1", "a2"], &["b1", "b2"]]);
     let Some(cluster) = Containers::require_site("fencing by what --discover finds", site) else {

@@ -20,6 +20,7 @@ fn specification(guests: usize) -> String {
 }
 
 #[test]
+#[ignore = "growth: needs valgrind"]
 fn work_is_linear_in_number_of_guests() {
     if !require("how the work for guests grows", &[Tool::Valgrind]) {
         return;
@@ -34,6 +35,7 @@ fn work_is_linear_in_number_of_guests() {
 }
 
 #[test]
+#[ignore = "growth: needs valgrind"]
 fn work_is_linear_in_size_of_base() {
     if !require("how the work for a base grows", &[Tool::Valgrind]) {
         return;

@@ -82,6 +82,7 @@ fn formats_that_only_add_do_not_mention_deletion() {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin"]
 fn scope_deletes_resources_unless_cib_gen_refuses() {
     if !require(
         "a new configuration with cibadmin --scope",

@@ -205,6 +205,21 @@ fn a_configuration_keeps_the_encoding_of_its_base() {
 /// `cibadmin --replace --xml-pipe` cannot read UTF-16.
 #[test]
 fn utf_16_base_is_printed_as_utf_8() {
+    check_output_for_utf_16_base();
+}
+
+#[test]
+#[ignore = "offline: needs cibadmin"]
+fn cibadmin_accepts_output_for_utf_16_base() {
+    if !require("what is made from UTF-16 in a pipe", &[Tool::Cibadmin]) {
+        return;
+    }
+    let document = check_output_for_utf_16_base();
+    assert_eq!(CibFile::empty().unwrap().replace(document).unwrap().code, 0);
+}
+
+/// Asserts that the output for a UTF-16 base is UTF-8, and returns it.
+fn check_output_for_utf_16_base() -> String {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("b.xml");
     let text = base("\u{feff}<?xml version=\"1.0\" encoding=\"UTF-16\"?>\n");
@@ -216,12 +231,7 @@ fn utf_16_base_is_printed_as_utf_8() {
     );
     let utf8 = base("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
     assert_eq!(ran.stdout, generated(&["--base", "-", "a", "b"], &utf8));
-    if require("what is made from UTF-16 in a pipe", &[Tool::Cibadmin]) {
-        assert_eq!(
-            CibFile::empty().unwrap().replace(ran.stdout).unwrap().code,
-            0
-        );
-    }
+    ran.stdout
 }
 
 #[test]

@@ -39,6 +39,7 @@ fn verdict<'t>(ran: &'t RunOutput, node: &str) -> &'t str {
 }
 
 #[test]
+#[ignore = "live: needs libvirtd"]
 fn probe_reports_reason_for_each_failure() {
     let what = "cib-gen probe with libvirtd";
     if !require(what, &[Tool::Stonith, Tool::Ssh]) {
@@ -117,6 +118,7 @@ fn probe_reports_reason_for_each_failure() {
 }
 
 #[test]
+#[ignore = "live: needs libvirtd"]
 fn harmless_checklist_commands_print_expected_output() {
     let what = "the drill with libvirtd";
     if !require(what, &[Tool::Stonith]) {
@@ -165,6 +167,7 @@ fn harmless_checklist_commands_print_expected_output() {
 }
 
 #[test]
+#[ignore = "live: needs libvirtd"]
 fn probe_checks_time_out_in_parallel() {
     let what = "cib-gen probe with a libvirtd that hangs";
     let Some(host) = LibvirtHost::require(what, &["a"]) else {
@@ -196,6 +199,7 @@ fn probe_checks_time_out_in_parallel() {
 const SSH: &str = "lxc+ssh://root@192.0.2.1/";
 
 #[test]
+#[ignore = "live: needs libvirtd"]
 fn probe_uses_ssh_without_prompting() {
     let what = "cib-gen probe through ssh";
     let tools = [
@@ -260,6 +264,7 @@ fn probe_uses_ssh_without_prompting() {
 }
 
 #[test]
+#[ignore = "live: needs libvirtd"]
 fn probe_reports_failing_second_level_without_password() {
     let what = "cib-gen probe of a second level";
     if !require(what, &[Tool::Stonith, Tool::FenceVirsh]) {
@@ -319,6 +324,7 @@ const TRANSIENT: &str =
     "<domain type='test'><name>a</name><memory>1024</memory><os><type>hvm</type></os></domain>";
 
 #[test]
+#[ignore = "offline: needs virsh"]
 fn probe_rejects_transient_domain() {
     if !require("a transient domain with virsh", &[Tool::Virsh]) {
         return;
@@ -402,6 +408,7 @@ exit 1
 ";
 
 #[test]
+#[ignore = "live: needs libvirtd"]
 fn fence_virtd_works_with_checklist_configuration() {
     let what = "fence_xvm with fence_virtd";
     if !require(what, &[Tool::FenceXvm, Tool::FenceVirtd]) {

@@ -134,6 +134,24 @@ fn incomplete_foreign_device_requires_adopt() {
 
 #[test]
 fn adopts_hand_written_crmsh_setup() {
+    check_adoption_of_article();
+}
+
+#[test]
+#[ignore = "offline: needs cibadmin"]
+fn cibadmin_accepts_adopted_devices() {
+    if !require("an adopted device with cibadmin", &[Tool::Cibadmin]) {
+        return;
+    }
+    let document = check_adoption_of_article();
+    let file = CibFile::with(ARTICLE.as_bytes()).unwrap();
+    let ran = file.replace(document).unwrap();
+    assert_eq!(ran.code, 0, "{ran:?}");
+    assert!(file.text().unwrap().contains("pcmk_delay_base"));
+}
+
+/// Adopts the devices of [`ARTICLE`], checks the edits, and returns the result.
+fn check_adoption_of_article() -> String {
     let uri = "lxc+tcp://192.168.122.1/";
     let guests = ["mon-conteneur", "mon-conteneur-2"];
     let spec = Spec::new(uri, guests, Encryption::Optional).unwrap();
@@ -156,12 +174,7 @@ fn adopts_hand_written_crmsh_setup() {
             .notes
             .contains(&recognised("p_fence_mon_conteneur-2"))
     );
-    if require("an adopted device with cibadmin", &[Tool::Cibadmin]) {
-        let file = CibFile::with(ARTICLE.as_bytes()).unwrap();
-        let ran = file.replace(generated.document).unwrap();
-        assert_eq!(ran.code, 0, "{ran:?}");
-        assert!(file.text().unwrap().contains("pcmk_delay_base"));
-    }
+    generated.document
 }
 
 #[test]

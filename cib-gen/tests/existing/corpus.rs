@@ -6,6 +6,7 @@ use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::corpus;
 
 #[test]
+#[ignore = "corpus: needs the corpus"]
 fn merge_into_real_configurations_is_idempotent() {
     let Some(files) = corpus::files("merges into real CIBs").unwrap() else {
         return;

@@ -71,17 +71,9 @@ pub(crate) fn apply_pcs(file: &CibFile, script: &str) -> RunOutput {
 pub(crate) const VIP: &str = r#"<!-- theirs --><primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2"><!-- no ip yet --><meta_attributes id="vip-m"><nvpair id="vip-m-s" name="resource-stickiness" value="1"/></meta_attributes></primitive>"#;
 pub(crate) const TICKET: &str = r#"<rsc_ticket id="t" rsc="vip" ticket="T"/>"#;
 
-/// Returns pairs of a base and a specification to merge into it.
-pub(crate) fn merge_cases() -> Vec<(String, Spec)> {
+/// Returns pairs of a base and a specification to merge into it. `empty` is the base without any content.
+pub(crate) fn merge_cases(empty: String) -> Vec<(String, Spec)> {
     let two = || spec(&["a", "b:vm-b"]);
-    let empty = if require(
-        "the output of `cibadmin --empty` as a base",
-        &[Tool::Cibadmin],
-    ) {
-        CibFile::empty().unwrap().text().unwrap()
-    } else {
-        cib([""; 4])
-    };
     let names = nodes(&["a", "b"]);
     let others = cib([ON, &names, VIP, TICKET]);
     let uri = ("hypervisor_uri", "lxc+ssh://root@other/");
@@ -126,12 +118,13 @@ guests = ["b", "c:vm-c"]
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin, crm, fence-agents and pcs"]
 fn all_formats_give_same_configuration() {
     let tools = [Tool::Cibadmin, Tool::Crm, Tool::Pcs, Tool::FenceVirsh];
     if !require("definitions for crmsh and scripts for pcs", &tools) {
         return;
     }
-    for (base, spec) in merge_cases() {
+    for (base, spec) in merge_cases(CibFile::empty().unwrap().text().unwrap()) {
         let source = SourceFile::new("base", base.as_str());
         let generated = generate(&spec, &ClusterContext::of(&source)).unwrap();
         let text = |format| emit(&generated, Some(&source), format).unwrap();
@@ -179,6 +172,7 @@ fn all_formats_give_same_configuration() {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin and pcs"]
 fn patch_and_pcs_apply_pruning() {
     if !require("pruning by patch and by pcs", &[Tool::Cibadmin, Tool::Pcs]) {
         return;

@@ -79,6 +79,7 @@ const OLD: &str = r#"<cib crm_feature_set="3.0.14" validate-with="pacemaker-1.2"
 "#;
 
 #[test]
+#[ignore = "offline: needs cibadmin"]
 fn preserves_pacemaker_1_syntax() {
     if !require("merges into old bases with cibadmin", &[Tool::Cibadmin]) {
         return;
@@ -96,6 +97,7 @@ fn preserves_pacemaker_1_syntax() {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin"]
 fn rejects_schema_unsupported_by_release() {
     if !require("schemas of old with cibadmin", &[Tool::Cibadmin]) {
         return;
@@ -123,6 +125,7 @@ fn rejects_schema_unsupported_by_release() {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin"]
 fn base_without_schema_requires_release_before_3() {
     if !require("bases without schema with cibadmin", &[Tool::Cibadmin]) {
         return;
@@ -174,6 +177,7 @@ fn uses_option_names_of_pacemaker_3() {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin"]
 fn rejects_invalid_base_with_span() {
     if !require("invalid bases with cibadmin", &[Tool::Cibadmin]) {
         return;
@@ -229,6 +233,7 @@ fn rejects_text_between_elements() {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin"]
 fn accepts_any_whitespace_and_comments() {
     if !require("bases of any layout with cibadmin", &[Tool::Cibadmin]) {
         return;
@@ -286,6 +291,7 @@ fn merge_with_options(options: &str) -> Option<String> {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin"]
 fn enables_fencing_in_any_set_or_fails() {
     if !require("options in other sets with cibadmin", &[Tool::Cibadmin]) {
         return;

@@ -79,6 +79,24 @@ fn keeps_and_notes_stale_device() {
 
 #[test]
 fn prune_removes_only_device_and_ban() {
+    check_pruning_of_one_guest();
+}
+
+#[test]
+#[ignore = "offline: needs cibadmin"]
+fn cibadmin_accepts_pruned_configuration() {
+    if !require("a pruned configuration with cibadmin", &[Tool::Cibadmin]) {
+        return;
+    }
+    let (base, document) = check_pruning_of_one_guest();
+    let file = CibFile::with(base.as_bytes()).unwrap();
+    let ran = file.replace(document).unwrap();
+    assert_eq!(ran.code, 0, "{ran:?}");
+    assert!(!file.text().unwrap().contains("fence-c"));
+}
+
+/// Prunes the guest `c`, checks what is removed, and returns the base and the result.
+fn check_pruning_of_one_guest() -> (String, String) {
     let base = three_node_cib().replace("    <resources>", "    <resources><!-- of the host -->");
     let generated = pruned(&base, &spec(&["a", "b"]));
     let expected = base
@@ -94,12 +112,7 @@ fn prune_removes_only_device_and_ban() {
     );
     let again = pruned(&generated.document, &spec(&["a", "b"]));
     assert_eq!(again.plan.notes, [uncovered, Note::NothingToChange]);
-    if require("a pruned configuration with cibadmin", &[Tool::Cibadmin]) {
-        let file = CibFile::with(base.as_bytes()).unwrap();
-        let ran = file.replace(generated.document).unwrap();
-        assert_eq!(ran.code, 0, "{ran:?}");
-        assert!(!file.text().unwrap().contains("fence-c"));
-    }
+    (base, generated.document)
 }
 
 #[test]
@@ -251,6 +264,24 @@ fn errors_after_pruning_point_into_original_base() {
 
 #[test]
 fn references_survive_device_updates() {
+    check_update_of_referenced_device();
+}
+
+#[test]
+#[ignore = "offline: needs cibadmin"]
+fn cibadmin_accepts_update_of_referenced_device() {
+    if !require("what names owned devices, with cibadmin", &[Tool::Cibadmin]) {
+        return;
+    }
+    let (base, document, uri) = check_update_of_referenced_device();
+    let file = CibFile::with(base.as_bytes()).unwrap();
+    let ran = file.replace(document).unwrap();
+    assert_eq!(ran.code, 0, "{ran:?}");
+    assert!(file.text().unwrap().contains(uri));
+}
+
+/// Changes the URI of a device that other elements refer to. Returns the base, the result and the new URI.
+fn check_update_of_referenced_device() -> (String, String, &'static str) {
     let own = r#"<meta_attributes id="m"><nvpair id="m1" name="priority" value="5"/></meta_attributes><!-- mine --><utilization id="u"><nvpair id="u1" name="cpu" value="1"/></utilization>"#;
     let rest = r#"    <acls><acl_role id="r"><acl_permission id="p" kind="read" reference="fence-c"/><acl_permission id="q" kind="deny" xpath="//nvpair[@id='fence-c-hypervisor_uri']"/></acl_role></acls>
     <tags><tag id="fencing"><obj_ref id="fence-c"/><obj_ref id="fence-c-ban"/></tag></tags>
@@ -279,10 +310,5 @@ fn references_survive_device_updates() {
     assert!(generated.configuration.ends_with(constraints));
     // An alert already uses the id that the device would get.
     assert!(generated.document.contains(r#"<primitive id="fence-d-2""#));
-    if require("what names owned devices, with cibadmin", &[Tool::Cibadmin]) {
-        let file = CibFile::with(base.as_bytes()).unwrap();
-        let ran = file.replace(generated.document).unwrap();
-        assert_eq!(ran.code, 0, "{ran:?}");
-        assert!(file.text().unwrap().contains(uri));
-    }
+    (base, generated.document, uri)
 }

@@ -318,6 +318,7 @@ fn warning_depends_on_the_status() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn scheduler_starts_exactly_the_devices_without_warning() {
     if !require("restrictive bases with crm_simulate", &[Tool::CrmSimulate]) {
         return;

@@ -495,6 +495,7 @@ fn every_agent_and_layout_passes_lint() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_verify, Pacemaker's schemas and xmllint"]
 fn pacemaker_accepts_every_agent_and_layout() {
     let tools = [Tool::CrmVerify, Tool::Xmllint, Tool::Schemas];
     if !require("every agent and layout with crm_verify and xmllint", &tools) {

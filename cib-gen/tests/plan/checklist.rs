@@ -248,12 +248,6 @@ fn fill_addresses(conf: &str) -> String {
 
 #[test]
 fn sample_corosync_conf_is_valid() {
-    let key = tempfile::NamedTempFile::new().unwrap();
-    fs::write(key.path(), [b'k'; 256]).unwrap();
-    let tool = require(
-        "corosync.conf of the checklist with corosync",
-        &[Tool::Corosync],
-    );
     for nodes in [&["a", "b"][..], &["a", "b", "c"], &["a"]] {
         let conf = fill_addresses(&corosync_conf(nodes.iter().copied()));
         let spec = Spec::new("lxc+ssh://h/", nodes.iter().copied(), Encryption::Required).unwrap();
@@ -271,11 +265,25 @@ fn sample_corosync_conf_is_valid() {
             .map(|f| f.message.clone())
             .collect();
         assert_eq!(findings, Vec::<String>::new(), "{nodes:?}");
-        if tool {
-            let with_key = format!("totem {{\n  keyfile: {}\n}}\n{conf}", key.path().display());
-            let ran = tools::corosync_test(with_key.as_bytes()).unwrap();
-            assert_eq!(ran.code, 0, "{nodes:?}: {ran:?}");
-        }
+    }
+}
+
+#[test]
+#[ignore = "offline: needs corosync"]
+fn corosync_accepts_sample_conf() {
+    if !require(
+        "corosync.conf of the checklist with corosync",
+        &[Tool::Corosync],
+    ) {
+        return;
+    }
+    let key = tempfile::NamedTempFile::new().unwrap();
+    fs::write(key.path(), [b'k'; 256]).unwrap();
+    for nodes in [&["a", "b"][..], &["a", "b", "c"], &["a"]] {
+        let conf = fill_addresses(&corosync_conf(nodes.iter().copied()));
+        let with_key = format!("totem {{\n  keyfile: {}\n}}\n{conf}", key.path().display());
+        let ran = tools::corosync_test(with_key.as_bytes()).unwrap();
+        assert_eq!(ran.code, 0, "{nodes:?}: {ran:?}");
     }
 }
 
@@ -324,6 +332,7 @@ fn checklist_rejects_unusable_base() {
 }
 
 #[test]
+#[ignore = "offline: needs virsh"]
 fn libvirt_accepts_sample_container_xml() {
     if !require("XML of a container with virsh", &[Tool::Virsh]) {
         return;
@@ -343,6 +352,7 @@ openssl req -newkey rsa:2048 -nodes -keyout key -out request -subj /O=x/CN=host1
 openssl x509 -req -in request -CA cacert.pem -CAkey ca.key -CAcreateserial -out servercert.pem -days 2";
 
 #[test]
+#[ignore = "offline: needs openssl"]
 fn certificate_command_verifies_host_name() {
     let folder = tempfile::tempdir().unwrap();
     let run = |script: &str| {

@@ -336,6 +336,7 @@ fn simulate_loss_of_b(policy: &str, quorum: &str) -> (bool, &'static str) {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn documented_quorum_policies_match_scheduler() {
     if !require("what policies do without quorum", &[Tool::CrmSimulate]) {
         return;

@@ -40,6 +40,7 @@ fn document(spec: &str) -> String {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin, crm_simulate, crm_verify, Pacemaker's schemas and xmllint"]
 fn pacemaker_accepts_levels_and_honours_bans() {
     let tools = [
         Tool::CrmVerify,
@@ -87,6 +88,7 @@ fn requested_devices(logs: &str, target: &str) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn the_second_level_takes_over_when_the_host_is_down() {
     if !require("a second level", &[Tool::Stonith]) {
         return;
@@ -159,6 +161,7 @@ const FAKE_SBD: &str = "mkdir /run/sbd && cp /bin/sleep /run/sbd/sbd \
     && sleep 1 && pidof sbd >/run/sbd.pid";
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn guest_counts_as_fenced_after_watchdog_timeout() {
     let whole = document(WATCHDOG);
     assert!(

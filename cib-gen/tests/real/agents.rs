@@ -115,6 +115,7 @@ impl TestSite {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn fence_virsh_fences_real_container() {
     let Some(place) = TestSite::require("fence_virsh on a real container") else {
         return;
@@ -150,6 +151,7 @@ fn fence_virsh_fences_real_container() {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn fence_xvm_and_fence_virt_fence_real_container() {
     let Some(place) = TestSite::require("fence_xvm and fence_virt on a real container") else {
         return;

@@ -74,6 +74,7 @@ fn update_status(cluster: &OneNodeCluster, attribute: &str) {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn live_cluster_accepts_merge_without_concurrent_change() {
     let what = "cib-gen --live | cibadmin --replace";
     let Some(cluster) = OneNodeCluster::require(what, None) else {
@@ -114,6 +115,7 @@ fn live_cluster_accepts_merge_without_concurrent_change() {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn live_fencer_finds_device_of_each_guest() {
     let seed = generated(&["ct-a:vm-a", "Ct-B"], "");
     let Some(cluster) = OneNodeCluster::require("our devices with a live fencer", Some(&seed))
@@ -159,6 +161,7 @@ fn patch(cluster: &OneNodeCluster, patch: &str) -> i32 {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn live_cluster_accepts_patch_and_keeps_status() {
     let what = "cib-gen --live --format patch | cibadmin --patch";
     let Some(cluster) = OneNodeCluster::require(what, None) else {
@@ -199,6 +202,7 @@ fn live_cluster_accepts_patch_and_keeps_status() {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn crmsh_and_pcs_change_a_live_cluster() {
     let what = "what crmsh and pcs do with our definitions on a live cluster";
     if !require(what, &[Tool::Crm, Tool::Pcs]) {
@@ -224,6 +228,7 @@ fn crmsh_and_pcs_change_a_live_cluster() {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn pcs_cib_push_keeps_concurrent_changes() {
     let what = "what the handbook says of pcs cluster cib-push";
     if !require(what, &[Tool::Pcs]) {

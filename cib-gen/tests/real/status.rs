@@ -26,6 +26,7 @@ fn cluster_with(state: &str) -> String {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn immediate_fencing_warning_matches_scheduler() {
     if !require("who is fenced at once", &[Tool::CrmSimulate]) {
         return;
@@ -101,6 +102,7 @@ fn replace_and_watch(cluster: &OneNodeCluster, document: &str) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn stopped_node_is_not_fenced_after_replace() {
     let what = "a stopped node after cib-gen --live | cibadmin --replace";
     let Some(cluster) = OneNodeCluster::require(what, Some(SEED)) else {

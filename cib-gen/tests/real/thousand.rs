@@ -24,6 +24,7 @@ use proptest::test_runner::{Config, RngSeed, TestRunner};
 const WORKERS: u32 = 4;
 
 #[test]
+#[ignore = "offline: needs cibadmin, crm_simulate, Pacemaker's schemas and xmllint"]
 fn real_tools_accept_random_merges() {
     let tools = [
         Tool::Cibadmin,

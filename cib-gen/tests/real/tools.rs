@@ -21,6 +21,7 @@ fn merged(base: &str) -> String {
 }
 
 #[test]
+#[ignore = "offline: needs crm_verify, Pacemaker's schemas and xmllint"]
 fn new_document_passes_crm_verify_and_schema() {
     let tools = [Tool::CrmVerify, Tool::Xmllint, Tool::Schemas];
     if !require("new documents with crm_verify and xmllint", &tools) {
@@ -49,6 +50,7 @@ fn new_document_passes_crm_verify_and_schema() {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin"]
 fn new_document_replaces_empty_cib_idempotently() {
     if !require("cibadmin --replace on an empty CIB", &[Tool::Cibadmin]) {
         return;
@@ -69,6 +71,7 @@ fn new_document_replaces_empty_cib_idempotently() {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin"]
 fn cibadmin_rejects_merge_after_concurrent_change() {
     if !require("cibadmin --replace on a file that moves", &[Tool::Cibadmin]) {
         return;
@@ -89,6 +92,7 @@ fn cibadmin_rejects_merge_after_concurrent_change() {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin"]
 fn configured_cluster_rejects_new_document() {
     if !require("cibadmin --replace on a configured CIB", &[Tool::Cibadmin]) {
         return;
@@ -100,6 +104,7 @@ fn configured_cluster_rejects_new_document() {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin, Pacemaker's schemas and xmllint"]
 fn cibadmin_accepts_added_sections() {
     let tools = [Tool::Cibadmin, Tool::Xmllint, Tool::Schemas];
     if !require("bases without sections", &tools) {
@@ -125,6 +130,7 @@ fn cibadmin_accepts_added_sections() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn devices_run_on_other_node_and_fence_target() {
     if !require(
         "what crm_simulate does with our devices",
@@ -161,6 +167,7 @@ fn devices_run_on_other_node_and_fence_target() {
 }
 
 #[test]
+#[ignore = "offline: needs stonith"]
 fn the_agent_lists_the_guest_in_lower_case() {
     if !require(
         "what external/libvirt reads in our hostlist",

@@ -131,6 +131,7 @@ fn sandbox_owned_by_1234(group: u32, mode: u32) -> Option<Sandbox> {
 }
 
 #[test]
+#[ignore = "offline: needs root"]
 fn refuses_to_write_if_metadata_would_be_lost() {
     let refused = |sandbox: &Sandbox, what: &str| {
         let path = sandbox.path("cib.xml");
@@ -162,6 +163,7 @@ fn refuses_to_write_if_metadata_would_be_lost() {
 }
 
 #[test]
+#[ignore = "offline: needs root"]
 fn allows_losing_group_without_extra_permissions() {
     if let Some(sandbox) = sandbox_owned_by_1234(2345, 0o644) {
         let result = fix_as_1234(&sandbox);

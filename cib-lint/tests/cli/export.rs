@@ -181,6 +181,7 @@ fn compare(bytes: &[u8], per_kind: usize) -> Option<(usize, Option<String>)> {
 
 #[test]
 #[expect(clippy::print_stderr, reason = "shows the size of the sample")]
+#[ignore = "corpus: needs crm_resource and the corpus"]
 fn values_match_crm_resource() {
     if !require("exported values", &[Tool::CrmResource]) {
         return;

@@ -7,7 +7,6 @@ use cib_tests::extreme::Extreme;
 use cib_tests::instructions::{self, Instructions};
 use cib_tests::large_cib::Shape;
 use cib_tests::repeated::{self, Nodes};
-use cib_tests::sample_size::{one_in, seed};
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
@@ -41,11 +40,6 @@ const ONCE_QUADRATIC_RULES: [(&str, Nodes); 14] = [
     ("replication-stopped-too-early", Nodes::Same),
 ];
 
-/// Returns every fourth item, depending on the seed, or all with `CIB_FULL`. Each item takes up to a minute.
-fn sample<T>(items: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
-    one_in(4, usize::try_from(seed()).unwrap_or_default(), items)
-}
-
 /// Counts the command's instructions for the small and the large input.
 fn count_at_both_sizes(
     arguments: &[&str],
@@ -73,6 +67,7 @@ fn superlinear_functions(name: &str, few: &Instructions, many: &Instructions) ->
     // Skip generic library functions: they are named after their type, and are included in the count of their callers.
     let is_own = |function: &str| function.trim_start_matches('<').starts_with("cib_");
     let own = many.by_function.iter().filter(|(it, _)| is_own(it));
+    assert_ne!(own.clone().count(), 0, "the binary has no function names");
     // A bit set needs one step for every 64 nodes. Its callers are still checked.
     let own = own.filter(|(it, _)| !it.contains("::NodeSet::"));
     // Some functions run only for the large input, such as those that sort long lists.
@@ -84,6 +79,7 @@ fn superlinear_functions(name: &str, few: &Instructions, many: &Instructions) ->
 }
 
 #[test]
+#[ignore = "growth: needs valgrind"]
 fn rules_are_not_quadratic_in_input_size() {
     if !require("how the work of each rule grows", &[Tool::Valgrind]) {
         return;
@@ -96,11 +92,12 @@ fn rules_are_not_quadratic_in_input_size() {
 }
 
 #[test]
+#[ignore = "growth: needs valgrind"]
 fn rules_are_not_quadratic_in_findings() {
     if !require("how the work for many findings grows", &[Tool::Valgrind]) {
         return;
     }
-    let wrong = sample(ONCE_QUADRATIC_RULES).flat_map(|(rule, nodes)| {
+    let wrong = ONCE_QUADRATIC_RULES.into_iter().flat_map(|(rule, nodes)| {
         let example = cib_rules::find(rule).unwrap().bad[0]
             .xml
             .replace(['«', '»'], "");
@@ -113,6 +110,7 @@ fn rules_are_not_quadratic_in_findings() {
 }
 
 #[test]
+#[ignore = "growth: needs valgrind"]
 fn work_for_extreme_documents_is_linear() {
     if !require(
         "how the work for extreme documents grows",
@@ -120,7 +118,7 @@ fn work_for_extreme_documents_is_linear() {
     ) {
         return;
     }
-    let wrong = sample(Extreme::ALL).flat_map(|extreme| {
+    let wrong = Extreme::ALL.into_iter().flat_map(|extreme| {
         let arguments = ["--no-config", "--format", "fancy", "-"];
         let [few, many] = count_at_both_sizes(&arguments, extreme.large_size() / 100, |size| {
             extreme.document(size)
@@ -132,6 +130,7 @@ fn work_for_extreme_documents_is_linear() {
 }
 
 #[test]
+#[ignore = "growth: needs valgrind"]
 fn commands_are_not_quadratic() {
     if !require("how the work of each command grows", &[Tool::Valgrind]) {
         return;
@@ -154,6 +153,7 @@ fn commands_are_not_quadratic() {
 }
 
 #[test]
+#[ignore = "growth: needs valgrind"]
 fn work_for_a_pcs_script_is_linear() {
     if !require("how the work for a pcs script grows", &[Tool::Valgrind]) {
         return;
@@ -174,6 +174,7 @@ fn work_for_a_pcs_script_is_linear() {
 }
 
 #[test]
+#[ignore = "growth: needs valgrind"]
 fn output_formats_are_not_quadratic() {
     if !require("how the work of each format grows", &[Tool::Valgrind]) {
         return;
@@ -200,6 +201,7 @@ fn output_formats_are_not_quadratic() {
 }
 
 #[test]
+#[ignore = "growth: needs valgrind"]
 fn allows_and_init_are_not_quadratic() {
     if !require("how the work for allows grows", &[Tool::Valgrind]) {
         return;

@@ -42,6 +42,7 @@ fn color_always_overrides_no_color() {
 
 /// Uses `script` to run the command in a pseudo-terminal.
 #[test]
+#[ignore = "offline: needs script"]
 fn terminal_defaults_to_fancy_and_honors_no_color() {
     if !Path::new("/usr/bin/script").exists() {
         return cib_tests::skip::announce("colours on a terminal", "bsdutils");

@@ -6,6 +6,7 @@ use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn lints_running_cluster() {
     let Some(cluster) = OneNodeCluster::require("--live on a running cluster", None) else {
         return;
@@ -29,6 +30,7 @@ fn lints_running_cluster() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_resource, fence-agents and stonith"]
 fn installed_agents_agree_with_builtin_metadata() {
     let what = "--installed-agents with real agents";
     if !require(what, &[Tool::CrmResource, Tool::FenceVirsh, Tool::Stonith]) {
@@ -65,6 +67,7 @@ fn installed_agents_agree_with_builtin_metadata() {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn fencing_command_reads_running_cluster() {
     let Some(cluster) = OneNodeCluster::require("fencing --live on a running cluster", None) else {
         return;
@@ -80,6 +83,7 @@ fn fencing_command_reads_running_cluster() {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin"]
 fn live_without_cluster_gives_clear_error() {
     if !require("--live without a cluster", &[Tool::Cibadmin]) {
         return;

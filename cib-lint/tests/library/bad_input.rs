@@ -201,6 +201,7 @@ fn mistyped_uri_never_leaks_password() {
 }
 
 #[test]
+#[ignore = "corpus: needs the corpus"]
 fn truncated_real_cibs_never_panic() {
     let Some(files) = corpus::files("truncations of real CIBs").unwrap() else {
         return;

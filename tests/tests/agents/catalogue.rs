@@ -22,6 +22,7 @@ const CORRECTIONS: &str = concat!(
 /// The keys of a correction whose values name parameters that the agent has, according to its metadata or `reads`.
 const PARAMETER_KEYS: [&str; 6] = ["optional", "one_of", "values", "free", "shared", "unique"];
 #[test]
+#[ignore = "offline: needs crm_resource and fence-agents"]
 fn installed_agents_match_catalogue() {
     let what = "the catalogue of agents with the agents themselves";
     if !require(what, &[Tool::CrmResource, Tool::FenceVirsh]) {
@@ -95,6 +96,7 @@ fn catalogue_is_complete_and_sorted() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_resource and fence-agents"]
 fn suggested_agents_exist_and_misspelt_ones_do_not() {
     if !require(
         "what misspelt agents were meant to be",

@@ -86,6 +86,7 @@ fn can_run_trials(what: &str) -> bool {
 }
 
 #[test]
+#[ignore = "offline: needs resource-agents and root"]
 fn agents_behave_as_corrections_claim() {
     if !can_run_trials("what corrections of agents' metadata claim to have been tried") {
         return;

@@ -82,6 +82,7 @@ fn validates_without(agent: &Agent, without: usize) -> bool {
 }
 
 #[test]
+#[ignore = "offline: needs fence-agents"]
 fn fence_agents_require_one_of_each_group() {
     if !require("what fence agents cannot do without", &[Tool::FenceVirsh]) {
         return;
@@ -122,6 +123,7 @@ fn is_known_invalid(agent: &str, name: &str, value: &str) -> bool {
 }
 
 #[test]
+#[ignore = "offline: needs fence-agents"]
 fn help_parameter_makes_fence_agent_report_success() {
     if !require("what fence agents make of `help`", &[Tool::FenceVirsh]) {
         return;
@@ -135,6 +137,7 @@ fn help_parameter_makes_fence_agent_report_success() {
 }
 
 #[test]
+#[ignore = "offline: needs fence-agents"]
 fn fence_agent_treats_zero_as_true() {
     if !require("what fence agents make of booleans", &[Tool::FenceVirsh]) {
         return;

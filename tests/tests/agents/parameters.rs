@@ -17,7 +17,7 @@ use cib_model::{Cluster, SourceFile, parse};
 use cib_rules::{Example, find};
 use cib_tests::cases;
 use cib_tests::run::{Invocation, RunOutput};
-use cib_tests::skip::{announce, real_tools_enabled, require};
+use cib_tests::skip::{announce, assert_ignored, require};
 use cib_tests::tools::Tool;
 
 const AGENTS: &str = "/usr/lib/ocf/resource.d/heartbeat";
@@ -96,6 +96,7 @@ fn fixed_parameters(example: &Example) -> BTreeMap<String, String> {
 }
 
 #[test]
+#[ignore = "offline: needs fence-agents"]
 fn fence_agent_rejects_exactly_the_error_values() {
     if !require("values that fence agents refuse", &[Tool::FenceVirsh]) {
         return;
@@ -127,6 +128,7 @@ fn fence_agent_rejects_exactly_the_error_values() {
 }
 
 #[test]
+#[ignore = "offline: needs fence-agents"]
 fn fence_agent_only_logs_unknown_parameter() {
     if !require("unknown parameters of fence agents", &[Tool::FenceVirsh]) {
         return;
@@ -153,6 +155,7 @@ fn fence_agent_only_logs_unknown_parameter() {
 }
 
 #[test]
+#[ignore = "offline: needs fence-agents"]
 fn last_of_two_parameter_aliases_wins() {
     if !require("two names of a parameter", &[Tool::FenceVirsh]) {
         return;
@@ -167,6 +170,7 @@ fn last_of_two_parameter_aliases_wins() {
 }
 
 #[test]
+#[ignore = "offline: needs fence-agents"]
 fn fence_agent_treats_old_and_new_names_alike() {
     if !require("old names of parameters", &[Tool::FenceVirsh]) {
         return;
@@ -185,6 +189,7 @@ fn fence_agent_treats_old_and_new_names_alike() {
 }
 
 #[test]
+#[ignore = "offline: needs fence_xvm"]
 fn fence_virt_does_not_resolve_host_names() {
     if !require("the address of fence_virt", &[Tool::FenceXvm]) {
         return;
@@ -215,9 +220,7 @@ fn validate(agent: &str, parameters: &BTreeMap<String, String>) -> RunOutput {
 }
 
 fn require_agents(what: &str, agents: &[&str]) -> bool {
-    if !real_tools_enabled() {
-        return false;
-    }
+    assert_ignored();
     let missing = agents
         .iter()
         .find(|agent| !Path::new(AGENTS).join(agent).exists());
@@ -228,6 +231,7 @@ fn require_agents(what: &str, agents: &[&str]) -> bool {
 }
 
 #[test]
+#[ignore = "offline: needs resource-agents"]
 fn agent_fails_without_parameter_reported_missing() {
     const NOT_CONFIGURED: i32 = 6;
     if !require_agents(
@@ -253,11 +257,10 @@ fn agent_fails_without_parameter_reported_missing() {
 }
 
 #[test]
+#[ignore = "offline: needs resource-agents"]
 fn boolean_parsing_matches_ocf_is_true() {
     const LIBRARY: &str = "/usr/lib/ocf/lib/heartbeat/ocf-shellfuncs";
-    if !real_tools_enabled() {
-        return;
-    }
+    assert_ignored();
     if !Path::new(LIBRARY).exists() {
         announce("booleans of shell agents", LIBRARY);
         return;

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use cib_model::facts;
-use cib_tests::skip::{real_tools_enabled, skip_unless_required};
+use cib_tests::skip::{assert_ignored, skip_unless_required};
 
 /// The folder of the `heartbeat` provider from resource-agents.
 const HEARTBEAT: &str = "/usr/lib/ocf/resource.d/heartbeat";
@@ -42,10 +42,9 @@ fn replacement_agent_is_not_itself_replaced() {
 }
 
 #[test]
+#[ignore = "offline: needs resource-agents"]
 fn former_agents_and_replacements_exist() {
-    if !real_tools_enabled() {
-        return;
-    }
+    assert_ignored();
     if !Path::new(HEARTBEAT).is_dir() {
         return skip_unless_required("the names of agents that platforms lack", "resource-agents");
     }

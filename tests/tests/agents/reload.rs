@@ -10,6 +10,7 @@ use cib_tests::tools::Tool;
 use roxmltree::{Document, Node, ParsingOptions};
 
 #[test]
+#[ignore = "offline: needs crm_resource"]
 fn reloadable_parameters_match_installed_agents() {
     if !require("the reloadable parameters of agents", &[Tool::CrmResource]) {
         return;

@@ -153,6 +153,11 @@ fn repaired_files_have_only_info_findings() {
         left,
         ["info fence-shared-hypervisor", "info corosync-single-link"]
     );
+}
+
+#[test]
+#[ignore = "offline: needs libvirtd, Pacemaker's schemas, virsh and xmllint"]
+fn real_tools_accept_repaired_files() {
     let needs = [Tool::Xmllint, Tool::Schemas, Tool::Libvirtd, Tool::Virsh];
     if !require("the repaired files with the real tools", &needs) {
         return;
@@ -172,6 +177,7 @@ fn repaired_files_have_only_info_findings() {
 
 /// Checks the README's claim about its example.
 #[test]
+#[ignore = "offline: needs crm_verify"]
 fn crm_verify_accepts_readme_example() {
     if !require(
         "the example of the README with crm_verify",

@@ -28,6 +28,7 @@ fn files(what: &str) -> Vec<(SourceFile, CorpusFile)> {
     clippy::print_stdout,
     reason = "the counts are for whoever runs the test with --nocapture"
 )]
+#[ignore = "corpus: needs the corpus"]
 fn counts_findings_per_rule() {
     let files = files("findings on real configurations");
     let linter = Linter::new(Config::default());
@@ -68,6 +69,7 @@ fn counts_findings_per_rule() {
     clippy::print_stdout,
     reason = "the counts are for whoever runs the test with --nocapture"
 )]
+#[ignore = "corpus: needs the corpus"]
 fn fixes_never_damage_real_configurations() {
     let mut config = Config::default();
     config.target = Some(Version::new(3, 0, 0));
@@ -107,6 +109,7 @@ fn fixes_never_damage_real_configurations() {
     clippy::print_stdout,
     reason = "the counts are for whoever runs the test with --nocapture"
 )]
+#[ignore = "corpus: needs the corpus"]
 fn every_span_contains_its_value() {
     let mut values = 0;
     let mut escaped = 0;
@@ -163,6 +166,7 @@ fn opening_quote(text: &str) -> usize {
 }
 
 #[test]
+#[ignore = "corpus: needs the corpus"]
 fn real_configurations_round_trip() {
     for (source, _) in files("reading and writing real configurations") {
         let parsed = parse(&source).unwrap();
@@ -173,6 +177,7 @@ fn real_configurations_round_trip() {
 }
 
 #[test]
+#[ignore = "corpus: needs the corpus"]
 fn model_knows_every_element_and_attribute() {
     for (source, _) in files("elements and attributes of real configurations") {
         let parsed = parse(&source).unwrap();

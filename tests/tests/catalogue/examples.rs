@@ -317,6 +317,7 @@ fn messages_follow_style_and_have_help() {
 }
 
 #[test]
+#[ignore = "offline: needs Pacemaker's schemas and xmllint"]
 fn examples_validate_against_pacemaker_schema() {
     if !require(
         "the examples against Pacemaker's schema",

@@ -89,6 +89,7 @@ fn operations_from_guides_have_no_findings() {
 }
 
 #[test]
+#[ignore = "offline: needs pcs"]
 fn pcs_default_operations_have_no_findings() {
     if !require("what pcs writes for agents", &[Tool::Pcs]) {
         return;

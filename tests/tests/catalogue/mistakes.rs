@@ -137,9 +137,14 @@ fn mistake_table_is_large_enough() {
 }
 
 #[test]
-fn xmllint_accepts_original_and_rejects_mistakes() {
+fn original_has_no_findings() {
     let report = linter().lint(&SourceFile::new("cib.xml", VALID));
     assert_eq!(report.findings().count(), 0);
+}
+
+#[test]
+#[ignore = "offline: needs Pacemaker's schemas and xmllint"]
+fn xmllint_accepts_original_and_rejects_mistakes() {
     if !require(
         "that xmllint finds the same mistakes",
         &[Tool::Xmllint, Tool::Schemas],

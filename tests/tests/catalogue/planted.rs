@@ -137,6 +137,7 @@ fn planted_mistake_gives_one_finding() {
 }
 
 #[test]
+#[ignore = "corpus: needs the corpus"]
 fn corpus_reports_fit_terminal() {
     let files = corpus::files("that reports fit 80 columns").unwrap();
     for file in files.unwrap_or_default() {

@@ -101,6 +101,7 @@ fn is_for_corosync_3(text: &str) -> bool {
 }
 
 #[test]
+#[ignore = "offline: needs corosync"]
 fn corosync_rejects_same_examples_as_cib_lint() {
     if !require(
         "corosync.conf in the examples with corosync -t",
@@ -259,6 +260,7 @@ const NODE_LISTS: &[&str] = &[
 ];
 
 #[test]
+#[ignore = "offline: needs corosync"]
 fn corosync_rejects_same_lines_as_cib_lint() {
     if !require("lines of corosync.conf with corosync -t", &[Tool::Corosync]) {
         return;
@@ -360,6 +362,7 @@ fn quorum(lines: &str) -> String {
 const FAILED: &str = "ended 20";
 
 #[test]
+#[ignore = "offline: needs corosync and ip"]
 fn corosync_quorum_matches_quorum_rules() {
     if !require(
         "the quorum rules with a corosync that starts",

@@ -32,6 +32,7 @@ fn processes_in(namespaces: &[&str]) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn cluster_is_isolated() {
     let Some(cluster) = OneNodeCluster::require("the isolation of live clusters", None) else {
         return;
@@ -50,6 +51,7 @@ fn cluster_is_isolated() {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn two_clusters_are_independent() {
     let what = "two live clusters at once";
     let Some(one) = OneNodeCluster::require(what, None) else {
@@ -68,6 +70,7 @@ fn two_clusters_are_independent() {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn cluster_is_cleaned_up_after_panic() {
     let what = "the end of live clusters";
     let Some(cluster) = OneNodeCluster::require(what, None) else {
@@ -102,6 +105,7 @@ fn cgroups() -> BTreeSet<PathBuf> {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn containers_are_cleaned_up_after_panic() {
     let before = cgroups();
     let Some(cluster) = Containers::require("the end of clusters of containers") else {
@@ -135,6 +139,7 @@ fn containers_are_cleaned_up_after_panic() {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn invalid_seed_is_rejected_immediately() {
     let what = "the refusal of a bad seed";
     if !require(what, &[Tool::Cibadmin]) {
@@ -152,6 +157,7 @@ fn invalid_seed_is_rejected_immediately() {
 }
 
 #[test]
+#[ignore = "corpus: needs the corpus"]
 fn corpus_is_sorted_and_not_empty() {
     let Some(files) = corpus::files("the corpus of real CIBs").unwrap() else {
         return;

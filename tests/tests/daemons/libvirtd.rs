@@ -115,13 +115,18 @@ fn model_accepts(text: &str) -> bool {
 }
 
 #[test]
-fn model_and_libvirtd_accept_same_files() {
+fn model_accepts_only_good_files() {
     for text in GOOD {
         assert!(model_accepts(text), "{text:?}");
     }
     for text in BAD {
         assert!(!model_accepts(text), "{text:?}");
     }
+}
+
+#[test]
+#[ignore = "offline: needs libvirtd"]
+fn libvirtd_accepts_only_good_files() {
     if !require("files of libvirtd with libvirtd", &[Tool::Libvirtd]) {
         return;
     }
@@ -141,6 +146,7 @@ fn model_and_libvirtd_accept_same_files() {
 
 /// If the daemon rejects a value of the wrong type, it must know the setting and its type.
 #[test]
+#[ignore = "offline: needs libvirtd"]
 fn libvirtd_knows_every_setting_in_facts() {
     if !require("settings of libvirtd with libvirtd", &[Tool::Libvirtd]) {
         return;
@@ -212,23 +218,35 @@ const DOMAINS: &[(&str, &str, bool)] = &[
 ];
 
 #[test]
-fn cib_lint_and_libvirt_accept_same_domains() {
-    let is_here = require("domains with virsh", &[Tool::Virsh]);
+fn cib_lint_accepts_only_valid_domains() {
     for (attributes, children, taken) in DOMAINS {
-        let text = format!(
-            "<domain {attributes}>{children}<memory>65536</memory><os><type>hvm</type></os></domain>"
-        );
+        let text = domain_xml(attributes, children);
         let mut config = Config::default();
         config.rules = cib_rules::find("domain-definition-invalid")
             .into_iter()
             .collect();
         let report = Linter::new(config).lint(&SourceFile::new("domain.xml", text.as_str()));
         assert_eq!(report.findings().count() == 0, *taken, "{text}");
-        if is_here {
-            let ran = tools::define_domain(&text).unwrap();
-            assert_eq!(ran.code == 0, *taken, "{text}: {}", ran.stderr);
-        }
     }
+}
+
+#[test]
+#[ignore = "offline: needs virsh"]
+fn libvirt_accepts_only_valid_domains() {
+    if !require("domains with virsh", &[Tool::Virsh]) {
+        return;
+    }
+    for (attributes, children, taken) in DOMAINS {
+        let text = domain_xml(attributes, children);
+        let ran = tools::define_domain(&text).unwrap();
+        assert_eq!(ran.code == 0, *taken, "{text}: {}", ran.stderr);
+    }
+}
+
+fn domain_xml(attributes: &str, children: &str) -> String {
+    format!(
+        "<domain {attributes}>{children}<memory>65536</memory><os><type>hvm</type></os></domain>"
+    )
 }
 
 /// The daemon's settings, a device's URI, and whether the daemon admits the device when started with `--listen`. The
@@ -325,24 +343,33 @@ fn has_finding(rules: &[&str], uri: &str, conf: &str) -> bool {
 }
 
 #[test]
-fn connection_findings_match_libvirtd() {
-    let is_here = libvirt_host::require("who is let in by libvirtd");
+fn refused_connections_have_findings() {
     for (conf, uri, is_let_in) in CONNECTIONS {
         let title = format!("{conf:?} {uri}");
         let refused = has_finding(&REFUSALS, &format!("lxc+{uri}"), conf);
         assert_eq!(refused, !is_let_in, "{title}");
-        if is_here {
-            // Put our own settings first. With TLS enabled, the daemon would exit for lack of certificates.
-            let whole = format!("auth_unix_rw = \"none\"\nlisten_tls = 0\n{conf}");
-            // The test driver needs no hypervisor, but still runs in the daemon.
-            let uri = format!("test+{uri}default");
-            let ran = libvirt_host::connect(&whole, &["--listen"], &uri).unwrap();
-            assert_eq!(ran.code, i32::from(!is_let_in), "{title}: {}", ran.stderr);
-        }
     }
 }
 
 #[test]
+#[ignore = "live: needs libvirtd"]
+fn connection_findings_match_libvirtd() {
+    if !libvirt_host::require("who is let in by libvirtd") {
+        return;
+    }
+    for (conf, uri, is_let_in) in CONNECTIONS {
+        let title = format!("{conf:?} {uri}");
+        // Put our own settings first. With TLS enabled, the daemon would exit for lack of certificates.
+        let whole = format!("auth_unix_rw = \"none\"\nlisten_tls = 0\n{conf}");
+        // The test driver needs no hypervisor, but still runs in the daemon.
+        let uri = format!("test+{uri}default");
+        let ran = libvirt_host::connect(&whole, &["--listen"], &uri).unwrap();
+        assert_eq!(ran.code, i32::from(!is_let_in), "{title}: {}", ran.stderr);
+    }
+}
+
+#[test]
+#[ignore = "live: needs libvirtd"]
 fn libvirtd_opens_no_port_without_listen() {
     let conf = "listen_tcp = 1\nauth_tcp = \"none\"\n";
     assert!(has_finding(
@@ -359,6 +386,7 @@ fn libvirtd_opens_no_port_without_listen() {
 }
 
 #[test]
+#[ignore = "live: needs libvirtd"]
 fn libvirt_host_stays_up_and_can_freeze() {
     let Some(host) = LibvirtHost::require("a host of libvirt that stays", &["ct1", "two words"])
     else {

@@ -199,6 +199,7 @@ fn errors(uri: &str) -> Vec<&'static str> {
     clippy::print_stderr,
     reason = "--nocapture shows how many URIs were compared"
 )]
+#[ignore = "live: needs libvirtd"]
 fn errors_agree_with_virsh() {
     const WHAT: &str = "hypervisor URIs with virsh";
     if !require(WHAT, &[Tool::Sshd]) {

@@ -54,6 +54,7 @@ fi
 "#;
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn agent_actions_match_model_and_rules() {
     let devices = CASES.iter().enumerate().map(|(number, (parameters, _))| {
         let target = format!("n{number}");

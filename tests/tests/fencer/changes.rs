@@ -158,6 +158,7 @@ fn predicted(old: &str, new: &str) -> BTreeSet<String> {
 
 #[test]
 #[expect(clippy::print_stdout, reason = "the operations, with `--nocapture`")]
+#[ignore = "live: needs a cluster"]
 fn live_cluster_does_what_diff_predicts() {
     let Some(cluster) = Containers::require("the diff against a live cluster") else {
         return;

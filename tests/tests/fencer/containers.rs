@@ -317,6 +317,7 @@ const IDLE: &str =
 const CLUSTERS: usize = 2;
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn live_cluster_matches_each_case() {
     let next = AtomicUsize::new(0);
     let work = || {

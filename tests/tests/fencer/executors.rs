@@ -86,6 +86,7 @@ fn document() -> String {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn usable_devices_match_fencer() {
     let text = document();
     let Some(live) = OneNodeCluster::require("who may use a device", Some(&text)) else {
@@ -128,6 +129,7 @@ fn usable_devices_match_fencer() {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn resource_defaults_can_stop_a_device() {
     let resources = super::device("d0", "null", "", &[("hostlist", "a")])
         + &super::device(

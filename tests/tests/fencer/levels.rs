@@ -185,6 +185,7 @@ fn reporting_rules(case: &Case) -> Vec<&'static str> {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn level_order_matches_rules() {
     let cases: Vec<_> = CASES.iter().collect();
     let seed = cib("<nodes/>", &cases);
@@ -207,6 +208,7 @@ fn level_order_matches_rules() {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn timeouts_and_delays_match_rules() {
     // The target, the device parameters, the timeout, whether fencing succeeds, and the rule that predicts a failure.
     type Timed<'t> = (

@@ -63,6 +63,7 @@ fn effective_plug(line: &str) -> Option<&str> {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn agent_plugs_match_model() {
     let what = "what agents are told to switch";
     let text = document();

@@ -66,6 +66,7 @@ fn start_with_devices(what: &str, devices: &[String]) -> Option<OneNodeCluster> 
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn device_reported_as_useless_has_no_targets() {
     let rules = [
         "host-check-invalid",
@@ -85,6 +86,7 @@ fn device_reported_as_useless_has_no_targets() {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn malformed_list_omits_a_node() {
     let rules = ["fence-parameter-quoted", "host-map-malformed"];
     let examples = rules.into_iter().flat_map(examples);
@@ -112,6 +114,7 @@ fn malformed_list_omits_a_node() {
 
 /// Uses an agent without `list` that answers `status` for any target, like a BMC.
 #[test]
+#[ignore = "live: needs a cluster"]
 fn device_without_targets_accepts_any_node_via_status() {
     let device = r#"<primitive id="dev0" class="stonith" type="fence_dummy"/>"#;
     let Some(live) = start_with_devices("a device without targets", &[device.to_owned()]) else {
@@ -124,6 +127,7 @@ fn device_without_targets_accepts_any_node_via_status() {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn host_check_none_accepts_any_node() {
     let rule = examples("host-list-unread");
     let everybody: Vec<_> = rule
@@ -142,6 +146,7 @@ fn host_check_none_accepts_any_node() {
 /// A `fence_watchdog` device with another id is not tested: it makes the 2.1.5 fencer abort repeatedly, so the cluster
 /// never becomes idle.
 #[test]
+#[ignore = "live: needs a cluster"]
 fn fencer_ignores_watchdog_device_with_other_agent() {
     let device = r#"<primitive id="watchdog" class="stonith" type="fence_absent"/>"#;
     let Some(live) = OneNodeCluster::require("watchdog devices", Some(&cib(device))) else {

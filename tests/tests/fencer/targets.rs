@@ -155,6 +155,7 @@ fn candidate_targets() -> BTreeSet<String> {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn device_targets_match_fencer() {
     // The fencer also registers devices that are not started. Starting all of these would take minutes.
     let options = r#"<crm_config><cluster_property_set id="o"><nvpair id="o-m" name="maintenance-mode" value="true"/></cluster_property_set></crm_config>"#;

@@ -75,6 +75,7 @@ fn successful_actions(node: &str, logs: &str) -> Vec<(String, String)> {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn fencer_uses_first_working_level() {
     let text = document();
     let Some(live) = OneNodeCluster::require("levels of fencing", Some(&text)) else {

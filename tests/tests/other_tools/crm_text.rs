@@ -67,6 +67,7 @@ fn output_of_five_releases_matches_xml_findings() {
 
 #[test]
 #[expect(clippy::print_stdout, reason = "the figures, with `--nocapture`")]
+#[ignore = "crm-pcs: needs crm and the corpus"]
 fn installed_crmsh_output_matches_xml_findings() {
     let what = "findings in texts of crm";
     if !require(what, &[Tool::Crm]) {
@@ -129,6 +130,7 @@ fn compare_xml_and_crm_findings(
 
 #[test]
 #[expect(clippy::print_stdout, reason = "the figures, with `--nocapture`")]
+#[ignore = "crm-pcs: needs crm and the corpus"]
 fn installed_crmsh_output_has_no_diff_from_xml() {
     let what = "the diff of a CIB and its crm output";
     if !require(what, &[Tool::Crm]) {

@@ -53,6 +53,7 @@ fn every_rule_in_the_tables_exists() {
 }
 
 #[test]
+#[ignore = "crm-pcs: needs crm"]
 fn agent_findings_agree_with_crmsh() {
     let what = "what crmsh says of agents";
     let tools = [

@@ -115,6 +115,7 @@ fn first_error(text: &str) -> Option<String> {
 }
 
 #[test]
+#[ignore = "offline: needs drbdadm"]
 fn refuses_only_what_drbd_refuses() {
     if !require("DRBD files", &[Tool::Drbdadm]) {
         return;

@@ -69,10 +69,15 @@ struct Row {
 }
 
 #[test]
+#[ignore = "crm-pcs: needs crm and pcs"]
+fn recorded_results_match_other_tools() {
+    check_results(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/other_tools/mistakes.md"));
+}
+
+#[test]
 fn other_tools_page_is_up_to_date() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR"));
     let results = folder.join("tests/other_tools/mistakes.md");
-    check_results(&results);
     let page = render_page(&fs::read_to_string(results).unwrap());
     assert_up_to_date(&folder.join("../docs/reference/other-tools.md"), &page);
 }

@@ -113,6 +113,7 @@ fn output_of_many_releases_adds_no_findings() {
 }
 
 #[test]
+#[ignore = "crm-pcs: needs pcs and the corpus"]
 fn installed_pcs_output_adds_no_findings() {
     let what = "findings in texts of pcs";
     if !require(what, &[Tool::Pcs]) {

@@ -167,6 +167,7 @@ fn assert_same_result(script: &str) {
 }
 
 #[test]
+#[ignore = "crm-pcs: needs pcs"]
 fn applied_script_agrees_with_pcs() {
     if require("change scripts for pcs", &[Tool::Pcs]) {
         assert_same_result(PCS);
@@ -174,6 +175,7 @@ fn applied_script_agrees_with_pcs() {
 }
 
 #[test]
+#[ignore = "crm-pcs: needs crm"]
 fn applied_script_agrees_with_crmsh() {
     if require("change scripts for crmsh", &[Tool::Crm]) {
         assert_same_result(CRM);

@@ -272,6 +272,7 @@ fn suggestions_repair_damage_and_do_no_harm() {
 }
 
 #[test]
+#[ignore = "crm-pcs: needs crm and pcs"]
 fn real_tools_repair_damage_and_do_no_harm() {
     if !require(
         "suggested fencing commands with crm and pcs",

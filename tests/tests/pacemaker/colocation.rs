@@ -100,6 +100,7 @@ fn predicts_stopped(text: &str) -> bool {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn predicted_stopped_resources_match_scheduler() {
     if !require("mandatory colocations of chance", &[Tool::CrmSimulate]) {
         return;

@@ -273,6 +273,7 @@ fn check_result(case: &Case, suggestion: &Suggestion, after: &str) -> Result<(),
 }
 
 #[test]
+#[ignore = "crm-pcs: needs crm and pcs"]
 fn suggested_commands_do_what_they_announce() {
     let Some(mut trials) = Trials::new("the suggestions for the examples") else {
         return;
@@ -291,6 +292,7 @@ fn suggested_commands_do_what_they_announce() {
 }
 
 #[test]
+#[ignore = "crm-pcs: needs crm and pcs"]
 fn harm_is_announced_beyond_the_budget() {
     if !require("the effects without a simulation", &[Tool::Cibadmin]) {
         return;
@@ -316,6 +318,7 @@ fn harm_is_announced_beyond_the_budget() {
 }
 
 #[test]
+#[ignore = "crm-pcs: needs crm, pcs and the corpus"]
 fn commands_for_real_clusters_do_what_they_announce() {
     const TITLE: &str = "the suggestions for real clusters";
     let (Some(mut trials), Some(cases)) = (Trials::new(TITLE), cases::real_clusters(TITLE)) else {

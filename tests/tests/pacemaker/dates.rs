@@ -108,6 +108,7 @@ fn date_strings() -> Vec<String> {
 }
 
 #[test]
+#[ignore = "offline: needs iso8601"]
 fn date_parsing_matches_pacemaker() {
     if !require("dates as text", &[Tool::Iso8601]) {
         return;
@@ -270,6 +271,7 @@ fn scheduler_results(document: &str, moment: &str, count: usize) -> Vec<bool> {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn date_expressions_match_scheduler() {
     if !require("comparisons with the clock", &[Tool::CrmSimulate]) {
         return;

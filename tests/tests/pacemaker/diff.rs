@@ -191,6 +191,7 @@ pub(crate) fn simulate(oracle: &Path, old: &str, new: &str) -> Option<Vec<String
 }
 
 #[test]
+#[ignore = "corpus: needs crm_simulate and the change oracle"]
 fn agrees_with_recorded_changes() {
     let Some(folder) = path_from("CIB_CHANGES", "the diff of recorded changes") else {
         return;
@@ -250,6 +251,7 @@ fn compare_random_changes(
 }
 
 #[test]
+#[ignore = "corpus: needs crm_simulate and the change oracle"]
 fn agrees_on_random_changes_of_random_clusters() {
     compare_random_changes(
         "random changes of random clusters",
@@ -266,6 +268,7 @@ fn agrees_on_random_changes_of_random_clusters() {
 }
 
 #[test]
+#[ignore = "corpus: needs crm_simulate and the corpus"]
 fn agrees_on_random_changes_of_real_clusters() {
     const TITLE: &str = "random changes of real clusters";
     let Some(files) = corpus::files(TITLE).unwrap() else {
@@ -295,6 +298,7 @@ fn agrees_on_random_changes_of_real_clusters() {
 }
 
 #[test]
+#[ignore = "corpus: needs the corpus"]
 fn reformatted_corpus_has_no_changes() {
     for file in corpus::files("the diff of reformatted CIBs")
         .unwrap()

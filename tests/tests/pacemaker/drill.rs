@@ -239,6 +239,7 @@ fn entries(placement: &Placement<'_>) -> Vec<Entry> {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin and crm_simulate"]
 fn random_cluster_starts_match_scheduler() {
     if !require(
         "the start of random clusters",
@@ -262,6 +263,7 @@ fn random_cluster_starts_match_scheduler() {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin and crm_simulate"]
 fn random_cluster_recoveries_match_scheduler() {
     if !require(
         "what follows failures",
@@ -286,6 +288,7 @@ fn random_cluster_recoveries_match_scheduler() {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin and crm_simulate"]
 fn rare_orders_match_scheduler() {
     if !require("rare kinds of orders", &[Tool::CrmSimulate, Tool::Cibadmin]) {
         return;
@@ -308,6 +311,7 @@ fn rare_orders_match_scheduler() {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin and crm_simulate"]
 fn on_fail_handling_matches_scheduler() {
     const ON_FAIL_VALUES: [&str; 7] = [
         "ignore", "stop", "standby", "fence", "block", "restart", "demote",
@@ -334,6 +338,7 @@ fn on_fail_handling_matches_scheduler() {
 }
 
 #[test]
+#[ignore = "corpus: needs cibadmin, crm_simulate and the corpus"]
 fn real_cluster_starts_match_scheduler() {
     let is_start = |event: &Event<'_>| *event == Event::Start;
     let tally = compare_corpus(
@@ -346,6 +351,7 @@ fn real_cluster_starts_match_scheduler() {
 }
 
 #[test]
+#[ignore = "corpus: needs cibadmin, crm_simulate and the corpus"]
 fn real_cluster_recoveries_match_scheduler() {
     compare_corpus(
         "real clusters, all events",
@@ -356,6 +362,7 @@ fn real_cluster_recoveries_match_scheduler() {
 }
 
 #[test]
+#[ignore = "corpus: needs cibadmin, crm_simulate and the corpus"]
 fn real_clusters_with_status_match_scheduler() {
     let what = "what follows the status of real clusters";
     if !require(what, &[Tool::CrmSimulate, Tool::Cibadmin]) {
@@ -378,6 +385,7 @@ fn real_clusters_with_status_match_scheduler() {
 
 /// The parts of each score must add up to it, and it must match one of the scheduler's decisions.
 #[test]
+#[ignore = "offline: needs cibadmin and crm_simulate"]
 fn start_scores_match_scheduler() {
     if !require(
         "the scores behind a start",

@@ -16,7 +16,7 @@ use cib_rules::ALL;
 use cib_tests::cases;
 use cib_tests::cib_file::CibFile;
 use cib_tests::run::{Invocation, SEARCH_PATH};
-use cib_tests::skip::{announce, real_tools_enabled, require};
+use cib_tests::skip::{announce, assert_ignored, require};
 use cib_tests::tools::{self, Tool};
 use tempfile::TempDir;
 
@@ -70,10 +70,9 @@ fn virsh_commands(text: &SourceFile, folder: &Path) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "offline: needs cluster-glue"]
 fn safe_fix_does_not_change_agent_behavior() {
-    if !real_tools_enabled() {
-        return;
-    }
+    assert_ignored();
     if !Path::new(AGENT).exists() {
         return announce(
             "what external/libvirt does before and after fixes",
@@ -113,6 +112,7 @@ fn safe_fix_does_not_change_agent_behavior() {
 
 /// Follows the procedure in `docs/cib-lint/fixes.md`.
 #[test]
+#[ignore = "offline: needs cibadmin and crm_diff"]
 fn fix_applies_as_patch_to_changed_cluster() {
     if !require("fixes as patches", &[Tool::CrmDiff, Tool::Cibadmin]) {
         return;
@@ -192,6 +192,7 @@ fn scheduler_decision(text: &str) -> (String, String) {
 
 /// For each of these documents, a safe fix once changed the scheduler's decision.
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn safe_fix_does_not_change_scheduler_decision() {
     if !require("safe fixes against the scheduler", &[Tool::CrmSimulate]) {
         return;

@@ -36,6 +36,7 @@ fn with_online_status(text: &str) -> String {
 }
 
 #[test]
+#[ignore = "offline: needs crm_verify"]
 fn crm_verify_accepts_guide_clusters() {
     if !require(
         "clusters from guides, against crm_verify",

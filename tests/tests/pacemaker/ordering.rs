@@ -236,6 +236,7 @@ fn resource_set(text: &mut String, id: &str, action: &str, random: &mut Random) 
     clippy::print_stdout,
     reason = "what was compared is told to whoever asks with --nocapture"
 )]
+#[ignore = "offline: needs crm_simulate"]
 fn scheduler_stalls_exactly_on_detected_loops() {
     if !require("loops of orders", &[Tool::CrmSimulate]) {
         return;

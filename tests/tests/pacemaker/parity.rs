@@ -144,6 +144,7 @@ fn every_message_names_existing_rules() {
     clippy::print_stdout,
     reason = "the list is for whoever reads the test"
 )]
+#[ignore = "offline: needs crm_verify"]
 fn every_crm_verify_message_has_a_finding() {
     let what = "what crm_verify says of real configurations";
     if !require(what, &[Tool::CrmVerify]) {

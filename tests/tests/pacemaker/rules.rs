@@ -152,6 +152,7 @@ fn predicted_bans(cib: &str) -> [[Option<bool>; 4]; 2] {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn random_rules_agree_with_crm_simulate() {
     const WHAT: &str = "random rules";
     if !require(WHAT, &[Tool::CrmSimulate]) {

@@ -169,6 +169,7 @@ fn scheduler_allows(scores: &Scores, device: &FenceDevice<'_>, node: &str) -> bo
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn allowed_device_nodes_match_scheduler() {
     if !require("where devices may run", &[Tool::CrmSimulate]) {
         return;
@@ -216,6 +217,7 @@ fn missing_information_leaves_placement_undecided() {
     clippy::print_stdout,
     reason = "--nocapture shows how much was decided"
 )]
+#[ignore = "corpus: needs crm_simulate and the corpus"]
 fn allowed_device_nodes_match_scheduler_on_corpus() {
     let what = "where devices of real configurations may run";
     if !require(what, &[Tool::CrmSimulate]) {

@@ -33,6 +33,7 @@ use run::Plan;
 const VALID_SHARE: usize = 25;
 
 #[test]
+#[ignore = "offline: needs Pacemaker's schemas and xmllint"]
 fn validator_agrees_with_libxml2() {
     let Some(schemas) = installed_schemas("the validator against libxml2") else {
         return;

@@ -60,6 +60,7 @@ fn validate_with_attributes() -> Vec<String> {
 }
 
 #[test]
+#[ignore = "offline: needs crm_verify"]
 fn crm_verify_rejects_same_validate_with_values() {
     if !require("what crm_verify says of validate-with", &[Tool::CrmVerify]) {
         return;

@@ -88,6 +88,7 @@ fn parse_answer(document: &roxmltree::Document<'_>) -> Option<Answer> {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn saved_faults_agree_with_crm_simulate() {
     if !skip::require("status of saved faults", &[Tool::CrmSimulate]) {
         return;
@@ -102,6 +103,7 @@ fn saved_faults_agree_with_crm_simulate() {
 }
 
 #[test]
+#[ignore = "corpus: needs crm_simulate and the corpus"]
 fn corpus_agrees_with_crm_simulate() {
     const WHAT: &str = "status of the corpus";
     if !skip::require(WHAT, &[Tool::CrmSimulate]) {

@@ -125,6 +125,7 @@ fn update_status(cluster: &OneNodeCluster, attribute: &str) {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin, crm_verify, Pacemaker's schemas and xmllint"]
 fn empty_cib_is_valid_with_version_0_1_0() {
     if !require(
         "cibadmin --empty",
@@ -162,6 +163,7 @@ fn empty_cib_is_valid_with_version_0_1_0() {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin, crm_diff, crm_simulate and crm_verify"]
 fn every_offline_tool_reads_the_same_cib() {
     if !require(
         "the offline tools",
@@ -188,6 +190,7 @@ fn every_offline_tool_reads_the_same_cib() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_verify"]
 fn crm_verify_distinguishes_valid_invalid_and_unreadable() {
     if !require("crm_verify", &[Tool::CrmVerify]) {
         return;
@@ -205,6 +208,7 @@ fn crm_verify_distinguishes_valid_invalid_and_unreadable() {
 }
 
 #[test]
+#[ignore = "offline: needs Pacemaker's schemas and xmllint"]
 fn xmllint_exit_codes_are_as_documented() {
     if !require("xmllint", &[Tool::Xmllint, Tool::Schemas]) {
         return;
@@ -218,6 +222,7 @@ fn xmllint_exit_codes_are_as_documented() {
 }
 
 #[test]
+#[ignore = "offline: needs stonith"]
 fn external_libvirt_lists_the_names_in_its_hostlist() {
     if !require("stonith -t external/libvirt -l", &[Tool::Stonith]) {
         return;
@@ -231,6 +236,7 @@ fn external_libvirt_lists_the_names_in_its_hostlist() {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin"]
 fn offline_replace_accepts_same_epoch_with_later_update() {
     if !require("cibadmin --replace on a file", &[Tool::Cibadmin]) {
         return;
@@ -255,6 +261,7 @@ fn offline_replace_accepts_same_epoch_with_later_update() {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin"]
 fn offline_replace_fails_after_concurrent_change() {
     if !require("cibadmin --replace on a changed file", &[Tool::Cibadmin]) {
         return;
@@ -278,6 +285,7 @@ fn offline_replace_fails_after_concurrent_change() {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn live_replace_checks_the_version() {
     let Some(cluster) = OneNodeCluster::require("cibadmin --replace on a live cluster", None)
     else {
@@ -310,6 +318,7 @@ fn live_replace_checks_the_version() {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn live_fencer_lists_devices_for_target() {
     let seed = Some(TWO_TARGETS);
     let Some(cluster) = OneNodeCluster::require("stonith_admin --list on a live node", seed) else {
@@ -326,6 +335,7 @@ fn live_fencer_lists_devices_for_target() {
 
 /// Fails if the tools and the schemas come from different releases.
 #[test]
+#[ignore = "offline: needs cibadmin and crm_simulate"]
 fn release_has_its_own_schemas() {
     if !require("the release in use", &[Tool::CrmSimulate, Tool::Cibadmin]) {
         return;

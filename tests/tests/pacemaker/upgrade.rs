@@ -193,6 +193,7 @@ fn require_tools(what: &str) -> bool {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin, Pacemaker's schemas and xmllint"]
 fn reports_everything_that_cibadmin_changes() {
     if !require_tools("rules about upgrades against cibadmin --upgrade") {
         return;
@@ -239,6 +240,12 @@ fn current_document_has_no_upgrade_findings() {
     let report = lint(&source, DEBIAN_12);
     let reported: Vec<_> = report.findings().map(|finding| &finding.message).collect();
     assert!(reported.is_empty(), "{reported:#?}");
+}
+
+#[test]
+#[ignore = "offline: needs cibadmin, Pacemaker's schemas and xmllint"]
+fn upgrade_keeps_current_document() {
+    let source = fixture(CURRENT_FIXTURE);
     if require_tools("a document with nothing old against cibadmin --upgrade") {
         let file = CibFile::with(source.text().as_bytes()).unwrap();
         assert_eq!(file.upgrade().unwrap().code, 0);
@@ -269,6 +276,7 @@ fn upgrade_rules_are_silent_without_target() {
 
 /// Edits must be in bounds, sorted and non-overlapping, and no finding may be reported twice.
 #[test]
+#[ignore = "corpus: needs the corpus"]
 fn upgrade_findings_on_corpus_are_well_formed() {
     let files = corpus::files("upgrades of real configurations")
         .unwrap()
@@ -311,6 +319,7 @@ fn document(schema: &str, options: &str, resources: &str, more: &str) -> String 
 
 /// If `crm_verify` reports that the cluster cannot use the document, cib-lint must report an error.
 #[test]
+#[ignore = "offline: needs crm_verify"]
 fn impossible_upgrade_is_an_error() {
     if !require("refused upgrades against crm_verify", &[Tool::CrmVerify]) {
         return;
@@ -377,6 +386,7 @@ fn impossible_upgrade_is_an_error() {
 
 /// Nothing is transformed if the document is already valid under the next schema, or declares no schema.
 #[test]
+#[ignore = "offline: needs cibadmin, Pacemaker's schemas and xmllint"]
 fn claims_no_transformation_that_does_not_happen() {
     if !require_tools("documents that no upgrade transforms") {
         return;

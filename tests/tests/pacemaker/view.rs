@@ -18,6 +18,7 @@ fn cib(crm_config: &str, nodes: &str, resources: &str, constraints: &str) -> Str
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn parameter_resolution_matches_pacemaker() {
     if !require("the values of parameters", &[Tool::CrmSimulate]) {
         return;
@@ -81,6 +82,7 @@ fn parameter_resolution_matches_pacemaker() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_verify"]
 fn option_resolution_matches_pacemaker() {
     if !require("the values of cluster options", &[Tool::CrmVerify]) {
         return;
@@ -165,6 +167,7 @@ fn storage_fencing_cib(device_meta: &str, resource_meta: &str) -> String {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn unfencing_matches_scheduler() {
     if !require("unfencing with crm_simulate", &[Tool::CrmSimulate]) {
         return;

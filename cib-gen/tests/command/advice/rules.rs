@@ -4,6 +4,8 @@ use std::collections::BTreeSet;
 
 use cib_lint::{Config, Linter, Report, Rule, Severity};
 use cib_model::{SourceFile, facts};
+use cib_tests::skip::require;
+use cib_tests::tools::Tool;
 use cib_tests::{cases, commands};
 
 use crate::advice::code_spans;
@@ -68,6 +70,22 @@ fn cases(rule: &'static Rule) -> Vec<Case> {
 
 #[test]
 fn snippets_in_rule_advice_are_valid() {
+    assert_valid_snippets();
+}
+
+#[test]
+#[ignore = "offline: needs the help of Pacemaker's tools, crm, pcs and virsh"]
+fn commands_in_rule_advice_exist() {
+    if require(
+        "the commands in the advice of rules",
+        &[Tool::Cibadmin, Tool::Crm, Tool::Pcs, Tool::Virsh],
+    ) {
+        assert_valid_snippets();
+    }
+}
+
+/// Validates each snippet. Commands of other programs are checked only in a run with real tools.
+fn assert_valid_snippets() {
     let rules = Config::default().rules;
     let cases: Vec<_> = rules.iter().flat_map(|rule| cases(rule)).collect();
     let mut said: BTreeSet<_> = rules.iter().map(|rule| rule.remedy.to_owned()).collect();

@@ -115,6 +115,7 @@ fn option_changes() -> Vec<Change> {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin, crm, crm_diff and pcs"]
 fn formats_apply_or_reject_each_change() {
     let tools = [Tool::Cibadmin, Tool::Crm, Tool::Pcs, Tool::CrmDiff];
     if !require("changes and removals by patch, crmsh and pcs", &tools) {
@@ -159,6 +160,7 @@ fn formats_apply_or_reject_each_change() {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin and crm"]
 fn crmsh_keeps_ids_of_existing_device() {
     if !require("the ids that crmsh keeps", &[Tool::Cibadmin, Tool::Crm]) {
         return;

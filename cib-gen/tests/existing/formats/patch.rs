@@ -21,6 +21,7 @@ pub(crate) const OLD: i32 = 103;
 pub(crate) const AHEAD: i32 = 1;
 
 #[test]
+#[ignore = "offline: needs cibadmin"]
 fn patch_applies_once_and_detects_concurrent_change() {
     if !require("patches on a file that moves", &[Tool::Cibadmin]) {
         return;
@@ -65,6 +66,7 @@ fn assert_applies_once(base: &str) {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin"]
 fn patch_without_base_applies_to_empty_cib() {
     if !require("a patch of an empty CIB", &[Tool::Cibadmin]) {
         return;
@@ -79,6 +81,7 @@ fn patch_without_base_applies_to_empty_cib() {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin"]
 fn patches_base_with_missing_sections() {
     if !require("patches of bases without sections", &[Tool::Cibadmin]) {
         return;
@@ -134,6 +137,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(100))]
 
     #[test]
+    #[ignore = "offline: needs cibadmin"]
     fn patch_transforms_random_configurations(before in resources(), after in resources()) {
         if !require("patches between configurations of chance", &[Tool::Cibadmin]) {
             return Ok(());

@@ -54,6 +54,7 @@ fn run_with(pcs: &str, script: &str, file: &CibFile) -> RunOutput {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin and pcs"]
 fn script_works_with_all_pcs_releases() {
     if !require(
         "scripts for other releases of pcs",

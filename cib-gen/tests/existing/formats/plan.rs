@@ -33,7 +33,7 @@ fn json_plan_matches_schema_without_secrets() {
     let schema = include_str!("../../../../docs/reference/schemas/plan-v1.schema.json");
     let schema = serde_json::from_str(schema).unwrap();
     let validator = jsonschema::validator_for(&schema).unwrap();
-    for (base, spec) in merge_cases() {
+    for (base, spec) in merge_cases(cib([""; 4])) {
         let source = SourceFile::new("base", base.as_str());
         for base in [None, Some(&source)] {
             let context = ClusterContext {

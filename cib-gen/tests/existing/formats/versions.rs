@@ -98,6 +98,7 @@ fn every_release_accepts_patch_until_configuration_changes() {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin"]
 fn cibadmin_matches_modelled_version_check() {
     if !require("the versions of patches", &[Tool::Cibadmin]) {
         return;

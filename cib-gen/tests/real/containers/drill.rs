@@ -32,6 +32,7 @@ fn list(text: &str) -> Checklist {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn checklist_commands_print_expected_output() {
     let what = "the drill on a live cluster";
     let Some(cluster) = super::two_guests::cluster(what) else {

@@ -13,6 +13,7 @@ const NODES: [&str; 4] = ["a1", "a2", "b1", "b2"];
 const DEVICES: usize = 6;
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn four_guests_are_fenced_on_both_levels() {
     let what = "four guests on two hypervisors on a live cluster";
     let site = Site::new(&[&NODES[..2], &NODES[2..]]);

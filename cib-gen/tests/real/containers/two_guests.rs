@@ -33,7 +33,22 @@ fn split(cluster: &Containers, devices: usize) {
     assert_eq!(boot_identity(cluster, NODES[0]), Some(before[0].clone()));
 }
 
+/// The main job: `cib-gen --live | cibadmin --replace`, `cib-lint --live`, and a crashed node that is really fenced.
 #[test]
+#[ignore = "main-job: needs a cluster of containers"]
+fn generated_devices_pass_lint_and_fence_a_node() {
+    let cluster = cluster("the main job").expect("the main job is never skipped");
+    apply_spec(
+        &cluster,
+        NODES[0],
+        &Section("One device for each guest").spec(),
+    );
+    assert_lint_passes(&cluster, NODES[0]);
+    crash(&cluster, NODES[1], NODES[0], 2);
+}
+
+#[test]
+#[ignore = "live: needs a cluster"]
 fn per_guest_devices_fence_two_containers() {
     let Some(cluster) = cluster("the setup of the article on a live cluster") else {
         return;
@@ -56,6 +71,7 @@ fn per_guest_devices_fence_two_containers() {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn shared_device_fences_two_containers() {
     let Some(cluster) = cluster("one device for all guests of a hypervisor on a live cluster")
     else {
@@ -81,6 +97,7 @@ const RESTRICTIONS: &str = r#"<configuration>
 </configuration>"#;
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn devices_fence_in_restrictive_cluster() {
     let Some(cluster) = cluster("an opt-in cluster with a level by pattern, live") else {
         return;

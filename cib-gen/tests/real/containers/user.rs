@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use cib_tests::cluster::Containers;
 use cib_tests::run::RunOutput;
-use cib_tests::skip::announce;
+use cib_tests::skip::skip_unless_required;
 
 const CIB_GEN: &str = env!("CARGO_BIN_EXE_cib-gen");
 
@@ -47,7 +47,7 @@ pub(crate) fn assert_unchanged(cluster: &Containers, node: &str, spec: &str) {
 pub(crate) fn assert_lint_passes(cluster: &Containers, node: &str) {
     let cib_lint = Path::new(CIB_GEN).with_file_name("cib-lint");
     if !cib_lint.exists() {
-        return announce("cib-lint on the live cluster", "`cargo build -p cib-lint`");
+        return skip_unless_required("cib-lint on the live cluster", "`cargo build -p cib-lint`");
     }
     for arguments in [
         "--live --ignore hypervisor-uri-unencrypted",

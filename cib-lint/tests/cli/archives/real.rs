@@ -16,6 +16,7 @@ tar xjf report.tar.bz2
 "#;
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn real_crm_report_has_findings_of_its_cib() {
     let what = "an archive of crm_report";
     let nodes = "<node id=\"1\" uname=\"node1\"/><node id=\"2\" uname=\"node2\"/>";

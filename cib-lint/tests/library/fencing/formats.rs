@@ -86,6 +86,7 @@ fn no_format_emits_terminal_control_characters() {
 }
 
 #[test]
+#[ignore = "offline: needs dot"]
 fn graphviz_accepts_any_names() {
     if !require("the graph for Graphviz", &[Tool::Dot]) {
         return;

@@ -43,6 +43,7 @@ fn open(page: &str, place: &str) -> RunOutput {
 }
 
 #[test]
+#[ignore = "page: needs chromium"]
 fn browser_allows_only_own_styles_and_script() {
     if !require("the report in a browser", &[Tool::Chromium]) {
         return;
@@ -75,6 +76,7 @@ fn browser_allows_only_own_styles_and_script() {
 }
 
 #[test]
+#[ignore = "page: needs chromium"]
 fn picture_scrolls_on_a_narrow_screen() {
     if !require("the report in a browser", &[Tool::Chromium]) {
         return;

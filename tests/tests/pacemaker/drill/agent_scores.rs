@@ -15,6 +15,7 @@ const REAL_AGENT_SCORES: [(i64, i64); 4] =
     [(150, 100), (10_000, 10_000), (1_000, 100), (1_001, 1_000)];
 
 #[test]
+#[ignore = "offline: needs cibadmin and crm_simulate"]
 fn known_results_do_not_depend_on_promotion_scores() {
     let what = "the promotion scores of real agents";
     if !require(what, &[Tool::CrmSimulate, Tool::Cibadmin]) {

@@ -46,6 +46,7 @@ fn with_hypervisors(cib: &str) -> String {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin and crm_simulate"]
 fn hypervisor_failures_match_scheduler() {
     if !require(
         "the failure of a hypervisor",

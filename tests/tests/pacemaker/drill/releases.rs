@@ -161,6 +161,7 @@ fn partly_changed_release_is_known_only_where_both_neighbors_agree() {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin and crm_simulate"]
 fn scheduler_confirms_the_differences() {
     if !require(
         "the differences between releases",

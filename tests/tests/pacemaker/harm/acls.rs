@@ -51,6 +51,7 @@ fn has_tools() -> bool {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin"]
 fn disabled_acls_restrict_nothing() {
     if !has_tools() {
         return;
@@ -76,6 +77,7 @@ fn disabled_acls_restrict_nothing() {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin"]
 fn user_without_permissions_cannot_read() {
     if !has_tools() {
         return;
@@ -93,6 +95,7 @@ fn user_without_permissions_cannot_read() {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin"]
 fn unmatched_permission_has_no_effect() {
     if !has_tools() {
         return;
@@ -114,6 +117,7 @@ fn unmatched_permission_has_no_effect() {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin"]
 fn deny_overrides_allow() {
     if !has_tools() {
         return;
@@ -130,6 +134,7 @@ fn deny_overrides_allow() {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin"]
 fn acls_do_not_restrict_hacluster() {
     if !has_tools() {
         return;
@@ -147,6 +152,7 @@ fn acls_do_not_restrict_hacluster() {
 }
 
 #[test]
+#[ignore = "offline: needs cibadmin"]
 fn broad_permission_grants_write_access() {
     if !has_tools() {
         return;

@@ -109,6 +109,7 @@ fn set_role(live: &OneNodeCluster, id: &str, role: &str) {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn unsupported_recurring_operation_causes_restart_loop() {
     // Long intervals show that the failures do not come from repeating the operation.
     let resource = |id, operation: &str, meta: &str| {
@@ -190,6 +191,7 @@ fn resources_that_settle() -> (String, String) {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn unsupported_or_slow_actions_fail_or_never_run() {
     let (resources, constraints) = resources_that_settle();
     let text = document(&resources, &constraints);
@@ -229,6 +231,7 @@ fn unsupported_or_slow_actions_fail_or_never_run() {
 }
 
 #[test]
+#[ignore = "live: needs a cluster"]
 fn failed_migration_bans_resource_from_source_node() {
     let resource = |id, migrates| {
         let meta = format!("allow-migrate={migrates}");

@@ -46,6 +46,7 @@ fn with_constraints(text: &str, constraints: &str) -> String {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate and crm_verify"]
 fn crm_verify_rejects_invalid_clones() {
     if !require_tools("clones that cannot be") {
         return;
@@ -70,6 +71,7 @@ fn crm_verify_rejects_invalid_clones() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate and crm_verify"]
 fn clone_without_instances_never_runs() {
     if !require_tools("clones without instances") {
         return;
@@ -83,6 +85,7 @@ fn clone_without_instances_never_runs() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate and crm_verify"]
 fn promoted_instance_needs_its_own_monitor() {
     if !require_tools("monitors of promoted instances") {
         return;
@@ -106,6 +109,7 @@ fn promoted_instance_needs_its_own_monitor() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate and crm_verify"]
 fn nothing_is_promoted_without_promotable() {
     if !require_tools("limits of promoted instances") {
         return;
@@ -120,6 +124,7 @@ fn nothing_is_promoted_without_promotable() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate and crm_verify"]
 fn unreachable_clone_min_blocks_dependent() {
     if !require_tools("clones that others wait for") {
         return;
@@ -142,6 +147,7 @@ fn unreachable_clone_min_blocks_dependent() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate and crm_verify"]
 fn invalid_bundles_are_ignored_or_reduced() {
     if !require_tools("bundles") {
         return;
@@ -183,6 +189,7 @@ fn invalid_bundles_are_ignored_or_reduced() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate and crm_verify"]
 fn remote_node_in_group_or_clone_fails() {
     if !require_tools("remote nodes in collectives") {
         return;
@@ -205,6 +212,7 @@ fn remote_node_in_group_or_clone_fails() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate and crm_verify"]
 fn duplicate_remote_name_confuses_scheduler() {
     if !require_tools("names of remote nodes") {
         return;
@@ -242,6 +250,7 @@ fn duplicate_remote_name_confuses_scheduler() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate and crm_verify"]
 fn order_with_guest_contents_is_dropped_or_stuck() {
     if !require_tools("orders with guests") {
         return;
@@ -267,6 +276,7 @@ fn order_with_guest_contents_is_dropped_or_stuck() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate and crm_verify"]
 fn unknown_container_is_an_error() {
     if !require_tools("containers") {
         return;

@@ -67,6 +67,7 @@ fn example_titled(examples: Vec<(&'static str, String)>, title: &str) -> String 
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn contradictory_conditions_are_never_true() {
     if !require("rules that never hold", &[Tool::CrmSimulate]) {
         return;
@@ -90,6 +91,7 @@ fn contradictory_conditions_are_never_true() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn exhaustive_conditions_are_always_true() {
     if !require("rules that always hold", &[Tool::CrmSimulate]) {
         return;
@@ -113,6 +115,7 @@ fn exhaustive_conditions_are_always_true() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn expired_rule_is_no_longer_true() {
     if !require("rules that have expired", &[Tool::CrmSimulate]) {
         return;
@@ -130,6 +133,7 @@ fn expired_rule_is_no_longer_true() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn invalid_date_leaves_range_open_or_empty() {
     if !require("dates that are not read", &[Tool::CrmSimulate]) {
         return;
@@ -152,6 +156,7 @@ fn invalid_date_leaves_range_open_or_empty() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn misleading_dates_are_parsed_as_reported() {
     if !require("dates that are read otherwise", &[Tool::CrmSimulate]) {
         return;
@@ -173,6 +178,7 @@ fn misleading_dates_are_parsed_as_reported() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn date_parts_are_evaluated_as_reported() {
     if !require("parts of dates", &[Tool::CrmSimulate]) {
         return;
@@ -225,6 +231,7 @@ fn date_parts_are_evaluated_as_reported() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn date_ranges_end_as_reported() {
     if !require("the ends of ranges", &[Tool::CrmSimulate]) {
         return;
@@ -272,6 +279,7 @@ fn date_ranges_end_as_reported() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn missing_value_matches_only_unset_attribute() {
     if !require("comparisons of node attributes", &[Tool::CrmSimulate]) {
         return;
@@ -299,6 +307,7 @@ fn missing_value_matches_only_unset_attribute() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn scheduler_warns_about_non_numeric_value() {
     if !require("values that are no numbers", &[Tool::CrmSimulate]) {
         return;
@@ -328,6 +337,7 @@ fn has_meta_attribute(text: &str, name: &str) -> bool {
 }
 
 #[test]
+#[ignore = "offline: needs crm_resource and crm_simulate"]
 fn misplaced_conditions_never_match() {
     if !require("rules of sets", &[Tool::CrmResource, Tool::CrmSimulate]) {
         return;

@@ -6,6 +6,7 @@ use cib_tests::tools::Tool;
 use super::{bad_examples, good_examples, simulate};
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn nothing_starts_without_fence_device() {
     if !require("clusters without a fence device", &[Tool::CrmSimulate]) {
         return;

@@ -22,6 +22,7 @@ fn waits_for(plan: &Plan, key: &str, before: &str) -> bool {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn unordered_resource_does_not_wait_for_dependency() {
     if !require("orders that are missing", &[Tool::CrmSimulate]) {
         return;
@@ -36,6 +37,7 @@ fn unordered_resource_does_not_wait_for_dependency() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn uncolocated_resource_runs_apart_from_dependency() {
     if !require("colocations that are missing", &[Tool::CrmSimulate]) {
         return;
@@ -58,6 +60,7 @@ fn uncolocated_resource_runs_apart_from_dependency() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn missing_attribute_keeps_resource_off_all_nodes() {
     if !require("attributes that are missing", &[Tool::CrmSimulate]) {
         return;

@@ -29,6 +29,7 @@ fn require_tools(what: &str) -> bool {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate and crm_verify"]
 fn duplicate_operations_are_all_dropped() {
     if !require_tools("operations with the same name and interval") {
         return;
@@ -55,6 +56,7 @@ fn duplicate_operations_are_all_dropped() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate and crm_verify"]
 fn invalid_time_falls_back_to_default() {
     if !require_tools("times of operations") {
         return;
@@ -79,6 +81,7 @@ fn invalid_time_falls_back_to_default() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate and crm_verify"]
 fn non_recurring_action_with_interval_is_ignored() {
     if !require_tools("operations that cannot recur") {
         return;
@@ -98,6 +101,7 @@ fn non_recurring_action_with_interval_is_ignored() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate and crm_verify"]
 fn misspelt_operation_is_a_different_action() {
     if !require_tools("misspelt operations") {
         return;
@@ -114,6 +118,7 @@ fn misspelt_operation_is_a_different_action() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate and crm_verify"]
 fn unknown_operation_option_has_no_effect() {
     if !require_tools("meta-attributes of operations") {
         return;
@@ -130,6 +135,7 @@ fn unknown_operation_option_has_no_effect() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate and crm_verify"]
 fn invalid_on_fail_is_reset_to_default() {
     if !require_tools("answers to failures") {
         return;
@@ -161,6 +167,7 @@ fn invalid_on_fail_is_reset_to_default() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate and crm_verify"]
 fn on_fail_fence_becomes_stop_without_fencing() {
     if !require_tools("fencing after a failure") {
         return;
@@ -182,6 +189,7 @@ fn on_fail_fence_becomes_stop_without_fencing() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate and crm_verify"]
 fn monitor_for_impossible_role_never_runs() {
     if !require_tools("roles of monitors") {
         return;
@@ -217,6 +225,7 @@ fn monitor_for_impossible_role_never_runs() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate and crm_verify"]
 fn role_on_start_is_ignored() {
     if !require_tools("roles of other operations") {
         return;
@@ -227,6 +236,7 @@ fn role_on_start_is_ignored() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate and crm_verify"]
 fn invalid_interval_origin_is_ignored() {
     if !require_tools("origins of intervals") {
         return;

@@ -36,6 +36,7 @@ fn with_resource(text: &str) -> String {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate and crm_verify"]
 fn invalid_value_falls_back_to_default() {
     if !require(
         "invalid values of options",
@@ -68,6 +69,7 @@ fn invalid_value_falls_back_to_default() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn only_prefix_of_value_is_parsed() {
     if !require(
         "values of options with something behind them",
@@ -85,6 +87,7 @@ fn only_prefix_of_value_is_parsed() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn bootstrap_set_overrides_scores_and_rules() {
     if !require("options that others hide", &[Tool::CrmSimulate]) {
         return;
@@ -104,6 +107,7 @@ fn bootstrap_set_overrides_scores_and_rules() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate and crm_verify"]
 fn unknown_option_has_no_effect() {
     if !require("misspelt options", &[Tool::CrmSimulate, Tool::CrmVerify]) {
         return;
@@ -126,6 +130,7 @@ fn unknown_option_has_no_effect() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn health_scores_need_matching_strategy() {
     if !require("scores of node health", &[Tool::CrmSimulate]) {
         return;
@@ -140,6 +145,7 @@ fn health_scores_need_matching_strategy() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn nothing_starts_in_maintenance_or_stop_all() {
     if !require("options that were left on", &[Tool::CrmSimulate]) {
         return;
@@ -158,6 +164,7 @@ fn nothing_starts_in_maintenance_or_stop_all() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn disabled_startup_probes_are_not_scheduled() {
     if !require("probes", &[Tool::CrmSimulate]) {
         return;
@@ -174,6 +181,7 @@ fn disabled_startup_probes_are_not_scheduled() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn failed_start_retries_on_same_node_without_threshold() {
     if !require("failed starts", &[Tool::CrmSimulate]) {
         return;
@@ -226,6 +234,7 @@ fn failed_start_retries_on_same_node_without_threshold() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn resource_default_in_cluster_options_is_ignored() {
     if !require("defaults among the options", &[Tool::CrmSimulate]) {
         return;
@@ -260,6 +269,7 @@ fn resource_default_in_cluster_options_is_ignored() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn pacemaker_warns_about_deprecated_options() {
     if !require("deprecated options", &[Tool::CrmSimulate]) {
         return;

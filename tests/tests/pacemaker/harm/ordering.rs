@@ -89,6 +89,7 @@ fn is_started(ran: &RunOutput, resource: &str) -> bool {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn transition_with_loop_never_ends() {
     if !require("loops of orders", &[Tool::CrmSimulate]) {
         return;
@@ -105,6 +106,7 @@ fn transition_with_loop_never_ends() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn scheduler_aborts_on_order_with_itself() {
     if !require("orders with themselves", &[Tool::CrmSimulate]) {
         return;
@@ -118,6 +120,7 @@ fn scheduler_aborts_on_order_with_itself() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn impossible_promotion_blocks_dependent() {
     if !require("impossible promotions", &[Tool::CrmSimulate]) {
         return;
@@ -163,6 +166,7 @@ fn without_orders(text: &str) -> String {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn redundant_orders_do_not_change_transition() {
     if !require("orders that change nothing", &[Tool::CrmSimulate]) {
         return;
@@ -225,6 +229,7 @@ fn redundant_orders_do_not_change_transition() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn stop_waits_forever_for_start() {
     if !require("stops that wait for starts", &[Tool::CrmSimulate]) {
         return;
@@ -238,6 +243,7 @@ fn stop_waits_forever_for_start() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_verify"]
 fn crm_verify_reports_the_same_mistakes() {
     if !require("orders and nodes", &[Tool::CrmVerify]) {
         return;
@@ -265,6 +271,7 @@ fn crm_verify_reports_the_same_mistakes() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn duplicate_node_id_mixes_up_node_states() {
     if !require("nodes of one number", &[Tool::CrmSimulate]) {
         return;
@@ -287,6 +294,7 @@ fn duplicate_node_id_mixes_up_node_states() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_verify"]
 fn scheduler_aborts_on_node_without_name() {
     if !require("nodes without a name", &[Tool::CrmVerify]) {
         return;
@@ -304,6 +312,7 @@ fn scheduler_aborts_on_node_without_name() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn reserved_attributes_trigger_shutdown_or_fencing() {
     if !require("reserved node attributes", &[Tool::CrmSimulate]) {
         return;
@@ -330,6 +339,7 @@ fn reserved_attributes_trigger_shutdown_or_fencing() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn non_boolean_node_attribute_is_false() {
     if !require("booleans of nodes", &[Tool::CrmSimulate]) {
         return;
@@ -346,6 +356,7 @@ fn non_boolean_node_attribute_is_false() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn node_health_needs_strategy_and_valid_score() {
     if !require("the health of nodes", &[Tool::CrmSimulate]) {
         return;
@@ -385,6 +396,7 @@ fn node_health_needs_strategy_and_valid_score() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn scheduler_crashes_on_non_numeric_utilization() {
     if !require("utilization", &[Tool::CrmSimulate]) {
         return;
@@ -420,6 +432,7 @@ fn scheduler_crashes_on_non_numeric_utilization() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn resource_exceeding_every_capacity_never_runs() {
     if !require("utilization", &[Tool::CrmSimulate]) {
         return;

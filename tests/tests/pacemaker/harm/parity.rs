@@ -42,6 +42,7 @@ const EXCEPTIONS: &[(&str, &str)] = &[
 ];
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn scheduler_confirms_state_rules() {
     if !require("what the scheduler makes of a state", &[Tool::CrmSimulate]) {
         return;

@@ -73,6 +73,7 @@ fn with_titles(
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn ineffective_constraints_do_not_change_placement() {
     if !require("constraints without effect", &[Tool::CrmSimulate]) {
         return;
@@ -145,6 +146,7 @@ fn ineffective_constraints_do_not_change_placement() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn resource_without_node_stays_stopped() {
     if !require("resources that no node may run", &[Tool::CrmSimulate]) {
         return;
@@ -195,6 +197,7 @@ fn resource_without_node_stays_stopped() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn one_of_two_opposite_colocations_loses() {
     if !require("opposite colocations", &[Tool::CrmSimulate]) {
         return;
@@ -216,6 +219,7 @@ fn one_of_two_opposite_colocations_loses() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn scheduler_crashes_on_anti_colocated_clone_roles() {
     if !require("a clone apart from itself", &[Tool::CrmSimulate]) {
         return;
@@ -242,6 +246,7 @@ fn scheduler_crashes_on_anti_colocated_clone_roles() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn only_adjacent_sets_are_kept_apart() {
     if !require("sets that are kept apart", &[Tool::CrmSimulate]) {
         return;
@@ -261,6 +266,7 @@ fn only_adjacent_sets_are_kept_apart() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn ignored_set_attributes_do_not_change_placement() {
     if !require("attributes of resource sets", &[Tool::CrmSimulate]) {
         return;
@@ -287,6 +293,7 @@ fn ignored_set_attributes_do_not_change_placement() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn constraint_role_does_not_limit_its_rule() {
     if !require("a role beside a rule", &[Tool::CrmSimulate]) {
         return;
@@ -304,6 +311,7 @@ fn constraint_role_does_not_limit_its_rule() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn resource_starts_without_probe() {
     if !require("resources that are not looked for", &[Tool::CrmSimulate]) {
         return;
@@ -327,6 +335,7 @@ fn resource_starts_without_probe() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn scores_are_clamped_and_summed_and_bans_win() {
     if !require("the scores of locations", &[Tool::CrmSimulate]) {
         return;
@@ -372,6 +381,7 @@ fn scores_are_clamped_and_summed_and_bans_win() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn undefined_colocation_attribute_is_ignored_or_stops_resource() {
     if !require("colocations by an attribute", &[Tool::CrmSimulate]) {
         return;
@@ -403,6 +413,7 @@ fn undefined_colocation_attribute_is_ignored_or_stops_resource() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate and crm_verify"]
 fn lost_ticket_stops_instead_of_demoting() {
     if !require("tickets", &[Tool::CrmSimulate, Tool::CrmVerify]) {
         return;
@@ -427,6 +438,7 @@ fn lost_ticket_stops_instead_of_demoting() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn ticket_for_impossible_role_blocks_nothing() {
     if !require("tickets", &[Tool::CrmSimulate]) {
         return;
@@ -446,6 +458,7 @@ fn ticket_for_impossible_role_blocks_nothing() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_verify"]
 fn crm_verify_reports_ignored_constraints() {
     if !require("constraints that Pacemaker ignores", &[Tool::CrmVerify]) {
         return;

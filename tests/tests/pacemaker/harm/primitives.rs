@@ -94,6 +94,7 @@ fn with_meta(name: &str, value: &str, on_fail: &str) -> String {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn unknown_meta_attribute_has_no_effect() {
     if !require("misspelt meta-attributes", &[Tool::CrmSimulate]) {
         return;
@@ -110,6 +111,7 @@ fn unknown_meta_attribute_has_no_effect() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn invalid_values_are_misread() {
     if !require("invalid meta-attributes", &[Tool::CrmSimulate]) {
         return;
@@ -168,6 +170,7 @@ fn invalid_values_are_misread() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn promoted_role_needs_promotable_clone() {
     if !require("roles of what is not promotable", &[Tool::CrmSimulate]) {
         return;
@@ -188,6 +191,7 @@ fn promoted_role_needs_promotable_clone() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn misplaced_setting_has_no_effect() {
     if !require("misplaced meta-attributes", &[Tool::CrmSimulate]) {
         return;
@@ -242,6 +246,7 @@ fn misplaced_setting_has_no_effect() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn scheduler_migrates_service_that_cannot_migrate() {
     if !require("migration of services", &[Tool::CrmSimulate]) {
         return;
@@ -263,6 +268,7 @@ fn scheduler_migrates_service_that_cannot_migrate() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn zero_migration_threshold_never_moves() {
     if !require("a threshold of zero", &[Tool::CrmSimulate]) {
         return;
@@ -272,6 +278,7 @@ fn zero_migration_threshold_never_moves() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn blocking_failure_never_expires() {
     if !require("failures that block", &[Tool::CrmSimulate]) {
         return;
@@ -284,6 +291,7 @@ fn blocking_failure_never_expires() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn resource_moves_back_without_stickiness() {
     if !require("resources that move back", &[Tool::CrmSimulate]) {
         return;
@@ -312,6 +320,7 @@ fn resource_moves_back_without_stickiness() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn last_of_two_sets_wins() {
     if !require("sets that hide others", &[Tool::CrmSimulate]) {
         return;
@@ -332,6 +341,7 @@ fn last_of_two_sets_wins() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn resource_without_monitor_is_never_checked() {
     if !require("resources without a monitor", &[Tool::CrmSimulate]) {
         return;
@@ -364,6 +374,7 @@ fn resource_without_monitor_is_never_checked() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn dangling_references_are_errors() {
     if !require("templates and tags", &[Tool::CrmSimulate]) {
         return;
@@ -402,6 +413,7 @@ fn dangling_references_are_errors() {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn members_after_non_critical_member_stop_with_it() {
     if !require(
         "groups with members that are not critical",

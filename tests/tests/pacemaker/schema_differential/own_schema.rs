@@ -9,6 +9,7 @@ use cib_tests::corpus;
 use crate::schema_differential::{installed_schemas, verdict};
 
 #[test]
+#[ignore = "corpus: needs Pacemaker's schemas, xmllint and the corpus"]
 fn validator_agrees_with_libxml2_on_corpus() {
     let what = "real configurations under their own schema";
     let Some(schemas) = installed_schemas(what) else {

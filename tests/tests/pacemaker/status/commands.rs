@@ -50,6 +50,7 @@ fn faults() -> Vec<String> {
 }
 
 #[test]
+#[ignore = "crm-pcs: needs crm and pcs"]
 fn each_command_removes_its_cause() {
     if !require(
         WHAT,

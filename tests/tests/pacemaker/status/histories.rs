@@ -117,6 +117,7 @@ fn forget_pending_roles(answer: &mut Answer, cib: &str) {
 }
 
 #[test]
+#[ignore = "offline: needs crm_simulate"]
 fn random_histories_agree_with_crm_simulate() {
     const WHAT: &str = "random operation histories";
     if !skip::require(WHAT, &[Tool::CrmSimulate]) {

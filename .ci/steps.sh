@@ -1,0 +1,63 @@
+# shellcheck shell=bash
+# The environment of .ci/run and .ci/full, and the code that runs and times their steps.
+
+PATH=$PATH:${CARGO_HOME:-${HOME:-/root}/.cargo}/bin
+# A missing tool fails a test instead of skipping it.
+export CIB_REQUIRE_REAL_TOOLS=1
+# CI builds only once.
+if [[ ${CI:-} ]]; then export CARGO_INCREMENTAL=0; fi
+# Real CIBs are not part of the repository. Without them, the tests that need them report NOT CHECKED.
+if [[ -z ${CIB_CORPUS:-} && -d ../shared/corpus/scheduler ]]; then
+    CIB_CORPUS=$(realpath ../shared/corpus/scheduler)
+    export CIB_CORPUS
+fi
+# The same goes for the recorded changes, and for the program that asks crm_simulate about a change.
+if [[ -z ${CIB_CHANGES:-} && -d ../shared/trials/changes ]]; then
+    CIB_CHANGES=$(realpath ../shared/trials/changes)
+    CIB_CHANGE_ORACLE=$(realpath ../shared/testbed/change-oracle.py)
+    export CIB_CHANGES CIB_CHANGE_ORACLE
+fi
+
+# Installs Debian packages.
+apt_install() {
+    apt-get --quiet update
+    DEBIAN_FRONTEND=noninteractive apt-get --quiet --yes --no-install-recommends install "$@"
+}
+
+summary=()
+
+# Prints a line of the summary: NAME SECONDS RESULT.
+summary_line() { printf '%-12s %3d:%02d  %s\n' "$1" $(($2 / 60)) $(($2 % 60)) "$3"; }
+
+print_summary() {
+    local status=$? result=passed
+    ((status == 0)) || result=FAILED
+    printf '%s\n' '' "${summary[@]}"
+    summary_line total "$SECONDS" "$result"
+}
+
+# Runs the function `step_NAME` for each name. If one fails, runs the others, and then ends the script.
+run_steps() {
+    local name start status result failed=
+    trap print_summary EXIT
+    for name; do
+        printf '\n== %s\n' "$name"
+        start=$SECONDS
+        # In an `if` or before `||`, bash would ignore `set -e` inside the step.
+        set +e
+        (
+            set -e
+            "step_${name//-/_}"
+        )
+        status=$?
+        set -e
+        result=passed
+        ((status == 0)) || result=FAILED failed=1
+        summary+=("$(summary_line "$name" $((SECONDS - start)) "$result")")
+        echo "== ${summary[-1]}"
+    done
+    [[ ! $failed ]] || exit 1
+}
+
+# Records that a step was left out: NAME REASON.
+skip_step() { summary+=("$(summary_line "$1" 0 "NOT CHECKED: $2")"); }
