@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Runs libvirtd in its own namespaces.
 #
 #   libvirt_host.sh CONF connect URI [OPTION OF libvirtd]...

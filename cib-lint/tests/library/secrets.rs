@@ -17,7 +17,7 @@ use std::path::Path;
 use std::process::Command;
 
 use cib_lint::{Config, Linter};
-use cib_model::change::Language;
+use cib_model::text::Language;
 use cib_model::{SourceFile, Version, facts};
 use cib_tests::sample_size::one_in;
 use marked::{SECRET, assert_hidden, names};
@@ -117,14 +117,23 @@ fn config_with_pairs(pair: &dyn Fn(&str, &str) -> String) -> String {
 #[track_caller]
 fn assert_no_leak(title: &str, files: &[(&str, &str)]) {
     let turn = title.bytes().map(usize::from).sum();
-    let linter = linter_with_all_rules([Language::Crm, Language::Pcs][turn % 2]);
+    // Each command is previewed, which is slow with many secrets. Such inputs have many variants, which take turns.
+    let is_large = files[0].1.matches(SECRET).count() > 20;
+    let commands = match turn % if is_large { 6 } else { 2 } {
+        0 => Language::Crm,
+        1 => Language::Pcs,
+        _ => Language::Xml,
+    };
     let mut sources = Vec::new();
     for (name, text) in files {
         assert!(text.contains(SECRET), "{title}: no secret in {name}");
         sources.push(SourceFile::new(*name, *text));
     }
-    let mut rendered = outputs::render_all(&linter, &sources);
-    rendered.extend(outputs::render_fixes(&linter, &sources[0]));
+    let mut rendered = outputs::render_all(&linter_with_all_rules(commands), &sources);
+    rendered.extend(outputs::render_fixes(
+        &linter_with_all_rules(Language::Xml),
+        &sources[0],
+    ));
     for (format, text) in rendered {
         assert_hidden(&format!("{title}: {format}"), &text);
     }

@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Sets up SSH logins for root from this host to itself, one step at a time.
 #
 #   sshd.sh listening | known | open

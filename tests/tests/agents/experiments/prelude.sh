@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # The prelude of every trial. It runs in separate namespaces, so it neither changes the machine nor reaches the network.
 #
 #   ra AGENT ACTION NAME=VALUE...   runs an action of an agent, as the cluster does; `resource` names the resource
