@@ -41,7 +41,7 @@
 mod colocation_conflicts;
 mod dependencies;
 mod ordering_loops;
-mod timeouts;
+pub(crate) mod timeouts;
 mod upgrade;
 
 pub use colocation_conflicts::{

@@ -2,6 +2,7 @@
 
 mod collect;
 mod failover;
+pub(crate) mod repair;
 
 use std::collections::BTreeMap;
 
@@ -107,12 +108,7 @@ impl<'c> TimeoutChain<'c> {
             };
             let mut terms: Vec<_> = inequality.sum.iter().map(term).collect::<Option<_>>()?;
             terms.extend(inequality.optional.iter().filter_map(term));
-            let sum = terms
-                .iter()
-                .fold(Duration::ZERO, |sum, it| sum.plus(it.value));
-            let needed = Duration::from_milliseconds(
-                sum.milliseconds().saturating_mul(inequality.percent) / 100,
-            );
+            let needed = needed_for(inequality, terms.iter().map(|term| term.value));
             Some(TimeoutLink {
                 inequality,
                 longer: longer.clone(),
@@ -129,6 +125,12 @@ impl<'c> TimeoutChain<'c> {
         });
         links.collect()
     }
+}
+
+/// Computes the shorter side of an inequality from the values of its terms.
+fn needed_for(inequality: &Inequality, terms: impl Iterator<Item = Duration>) -> Duration {
+    let sum = terms.fold(Duration::ZERO, Duration::plus);
+    Duration::from_milliseconds(sum.milliseconds().saturating_mul(inequality.percent) / 100)
 }
 
 impl TimeoutLink<'_> {

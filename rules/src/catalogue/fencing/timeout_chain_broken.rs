@@ -4,6 +4,8 @@ use cib_model::Span;
 use cib_model::analysis::{self, TimeoutLink, TimerOrigin};
 use cib_model::facts::Harm;
 use cib_model::input::FileId;
+use cib_model::internal::TimeoutRepair;
+use cib_model::text::truncated_list;
 use cib_model::value::Duration;
 use foldhash::HashSet;
 
@@ -23,7 +25,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "The quorum device, the watchdog, SBD, the fence agent, Pacemaker and systemd each wait for the layer below. If \
           one gives up too early, fencing fails or a node does not rejoin. If it assumes too early that a node has \
           stopped, two nodes can write to the same data. `cib-lint fencing` shows the whole chain.",
-    remedy: "Raise the timeout to the value in the message, and then check the timeouts that depend on it.",
+    remedy: "Raise the timeout to the value in the help, which satisfies the whole chain. First raise the timeouts \
+          that depend on it, which the help lists.",
     references: &[
         references::SBD,
         references::SBD_TIMEOUTS,
@@ -68,6 +71,7 @@ Timeout (msgwait)  : 120
 
 fn check(cx: &mut Context<'_>) {
     let links = analysis::timeout_chain(cx.cluster, cx.companions, cx.hosts).links();
+    let repair = TimeoutRepair::new(&links);
     let mut found = Vec::new();
     // One setting can be too short for several others. The first inequality is the most basic one.
     let mut reported = HashSet::default();
@@ -78,7 +82,11 @@ fn check(cx: &mut Context<'_>) {
         if let Some((severity, location)) = severity(link).zip(location(link))
             && reported.insert((link.longer.timer, link.longer.location.or(Some(location))))
         {
-            found.push(finding(link, location).severity(severity));
+            found.push(
+                finding(link, location)
+                    .severity(severity)
+                    .help(help(link, &repair)),
+            );
         }
     }
     cx.report_distinct(found);
@@ -124,8 +132,7 @@ fn finding(link: &TimeoutLink<'_>, location: (FileId, Span)) -> Finding {
         link.formula(),
         link.inequality.consequence
     );
-    let mut finding = Finding::on_host(link.inequality.id, location, message)
-        .help(format!("set {} to {bound}", longer.name));
+    let mut finding = Finding::on_host(link.inequality.id, location, message);
     let terms = link.terms.chunk_by(PartialEq::eq).map(|same| &same[0]);
     for value in terms.filter(|it| it.origin == TimerOrigin::Set) {
         if let Some((file, span)) = value.location.filter(|it| *it != location) {
@@ -133,4 +140,25 @@ fn finding(link: &TimeoutLink<'_>, location: (FileId, Span)) -> Finding {
         }
     }
     finding
+}
+
+fn help(link: &TimeoutLink<'_>, repair: &TimeoutRepair<'_>) -> String {
+    const MAX_LISTED: usize = 5;
+    let name = &link.longer.name;
+    let own = format!(
+        "set {name} to at least {}",
+        repair.value(name).unwrap_or(link.needed)
+    );
+    let dependents = repair.dependents(name);
+    if dependents.is_empty() {
+        return own;
+    }
+    // The order matters: Pacemaker shuts down if `SBD_WATCHDOG_TIMEOUT` exceeds `stonith-watchdog-timeout`.
+    let others = dependents
+        .iter()
+        .map(|(name, value)| format!("{name} to {value}"));
+    format!(
+        "{own}, after raising {}",
+        truncated_list(others, MAX_LISTED)
+    )
 }
