@@ -1,11 +1,14 @@
 //! `fence-device-depends-on-resource`: a fence device depends on a resource of its own cluster
 
+use cib_model::Span;
 use cib_model::cib::{Attr, Colocation, Order, Primitive};
+use cib_model::cluster::{ClusterResource, OrderKind};
 use cib_model::text::quote_value;
 use cib_model::value::{IdRef, Score};
+use foldhash::HashSet;
 
 use crate::context::Context;
-use crate::finding::Finding;
+use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -16,11 +19,12 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A fence device depends on a resource of its own cluster",
+    summary: "A fence device depends on a resource of its own cluster, or the reverse",
     why: "When a node must be fenced, this resource may have failed too. An address that the cluster manages \
           can be missing, or active on the node that does not answer: it cannot move before this node is \
           fenced. A constraint keeps the device from starting, and so from being monitored, until the resource \
-          runs. Pacemaker can still fence with the device.",
+          runs. Pacemaker can still fence with the device. A service that depends on a fence device restarts or stops \
+          whenever the management board or the hypervisor does not answer.",
     remedy: "Use an address that does not depend on the cluster, and remove the constraint.",
     references: &[references::FENCING],
     bad: &[Example::new(
@@ -94,6 +98,81 @@ fn check(cx: &mut Context<'_>) {
             report_constraint(cx, id, place, resource.as_str());
         }
     }
+    check_dependent_services(cx);
+}
+
+/// Reports the mandatory constraints that make a service depend on a fence device.
+fn check_dependent_services(cx: &mut Context<'_>) {
+    let cluster = cx.cluster;
+    let mut devices = HashSet::default();
+    for device in cluster.fence_devices() {
+        devices.insert(device.id());
+    }
+    for resource in cluster.cib.resources() {
+        let mut members = resource
+            .primitives()
+            .filter_map(|member| member.id.as_ref())
+            .peekable();
+        if members.peek().is_some() && members.all(|id| devices.contains(id.as_str())) {
+            devices.extend(resource.id().map(Attr::as_str));
+        }
+    }
+    let is_device = |resource: &ClusterResource<'_>| devices.contains(resource.id());
+    for (order, steps) in cx.orders().iter() {
+        for step in steps.iter().flatten() {
+            if step.kind == OrderKind::Mandatory
+                && step.needs_all
+                && let Some(device) = step
+                    .first
+                    .iter()
+                    .find(|first| first.action.is_upward() && is_device(first.resource))
+                && let Some(service) = step
+                    .then
+                    .iter()
+                    .find(|then| then.action.is_upward() && !is_device(then.resource))
+            {
+                let subject = Subject::new("rsc_order", order.id.as_ref().map_or("", Attr::as_str));
+                cx.report(dependent_service(
+                    subject,
+                    device.named,
+                    device.resource,
+                    service.resource,
+                ));
+                break;
+            }
+        }
+    }
+    let mut reported = HashSet::default();
+    for pair in cx.colocations() {
+        let (device, service) = (pair.primary.resource, pair.dependent.resource);
+        let span = pair.primary.name.span();
+        if pair.is_together() && is_device(device) && !is_device(service) && reported.insert(span) {
+            let id = pair.colocation.id.as_ref().map_or("", Attr::as_str);
+            cx.report(dependent_service(
+                Subject::new("rsc_colocation", id),
+                span,
+                device,
+                service,
+            ));
+        }
+    }
+}
+
+fn dependent_service(
+    constraint: Subject,
+    span: Span,
+    device: &ClusterResource<'_>,
+    service: &ClusterResource<'_>,
+) -> Finding {
+    let (device, service) = (quote_value(device.id()), quote_value(service.id()));
+    let message = format!(
+        "{service} depends on the fence device {device}: a failure of the device can stop the service"
+    );
+    let help = format!(
+        "remove the constraint {}, or only {device} if it has other resources",
+        quote_value(&constraint.id)
+    );
+    Finding::new(constraint, span, message).help(help)
 }
 
 fn report_constraint(cx: &mut Context<'_>, id: &str, place: &Attr<'_, IdRef>, resource: &str) {

@@ -1,5 +1,6 @@
 //! `fence-device-grouped`: a fence device is in a group
 
+use cib_model::Cluster;
 use cib_model::change::Change;
 use cib_model::cib::{Attr, Group, Resource};
 use cib_model::text::quote_value;
@@ -19,7 +20,8 @@ pub(crate) const RULE: Rule = Rule {
     summary: "A fence device is in a group, so it depends on the other members",
     why: "Group members run on one node and start one after the other. If one device does not start, the \
           members after it do not start either. A ban or stop of the group affects all its devices: if one way \
-          to fence is lost, all are lost.",
+          to fence is lost, all are lost. A service after the device restarts whenever the monitor of the device \
+          fails, which is a warning.",
     remedy: "Move the device out of the group. At most, it needs a location constraint.",
     references: &[references::FENCING],
     bad: &[Example::new(
@@ -56,12 +58,26 @@ fn check(cx: &mut Context<'_>) {
         seen.push(group);
         let name = group.id.as_ref().map_or("", Attr::as_str);
         let span = group.id.as_ref().map_or(group.place.tag, Attr::span);
+        let (severity, consequence) = match service_after(cx.cluster, group, device.id()) {
+            Some(service) => (
+                Severity::Warning,
+                format!(
+                    "if the device fails, Pacemaker restarts or stops {}",
+                    quote_value(service)
+                ),
+            ),
+            None => (
+                Severity::Info,
+                "the device starts and stops with the group".to_owned(),
+            ),
+        };
         let message = format!(
-            "the group {} contains the fence device {}: the device starts and stops with the group",
+            "the group {} contains the fence device {}: {consequence}",
             quote_value(name),
             quote_value(device.id())
         );
         let finding = Finding::new(Subject::new("group", name), span, message)
+            .severity(severity)
             .related(device.span(), "a fence device")
             .help("move the fence devices out of the group");
         let members = group.primitives.iter().filter_map(|it| it.id.as_ref());
@@ -69,4 +85,18 @@ fn check(cx: &mut Context<'_>) {
         let primitives = devices.map(|id| id.as_str().to_owned()).collect();
         cx.report(finding.change(Change::Release { primitives }));
     }
+}
+
+/// Returns the first member that starts after the device, and is not a fence device itself.
+fn service_after<'c>(cluster: &Cluster<'c>, group: &'c Group<'c>, device: &str) -> Option<&'c str> {
+    let device = cluster.resource(device)?;
+    for member in &group.primitives {
+        if let Some(id) = member.id.as_ref().map(Attr::as_str)
+            && cluster.fence_device(id).is_none()
+            && cluster.group_order(device, cluster.resource(id)?).is_some()
+        {
+            return Some(id);
+        }
+    }
+    None
 }

@@ -1,6 +1,8 @@
 //! `healthy-node-fenced`: a cold start or a single failure fences a node that works
 
+use cib_model::change::Change;
 use cib_model::drill::{Event, HarmCause, HarmKind};
+use cib_model::facts;
 use cib_model::text::quote_value;
 
 use crate::context::Context;
@@ -20,7 +22,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker knows the state of a remote node only through its connection resource. If that cannot start, at a \
           cold start or after the node that runs it has failed, Pacemaker fences the remote node to be sure that it \
           runs nothing. `on-fail=\"fence\"` on a monitor or start also fences a working node. That is only an info, \
-          and is not reported for storage and clones, for which guides prescribe it.",
+          and is not reported for storage and clones, for which guides prescribe it. On a fence device, `fence` and \
+          `standby` are warnings: its monitor fails whenever the management board or the hypervisor does not answer.",
     remedy: "Let the connection of a remote node start on at least two cluster nodes. Keep `on-fail=\"fence\"` only where \
              a restart cannot recover the resource.",
     references: &[references::REMOTE, references::OPERATIONS],
@@ -70,6 +73,51 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
+    check_fence_devices(cx);
+    check_simulated_events(cx);
+}
+
+/// Reports the fence devices whose failure takes the node that monitors them out of service.
+fn check_fence_devices(cx: &mut Context<'_>) {
+    let cluster = cx.cluster;
+    for device in cluster.fence_devices() {
+        if cluster.is_stopped(&device.resource).is_some() {
+            continue;
+        }
+        for operation in cluster.operations(&device.resource) {
+            let action = operation.action();
+            if !matches!(action, "monitor" | "start") || operation.is_off() {
+                continue;
+            }
+            let own = cluster.operation_value(operation, "on-fail");
+            let on_fail = own.or_else(|| cluster.operation_default("on-fail"));
+            let Some(on_fail) = on_fail.filter(|value| !value.conditional) else {
+                continue;
+            };
+            let consequence = match facts::on_fail_value(on_fail.text).map(|value| value.name) {
+                Some("fence") if cluster.fencing_enabled() != Some(false) => {
+                    "fences the healthy node"
+                }
+                Some("standby") => "stops all services on the node",
+                _ => continue,
+            };
+            let id = quote_value(device.id());
+            let message = format!(
+                "if the {action} of the fence device {id} fails, Pacemaker {consequence} that runs it: `on-fail` is {}",
+                quote_value(on_fail.text)
+            );
+            cx.report(
+                Finding::for_device(device, on_fail.span, message)
+                    .help(format!(
+                        "set `on-fail` to `restart` for the {action} of {id}"
+                    ))
+                    .change(Change::operation(operation, "on-fail", "restart")),
+            );
+        }
+    }
+}
+
+fn check_simulated_events(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let has_remotes = cluster.has_agent(&|it| it.is_agent("ocf", Some("pacemaker"), "remote"));
     let fencing = cluster.primitives().iter().filter(|primitive| {
@@ -86,6 +134,7 @@ fn check(cx: &mut Context<'_>) {
         operations
             .filter_map(|it| it.on_fail.as_ref())
             .any(|it| it.as_str() == "fence")
+            && primitive.class() != "stonith"
             && may_restart()
     });
     let fencing: Vec<_> = fencing.collect();
