@@ -32,6 +32,8 @@ mod requirements;
 mod rules;
 #[path = "build/status.rs"]
 mod status;
+#[path = "build/synonyms.rs"]
+mod synonyms;
 #[path = "build/upgrade.rs"]
 mod upgrade;
 
@@ -296,6 +298,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     requirements::write(&mut code)?;
     nodes::write(&mut code)?;
     status::write(&mut code)?;
+    synonyms::write(&mut code)?;
     host::write(&mut code)?;
     profiles::write(&mut code)?;
     rules::write(&mut code)?;

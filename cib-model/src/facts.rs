@@ -22,6 +22,7 @@ mod platforms;
 mod profiles;
 mod requirements;
 mod secrets;
+pub(crate) mod synonyms;
 mod timeouts;
 mod units;
 

@@ -8,5 +8,6 @@ pub use crate::change::{
     element::{Element, Inexpressible},
     script::{crm_script, pcs_script},
 };
+pub use crate::facts::synonyms::parameter_synonyms;
 pub use crate::secrets::exit_reasons::{secret_values, without_secrets};
 pub use crate::text::suggest::suggest_name;

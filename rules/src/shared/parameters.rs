@@ -5,6 +5,7 @@ use cib_model::cluster::ResolvedPrimitive;
 use cib_model::{Version, facts};
 
 use crate::context::Context;
+use crate::shared::sibling_agents::equivalent;
 
 /// The Pacemaker release that the oldest known agent metadata dates from. Older agents read parameters that later ones
 /// do not, and so did Pacemaker 1.1 (`priority` of a fence device) and its predecessors (`target_role` as a parameter).
@@ -46,6 +47,9 @@ pub(crate) fn misnamed_required_parameter<'c>(
     };
     let is_something_else = name.is_empty()
         || agent.meant_by(name).is_some()
+        || cluster
+            .parameter(primitive, name)
+            .is_some_and(|setting| equivalent(cluster, primitive, &setting).is_some())
         || facts::meta_attribute(name).is_some()
         || facts::former_meta_attribute(name).is_some()
         || facts::is_option_of_operations(name);

@@ -8,6 +8,7 @@ use crate::finding::{Finding, Subject};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
+use crate::shared::sibling_agents::{self, Equivalent};
 use crate::shared::{agents, parameters};
 
 pub(crate) const RULE: Rule = Rule {
@@ -67,11 +68,17 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let settings = cluster.parameters_given_to(primitive);
-        let unread = settings.iter().map(|setting| setting.name);
-        let unread = unread.filter(|name| primitive.reads(name) == Some(false));
-        let typos: Vec<_> = unread.filter_map(|name| agent.meant_by(name)).collect();
-        // `parameter-unknown` reports a misspelt parameter.
-        let is_absent = |group: &&Vec<&str>| !group.iter().any(|name| typos.contains(name));
+        let mut intended_names = Vec::new();
+        for setting in &settings {
+            if primitive.reads(setting.name) == Some(false) {
+                let equivalent = sibling_agents::equivalent(cluster, primitive, setting);
+                let translated = equivalent.as_ref().and_then(Equivalent::name);
+                intended_names.extend(translated.or_else(|| agent.meant_by(setting.name)));
+            }
+        }
+        // `parameter-unknown` reports a misspelt parameter, and one of a similar agent.
+        let is_absent =
+            |group: &&Vec<&str>| !group.iter().any(|name| intended_names.contains(name));
         let absent: Vec<_> = missing.iter().filter(is_absent).collect();
         if absent.is_empty() || parameters::misnamed_required_parameter(cx, primitive).is_some() {
             continue;

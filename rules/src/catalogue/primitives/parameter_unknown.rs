@@ -18,6 +18,7 @@ use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
 use crate::shared::parameters;
+use crate::shared::sibling_agents::{self, Equivalent};
 
 pub(crate) const RULE: Rule = Rule {
     id: "parameter-unknown",
@@ -31,7 +32,8 @@ pub(crate) const RULE: Rule = Rule {
           its default. If the agent requires that parameter, the resource does not start.",
     remedy: "Correct the name; it is case-sensitive. `crm_resource --show-metadata AGENT` lists the names. \
           `cib-lint --fix --unsafe-fixes` renames a misspelt parameter if the correct one is not set; the \
-          corrected setting then takes effect. If your agent is newer or accepts more than its metadata lists, \
+          corrected setting then takes effect. It also translates the parameters of a similar fence agent, such as \
+          `userid` of `external/ipmi`. If your agent is newer or accepts more than its metadata lists, \
           pass its metadata with `--agents`.",
     references: &[references::RESOURCES, references::AGENT_API],
     bad: &[Example::new(
@@ -75,6 +77,8 @@ struct UnknownParameter<'g, 'v, 'c> {
     agent: &'v Agent,
     /// The missing required parameter that this one is probably meant as.
     replaces_missing: Option<&'c str>,
+    /// The translation, if the parameter belongs to a similar fence agent.
+    equivalent: Option<Equivalent>,
     typo: OnceCell<Option<&'v str>>,
 }
 
@@ -86,7 +90,10 @@ impl<'v> UnknownParameter<'_, 'v, '_> {
     }
 
     fn intended_name(&self) -> Option<&str> {
-        self.typo_of().or(self.replaces_missing)
+        let translated = self.equivalent.as_ref().and_then(Equivalent::name);
+        translated
+            .or_else(|| self.typo_of())
+            .or(self.replaces_missing)
     }
 }
 
@@ -123,10 +130,20 @@ fn check(cx: &mut Context<'_>) {
             words: message_fragment(&[first]),
         });
         let misnamed = info.misnamed.filter(|(unknown, _)| *unknown == name);
+        let has_one_agent = given
+            .to
+            .iter()
+            .all(|to| to.agent_name() == first.agent_name());
+        let equivalent = if has_one_agent {
+            sibling_agents::equivalent(cluster, first, &given.setting)
+        } else {
+            None
+        };
         let unknown = UnknownParameter {
             given,
             agent,
             replaces_missing: misnamed.map(|(_, missing)| missing),
+            equivalent,
             typo: OnceCell::new(),
         };
         if cluster.version < parameters::KNOWN_AGENTS_SINCE && unknown.intended_name().is_none() {
@@ -142,9 +159,10 @@ fn check(cx: &mut Context<'_>) {
         let mut finding = add_help_and_fix(cluster, &unknown, finding, &mut valid_names);
         // The value is needed under the intended name, which is only a guess.
         let is_needed = || {
-            unknown
-                .intended_name()
-                .is_some_and(|it| !is_set(cluster, first, it))
+            matches!(unknown.equivalent, Some(Equivalent::Manual(_)))
+                || unknown
+                    .intended_name()
+                    .is_some_and(|it| !is_set(cluster, first, it))
         };
         if !is_shared && finding.fix.is_none() && !is_needed() {
             let changes = remove_or_move_changes(first.id(), &given.setting);
@@ -205,6 +223,11 @@ fn add_help_and_fix<'v, 'c>(
     let (given, meant) = (unknown.given, unknown.intended_name());
     let setting = given.setting;
     let is_set = |name: &str| given.to.iter().any(|to| is_set(cluster, to, name));
+    if let Some(equivalent) = &unknown.equivalent
+        && !equivalent.name().is_some_and(is_set)
+    {
+        return translate(cluster, &setting, equivalent, finding);
+    }
     let quoted = quote_value(setting.name);
     let help = correction_help(setting.name, &quoted, meant, meant.is_some_and(is_set));
     let help = help.unwrap_or_else(|| {
@@ -225,6 +248,34 @@ fn add_help_and_fix<'v, 'c>(
     edits.set(place, meant);
     let title = format!("rename {quoted} to {}", quote_value(meant));
     finding.fix(Fix::new(Safety::Unsafe, title, edits))
+}
+
+/// Adds the help and the fix for a parameter of a similar fence agent.
+fn translate(
+    cluster: &Cluster<'_>,
+    setting: &Setting<'_>,
+    equivalent: &Equivalent,
+    finding: Finding,
+) -> Finding {
+    let old = quote_value(setting.name);
+    let mut edits = cluster.edits();
+    let (name, help) = match equivalent {
+        Equivalent::Manual(advice) => return finding.help(advice),
+        Equivalent::Name(name) => (name, format!("rename {old} to `{name}`")),
+        Equivalent::Pair(name, value) => {
+            edits.set(setting.value, value);
+            (
+                name,
+                format!("replace {old} with `{name}`, set to {}", quote_value(value)),
+            )
+        }
+    };
+    let finding = finding.help(&help);
+    let Some(place) = &setting.pair.name else {
+        return finding;
+    };
+    edits.set(place, name);
+    finding.fix(Fix::new(Safety::Unsafe, help, edits))
 }
 
 /// Returns the changes that remove the parameter, or move it to the meta-attributes if it is one.
