@@ -1,5 +1,6 @@
 //! The lint report: findings with their lines and columns.
 
+pub(crate) mod broken_fencing;
 pub(crate) mod effect;
 mod fix;
 pub(crate) mod help;

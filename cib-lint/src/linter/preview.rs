@@ -18,6 +18,7 @@ use cib_rules::{Rule, Safety, Severity};
 use super::causes::severity;
 use super::related::RelatedFiles;
 use super::{Linter, RuleFindings};
+use crate::report::broken_fencing::breaks_fencing;
 use crate::report::effect::{Effect, clause};
 use crate::report::help;
 use crate::report::links::{FindingId, Links};
@@ -208,6 +209,18 @@ impl<'p, 'c> Previewer<'p, 'c> {
         Effect::implied(changes.iter().filter_map(|it| self.commands.impact(it)))
     }
 
+    /// If a change enables fencing, returns a rule that finds it broken. A device could switch off the wrong machine.
+    fn broken_fencing_enabled_by(&self, copy: &Parsed<'_>) -> Option<&'static Rule> {
+        if self.cluster.fencing_enabled() != Some(false)
+            || Cluster::new(copy, Some(self.cluster.version)).fencing_enabled() == Some(false)
+        {
+            return None;
+        }
+        let mut found = self.linter.rerun(copy, self.related, cib_rules::ALL);
+        found.retain(|entry| breaks_fencing(entry.0, &entry.1.subject, severity(entry)));
+        found.first().map(|(rule, _)| *rule)
+    }
+
     /// Describes how a change does more harm than its finding of severity `own`.
     fn harm(&self, effect: &Effect, copy: &Parsed<'_>, own: Severity) -> Option<String> {
         let outage = clause(
@@ -215,6 +228,12 @@ impl<'p, 'c> Previewer<'p, 'c> {
             &effect.unintended_outages,
             " running nowhere",
         );
+        if let Some(rule) = self.broken_fencing_enabled_by(copy) {
+            return Some(format!(
+                "is not safe before {} is fixed",
+                quote_value(rule.id)
+            ));
+        }
         if outage.is_some() || own == Severity::Error {
             return outage;
         }

@@ -24,6 +24,7 @@ mod documents;
 mod encodings;
 mod exit_codes;
 mod export;
+mod fence_advice;
 mod files;
 mod first_word;
 mod fix;

@@ -10,6 +10,7 @@ use foldhash::HashMap;
 
 use super::group::{first_clause, merge_by_key, names, wording};
 use crate::linter::suppress::review::Origin;
+use crate::report::broken_fencing::breaks_fencing;
 use crate::report::effect::Effect;
 use crate::report::links::FindingId;
 use crate::report::{Report, ReportedFinding};
@@ -139,7 +140,7 @@ pub(crate) fn merge_similar(problems: Vec<Problem<'_>>) -> Vec<Problem<'_>> {
 }
 
 /// Sorts errors before warnings before infos. Within a severity, schema errors come first, because Pacemaker may reject the
-/// whole document; then risks to data, and to services.
+/// whole document; then risks to data, and to services. Broken fence devices come before the advice to enable fencing.
 pub(crate) fn by_urgency(mut problems: Vec<Problem<'_>>) -> Vec<Problem<'_>> {
     let order = [Category::Schema, Category::Safety, Category::Availability];
     problems.sort_by_cached_key(|problem| {
@@ -155,6 +156,12 @@ pub(crate) fn by_urgency(mut problems: Vec<Problem<'_>>) -> Vec<Problem<'_>> {
             ranks.min().unwrap_or(order.len()),
         )
     });
+    if let Some(at) = problems
+        .iter()
+        .position(|problem| problem.first.finding.rule.id == "fencing-disabled")
+    {
+        problems[at..].sort_by_key(|problem| !problem.breaks_fencing());
+    }
     problems
 }
 
@@ -166,6 +173,16 @@ impl<'r> Problem<'r> {
             consequences: Vec::new(),
             severity: first.finding.severity,
         }
+    }
+
+    fn breaks_fencing(&self) -> bool {
+        let mut findings = self
+            .members()
+            .chain(&self.consequences)
+            .map(|entry| entry.finding);
+        self.first.finding.subject.kind != "option"
+            && findings
+                .any(|finding| breaks_fencing(finding.rule, &finding.subject, finding.severity))
     }
 
     fn merge(&mut self, other: Self) {
