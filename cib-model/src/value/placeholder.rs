@@ -30,6 +30,18 @@ pub(crate) fn is_unknown(value: &str) -> bool {
             .is_some_and(|at| backtick_command_length(&value[at..]).is_some())
 }
 
+/// Returns whether a parameter that is stored in a cluster has a placeholder: `<username>`, `${KVM_HOST}`, `$KVM_HOST`
+/// or `{{ host }}`. This is stricter than [`is_unknown`], because real values have `$`, `{` and `[` too.
+pub(crate) fn is_leftover(value: &str) -> bool {
+    let is_variable = value.strip_prefix('$').is_some_and(|name| {
+        name.len() > 1 && name.chars().all(|c| c.is_ascii_uppercase() || c == '_')
+    });
+    is_variable
+        || has_angle_bracket_placeholder(value)
+        || (value.contains("${") && has_enclosed_name(value, '{', '}'))
+        || (value.contains("{{") && value.contains("}}"))
+}
+
 /// Returns whether a text has the conditions or loops of a Jinja or ERB template.
 pub(crate) fn has_control_tags(text: &str) -> bool {
     text.contains("{%")

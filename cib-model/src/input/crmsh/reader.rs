@@ -11,6 +11,7 @@ use crate::input::document::{Contents, Part};
 use crate::input::draft::{Draft, Element, Repair, Repairs, SpannedText, values};
 use crate::input::shell::words;
 use crate::text::{Span, SyntaxError, quote_value};
+use crate::value::placeholder::is_leftover;
 
 /// Reads the crm parts of a file. The first draft has the last definition of each object, and the others have the
 /// definitions that it replaces.
@@ -231,7 +232,13 @@ impl Reader<'_> {
         {
             let mut definition = definition?;
             if self.origin == Origin::Dump {
-                restore_dollars(&mut definition.element, words);
+                let is_fence_device = definition.element.text("class") == Some("stonith");
+                let is_literal = if is_fence_device {
+                    is_literal_fence_value
+                } else {
+                    has_only_dollars
+                };
+                restore_values(&mut definition.element, words, is_literal);
             }
             if is_open {
                 definition.element.mark_settings_unknown();
@@ -391,20 +398,29 @@ fn take_open_words(words: &mut Vec<SpannedText>) -> Option<Span> {
     span
 }
 
-/// Restores the values that are unknown only because they look like a shell variable. `words` are those of the command.
-fn restore_dollars(element: &mut Element, words: &[SpannedText]) {
+/// Returns whether a value is unknown only because it looks like a shell variable.
+fn has_only_dollars(value: &str) -> bool {
+    value.contains('$') && !values::is_unknown(&value.replace('$', ""))
+}
+
+/// Returns whether a fence agent receives this value as it is. Only `{{ ip }}` shows that the dump became a template.
+fn is_literal_fence_value(value: &str) -> bool {
+    has_only_dollars(value) || (is_leftover(value) && !value.contains("{{"))
+}
+
+/// Restores the values of a dump that were read as unknown. `words` are those of the command.
+fn restore_values(element: &mut Element, words: &[SpannedText], is_literal: fn(&str) -> bool) {
     let start = element.span().start();
     if element.tag() == "nvpair"
         && let Ok(at) = words.binary_search_by_key(&start, |it| it.span().start())
         && let Some((name, value)) = words[at].split_once('=')
-        && value.text().contains('$')
         && !name.text().starts_with('$')
-        && !values::is_unknown(&value.text().replace('$', ""))
+        && is_literal(value.text())
     {
         element.set("value", value.span(), value);
     }
     for inner in element.elements_mut() {
-        restore_dollars(inner, words);
+        restore_values(inner, words, is_literal);
     }
 }
 
