@@ -8,6 +8,8 @@ mod connections;
 mod constraints;
 #[path = "build/corosync.rs"]
 mod corosync;
+#[path = "build/fence_values.rs"]
+mod fence_values;
 #[path = "build/grammar.rs"]
 mod grammar;
 #[path = "build/host.rs"]
@@ -287,6 +289,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     libvirtd::write(&mut code)?;
     connections::write(&mut code)?;
     write_fence_agents(&mut code)?;
+    fence_values::write(&mut code)?;
     write_fence_parameters(&mut code)?;
     write_secrets(&mut code)?;
     write_alerts(&mut code)?;
@@ -485,13 +488,25 @@ fn write_libvirt(code: &mut String) -> Result<(), Box<dyn Error>> {
 }
 
 fn write_fence_agents(code: &mut String) -> Result<(), Box<dyn Error>> {
-    let agents = read_table::<Agents>("fence_agents.toml")?.agent;
+    let mut agents = read_table::<Agents>("fence_agents.toml")?.agent;
     let plugs = agents.iter();
     let plugs = plugs.filter_map(|agent| Some((&agent.name, agent.plug.as_ref()?)));
     let plugs: Vec<_> = plugs.collect();
     writeln!(
         code,
         "static PLUG_PARAMETERS: &[(&str, &str)] = &{plugs:?};"
+    )?;
+    // The public `TargetSyntax` has no variant for these lists.
+    let mut with_machines = Vec::new();
+    for agent in &mut agents {
+        if agent.syntax.as_deref() == Some("host-machine") {
+            agent.syntax = Some("hosts".to_owned());
+            with_machines.push(agent.name.clone());
+        }
+    }
+    writeln!(
+        code,
+        "static MACHINE_LIST_AGENTS: &[&str] = &{with_machines:?};"
     )?;
     writeln!(code, "static FENCE_AGENTS: &[FenceAgent] = &[")?;
     for agent in agents {

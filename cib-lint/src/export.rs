@@ -192,7 +192,15 @@ impl Export<'_, '_> {
         let nodes = report.nodes.iter().map(|node| {
             let devices = node.ways.iter().flat_map(|way| {
                 way.devices.iter().map(|device| {
-                    json!({ "id": self.text(&device.name), "level": way.level, "usable": device.usable, "runs_on": device.runs_on })
+                    let host = device.endpoint.as_ref().and_then(|endpoint| endpoint.host.as_ref());
+                    json!({
+                        "id": self.text(&device.name),
+                        "level": way.level,
+                        "usable": device.usable,
+                        "runs_on": device.runs_on,
+                        "endpoint": host.map(|host| self.text(host)),
+                        "plug": device.plug.as_ref().map(|plug| self.text(plug)),
+                    })
                 })
             });
             json!({ "node": self.text(&node.name), "coverage": node.coverage, "devices": devices.collect::<Json>() })

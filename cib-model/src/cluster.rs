@@ -60,6 +60,7 @@ pub use fencing::device::host_list::{
     HostEntry, host_domain_entries, host_list_entries, host_map_entries, host_map_has_escapes,
     is_host_list_character,
 };
+pub(crate) use fencing::device::{host_list as host_lists, machines, plug_defect, shipping};
 pub use fencing::libvirt::daemons::UrisTo;
 pub use fencing::libvirt::domains::FencedDomain;
 pub use fencing::{

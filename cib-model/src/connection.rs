@@ -16,6 +16,7 @@ mod conflicts;
 mod file;
 mod host;
 mod number;
+mod settings;
 mod uri;
 
 use std::ops::Range;
@@ -111,7 +112,8 @@ impl Defect {
 /// The driver, transport and path of a URI are not checked here: see [`LibvirtUri`].
 pub fn defects(agent: &str, parameters: &[(&str, &str)]) -> Vec<Defect> {
     let metadata = facts::agent(&format!("stonith:{agent}"));
-    defects_with(agent, metadata.as_ref(), parameters)
+    let names: Vec<_> = parameters.iter().map(|(name, _)| *name).collect();
+    defects_with(agent, metadata.as_ref(), parameters, Some(&names))
 }
 
 /// Checks the host, port, password and parameters of a libvirt URI.
@@ -119,18 +121,22 @@ pub fn uri_defects(uri: &LibvirtUri<'_>) -> Vec<Defect> {
     uri::check(uri)
 }
 
-/// Like [`defects`], but with explicit agent metadata, such as that supplied by the user.
+/// Like [`defects`], but with explicit agent metadata, such as that supplied by the user. `all_names` also has the
+/// parameters of the device that are not checked in this call, or is `None` if some are unknown.
 pub(crate) fn defects_with(
     agent: &str,
     metadata: Option<&Agent>,
     parameters: &[(&str, &str)],
+    all_names: Option<&[&str]>,
 ) -> Vec<Defect> {
+    let checks: Vec<_> = facts::fence_values::setting_checks(agent).collect();
     let mut defects = Vec::new();
     for (parameter, (name, value)) in parameters.iter().enumerate() {
         let found = if agent == "external/libvirt" && *name == "hypervisor_uri" {
             LibvirtUri::parse(value).map_or_else(|_| Vec::new(), |uri| uri::check(&uri))
         } else {
-            Vec::from_iter(check_value(agent, metadata, name, value))
+            let defect = check_value(agent, metadata, name, value);
+            Vec::from_iter(defect.or_else(|| settings::check(&checks, name, value, all_names)))
         };
         defects.extend(found.into_iter().map(|it| Defect { parameter, ..it }));
     }
@@ -155,6 +161,7 @@ fn check_value(agent: &str, metadata: Option<&Agent>, name: &str, value: &str) -
             None
         }
         ConnectionType::Host => host::check(text, HostSyntax::Plain),
+        ConnectionType::HostAndPort => host::check(host::without_port(text), HostSyntax::Plain),
         ConnectionType::SshHost => host::check(text, HostSyntax::Ssh),
         ConnectionType::Port => {
             let default = parameter(name).and_then(|it| it.default.as_deref()?.parse().ok());

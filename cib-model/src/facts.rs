@@ -16,6 +16,7 @@ mod connections;
 mod corosync;
 mod dependencies;
 mod drbd;
+pub(crate) mod fence_values;
 mod libvirt;
 mod pacemaker;
 mod platforms;
@@ -48,6 +49,7 @@ pub use dependencies::{
 };
 pub(crate) use dependencies::{Waits, waits};
 pub(crate) use drbd::{DrbdKeyword, DrbdType, drbd_keywords, drbd_keywords_in};
+use fence_values::ValueCheck;
 pub use libvirt::daemons::{
     DaemonSetting, DaemonSettingKind, DomainType, LibvirtDaemon, daemon_of_driver, daemon_setting,
     daemon_settings, domain_type, domain_types, libvirt_daemon, libvirt_daemons,

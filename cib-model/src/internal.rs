@@ -8,6 +8,12 @@ pub use crate::change::{
     element::{Element, Inexpressible},
     script::{crm_script, pcs_script},
 };
+pub use crate::cluster::host_lists::host_machine_entries;
+pub use crate::cluster::machines::{PlugSource, SwitchedMachine, switched_machines};
+pub use crate::cluster::plug_defect::{PlugDefect, plug_defect};
+pub use crate::cluster::shipping::{MissingAgent, missing_agent};
+pub use crate::facts::agent::suggestion::similar_fence_agents;
+pub use crate::facts::fence_values::{ValueCheck, has_machine_list};
 pub use crate::facts::synonyms::parameter_synonyms;
 pub use crate::secrets::exit_reasons::{secret_values, without_secrets};
 pub use crate::text::suggest::suggest_name;

@@ -206,6 +206,7 @@ mod fencing {
     pub(super) mod fence_parameter_renamed;
     pub(super) mod fence_parameter_repeated;
     pub(super) mod fence_plug_fixed;
+    pub(super) mod fence_plug_invalid;
     pub(super) mod fence_plug_shared;
     pub(super) mod fence_plugs_differ;
     pub(super) mod fence_port_invalid;
@@ -805,6 +806,7 @@ pub static ALL: &[&Rule] = &[
     &fencing::fence_parameter_renamed::RULE,
     &fencing::fence_parameter_repeated::RULE,
     &fencing::fence_plug_fixed::RULE,
+    &fencing::fence_plug_invalid::RULE,
     &fencing::fence_plug_shared::RULE,
     &fencing::fence_plugs_differ::RULE,
     &fencing::fence_port_invalid::RULE,

@@ -227,6 +227,15 @@ impl Finding {
         self.corrected_by(parameter.value.span(), "****")
     }
 
+    /// Sets a correction that gives a fence device an unknown agent, which rules assume to work.
+    #[must_use]
+    pub(crate) fn corrected_by_other_agent(self, device: &FenceDevice<'_>) -> Self {
+        match device.resource.agent() {
+            Some(agent) => self.corrected_by(agent.span(), "fence_other"),
+            None => self,
+        }
+    }
+
     /// Asks "did you mean `name`?", and sets that name as the correction of the primary span.
     #[must_use]
     pub(crate) fn did_you_mean(self, name: &str) -> Self {

@@ -1,5 +1,6 @@
 //! Gives a malformed host list or host map one diagnosis, and one repair of the whole value.
 
+pub(crate) mod evidence;
 pub(crate) mod syntax;
 
 use std::ops::Range;
@@ -10,7 +11,7 @@ use cib_model::cluster::{
     FenceDevice, Targets, host_domain_entries, host_map_entries, host_name, is_host_list_character,
 };
 use cib_model::facts::TargetSyntax;
-use cib_model::internal::suggest_name;
+use cib_model::internal::{has_machine_list, host_machine_entries, suggest_name};
 use cib_model::text::quote_value;
 use foldhash::HashSet;
 use syntax::{Entry, Mistake, Syntax};
@@ -28,7 +29,7 @@ pub(crate) struct MalformedList<'c> {
     pub(crate) mistake: Mistake,
     /// The byte range of the mistake in the value.
     pub(crate) range: Range<usize>,
-    syntax: Syntax,
+    pub(crate) syntax: Syntax,
 }
 
 /// Returns the format of a device's parameter, if it is a host list or host map.
@@ -38,6 +39,9 @@ pub(crate) fn syntax_of(device: &FenceDevice<'_>, parameter: &str) -> Option<Syn
         ("pcmk_host_map", _) => Some(Syntax::Map),
         (_, Some(own)) if own.name == parameter && own.syntax == TargetSyntax::HostDomain => {
             Some(Syntax::Domains)
+        }
+        (_, Some(own)) if own.name == parameter && has_machine_list(device.agent()) => {
+            Some(Syntax::Machines)
         }
         _ => None,
     }
@@ -145,6 +149,7 @@ fn entry_mistake(
         Syntax::Names => return None,
         Syntax::Map => host_map_entries(text, cluster.version),
         Syntax::Domains => host_domain_entries(text),
+        Syntax::Machines => host_machine_entries(text),
     };
     let reversed = entries.iter().find(|entry| {
         let plug = entry.plug.unwrap_or_default();
@@ -154,7 +159,7 @@ fn entry_mistake(
     if let Some(entry) = reversed {
         return Some((Mistake::Reversed, entry.range.clone()));
     }
-    let mut entries = entries.into_iter().filter(|_| syntax == Syntax::Domains);
+    let mut entries = entries.into_iter().filter(|_| syntax != Syntax::Map);
     let entry = entries.find(|entry| entry.host.contains(|c: char| c.is_ascii_uppercase()))?;
     Some((Mistake::UpperCase, entry.host_range))
 }

@@ -21,6 +21,18 @@ impl<'n> NodeNames<'n> {
         )
     }
 
+    /// Returns the node that a name contains: `node2` for `ipmi-node2`.
+    pub(crate) fn node_in(&self, name: &str) -> Option<&'n str> {
+        self.other_in(name, "")
+    }
+
+    /// Returns whether `name` contains the name of `node`, and not just as a part of another node's name.
+    pub(crate) fn is_named_after(&self, name: &str, node: &str) -> bool {
+        let own = normalize(&host_name(node));
+        possible_names(&normalize(name)).any(|part| part == own)
+            && self.other_in(name, node).is_none()
+    }
+
     /// Returns the other node that a domain of `own` is named after: `node2` for `vm-node2` or `node2.example.com`.
     pub(crate) fn other_in(&self, domain: &str, own: &str) -> Option<&'n str> {
         let (domain, own) = (normalize(domain), normalize(&host_name(own)));

@@ -18,6 +18,7 @@ pub(crate) mod parameters;
 pub(crate) mod profiles;
 mod retired;
 pub(crate) mod schema;
+pub(crate) mod selectors;
 pub(crate) mod sibling_agents;
 pub(crate) mod single_node;
 pub(crate) mod storage;

@@ -76,6 +76,14 @@ pub enum Tool {
     Valgrind,
     /// A browser that can run headless.
     Chromium,
+    /// The IPMI client that fence agents call.
+    Ipmitool,
+    /// OpenIPMI's simulator of a management board.
+    IpmiSim,
+    /// Creates certificates.
+    Openssl,
+    /// A simulator of a Redfish service. Debian 12 has no package for it.
+    SushyEmulator,
 }
 
 impl Tool {
@@ -112,6 +120,10 @@ impl Tool {
             Self::Dot => "dot",
             Self::Valgrind => "valgrind",
             Self::Chromium => "chromium",
+            Self::Ipmitool => "ipmitool",
+            Self::IpmiSim => "ipmi_sim",
+            Self::Openssl => "openssl",
+            Self::SushyEmulator => "sushy-emulator",
         }
     }
 
@@ -148,6 +160,10 @@ impl Tool {
             Self::Dot => "graphviz",
             Self::Valgrind => "valgrind",
             Self::Chromium => "chromium",
+            Self::Ipmitool => "ipmitool",
+            Self::IpmiSim => "openipmi",
+            Self::Openssl => "openssl",
+            Self::SushyEmulator => "sushy-tools (from PyPI)",
         }
     }
 

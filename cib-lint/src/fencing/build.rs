@@ -1,5 +1,6 @@
 //! Builds the fencing report from a `Cluster`.
 
+mod doubts;
 mod findings;
 mod hypervisors;
 mod redact;
@@ -19,7 +20,7 @@ use cib_model::value::Duration;
 use cib_model::{Cluster, SourceFile, Version};
 use truncate::{ListDetail, nodes_needing_full_lists};
 
-use super::labels::{CANNOT_CONNECT, CONDITION, FINDING, LEVEL_STOPS_NOTHING};
+use super::labels::{CANNOT_WORK, CONDITION, FINDING, LEVEL_STOPS_NOTHING};
 use super::{
     Coverage, Delay, Device, Endpoint, Fault, FencedNode, FencingReport, Half, IdleDevice, Kind,
     Outcome, Split, Tie, Way, Weakness,
@@ -56,10 +57,11 @@ impl FencingReport {
     ) -> Option<Self> {
         let name = cluster.option("cluster-name");
         let name = name.filter(|name| !name.conditional && !name.is_hidden());
-        let findings = findings::by_device(cluster, companions);
+        let (findings, doubts) = findings::by_device(cluster, companions);
         let hypervisors = hypervisors::weaknesses_by_node(cluster);
         let fenced = |node, lists| {
-            let fencing = cluster.fencing_with(node, companions);
+            let mut fencing = cluster.fencing_with(node, companions);
+            fencing.verdict = doubts.verdict(&fencing);
             fenced_node(&fencing, cluster, (&findings, &hypervisors), lists)
         };
         let nodes = cluster.nodes()?.iter();
@@ -298,7 +300,7 @@ fn weakness(weakness: &ModelWeakness<'_, '_>, steps: &[FencingStep<'_, '_>]) -> 
             Weakness::new(LEVEL_STOPS_NOTHING, describe_false_success(device, steps))
         }
         ModelWeakness::StepFails(device) => {
-            let fault = fault(device).map_or(CANNOT_CONNECT, Fault::describe);
+            let fault = fault(device).map_or(CANNOT_WORK, Fault::describe);
             let text = format!("the level with {} always fails: {fault}", device.name);
             Weakness::new("level-fails", text)
         }

@@ -22,8 +22,8 @@ pub(super) const CONDITION: &str = "condition";
 /// The kind of weakness that repeats a finding of the lint.
 pub(super) const FINDING: &str = "finding";
 
-/// The problem of a device with a parameter that is missing, or that the agent or libvirt rejects.
-pub(super) const CANNOT_CONNECT: &str = "cannot connect: see its parameters";
+/// The problem of a device whose agent or parameter is missing, or whose parameter or plug is rejected.
+pub(super) const CANNOT_WORK: &str = "cannot work as configured";
 
 /// The kind of weakness of a level that reports success but does not stop the node.
 pub(super) const LEVEL_STOPS_NOTHING: &str = "level-stops-nothing";
@@ -124,6 +124,9 @@ impl FencedNode {
             Coverage::Covered => "can be fenced",
             Coverage::WithItsHost => "can be fenced by stopping its resource",
             Coverage::ByWatchdog => "can be fenced by its own watchdog",
+            Coverage::Undecided if weakness(FINDING).is_some() => {
+                "unknown: see the findings about its devices"
+            }
             Coverage::Undecided => "unknown: the configuration does not tell",
         }
     }
@@ -144,7 +147,7 @@ impl Fault {
 impl Device {
     /// Returns why the device cannot fence the node, if it cannot.
     pub(super) fn problem(&self) -> Option<&'static str> {
-        let unnamed = (self.usable == Some(false)).then_some(CANNOT_CONNECT);
+        let unnamed = (self.usable == Some(false)).then_some(CANNOT_WORK);
         self.fault.map(Fault::describe).or(unnamed)
     }
 

@@ -1,4 +1,4 @@
-//! Infers the corosync version from the Pacemaker build that a cluster runs.
+//! Infers the distribution and the corosync version from the Pacemaker build that a cluster runs.
 
 use super::Cluster;
 use crate::corosync::Generation;
@@ -21,11 +21,29 @@ impl Cluster<'_> {
     }
 }
 
+/// Returns the major release of Enterprise Linux that a build is for: 9 for `2.1.10-2.el9`.
+pub(super) fn enterprise_linux_release(build: &str) -> Option<u32> {
+    let after_el = build.split(".el").nth(1)?;
+    after_el
+        .split(|c: char| !c.is_ascii_digit())
+        .next()?
+        .parse()
+        .ok()
+}
+
+/// Returns whether a build is for SLES 16, as `3.0.0+20250218.64cd85422c-160000.4.1`.
+pub(super) fn is_sles_16(build: &str) -> bool {
+    build.split('-').any(|release| {
+        let number = release.split('.').next().unwrap_or_default();
+        number
+            .parse()
+            .is_ok_and(|number: u32| (160_000..170_000).contains(&number))
+    })
+}
+
 /// Returns the corosync version of the distribution that made a build of Pacemaker 2.
 fn shipped_with(build: &str) -> Generation {
-    let after_el = build.split(".el").nth(1).unwrap_or_default();
-    let digits = after_el.split(|c: char| !c.is_ascii_digit()).next();
-    match digits.and_then(|digits| digits.parse::<u32>().ok()) {
+    match enterprise_linux_release(build) {
         Some(..8) => return Generation::Older,
         Some(_) => return Generation::Current,
         None => {}

@@ -33,6 +33,14 @@ pub(super) fn check(text: &str, syntax: HostSyntax) -> Option<Defect> {
     }
 }
 
+/// Removes the port from `host:8443`. Agents split a value only if it has exactly one colon.
+pub(super) fn without_port(text: &str) -> &str {
+    match text.split_once(':') {
+        Some((host, port)) if port.parse::<u16>().is_ok() => host,
+        _ => text,
+    }
+}
+
 /// Returns whether a host starts with a net-snmp transport prefix, such as `udp6:`.
 pub(super) fn has_snmp_prefix(text: &str) -> bool {
     let prefix = text.split_once(':').map(|(prefix, _)| prefix);

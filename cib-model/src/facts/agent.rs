@@ -4,7 +4,7 @@ pub(super) mod catalogue;
 mod corrections;
 mod metadata;
 mod names;
-mod suggestion;
+pub(crate) mod suggestion;
 mod values;
 
 use std::borrow::Cow;

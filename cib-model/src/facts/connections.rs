@@ -36,6 +36,7 @@ pub(crate) struct ConnectionParameter {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ConnectionType {
     Host,
+    HostAndPort,
     SshHost,
     Port,
     File,

@@ -12,6 +12,7 @@ use cib_model::cluster::{
 use cib_model::connection::Defect;
 use cib_model::drill::Drill;
 use cib_model::facts::AgentSuggestion;
+use cib_model::internal::similar_fence_agents;
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
 use crate::context::Context;
@@ -225,8 +226,23 @@ fn misspelt_agents<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<MisspeltAgent<'v, 'c
         }
         let meant = by_name.entry(primitive.agent_name());
         let meant = meant.or_insert_with_key(|name| AgentSuggestion::by(name));
-        let meant = meant.clone()?;
+        let meant = meant
+            .clone()
+            .or_else(|| similar_by_parameters(cluster, primitive))?;
         Some(MisspeltAgent { primitive, meant })
     });
     used.collect()
+}
+
+/// Suggests the fence agents that have a similar name, and all the parameters of a device.
+fn similar_by_parameters(
+    cluster: &Cluster<'_>,
+    primitive: &ResolvedPrimitive<'_>,
+) -> Option<AgentSuggestion> {
+    let device = cluster.fence_device(primitive.id())?;
+    let settings = cluster.parameters_of(device);
+    let mut names: Vec<_> = settings.iter().map(|setting| setting.name).collect();
+    names.retain(|name| !name.starts_with("pcmk_"));
+    let similar = similar_fence_agents(device.agent(), &names);
+    (!similar.is_empty()).then_some(AgentSuggestion::Incomplete(similar))
 }

@@ -6,10 +6,11 @@ use std::sync::Arc;
 use cib_model::Cluster;
 use cib_model::cib::Setting;
 use cib_model::cluster::{FenceDevice, FencedDomain, HostEntry, Plug};
-use foldhash::HashSet;
+use foldhash::{HashMap, HashSet};
 
 use crate::context::Context;
 use crate::host_lists::MalformedList;
+use crate::host_lists::evidence::{WrongTarget, node_names};
 use crate::host_lists::syntax::Mistake;
 
 /// The diagnoses of all lists.
@@ -19,11 +20,14 @@ pub(super) struct Diagnoses<'c> {
     malformed: Vec<MalformedList<'c>>,
     /// The ids of the devices whose targets are not those that their author intended.
     broken: HashSet<&'c str>,
+    /// The evidence against well-formed lists, by the id of the device.
+    wrong_targets: HashMap<&'c str, WrongTarget<'c>>,
 }
 
 impl<'c> Diagnoses<'c> {
     fn new(cluster: &'c Cluster<'c>) -> Self {
         let (mut diagnoses, mut seen) = (Self::default(), HashSet::default());
+        let names = node_names(cluster);
         for device in cluster.fence_devices() {
             let settings = cluster.parameters_of(device).into_iter();
             for list in settings.filter_map(|setting| MalformedList::new(cluster, device, setting))
@@ -34,6 +38,12 @@ impl<'c> Diagnoses<'c> {
                 if seen.insert(std::ptr::from_ref(list.setting.pair)) {
                     diagnoses.malformed.push(list);
                 }
+            }
+            if !diagnoses.broken.contains(device.id())
+                && let Some(wrong) = WrongTarget::new(cluster, device, &names)
+            {
+                diagnoses.broken.insert(device.id());
+                diagnoses.wrong_targets.insert(device.id(), wrong);
             }
         }
         diagnoses
@@ -49,6 +59,11 @@ impl<'c> Context<'c> {
     /// Returns the lists that have a mistake.
     pub(crate) fn malformed_lists(&self) -> impl Iterator<Item = MalformedList<'c>> + use<'c> {
         self.diagnoses().malformed.clone().into_iter()
+    }
+
+    /// Returns the evidence that the only target of a device is not the node that it switches.
+    pub(crate) fn wrong_target(&self, device: &FenceDevice<'_>) -> Option<WrongTarget<'c>> {
+        self.diagnoses().wrong_targets.get(device.id()).cloned()
     }
 
     /// Returns whether a device has a list whose entries are not those that its author intended.

@@ -23,6 +23,8 @@ pub(crate) enum Syntax {
     Map,
     /// The `hostlist` of `external/libvirt`: `node1:vm1,node2`.
     Domains,
+    /// The `HOSTLIST` of `external/vcenter`: `node1=vm1;node2`.
+    Machines,
 }
 
 /// The best explanation of a malformed value. One rule reports each kind.
@@ -64,6 +66,7 @@ impl Syntax {
             Self::Names => names_error(text),
             Self::Map => map_error(text, version),
             Self::Domains => domains_error(text),
+            Self::Machines => machines_error(text),
         }
     }
 
@@ -96,6 +99,11 @@ impl Syntax {
         let mut seen = HashSet::default();
         entries.retain(|entry| seen.insert(entry.clone()));
         let is_complete = !entries.is_empty() && entries.iter().all(|it| self.accepts(it));
+        // The name of a machine may have spaces: `node1:my vm`.
+        let with_plug = entries.iter().filter(|(_, plug)| plug.is_some()).count();
+        if self == Self::Machines && (1..entries.len()).contains(&with_plug) {
+            return None;
+        }
         is_complete.then_some(entries)
     }
 
@@ -108,22 +116,28 @@ impl Syntax {
         has_valid_plug && !host.is_empty() && is_read_unchanged(host)
     }
 
+    /// Writes the entry for a node and its plug.
+    pub(crate) fn pair(self, node: &str, plug: &str) -> String {
+        let sign = if self == Self::Machines { '=' } else { ':' };
+        format!("{node}{sign}{plug}")
+    }
+
     /// Writes entries with the separators of this syntax.
     pub(super) fn write(self, entries: &[Entry]) -> String {
         let words = entries.iter().map(|(host, plug)| {
             let node = match self {
-                Self::Domains => host.to_ascii_lowercase(),
+                Self::Domains | Self::Machines => host.to_ascii_lowercase(),
                 Self::Names | Self::Map => host.clone(),
             };
             // An entry without a colon also names the domain, and domain names are case-sensitive.
             match plug.as_ref().or(Some(host).filter(|host| **host != node)) {
-                Some(plug) => format!("{node}:{plug}"),
+                Some(plug) => self.pair(&node, plug),
                 None => node,
             }
         });
         words.collect::<Vec<_>>().join(match self {
             Self::Names => " ",
-            Self::Map => ";",
+            Self::Map | Self::Machines => ";",
             Self::Domains => ",",
         })
     }
@@ -171,6 +185,26 @@ fn domains_error(text: &str) -> Option<(Mistake, Range<usize>)> {
     let mut ranges = entries.into_iter().map(|entry| entry.range);
     let range = ranges.find(|range| text[range.clone()].matches(':').count() > 1)?;
     Some((Mistake::ExtraColon, range))
+}
+
+fn machines_error(text: &str) -> Option<(Mistake, Range<usize>)> {
+    for (word, range) in words(text, |c| c == ';').filter(|(word, _)| !word.trim().is_empty()) {
+        let (host, machine) = word.split_once('=').unwrap_or((word, ""));
+        let at = if let Some(at) = host.find(|c: char| c.is_ascii() && !is_host_list_character(c)) {
+            at
+        } else if let Some(second) = machine.find('=') {
+            // `node1=vm1,node2=vm2`
+            host.len() + 1 + machine[..second].find([',', ' ', ':']).unwrap_or(second)
+        } else if machine.starts_with(' ') {
+            host.len() + 1
+        } else if machine.ends_with(' ') {
+            word.len() - 1
+        } else {
+            continue;
+        };
+        return Some((Mistake::Separator, range.start + at..range.start + at + 1));
+    }
+    None
 }
 
 fn map_error(text: &str, version: Version) -> Option<(Mistake, Range<usize>)> {

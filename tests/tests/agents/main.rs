@@ -1,5 +1,6 @@
 //! Compares the facts about agents with the installed agents.
 
+mod boards;
 mod catalogue;
 mod experiments;
 mod fence_agents;

@@ -9,6 +9,7 @@
     reason = "this file has only tests, which print their figures"
 )]
 
+mod agents;
 mod clusters;
 mod damage;
 
@@ -17,7 +18,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use cib_lint::{Config, Linter, Report, ReportedFinding, Severity};
 use cib_model::change::{Change, Commands};
 use cib_model::cluster::Connection;
-use cib_model::facts::Through;
 use cib_model::input::Companions;
 use cib_model::schema::ValidationReport;
 use cib_model::text::{Language, apply_edits};
@@ -71,17 +71,22 @@ impl State {
         );
         let mut machines = BTreeSet::new();
         for device in cluster.fence_devices() {
-            let works = cluster.connection(device) != Connection::Refused;
-            let Some(endpoint) = cluster.endpoint(device).filter(|_| works) else {
+            let endpoint = cluster.endpoint(device).map(|endpoint| endpoint.host);
+            let is_implicit = device.known.is_some_and(|agent| agent.endpoint.is_empty());
+            let Some(host) = endpoint.or(is_implicit.then(String::new)) else {
                 continue;
             };
+            if cluster.connection(device) == Connection::Refused {
+                continue;
+            }
             let nodes = cluster.nodes().unwrap().iter().map(|node| &*node.name);
             for node in nodes.filter(|node| device.can_fence(node) == Some(true)) {
-                let plug = match endpoint.through {
-                    Through::Board => "",
-                    _ => cluster.plug(device, node).unwrap_or(node),
+                let plug = if agents::is_board(device.agent()) {
+                    ""
+                } else {
+                    cluster.plug(device, node).unwrap_or(node)
                 };
-                machines.insert([node, &endpoint.host, plug].map(str::to_owned));
+                machines.insert([node, &host, plug].map(str::to_owned));
             }
         }
         Self { report, machines }
@@ -112,8 +117,8 @@ impl State {
 }
 
 impl Case {
-    fn new(random: &mut Random) -> Self {
-        let healthy = Layout::healthy(random);
+    fn new(random: &mut Random, agents: &[&'static str]) -> Self {
+        let healthy = Layout::healthy(random, agents);
         let damages: Vec<_> = (0..=random.below(3))
             .map(|_| Damage(random.number()))
             .collect();
@@ -241,11 +246,23 @@ impl Case {
 
 #[test]
 fn suggestions_repair_damage_and_do_no_harm() {
+    let rules = try_suggestions(agents::LIBVIRT_AND_IPMI);
+    assert!(rules.len() >= 20, "{rules:?}");
+}
+
+#[test]
+fn suggestions_for_other_agents_do_no_harm() {
+    let rules = try_suggestions(agents::OTHERS);
+    assert!(rules.len() >= 12, "{rules:?}");
+}
+
+/// Checks the suggestions for damaged clusters with these agents, and counts them by rule.
+fn try_suggestions(agents: &[&'static str]) -> BTreeMap<&'static str, usize> {
     let random = &mut Random::new(seed());
     let (mut tried, mut harms) = (BTreeMap::<_, usize>::new(), Vec::new());
     let clusters = sample_or_full(300, 5000);
     for _ in 0..clusters {
-        let case = Case::new(random);
+        let case = Case::new(random, agents);
         for suggestion in case.suggestions() {
             *tried.entry(suggestion.rule).or_default() += 1;
             let mut changed = case.layout.clone();
@@ -268,7 +285,7 @@ fn suggestions_repair_damage_and_do_no_harm() {
         harms.len(),
         harms.join("\n")
     );
-    assert!(tried.len() >= 20, "{tried:?}");
+    tried
 }
 
 #[test]
@@ -293,7 +310,7 @@ fn real_tools_repair_damage_and_do_no_harm() {
     let random = &mut Random::new(seed());
     let (mut tried, mut harms, mut commands) = (BTreeMap::<_, usize>::new(), Vec::new(), 0);
     for _ in 0..sample_or_full(100, 1000) {
-        let case = Case::new(random);
+        let case = Case::new(random, agents::LIBVIRT_AND_IPMI);
         for suggestion in case.suggestions() {
             let count = tried.entry(suggestion.rule).or_default();
             *count += 1;

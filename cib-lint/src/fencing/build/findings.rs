@@ -7,17 +7,25 @@ use cib_model::input::Companions;
 use cib_model::schema::ValidationReport;
 use cib_rules::{Area, Category, Context, Rule, Severity};
 
+use super::doubts::Doubts;
+
 /// The maximum number of findings shown for one device. The lint reports all of them.
 const MAX_PER_DEVICE: usize = 5;
 
 /// Rules outside the fencing area that find a device that cannot start.
-const PARAMETER_RULES: [&str; 2] = ["parameter-missing", "parameter-value-invalid"];
+const PARAMETER_RULES: [&str; 3] = [
+    "agent-misspelt",
+    "parameter-missing",
+    "parameter-value-invalid",
+];
 
 /// Returns the messages about each fence device, by its id. Each ends with the id of its rule.
-pub(in crate::fencing) fn by_device<'c>(
+/// Also returns the doubts that these findings raise.
+pub(super) fn by_device<'c>(
     cluster: &'c Cluster<'c>,
     companions: &'c Companions<'c>,
-) -> BTreeMap<String, Vec<String>> {
+) -> (BTreeMap<String, Vec<String>>, Doubts) {
+    let mut doubts = Doubts::new(cluster);
     let validation = ValidationReport::new(cluster.parsed(), None, None);
     let mut context = Context::new(cluster, &validation, companions);
     let secrets = cluster.secrets();
@@ -28,20 +36,21 @@ pub(in crate::fencing) fn by_device<'c>(
     {
         (rule.check)(&mut context);
         for mut finding in context.take_findings() {
-            let subject = finding.subject;
+            let subject = &finding.subject;
             let is_device =
                 subject.kind == "primitive" && cluster.fence_device(&subject.id).is_some();
             if !is_device || finding.severity.unwrap_or(rule.severity) == Severity::Info {
                 continue;
             }
-            let of_device = messages.entry(subject.id).or_default();
+            doubts.add(rule, &finding);
+            let of_device = messages.entry(finding.subject.id).or_default();
             if of_device.len() < MAX_PER_DEVICE {
                 secrets.hide_in_message(&mut finding.message);
                 of_device.push(format!("{} ({})", finding.message, rule.id));
             }
         }
     }
-    messages
+    (messages, doubts)
 }
 
 fn can_prevent_fencing(rule: &Rule) -> bool {

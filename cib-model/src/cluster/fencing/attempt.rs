@@ -61,6 +61,14 @@ impl<'c> StepDevice<'_, 'c> {
         self.usable[1]
     }
 
+    /// Like [`StepDevice::is_usable`], but never true for an unknown agent, which may not even exist.
+    fn is_known_to_work(&self) -> Option<bool> {
+        let is_known = self
+            .device
+            .is_none_or(|device| device.known.is_some() || device.resource.known_agent().is_some());
+        all([self.is_usable(), is_known.then_some(true)])
+    }
+
     /// Returns whether the agent only runs a check or sends a notification, and does not fence.
     pub fn is_heuristic(&self) -> bool {
         let known = self.device.and_then(|device| device.known);
@@ -132,7 +140,7 @@ impl<'v, 'c> FencingStep<'v, 'c> {
     /// Returns whether this step succeeds and actually stops the target. Heuristic devices do not stop it.
     pub(super) fn stops_target(&self) -> Option<bool> {
         let stopping = self.devices.iter().filter(|device| !device.stops_nothing());
-        let stops = any(stopping.map(StepDevice::is_usable));
+        let stops = any(stopping.map(StepDevice::is_known_to_work));
         // Without a topology, the fencer may pick any device, and tries no other after a false success.
         let pretends = |device: &StepDevice<'_, '_>| {
             device.may_succeed_falsely() && device.is_usable() != Some(false)
@@ -140,7 +148,10 @@ impl<'v, 'c> FencingStep<'v, 'c> {
         if self.level.is_none() && stops != Some(false) && self.devices.iter().any(pretends) {
             return None;
         }
-        all([self.works(), stops])
+        all([
+            self.combine_device_results(StepDevice::is_known_to_work),
+            stops,
+        ])
     }
 
     /// Returns whether this step may report success while the target keeps running, so that the fencer tries no later

@@ -1,6 +1,7 @@
 //! Checks whether a device is usable against a node, regardless of its action and timing.
 
 use super::attempt::all;
+use super::device::plug_defect::plug_defect;
 use super::{Connection, FenceDevice, WATCHDOG};
 use crate::cib::FencingLevel;
 use crate::cluster::{Cluster, ClusterNode};
@@ -56,7 +57,10 @@ impl<'c> Cluster<'c> {
         };
         let can_fence = self.can_be_fenced_by(&node.name, device);
         let is_stopped = self.is_stopped(&device.resource).is_some();
-        let connection = self.connection(device);
+        let connection = match plug_defect(self, device, &node.name) {
+            Some(defect) if defect.is_fatal() && can_fence != Some(false) => Connection::Refused,
+            _ => self.connection(device),
+        };
         let reaches = match connection {
             Connection::Refused => Some(false),
             Connection::OfOneUser => None,

@@ -6,6 +6,7 @@ use std::sync::OnceLock;
 
 use by_target::DevicesByTarget;
 
+use super::device::machines::PlugTable;
 use super::{Connection, FenceDevice, Targets};
 use crate::cluster::Cluster;
 use crate::text::hash::{HashMap, HashSet};
@@ -23,6 +24,8 @@ pub(crate) struct DeviceIndex<'c> {
     watchdog: Option<usize>,
     /// The cached result of [`Cluster::connection`] for each device.
     pub(super) connections: Vec<OnceLock<Connection>>,
+    /// The plugs of each device.
+    pub(super) plugs: Vec<PlugTable<'c>>,
 }
 
 impl<'c> DeviceIndex<'c> {
@@ -35,6 +38,7 @@ impl<'c> DeviceIndex<'c> {
         device_index.by_id.reserve(cluster.devices.len());
         for (at, device) in cluster.devices.iter().enumerate() {
             device_index.by_id.entry(device.id()).or_insert(at);
+            device_index.plugs.push(PlugTable::new(cluster, device));
             if cluster.is_stopped(&device.resource).is_some() {
                 device_index.stopped.insert(at);
             }

@@ -86,6 +86,33 @@ impl AgentSuggestion {
     }
 }
 
+/// Returns the known fence agents that an unknown one resembles by name, and that accept all its parameters.
+///
+/// `fence_ipmi` resembles `fence_ipmilan`. A longer name does not: `fence_ipmilan_site` may be a wrapper.
+pub fn similar_fence_agents(written: &str, parameters: &[&str]) -> Vec<&'static str> {
+    /// The length of the shortest name that counts as the start of another, such as `fence_ilo`.
+    const MIN_LENGTH: usize = FENCE_PREFIX.len() + 3;
+    let mut similar = Vec::new();
+    if parameters.is_empty() || facts::former_agent(&format!("stonith:{written}")).is_some() {
+        return similar;
+    }
+    for name in facts::agent_names() {
+        let Some(kind) = name.strip_prefix("stonith:") else {
+            continue;
+        };
+        let is_shortened = written.len() >= MIN_LENGTH && kind.starts_with(written);
+        if (is_shortened || facts::fence_values::is_mistaken_name(written, kind))
+            && let Some(agent) = facts::agent(name)
+            && parameters
+                .iter()
+                .all(|name| agent.parameter_for(name).is_some())
+        {
+            similar.push(name);
+        }
+    }
+    similar
+}
+
 /// An agent name split into class, provider and type.
 #[derive(Clone, Copy)]
 struct AgentName<'n> {

@@ -1,8 +1,9 @@
 //! `fence-board-shared`: a fence device uses one management board for several nodes
 
 use cib_model::Cluster;
-use cib_model::cluster::{Endpoint, FenceDevice, Target, Targets, host_name};
+use cib_model::cluster::{Endpoint, FenceDevice, Targets, host_name};
 use cib_model::facts::{FenceAction, FenceAgent};
+use cib_model::internal::switched_machines;
 use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
@@ -11,6 +12,7 @@ use crate::finding::Finding;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
+use crate::shared::selectors::{SELECTORS, selectors};
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-board-shared",
@@ -53,15 +55,12 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-/// Parameters that select one of several machines behind the same address.
-const MACHINE_SELECTORS: [&str; 3] = ["ipport", "target", "systems_uri"];
-
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     if cluster.nodes().is_some_and(|nodes| nodes.len() < 2) {
         return;
     }
-    let mut seen: HashMap<String, Vec<(Endpoint<'_>, &Target<'_>)>> =
+    let mut seen: HashMap<_, Vec<(Endpoint<'_>, &str)>> =
         HashMap::with_capacity(cluster.fence_devices().len());
     for device in cluster.fence_devices() {
         if !switches_one_machine(cluster, device) {
@@ -70,56 +69,42 @@ fn check(cx: &mut Context<'_>) {
         let Some(endpoint) = cluster.endpoint(device) else {
             continue;
         };
-        let all_are_guests = || {
-            let names: Vec<_> = distinct_targets(cluster, device)
-                .map(|target| target.name)
-                .collect();
-            cluster.are_guests_of_one_host(&names)
-        };
-        let first_two: Vec<_> = distinct_targets(cluster, device).take(2).collect();
-        let target = match first_two[..] {
+        let targets = distinct_targets(cluster, device);
+        let target = match targets[..] {
             [target] => target,
             // This is the board of a host, which stops all its guests.
-            [one, other]
-                if cluster.are_guests_of_one_host(&[one.name, other.name]) && all_are_guests() =>
-            {
-                one
-            }
+            [first, ..] if cluster.are_guests_of_one_host(&targets) => first,
             _ => {
-                report_multiple_targets(cx, device, &endpoint, first_two.len());
+                report_multiple_targets(cx, device, &endpoint, targets.len());
                 continue;
             }
         };
         // Nearly every board is used by one device, so reserve one entry.
-        let seen = seen.entry(endpoint.host.clone());
+        let seen = seen.entry((endpoint.host.clone(), selectors(cluster, device)));
         let seen = seen.or_insert_with(|| Vec::with_capacity(1));
         let taken = seen.iter().find(|(other, taken)| {
             other.is_same_as(&endpoint)
-                && host_name(taken.name) != host_name(target.name)
-                && !cluster.are_guests_of_one_host(&[taken.name, target.name])
+                && host_name(taken) != host_name(target)
+                && !cluster.are_guests_of_one_host(&[taken, target])
         });
         if let Some((other, taken)) = taken {
             let message = format!(
                 "the management board {} is used for {} and {}: it switches only the machine that contains it",
                 quote_value(&endpoint.host),
-                quote_value(taken.name),
-                quote_value(target.name)
+                quote_value(taken),
+                quote_value(target)
             );
             cx.report(
                 Finding::for_device(device, endpoint.span(), message)
-                    .related(
-                        other.span(),
-                        format!("used for {}", quote_value(taken.name)),
-                    )
+                    .related(other.span(), format!("used for {}", quote_value(taken)))
                     .help(format!(
                         "write the address of the management board of {}",
-                        quote_value(target.name)
+                        quote_value(target)
                     )),
             );
         }
-        let is_known = |(other, taken): &(Endpoint<'_>, &Target<'_>)| {
-            other.is_same_as(&endpoint) && taken.name == target.name
-        };
+        let is_known =
+            |(other, taken): &(Endpoint<'_>, &str)| other.is_same_as(&endpoint) && *taken == target;
         if !seen.iter().any(is_known) {
             seen.push((endpoint, target));
         }
@@ -155,22 +140,23 @@ fn report_multiple_targets(
 fn switches_one_machine(cluster: &Cluster<'_>, device: &FenceDevice<'_>) -> bool {
     let lists = !device.lacks(FenceAction::List);
     let is_board = |agent: &FenceAgent| agent.is_onboard() && (!lists || agent.targets.is_some());
-    device.known.is_some_and(is_board)
-        && cluster
-            .first_parameter(device, &MACHINE_SELECTORS)
-            .is_none()
+    // With `pcmk_host_argument=ipport`, the host map selects a board for each target.
+    let argument = cluster.device_parameter(device, "pcmk_host_argument");
+    let is_selected = argument.is_some_and(|argument| SELECTORS.contains(&argument.value.as_str()));
+    device.known.is_some_and(is_board) && !is_selected
 }
 
 /// Returns the targets of a device, one per machine: many users list a node with and without its DNS domain.
-fn distinct_targets<'d, 'c>(
-    cluster: &Cluster<'c>,
-    device: &'d FenceDevice<'c>,
-) -> impl Iterator<Item = &'d Target<'c>> {
-    let is_node = |name| cluster.nodes().is_none() || cluster.node(name).is_some();
-    let targets = device.known_targets();
+fn distinct_targets<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Vec<&'c str> {
     let mut hosts = HashSet::new();
-    let nodes = targets.iter().filter(move |target| is_node(target.name));
-    nodes.filter(move |target| targets.len() == 1 || hosts.insert(host_name(target.name)))
+    let mut targets = Vec::new();
+    for machine in switched_machines(cluster, device) {
+        let is_node = cluster.nodes().is_none() || cluster.node(machine.node).is_some();
+        if is_node && hosts.insert(host_name(machine.node)) {
+            targets.push(machine.node);
+        }
+    }
+    targets
 }
 
 /// Returns whether the fencer selects the device by its `status` action, which a board answers for any node name.

@@ -3,6 +3,7 @@
 use cib_model::Span;
 use cib_model::cib::Location;
 use cib_model::cluster::OnOwnTarget;
+use cib_model::facts::FenceAgent;
 use cib_model::text::quote_value;
 
 use crate::context::Context;
@@ -83,13 +84,19 @@ fn check(cx: &mut Context<'_>) {
         }
         let (id, name) = (quote_value(device.id()), quote_value(target.name));
         let message = format!("the fence device {id} {verb} its own target {name}: {effect}");
+        let mut help =
+            format!("ban {id} from {name} with the score -INFINITY, and allow it on other nodes");
+        // If the host list is the mistake, other constraints make each node switch itself off.
+        if device.known.is_some_and(FenceAgent::is_onboard)
+            || cx.cluster.plug(device, target.name).is_some()
+        {
+            help = format!("check that {id} switches {name} and no other machine; if so, {help}");
+        }
         cx.report(
             Finding::for_device(device, place, message)
                 .related(target.span, "its only target")
                 .corrected_by(location.place.whole, "")
-                .help(format!(
-                    "ban {id} from {name} with the score -INFINITY, and allow it on other nodes"
-                )),
+                .help(help),
         );
     }
 }

@@ -1,10 +1,13 @@
-//! `fence-domain-of-another-node`: a fence device stops the domain of another node
+//! `fence-domain-of-another-node`: a fence device stops the machine of another node
 
-use cib_model::cluster::{FencedDomain, host_name};
+use cib_model::cluster::{FenceDevice, FencedDomain, Plug, host_name};
+use cib_model::facts::TargetSyntax;
+use cib_model::internal::{PlugSource, switched_machines};
 use cib_model::text::quote_value;
 
 use crate::context::Context;
 use crate::finding::Finding;
+use crate::host_lists::evidence::{WrongTarget, machine_name, may_switch_host, node_names};
 use crate::node_names::NodeNames;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
@@ -16,12 +19,14 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A fence device stops the domain of another node",
-    why: "The agent stops the domain that it is given, and reports success. If this is the domain of another \
-          node, a healthy node goes down. The failed node keeps running, and its resources start a second time \
-          elsewhere. A domain is taken to belong to the node that it is named after, as `vm-node2` or \
-          `node2.example.com`.",
-    remedy: "Give each node the domain that it runs in.",
+    summary: "A fence device stops the machine of another node",
+    why: "The agent stops the domain, plug or management board that it is given, and reports success. If this is \
+          the machine of another node, a healthy node goes down. The failed node keeps running, and its resources \
+          start a second time elsewhere. A machine is taken to belong to the node that it is named after, as \
+          `vm-node2` or `node2-ipmi.example.com`. Names can mislead, so this is a warning unless the definitions of \
+          the domains confirm it.",
+    remedy: "Check which machine the device switches, and give each node its own. If the id, address and ban of a \
+          device agree, correct its host list and keep the ban: with the bans swapped, each node switches itself off.",
     references: &[references::FENCING, references::EXTERNAL_LIBVIRT],
     bad: &[
         Example::new(
@@ -82,6 +87,104 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
+    check_domains(cx);
+    let names = node_names(cx.cluster);
+    for device in cx.cluster.fence_devices() {
+        if let Some(wrong) = cx.wrong_target(device) {
+            cx.report_if(host_list_finding(device, &wrong));
+        } else if !cx.has_broken_list(device) {
+            check_machines(cx, device, &names);
+        }
+    }
+}
+
+/// Creates the finding for a device whose other parts agree on another node than its host list.
+fn host_list_finding(device: &FenceDevice<'_>, wrong: &WrongTarget<'_>) -> Option<Finding> {
+    let meant = wrong.meant.filter(|_| !wrong.is_endpoint)?;
+    let (id, node, other) = (
+        quote_value(device.id()),
+        quote_value(wrong.target.name),
+        quote_value(meant),
+    );
+    let message = format!(
+        "the fence device {id} has the target {node}, but {} {other}: it probably stops the wrong machine",
+        wrong.describe_witnesses()
+    );
+    let help = format!(
+        "check that {id} switches {other}; if so, write {other} in `{}`, and keep the constraints",
+        wrong.target.parameter
+    );
+    let finding =
+        Finding::for_device(device, wrong.target.span, message).severity(Severity::Warning);
+    Some(finding.help(help).corrected_by(wrong.target.span, meant))
+}
+
+/// Reports the boards and plugs that are named after another node, for agents that do not use libvirt.
+fn check_machines<'c>(cx: &mut Context<'c>, device: &FenceDevice<'c>, names: &NodeNames<'c>) {
+    let cluster = cx.cluster;
+    let Some(agent) = device
+        .known
+        .filter(|agent| !agent.libvirt && !agent.heuristic && !agent.testing)
+    else {
+        return;
+    };
+    let machines = switched_machines(cluster, device);
+    for machine in &machines {
+        let is_node = cluster.nodes().is_none() || cluster.node(machine.node).is_some();
+        let mut named = Vec::from_iter(machine_name(cluster, device, machine));
+        // `external/ipmi` names the node of its board in `hostname`, which `pcmk_host_list` overrides.
+        if let Some(own) = agent.targets.filter(|own| own.syntax == TargetSyntax::Host)
+            && let Some(setting) = cluster.device_parameter(device, own.name)
+            && machines.len() == 1
+        {
+            named.push((
+                Plug {
+                    node: machine.node,
+                    name: setting.value.as_str(),
+                    span: setting.value.span(),
+                },
+                "host name",
+            ));
+        }
+        for (plug, kind) in named {
+            // One machine for several targets is another mistake.
+            let is_shared = machines.len() > 1
+                && (kind == "address" || matches!(machine.source, PlugSource::Fixed(_)));
+            if is_node
+                && !is_shared
+                && plug.name != machine.node
+                && let Some(other) = plug
+                    .name
+                    .split(',')
+                    .find_map(|name| names.other_in(name, machine.node))
+                && !may_switch_host(cluster, device, machine.node)
+            {
+                cx.report(machine_finding(device, &plug, kind, other));
+                break;
+            }
+        }
+    }
+}
+
+fn machine_finding(device: &FenceDevice<'_>, plug: &Plug<'_>, kind: &str, other: &str) -> Finding {
+    let (node, name, other) = (
+        quote_value(plug.node),
+        quote_value(plug.name),
+        quote_value(other),
+    );
+    let message = format!(
+        "the fence device {} uses the {kind} {name} to fence {node}: this {kind} is named after the node {other}",
+        quote_value(device.id())
+    );
+    let help = format!(
+        "check which machine {name} is; if it is {other}, write the {kind} for {node} instead"
+    );
+    Finding::for_device(device, plug.span, message)
+        .severity(Severity::Warning)
+        .help(help)
+}
+
+fn check_domains(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let mut machines = cx.intact_domains();
     machines.retain(|machine| cluster.node(machine.node).is_some() || cluster.nodes().is_none());

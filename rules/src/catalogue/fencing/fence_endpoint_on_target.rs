@@ -1,6 +1,9 @@
 //! `fence-endpoint-on-target`: a fence device connects to the node that it fences
 
+use cib_model::Cluster;
+use cib_model::cluster::FenceDevice;
 use cib_model::facts::Through;
+use cib_model::internal::{PlugSource, switched_machines};
 use cib_model::text::quote_value;
 
 use crate::context::Context;
@@ -51,12 +54,16 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for device in cluster.fence_devices() {
         let Some(endpoint) = cluster.endpoint(device) else {
+            cx.report_if(node_name_as_address(cluster, device));
             continue;
         };
         // Disk and cloud endpoints are not host names, and `hypervisor-uri-on-target` checks URIs.
         let is_host = !matches!(endpoint.through, Through::Disk | Through::Cloud)
             && endpoint.setting.name != "hypervisor_uri";
-        let mut targets = device.known_targets().iter();
+        let mut targets = device
+            .known_targets()
+            .iter()
+            .filter(|target| cluster.target_node(target).is_some());
         let target = targets.find(|target| endpoint.is_node(target.name, cx.companions));
         let Some(target) = target.filter(|_| is_host) else {
             continue;
@@ -65,11 +72,34 @@ fn check(cx: &mut Context<'_>) {
         let message = format!(
             "the fence device {id} connects to its own target {name}: a failed node does not answer"
         );
+        let mut help = format!(
+            "write the address of the hypervisor, management board or power supply of {name}"
+        );
+        if cluster.nodes().is_none() {
+            help = format!(
+                "{help}; if {name} is that address, write the name of the node in `{}`",
+                target.parameter
+            );
+        }
         cx.report(
             Finding::for_device(device, endpoint.span(), message)
                 .related(target.span, "the target")
                 .corrected_by_other_value(&endpoint.setting)
-                .help(format!("write the address of the hypervisor, management board or power supply of {name}")),
+                .help(help),
         );
     }
+}
+
+/// Returns a finding if `port_as_ip` makes the name of a target the address of its board.
+fn node_name_as_address<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Finding> {
+    let flag = cluster.agent_flag(device, &["port_as_ip", "port-as-ip"])?;
+    let mut machines = switched_machines(cluster, device).into_iter();
+    let machine = machines.find(|machine| matches!(machine.source, PlugSource::NodeName))?;
+    let message = format!(
+        "the fence device {} connects to its own target {}: `port_as_ip` makes the name of the node the address",
+        quote_value(device.id()),
+        quote_value(machine.node)
+    );
+    let help = "map each node to the address of its management board in `pcmk_host_map`";
+    Some(Finding::for_device(device, flag.value.span(), message).help(help))
 }

@@ -18,8 +18,12 @@ pub(crate) const RULE: Rule = Rule {
     why: "`fence_xvm` and `fence_virt` refuse every action if a time has a unit, or if the domain is named \
           twice. `fence_virsh` sets its shell prompt in the default of `ssh_options`, and waits for that \
           prompt in vain if the default is replaced. `fence_sbd` splits its disks only at commas, and `external/sbd` \
-          only at semicolons. The device fails to start and cannot fence.",
-    remedy: "Write times as whole seconds. Name the domain once. Use the separator of the agent. Put options for ssh \
+          only at semicolons. The device fails to start and cannot fence. Other values pass the monitor, and fail \
+          only when a node must be fenced: with `privlvl=user`, an IPMI agent can read the power state, but not \
+          switch it. This is a warning if the value fails only with the usual setup of the device, as plain HTTP \
+          does with vCenter.",
+    remedy: "Follow the help of the finding, then test the device by fencing a node. \
+          Write times as whole seconds. Name the domain once. Use the separator of the agent. Put options for ssh \
           into `/root/.ssh/config`, or keep the part of `ssh_options` that sets the prompt.",
     references: &[references::FENCE_VIRT, references::FENCING_LIBRARY],
     bad: &[Example::new(

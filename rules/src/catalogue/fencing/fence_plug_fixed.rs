@@ -1,12 +1,14 @@
 //! `fence-plug-fixed`: a fence device for several nodes always switches the same plug
 
 use cib_model::Cluster;
-use cib_model::cluster::{FenceDevice, Targets};
-use cib_model::facts::{self, FenceAgent};
+use cib_model::cluster::{FenceDevice, Target, Targets, host_name};
+use cib_model::facts::FenceAgent;
+use cib_model::internal::switched_machines;
 use cib_model::text::quote_value;
 
 use crate::context::Context;
 use crate::finding::Finding;
+use crate::host_lists::evidence::may_switch_host;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -20,7 +22,8 @@ pub(crate) const RULE: Rule = Rule {
     summary: "A fence device for several nodes always switches the same plug",
     why: "Pacemaker passes the target as `plug` or `port` only if the parameter is not set. With a fixed \
           value, the device stops the same machine for every target: a healthy node can go down, while the \
-          failed node keeps running and its resources start elsewhere.",
+          failed node keeps running and its resources start elsewhere. A fixed value also overrides the plug in \
+          `pcmk_host_map`, even if there is only one target.",
     remedy: "Remove the parameter, and map each node to its plug: `pcmk_host_map=\"node1:plug1;node2:plug2\"`. Or \
           create one device per node, each with its plug and its node in `pcmk_host_list`.",
     references: &[references::FENCING],
@@ -59,19 +62,26 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let id = quote_value(device.id());
-        let does = if facts::plug_parameter(device.agent()) == Some(plug.name) {
+        let does = if plug.name == "key" {
             // This value is a key, so keep it out of the message.
             format!("uses the same {}", quote_value(plug.name))
         } else {
             format!("switches {}", quote_value(plug.value.as_str()))
         };
-        let (message, help) = if device.fences_several() {
+        let (message, help) = if has_several_machines(cluster, device) {
             (
                 format!("the fence device {id} always {does}, whichever node must be fenced"),
-                format!(
-                    "remove `{}` and map each node to its plug in `pcmk_host_map`",
-                    plug.name
-                ),
+                if device.resource.is_of_cluster_glue() {
+                    format!(
+                        "remove `{}`, so that the agent searches for the name of the node",
+                        plug.name
+                    )
+                } else {
+                    format!(
+                        "remove `{}` and map each node to its plug in `pcmk_host_map`",
+                        plug.name
+                    )
+                },
             )
         } else if has_no_target(cluster, device)
             && !fences_only_peer(cluster, device, plug.value.as_str())
@@ -85,6 +95,19 @@ fn check(cx: &mut Context<'_>) {
                     plug.name
                 ),
             )
+        } else if let Some(target) = contradicting_target(device, plug.value.as_str())
+            .filter(|_| !plug.is_hidden() && !cx.has_broken_list(device))
+        {
+            let node = quote_value(target.name);
+            (
+                format!(
+                    "the fence device {id} always {does}, although `pcmk_host_map` has another plug for {node}: Pacemaker ignores the plug in the map"
+                ),
+                format!(
+                    "check which plug belongs to {node}, write it in `pcmk_host_map`, and remove `{}`",
+                    plug.name
+                ),
+            )
         } else {
             continue;
         };
@@ -94,6 +117,33 @@ fn check(cx: &mut Context<'_>) {
         }
         cx.report(finding);
     }
+}
+
+/// Returns whether the targets of a device, from its lists or else its levels, need different plugs.
+fn has_several_machines<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> bool {
+    let machines = switched_machines(cluster, device);
+    let nodes: Vec<_> = machines.iter().map(|machine| machine.node).collect();
+    let Some(first) = nodes.first() else {
+        return device.fences_several();
+    };
+    // A node may be listed with and without its DNS domain, and the outlet of a host stops all its guests.
+    let is_alias = |node: &&str| {
+        host_name(node) == host_name(first)
+            && (node == first || cluster.node(node).and(cluster.node(first)).is_none())
+    };
+    let is_one_host =
+        || may_switch_host(cluster, device, first) && cluster.are_guests_of_one_host(&nodes);
+    !nodes.iter().all(is_alias) && !is_one_host()
+}
+
+/// Returns the only target if `pcmk_host_map` gives it another plug than the fixed one.
+fn contradicting_target<'d, 'c>(
+    device: &'d FenceDevice<'c>,
+    fixed: &str,
+) -> Option<&'d Target<'c>> {
+    let target = device.only_target()?;
+    let uses_plugs = !device.known.is_some_and(FenceAgent::is_onboard);
+    (uses_plugs && target.plug?.replace('\\', "") != fixed).then_some(target)
 }
 
 /// Returns whether only one node of a two-node cluster may use the device, which then fences only its peer.

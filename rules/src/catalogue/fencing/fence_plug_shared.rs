@@ -3,14 +3,17 @@
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, Plug, host_name};
 use cib_model::facts::{FenceAgent, Through};
+use cib_model::internal::{SwitchedMachine, switched_machines};
 use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _};
 
 use crate::context::Context;
 use crate::finding::Finding;
+use crate::host_lists::evidence::may_switch_host;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
+use crate::shared::selectors::selectors;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-plug-shared",
@@ -55,10 +58,16 @@ fn check(cx: &mut Context<'_>) {
     let mut seen: HashMap<_, Vec<(usize, Plug<'_>)>> = HashMap::new();
     let mut numbers = 0..;
     for device in cluster.fence_devices() {
-        let switches =
-            |agent: &FenceAgent| !agent.is_onboard() && !agent.storage && !agent.heuristic;
+        let has_addresses = cluster.agent_flag(device, &["port_as_ip"]).is_some()
+            && cluster.fixed_plug(device).is_none();
+        let switches = |agent: &FenceAgent| {
+            (!agent.is_onboard() || has_addresses) && !agent.storage && !agent.heuristic
+        };
         if !device.known.is_none_or(switches) {
             continue;
+        }
+        if device.agent() == "external/vcenter" && !cx.has_broken_list(device) {
+            report_prefixes(cx, device);
         }
         let switches = plug_namespaces(cluster, device);
         for plug in cx.intact_plugs(device) {
@@ -97,6 +106,34 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
+/// Reports `node1=db1;node10=db10`: `external/vcenter` stops the first machine whose name starts with the plug, in any
+/// case.
+fn report_prefixes<'c>(cx: &mut Context<'c>, device: &FenceDevice<'c>) {
+    let machines = switched_machines(cx.cluster, device);
+    let mut plugs: Vec<_> = machines.iter().filter_map(SwitchedMachine::plug).collect();
+    plugs.sort_by_cached_key(|plug| plug.name.to_lowercase());
+    for (short, long) in plugs.iter().zip(plugs.iter().skip(1)) {
+        if short.name == long.name
+            || host_name(short.node) == host_name(long.node)
+            || !long
+                .name
+                .to_lowercase()
+                .starts_with(&short.name.to_lowercase())
+        {
+            continue;
+        }
+        let message = format!(
+            "the fence device {} can stop {} to fence {}: its agent accepts any machine whose name starts with {}",
+            quote_value(device.id()),
+            quote_value(long.name),
+            quote_value(short.node),
+            quote_value(short.name)
+        );
+        cx.report(Finding::for_device(device, short.span, message).severity(Severity::Warning)
+            .help("rename the machine so that no other name starts with its name, or use `fence_vmware_rest`"));
+    }
+}
+
 /// Returns whether both nodes are guests of one host that the device switches as a whole, so that sharing a plug is
 /// correct.
 fn switches_shared_host<'c>(
@@ -104,8 +141,8 @@ fn switches_shared_host<'c>(
     device: &FenceDevice<'c>,
     nodes: [&str; 2],
 ) -> bool {
-    let fences_domains = device.known.is_some_and(|agent| agent.libvirt);
-    !fences_domains && cluster.are_guests_of_one_host(&nodes)
+    (device.known.is_none() || may_switch_host(cluster, device, nodes[0]))
+        && cluster.are_guests_of_one_host(&nodes)
 }
 
 /// Identifies the account of a cloud device by its agent and sorted parameters, excluding the plug and targets.
@@ -115,10 +152,11 @@ fn cloud_account<'c>(
 ) -> Option<Vec<(&'c str, &'c str)>> {
     device
         .known
-        .filter(|agent| agent.through == Some(Through::Cloud))?;
+        .filter(|agent| agent.through == Some(Through::Cloud) || agent.name == "fence_kubevirt")?;
     let settings = cluster.parameters_of(device).into_iter();
     let read = settings.filter(|setting| {
-        !setting.name.starts_with("pcmk_") && !matches!(setting.name, "plug" | "port" | "delay")
+        !setting.name.starts_with("pcmk_")
+            && !matches!(setting.name, "plug" | "port" | "uuid" | "delay")
     });
     let mut account: Vec<_> = read
         .map(|setting| (setting.name, setting.value.as_str()))
@@ -132,7 +170,7 @@ fn cloud_account<'c>(
 #[derive(Clone, PartialEq, Eq, Hash)]
 enum PlugNamespace<'c> {
     Device(&'c str),
-    Endpoint(Through, String),
+    Endpoint(Through, String, Vec<&'c str>),
     /// A cloud account and region, identified by all parameters except the plug.
     Account(Vec<(&'c str, &'c str)>),
 }
@@ -142,7 +180,8 @@ fn plug_namespaces<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Vec<P
     let endpoint = cluster
         .endpoint(device)
         .filter(|it| it.through != Through::Cloud);
-    let endpoint = endpoint.map(|it| PlugNamespace::Endpoint(it.through, it.host));
+    let endpoint =
+        endpoint.map(|it| PlugNamespace::Endpoint(it.through, it.host, selectors(cluster, device)));
     let account = cloud_account(cluster, device).map(PlugNamespace::Account);
     let own = PlugNamespace::Device(device.id());
     [Some(own), endpoint, account]

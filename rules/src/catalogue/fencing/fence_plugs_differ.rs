@@ -1,6 +1,7 @@
 //! `fence-plugs-differ`: two fence devices name different domains for one node
 
 use cib_model::cluster::Plug;
+use cib_model::facts::Through;
 use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _};
 
@@ -17,7 +18,8 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     since: "0.1.0",
     summary: "Two fence devices name different domains for one node",
-    why: "A node runs in one domain. If two fence devices on the same host name different domains for it, one \
+    why: "A node runs in one domain or virtual machine. \
+          If two fence devices on the same host name different domains for it, one \
           of them stops another machine and reports success: the node keeps running while its resources start \
           elsewhere.",
     remedy: "Find the domain of the node (`virsh list` on the host), and correct the other device.",
@@ -60,29 +62,49 @@ fn check(cx: &mut Context<'_>) {
     // Maps each hypervisor and node to its plugs and their devices.
     let mut seen: HashMap<_, Vec<(Plug<'_>, &str)>> = HashMap::new();
     for device in cluster.fence_devices() {
-        let libvirt = device.known.filter(|agent| agent.libvirt);
-        let Some(endpoint) = libvirt.and_then(|_| cluster.endpoint(device)) else {
+        let (Some(agent), Some(endpoint)) = (device.known, cluster.endpoint(device)) else {
             continue;
         };
-        // Skip UUIDs and numeric ids, which only the host can resolve to names.
-        let plugs = cx.intact_plugs(device).into_iter();
-        for plug in plugs.filter(|plug| !is_uuid(plug.name) && plug.name.parse::<u64>().is_err()) {
+        // A node can have several outlets, but is only one virtual machine.
+        if agent.heuristic
+            || !matches!(
+                endpoint.through,
+                Through::Hypervisor | Through::Manager | Through::Cloud
+            )
+        {
+            continue;
+        }
+        let (family, machine) = if agent.libvirt {
+            ("libvirt", "domain")
+        } else {
+            (agent.name, "machine")
+        };
+        for plug in cx.intact_plugs(device) {
+            // Only the host can resolve UUIDs, paths and the ids of domains to names.
+            if is_uuid(plug.name)
+                || plug.name.starts_with('/')
+                || (agent.libvirt && plug.name.parse::<u64>().is_ok())
+            {
+                continue;
+            }
             let node = plug.node.to_ascii_lowercase();
             let seen = seen
-                .entry((endpoint.through, endpoint.host.clone(), node))
+                .entry((family, endpoint.host.clone(), node))
                 .or_default();
-            if let Some((taken, other)) = seen.iter().find(|(taken, _)| taken.name != plug.name) {
+            if let Some((taken, other)) = seen.iter().find(|(taken, id)| {
+                taken.name != plug.name && (agent.libvirt || *id != device.id())
+            }) {
                 let (node, name) = (quote_value(plug.node), quote_value(plug.name));
                 let message = format!(
-                    "{} fences the node {node} as the domain {name}, but {} as {}: one of them stops another machine",
+                    "{} fences the node {node} as the {machine} {name}, but {} as {}: one of them stops another machine",
                     quote_value(device.id()),
                     quote_value(other),
                     quote_value(taken.name)
                 );
                 cx.report(
                     Finding::for_device(device, plug.span, message)
-                        .related(taken.span, "another domain")
-                        .help(format!("write the domain of {node} in both devices")),
+                        .related(taken.span, format!("another {machine}"))
+                        .help(format!("write the {machine} of {node} in both devices")),
                 );
             }
             // Two distinct names are enough: any further name differs from one of them.

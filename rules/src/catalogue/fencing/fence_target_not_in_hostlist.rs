@@ -1,10 +1,11 @@
 //! `fence-target-not-in-hostlist`: a fence device has a target that is not in its `hostlist`
 
+use cib_model::internal::{PlugSource, switched_machines};
 use cib_model::text::quote_value;
-use foldhash::HashSet;
 
 use crate::context::Context;
 use crate::finding::Finding;
+use crate::host_lists::syntax_of;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -53,22 +54,20 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    for (device, setting, entries) in cx.intact_domain_lists() {
-        // If rules select the effective list, only the running cluster knows which one applies.
-        let possible = cx
-            .cluster
-            .possible_parameters(&device.resource, setting.name);
-        if possible.iter().any(|setting| setting.conditional) {
+    for device in cx.cluster.fence_devices() {
+        if !device.resource.is_of_cluster_glue() || cx.has_broken_list(device) {
             continue;
         }
-        let listed: HashSet<_> = entries
-            .iter()
-            .map(|entry| entry.host.to_ascii_lowercase())
-            .collect();
-        for target in device.known_targets() {
-            if target.parameter == setting.name
-                || listed.contains(&target.name.to_ascii_lowercase())
-            {
+        for machine in switched_machines(cx.cluster, device) {
+            let PlugSource::NotListed(setting) = machine.source else {
+                continue;
+            };
+            let (Some(target), Some(syntax)) =
+                (device.target(machine.node), syntax_of(device, setting.name))
+            else {
+                continue;
+            };
+            if target.parameter == setting.name {
                 continue;
             }
             let (id, name) = (quote_value(device.id()), quote_value(target.name));
@@ -76,10 +75,11 @@ fn check(cx: &mut Context<'_>) {
                 "the fence device {id} cannot fence {name}: the node is in `{}`, but not in `{}`",
                 target.parameter, setting.name
             );
-            let entry = format!("{}:{}", target.name, target.plug.unwrap_or("DOMAIN"));
+            let entry = syntax.pair(target.name, target.plug.unwrap_or("DOMAIN"));
             cx.report(
                 Finding::for_device(device, target.span, message)
                     .related(setting.value.span(), "the agent reads this list")
+                    .corrected_by_other_value(&setting)
                     .help(format!(
                         "add {} to `{}`, or remove `{}`",
                         quote_value(&entry),

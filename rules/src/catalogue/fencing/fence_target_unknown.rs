@@ -3,12 +3,13 @@
 use cib_model::Cluster;
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cluster::{ClusterNode, FenceDevice, Target};
-use cib_model::facts::FenceAgent;
+use cib_model::facts::{FenceAgent, Through};
 use cib_model::internal::suggest_name;
 use cib_model::text::quote_value;
 
 use crate::context::Context;
 use crate::finding::Finding;
+use crate::host_lists::evidence::WrongTarget;
 use crate::host_lists::syntax::{Mistake, Syntax};
 use crate::host_lists::syntax_of;
 use crate::node_names::same_host;
@@ -26,7 +27,7 @@ pub(crate) const RULE: Rule = Rule {
     summary: "A target of a fence device is not a cluster node",
     why: "Pacemaker never fences a node of this name, so the entry has no effect. Often, it remains from a \
           node that was removed. Otherwise a node has no fencing, because its name is misspelt or comes after \
-          that of its domain.",
+          that of its domain, or because the list names its management board or hypervisor instead.",
     remedy: "Remove the entry, or the whole device, if its node has left the cluster. Otherwise write the name of \
           the node, and keep the name of its domain: `node1:vm1`. Never give a leftover device to another \
           node: it still stops the old machine.",
@@ -73,6 +74,9 @@ fn check(cx: &mut Context<'_>) {
     }
     let mut suggestions = SuggestionBudget::new();
     for device in cluster.fence_devices() {
+        if let Some(wrong) = cx.wrong_target(device).filter(|wrong| wrong.is_endpoint) {
+            cx.report(endpoint_finding(cluster, device, &wrong));
+        }
         let targets = device.known_targets().iter();
         let unknown: Vec<_> = targets
             .filter(|it| cluster.node(it.name).is_none())
@@ -102,6 +106,35 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
+/// Creates the finding for a list that names the board or hypervisor. There is no command: the node is inferred.
+fn endpoint_finding<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+    wrong: &WrongTarget<'c>,
+) -> Finding {
+    let (id, list) = (quote_value(device.id()), wrong.target.parameter);
+    let message = format!(
+        "the `{list}` of the fence device {id} names {}, the host that it connects to, instead of a node: the device fences nothing",
+        quote_value(wrong.target.name)
+    );
+    let finding = Finding::for_device(device, wrong.target.span, message).plural(
+        "fence devices list the host that they connect to instead of a node: they fence nothing",
+    );
+    if let Some(meant) = wrong.meant {
+        let help = format!(
+            "write the node that {id} switches in `{list}`: {} {}",
+            wrong.describe_witnesses(),
+            quote_value(meant)
+        );
+        return finding.help(help).corrected_by(wrong.target.span, meant);
+    }
+    let finding = finding.help(format!("write the nodes that {id} switches in `{list}`"));
+    match cluster.device_parameter(device, list) {
+        Some(setting) => finding.corrected_by_other_value(&setting),
+        None => finding,
+    }
+}
+
 /// Reports `vm1:node1`. There is no command: `node1` could also be the domain of a node that was renamed.
 fn report_reversed_pairs(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
@@ -110,7 +143,7 @@ fn report_reversed_pairs(cx: &mut Context<'_>) {
         .filter(|list| list.mistake == Mistake::Reversed)
     {
         let (domain, node) = list.part().split_once([':', '=']).unwrap_or_default();
-        let pair = quote_value(&format!("{node}:{domain}"));
+        let pair = quote_value(&list.syntax.pair(node, domain));
         let range = list.range.start..list.range.start + domain.len();
         let (domain, node) = (quote_value(domain), quote_value(node));
         let message = format!(
@@ -174,14 +207,28 @@ fn help<'c>(
             "; if",
         ),
     };
-    let is_libvirt = device.known.is_some_and(|agent| agent.libvirt);
-    if !is_libvirt || !selects_machine(cluster, device, target) {
+    let Some(agent) = device
+        .known
+        .filter(|_| selects_machine(cluster, device, target))
+    else {
         return advice;
-    }
-    let own_list = device.known.and_then(|agent| agent.targets);
-    let parameter = own_list.map_or("pcmk_host_map", |list| list.name);
-    let pair = quote_value(&format!("{}:{}", meant.unwrap_or("NODE"), target.name));
-    format!("{advice}{joint} {name} is its domain, write {pair} in `{parameter}`")
+    };
+    let machine = match agent.through {
+        _ if agent.libvirt => "domain",
+        Some(Through::Hypervisor | Through::Manager | Through::Cloud) => "machine",
+        Some(Through::Switch) => "outlet",
+        _ => return advice,
+    };
+    let parameter = match agent.targets {
+        Some(list) => list.name,
+        None if device.resource.is_of_cluster_glue() => return advice,
+        None => "pcmk_host_map",
+    };
+    let Some(syntax) = syntax_of(device, parameter) else {
+        return advice;
+    };
+    let pair = quote_value(&syntax.pair(meant.unwrap_or("NODE"), target.name));
+    format!("{advice}{joint} {name} is its {machine}, write {pair} in `{parameter}`")
 }
 
 /// Returns the change that corrects all unknown targets of a device, if they differ from nodes only in the DNS domain
@@ -206,7 +253,7 @@ fn correct_dns_domains<'c>(
             return None;
         }
         let node = match syntax_of(device, parameter) {
-            Some(Syntax::Domains) => node.to_ascii_lowercase(),
+            Some(Syntax::Domains | Syntax::Machines) => node.to_ascii_lowercase(),
             _ => node.to_owned(),
         };
         let start = target.span.start().checked_sub(list.value.span().start())? as usize;

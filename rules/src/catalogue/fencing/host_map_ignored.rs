@@ -5,6 +5,7 @@ use cib_model::text::quote_value;
 
 use crate::context::Context;
 use crate::finding::Finding;
+use crate::host_lists::syntax_of;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -76,15 +77,14 @@ fn check(cx: &mut Context<'_>) {
         let message = format!(
             "the `pcmk_host_map` of the fence device {id} maps {host} to {plug}, but the agent {agent} never receives this map"
         );
-        cx.report(
-            Finding::for_device(device, map.value.part(&entry.range), message).help(format!(
-                "set the domain in the agent's own parameter, for example {} in `hostlist`",
-                quote_value(&format!(
-                    "{}:{}",
-                    entry.host,
-                    entry.plug.unwrap_or_default()
-                ))
-            )),
-        );
+        let own_list = device.known.and_then(|agent| agent.targets);
+        let help = match own_list.and_then(|list| Some((list.name, syntax_of(device, list.name)?))) {
+            Some((name, syntax)) => format!(
+                "set the domain in the agent's own parameter, for example {} in `{name}`",
+                quote_value(&syntax.pair(entry.host, entry.plug.unwrap_or_default()))
+            ),
+            None => "list the nodes in `pcmk_host_list` instead, and check that the agent finds each machine without the map".to_owned(),
+        };
+        cx.report(Finding::for_device(device, map.value.part(&entry.range), message).help(help));
     }
 }

@@ -1,11 +1,13 @@
 //! `hostlist-duplicate`: a `hostlist` names a host twice
 
+use cib_model::facts::Through;
 use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _};
 
 use crate::context::Context;
 use crate::finding::Finding;
 use crate::fix::{Fix, Safety};
+use crate::host_lists::syntax_of;
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -18,7 +20,8 @@ pub(crate) const RULE: Rule = Rule {
     since: "0.1.0",
     summary: "A `hostlist` names a host twice",
     why: "The agent uses the first entry of a host and ignores the second. If they name different \
-          domains, one of the domains is never fenced.",
+          domains, one of the domains is never fenced. In `pcmk_host_map`, and in the `HOSTLIST` of \
+          `external/vcenter`, the last entry wins: `node1:1;node1:2` switches only one of two power supplies.",
     remedy: "Remove the wrong entry. `cib-lint --fix` removes the second entry if both name the same domain; \
           otherwise, decide which one is correct.",
     references: &[references::EXTERNAL_LIBVIRT],
@@ -52,6 +55,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
+    report_overridden_plugs(cx);
     for (device, setting, entries) in cx.intact_domain_lists() {
         let mut earlier = HashMap::new();
         for (at, entry) in entries.iter().enumerate() {
@@ -82,6 +86,41 @@ fn check(cx: &mut Context<'_>) {
                 finding = finding.fix(Fix::new(Safety::Safe, "remove the second entry", edits));
             }
             cx.report(finding);
+        }
+    }
+}
+
+/// Reports the lists in which a later entry replaces the plug of a node.
+fn report_overridden_plugs(cx: &mut Context<'_>) {
+    for device in cx.cluster.fence_devices() {
+        if syntax_of(device, "hostlist").is_some() {
+            continue;
+        }
+        let mut earlier = HashMap::new();
+        for plug in cx.intact_plugs(device) {
+            let first = earlier.insert(plug.node.to_ascii_lowercase(), plug);
+            let Some(first) = first.filter(|first| first.name != plug.name) else {
+                continue;
+            };
+            let node = quote_value(plug.node);
+            let message = format!(
+                "the fence device {} maps {node} twice: it switches {}, but never {}",
+                quote_value(device.id()),
+                quote_value(plug.name),
+                quote_value(first.name)
+            );
+            let mut help = format!("keep only the correct entry for {node}");
+            if device
+                .known
+                .is_some_and(|agent| agent.through == Some(Through::Switch))
+            {
+                help += "; if both outlets supply this node, join them with a comma";
+            }
+            cx.report(
+                Finding::for_device(device, plug.span, message)
+                    .related(first.span, "ignored")
+                    .help(help),
+            );
         }
     }
 }

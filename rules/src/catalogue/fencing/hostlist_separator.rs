@@ -4,7 +4,7 @@ use cib_model::cluster::host_domain_entries;
 use cib_model::text::quote_value;
 
 use crate::context::Context;
-use crate::host_lists::syntax::Mistake;
+use crate::host_lists::syntax::{Mistake, Syntax};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
@@ -18,8 +18,9 @@ pub(crate) const RULE: Rule = Rule {
     summary: "A `hostlist` contains a wrong separator, such as `;` or `=`",
     why: "`external/libvirt` separates entries at spaces and commas, and a host from its domain at a colon. It \
           reads any other character as part of a name. With `node1:vm1;node2:vm2`, it stops `vm2` to fence \
-          `node1`, and cannot fence `node2`.",
-    remedy: "Write `node1:domain1,node2:domain2`. `cib-lint --fix --unsafe-fixes` does that; the device can \
+          `node1`, and cannot fence `node2`. The `HOSTLIST` of `external/vcenter` has only the separators `;` and `=`.",
+    remedy: "Write `node1:domain1,node2:domain2`, or `node1=vm1;node2=vm2` for `external/vcenter`. \
+          `cib-lint --fix --unsafe-fixes` does that; the device can \
           then fence nodes that it could not fence before.",
     references: &[references::EXTERNAL_LIBVIRT],
     bad: &[Example::new(
@@ -59,7 +60,9 @@ fn check(cx: &mut Context<'_>) {
     {
         let mut entries = host_domain_entries(list.setting.value.as_str()).into_iter();
         let entry = entries.find(|entry| entry.range.contains(&list.range.start));
-        let entry = entry.filter(|entry| entry.host_range.end < list.range.start);
+        let entry = entry.filter(|entry| {
+            list.syntax == Syntax::Domains && entry.host_range.end < list.range.start
+        });
         let effect = match entry.and_then(|entry| Some((entry.host, entry.plug?))) {
             Some((host, domain)) => format!(
                 "stops the domain {} to fence {}",
@@ -69,11 +72,21 @@ fn check(cx: &mut Context<'_>) {
             None => "reads it as part of a name".to_owned(),
         };
         let message = format!(
-            "the `hostlist` of the fence device {} contains {}, which is not a separator: the agent {effect}",
+            "the `{}` of the fence device {} contains {}, which is not a separator: the agent {effect}",
+            list.setting.name,
             quote_value(list.device.id()),
-            quote_value(list.part())
+            if list.part() == " " {
+                "a space".to_owned()
+            } else {
+                quote_value(list.part())
+            }
         );
-        let help = "separate the nodes with commas, and each node from its domain with a colon";
+        let help = match list.syntax {
+            Syntax::Machines => {
+                "separate the nodes with `;`, and each node from its machine with `=`, without spaces"
+            }
+            _ => "separate the nodes with commas, and each node from its domain with a colon",
+        };
         cx.report(list.finding(cluster, message, help));
     }
 }

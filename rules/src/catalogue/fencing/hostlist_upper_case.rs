@@ -58,11 +58,12 @@ fn check(cx: &mut Context<'_>) {
         .filter(|list| list.mistake == Mistake::UpperCase)
     {
         let message = format!(
-            "the host {} in the `hostlist` of the fence device {} has an upper-case letter: the agent of cluster-glue 1.0.12 never finds it",
+            "the host {} in the `{}` of the fence device {} has an upper-case letter: the agent of cluster-glue 1.0.12 never finds it",
             quote_value(list.part()),
+            list.setting.name,
             quote_value(list.device.id())
         );
-        let help = "write each host in lower case, and its domain after a colon";
+        let help = "write each host in lower case, and keep the name of its machine";
         cx.report(list.finding(cluster, message, help));
     }
 }

@@ -6,6 +6,7 @@ use std::cell::Cell;
 use cib_model::cluster::{
     ClusterNode, Connection, FenceDevice, FencingVerdict, NodeFencing, NodeKind, StepDevice, Target,
 };
+use cib_model::internal::missing_agent;
 use cib_model::text::quote_value;
 
 use crate::context::Context;
@@ -88,7 +89,21 @@ fn check(cx: &mut Context<'_>) {
         }
         let name = quote_value(&node.name);
         let devices = || fencing.steps.iter().flat_map(|step| &step.devices);
-        let (problem, help) = if fencing.verdict == FencingVerdict::OnlyByItself {
+        let misdirected = devices().find(|device| {
+            device
+                .device
+                .is_some_and(|device| cx.wrong_target(device).is_some())
+        });
+        let (problem, help) = if let Some(device) = misdirected {
+            // Other constraints would put the wrong list into effect.
+            (
+                format!("no fence device of the node {name} can be used"),
+                format!(
+                    "correct the target of {}, and keep its constraints",
+                    quote_value(device.name)
+                ),
+            )
+        } else if fencing.verdict == FencingVerdict::OnlyByItself {
             describe_self_fencing(fencing)
         } else if fencing.steps.iter().any(|step| step.level.is_some()) {
             (
@@ -150,7 +165,7 @@ fn describe_self_fencing(fencing: &NodeFencing<'_, '_>) -> (String, String) {
     (
         format!("the node {name} cannot be fenced, because no other node can use {id}"),
         format!(
-            "change the location constraints of {id} so that they allow it on a node other than {name}"
+            "check that {id} switches {name}; if so, change its location constraints to allow it on another node"
         ),
     )
 }
@@ -162,8 +177,13 @@ fn unusable_device_help(
     node: &ClusterNode<'_>,
 ) -> String {
     let (id, name) = (quote_value(device.name), quote_value(&node.name));
+    let missing = device
+        .device
+        .and_then(|device| missing_agent(cx.cluster, device));
     if device.is_stopped {
         format!("enable {id}: set its `target-role` to `Started`")
+    } else if missing.is_some_and(|missing| missing.is_fatal) {
+        format!("give {id} an agent that the distribution ships")
     } else if device.connection == Connection::Refused || device.stops_nothing() {
         format!("correct the parameters of {id}")
     } else if device.connects_to(node, cx.companions) {

@@ -4,6 +4,7 @@ use std::fmt::Write as _;
 
 use cib_model::change::{Change, ChangeTarget};
 
+use super::agents;
 use crate::random::Random;
 
 /// The nodes, fence devices and bans of a cluster.
@@ -55,14 +56,15 @@ impl Device {
             );
             return device;
         }
-        device.set("ip", format!("192.0.2.{host}"));
-        device.set("username", "root");
-        if agent == "fence_virsh" {
-            device.set("identity_file", "/root/.ssh/fence");
-        } else {
-            device.set("password_script", "/etc/cluster/password");
+        for setting in agents::settings(agent).split_whitespace() {
+            let (name, value) = setting.split_once('=').unwrap();
+            device.set(name, value.replace("HOST", &format!("192.0.2.{host}")));
         }
-        if has_domains && agent == "fence_virsh" {
+        if agent == "external/vcenter" {
+            device.set("HOSTLIST", join(";", pair).replace(':', "="));
+        } else if agent == "external/ipmi" {
+            device.set("hostname", &guests[0].0);
+        } else if has_domains && !agents::is_board(agent) {
             device.set("pcmk_host_map", join(";", pair));
         } else {
             device.set("pcmk_host_list", join(" ", |it| it.0.clone()));
@@ -72,7 +74,8 @@ impl Device {
 }
 
 impl Layout {
-    pub(super) fn healthy(random: &mut Random) -> Self {
+    pub(super) fn healthy(random: &mut Random, agents: &[&'static str]) -> Self {
+        let agent = *random.pick(agents);
         let names = random.pick(&[
             ["node1", "node2", "node3", "node4"],
             ["db01", "db02", "db03", "db04"],
@@ -90,35 +93,32 @@ impl Layout {
                 format!("vm-{name}"),
                 format!("Lab_{name}"),
             ];
-            (node, domains[style].clone())
+            let plug = agents::plug(agent, at, &node, &domains[style]);
+            (node, plug)
         });
         let guests: Vec<_> = guests.collect();
-        let agent = *random.pick(&[
-            "external/libvirt",
-            "external/libvirt",
-            "fence_virsh",
-            "fence_ipmilan",
-        ]);
         let mut layout = Self {
             nodes: guests.iter().map(|(node, _)| node.clone()).collect(),
             devices: Vec::new(),
             bans: Vec::new(),
         };
-        if agent != "fence_ipmilan" && random.once_in(2) {
+        if !agents::is_board(agent) && random.once_in(2) {
             layout
                 .devices
                 .push(Device::new("fence".to_owned(), agent, 1, &guests));
         } else {
+            let has_names = random.once_in(2);
             for (at, guest) in guests.chunks(1).enumerate() {
-                let host = if agent == "fence_ipmilan" {
-                    101 + at
+                let host = if agents::is_board(agent) { 101 + at } else { 1 };
+                let id = if has_names {
+                    format!("fence-{}", names[at])
                 } else {
-                    1
+                    format!("fence{at}")
                 };
                 layout
                     .devices
-                    .push(Device::new(format!("fence{at}"), agent, host, guest));
-                layout.bans.push((format!("fence{at}"), guest[0].0.clone()));
+                    .push(Device::new(id.clone(), agent, host, guest));
+                layout.bans.push((id, guest[0].0.clone()));
             }
         }
         if guests.len() == 2 {

@@ -7,10 +7,18 @@ use crate::random::Random;
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Damage(pub(super) u64);
 
-pub(super) const LISTS: [&str; 3] = ["hostlist", "pcmk_host_map", "pcmk_host_list"];
+pub(super) const LISTS: [&str; 5] = [
+    "hostlist",
+    "HOSTLIST",
+    "hostname",
+    "pcmk_host_map",
+    "pcmk_host_list",
+];
 
 /// Replacements in a host list or map.
-const LIST_EDITS: [(&str, &str); 17] = [
+const LIST_EDITS: [(&str, &str); 19] = [
+    ("=", ":"),
+    ("=", " = "),
     (",", ";"),
     (",", ":"),
     (",", "; "),
@@ -31,7 +39,8 @@ const LIST_EDITS: [(&str, &str); 17] = [
 ];
 
 /// Replacements in a URI or an address.
-const HOST_EDITS: [(&str, &str); 18] = [
+const HOST_EDITS: [(&str, &str); 19] = [
+    ("west-1", "west-1a"),
     ("://", ":///"),
     ("://", ":/"),
     ("://", "//"),
@@ -52,7 +61,10 @@ const HOST_EDITS: [(&str, &str); 18] = [
     ("192.0.2.", "192.0.2.200,192.0.2."),
 ];
 
-const SETTINGS: [(&str, &str); 14] = [
+const SETTINGS: [(&str, &str); 17] = [
+    ("privlvl", "user"),
+    ("port", "443"),
+    ("pcmk_host_argument", "none"),
     ("pcmk_host_check", "static"),
     ("pcmk_host_check", "non"),
     ("pcmk_host_check", "none"),
@@ -76,9 +88,14 @@ impl Damage {
             .below(layout.nodes.len())
             .min(layout.devices.len() - 1);
         let device = &mut layout.devices[at];
-        match random.below(16) {
+        match random.below(18) {
             0..=3 => replace(random, device, &LISTS, &LIST_EDITS),
-            4..=6 => replace(random, device, &["hypervisor_uri", "ip"], &HOST_EDITS),
+            4..=6 => replace(
+                random,
+                device,
+                &["hypervisor_uri", "ip", "ipaddr", "VI_SERVER", "region"],
+                &HOST_EDITS,
+            ),
             7..=9 => {
                 let (kind, node) = (random.below(10), random.pick(&layout.nodes));
                 edit(device, &LISTS, |list| rewrite_list(kind, list, node));
@@ -98,8 +115,29 @@ impl Damage {
             13 => device
                 .parameters
                 .retain(|(name, _)| !name.contains("delay")),
+            14 => cross_lists(layout, at),
+            15 => {
+                if let Some(address) = value_of(device, &["ip", "ipaddr"]) {
+                    edit(device, &["pcmk_host_list", "hostname"], |_| address);
+                }
+            }
             _ => damage_placement(random, layout, at),
         }
+    }
+}
+
+fn value_of(device: &Device, names: &[&str]) -> Option<String> {
+    let mut parameters = device.parameters.iter();
+    let (_, value) = parameters.find(|(name, _)| names.contains(&&**name))?;
+    Some(value.clone())
+}
+
+/// Swaps the host lists of a device and the next one.
+fn cross_lists(layout: &mut Layout, at: usize) {
+    let next = (at + 1) % layout.devices.len();
+    if let [Some(own), Some(other)] = [at, next].map(|at| value_of(&layout.devices[at], &LISTS)) {
+        edit(&mut layout.devices[at], &LISTS, |_| other);
+        edit(&mut layout.devices[next], &LISTS, |_| own);
     }
 }
 

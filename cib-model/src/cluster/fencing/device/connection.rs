@@ -2,7 +2,9 @@
 
 use std::net::IpAddr;
 
+use super::shipping::missing_agent;
 use crate::cib::Setting;
+use crate::cib::gap::Gap;
 use crate::cluster::Cluster;
 use crate::cluster::fencing::FenceDevice;
 use crate::connection::{Defect, defects_with};
@@ -24,7 +26,7 @@ pub enum RefusedAddress {
 pub enum Connection {
     /// No parameter prevents the connection.
     Possible,
-    /// The connection fails: a required parameter is missing, or the agent or libvirt rejects one.
+    /// The request fails: the agent or a required parameter is missing, or a parameter or the plug is rejected.
     Refused,
     /// The URI is a libvirt session, which sees only one user's domains. The node may be one of them.
     OfOneUser,
@@ -71,6 +73,8 @@ impl<'c> Cluster<'c> {
     /// sets of parameters, each value is checked alone.
     pub fn connection_defects(&self, device: &FenceDevice<'c>) -> Vec<(Setting<'c>, Defect)> {
         let all = device.resource.all_parameters().iter();
+        let names: Vec<_> = all.clone().map(|setting| setting.name).collect();
+        let names = (!self.parsed.has_gap(Gap::Sets)).then_some(&names[..]);
         let (conditional, certain): (Vec<_>, Vec<_>) = all.partition(|setting| setting.conditional);
         let mut found = Vec::new();
         for settings in conditional.chunks(1).chain([&certain[..]]) {
@@ -78,7 +82,8 @@ impl<'c> Cluster<'c> {
                 .iter()
                 .map(|it: &Setting<'c>| (it.name, it.value.as_str()))
                 .collect();
-            let defects = defects_with(device.agent(), device.resource.known_agent(), &pairs);
+            let defects =
+                defects_with(device.agent(), device.resource.known_agent(), &pairs, names);
             let defects = defects.into_iter().map(|it| (settings[it.parameter], it));
             found.extend(defects.filter(|(setting, _)| !setting.is_hidden()));
         }
@@ -100,6 +105,7 @@ impl<'c> Cluster<'c> {
         if refused.iter().any(|(setting, _)| !setting.conditional)
             || defects.any(|(setting, defect)| defect.is_fatal && !setting.conditional)
             || !self.missing_parameters(&device.resource).is_empty()
+            || missing_agent(self, device).is_some_and(|missing| missing.is_fatal)
         {
             return Connection::Refused;
         }

@@ -53,9 +53,16 @@ impl<'c> Cluster<'c> {
     pub fn endpoint(&self, device: &FenceDevice<'c>) -> Option<Endpoint<'c>> {
         let agent = device.known?;
         let through = agent.through?;
-        let setting = self
-            .first_parameter(device, agent.endpoint)
-            .filter(|setting| !setting.conditional && !setting.is_hidden())?;
+        // With `port_as_ip`, the plug replaces the address, which may then differ for each target.
+        let setting = if self
+            .agent_flag(device, &["port_as_ip", "port-as-ip"])
+            .is_some()
+        {
+            self.fixed_plug(device)
+        } else {
+            self.first_parameter(device, agent.endpoint)
+        };
+        let setting = setting.filter(|setting| !setting.conditional && !setting.is_hidden())?;
         let text = setting.value.as_str();
         let range = if setting.name == "hypervisor_uri" {
             let uri = LibvirtUri::parse(text).ok();

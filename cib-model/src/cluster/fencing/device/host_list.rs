@@ -154,6 +154,27 @@ pub fn host_domain_entries<'t>(text: &'t str) -> Vec<HostEntry<'t>> {
     words.filter(|word| !word.is_empty()).map(entry).collect()
 }
 
+/// Parses the `HOSTLIST` of `external/vcenter`: `host[=machine]` entries separated by semicolons.
+///
+/// Spaces are part of the names, and the agent drops everything after a second `=`.
+pub fn host_machine_entries(text: &str) -> Vec<HostEntry<'_>> {
+    let mut entries = Vec::new();
+    for word in text.split(';').filter(|word| !word.trim().is_empty()) {
+        let mut parts = word.split('=');
+        let host = parts.next().unwrap_or(word);
+        let plug = parts.next().filter(|plug| !plug.is_empty());
+        let host_range = subslice_range(text, host);
+        let range = host_range.start..subslice_range(text, plug.unwrap_or(host)).end;
+        entries.push(HostEntry {
+            host,
+            plug,
+            host_range,
+            range,
+        });
+    }
+    entries
+}
+
 /// Returns the byte range of `part` within `text`. `part` must be a slice of `text`.
 fn subslice_range(text: &str, part: &str) -> Range<usize> {
     let start = part.as_ptr() as usize - text.as_ptr() as usize;

@@ -6,6 +6,7 @@ use crate::cib::Setting;
 use crate::cluster::fencing::device::host_list::{self, HostEntry};
 use crate::cluster::fencing::{Target, Targets};
 use crate::cluster::resources::ResolvedPrimitive;
+use crate::facts::fence_values::has_machine_list;
 use crate::facts::{Agent, FenceAction, FenceAgent, TargetSyntax};
 use crate::text::hash::HashMap;
 use crate::value::Version;
@@ -100,6 +101,9 @@ impl<'c> TargetResolver<'_, 'c> {
         }
         let text = setting.value.as_str();
         let entries = match parameter.syntax {
+            _ if known.is_some_and(|agent| has_machine_list(agent.name)) => {
+                host_list::host_machine_entries(text)
+            }
             TargetSyntax::Host | TargetSyntax::Hosts => host_list::host_list_entries(text),
             TargetSyntax::HostDomain => host_list::host_domain_entries(text),
         };

@@ -2,6 +2,7 @@
 
 use crate::cib::Setting;
 use crate::cluster::fencing::device::host_list::HostEntry;
+use crate::cluster::fencing::device::machines::{PlugSource, machine_of_entry, switched_machines};
 use crate::cluster::{Cluster, FenceDevice, Plug};
 use crate::input::{Companions, InFile};
 use crate::libvirt::Domain;
@@ -82,24 +83,27 @@ impl<'c> Cluster<'c> {
     /// Returns the domains that a device receives as plugs: for each target the configured plug, or else the target's
     /// name.
     fn domains_from_plugs<'v>(&'v self, device: &'v FenceDevice<'c>) -> Vec<FencedDomain<'v, 'c>> {
-        let plugs = self.plugs(device);
-        let is_fixed = self.fixed_plug(device).is_some();
-        let machine = |node, domain, span| FencedDomain {
-            device,
-            node,
-            domain,
-            span,
-        };
-        let targets = device.known_targets().iter();
-        let bare =
-            targets.filter(|target| !is_fixed && !plugs.iter().any(|plug| target.is(plug.node)));
-        let bare = bare.map(|target| machine(target.name, target.name, target.span));
-        // Agents accept several plugs separated by commas.
-        let named = plugs.iter().flat_map(|plug| {
-            let names = plug.name.split(',').filter(|name| !name.is_empty());
-            names.map(|name| machine(plug.node, name, span_within_plug(plug, name)))
-        });
-        bare.chain(named).collect()
+        let machines = switched_machines(self, device);
+        let mut domains = Vec::new();
+        for machine in &machines {
+            // One fixed domain for several targets belongs to none of them in particular.
+            if machines.len() > 1 && matches!(machine.source, PlugSource::Fixed(_)) {
+                break;
+            }
+            let Some(plug) = machine.plug() else {
+                continue;
+            };
+            // Agents accept several plugs separated by commas.
+            for domain in plug.name.split(',').filter(|name| !name.is_empty()) {
+                domains.push(FencedDomain {
+                    device,
+                    node: plug.node,
+                    domain,
+                    span: span_within_plug(&plug, domain),
+                });
+            }
+        }
+        domains
     }
 
     /// Returns whether all libvirt-based fence devices are known to connect to the same host.
@@ -127,13 +131,12 @@ fn domain_from_host_entry<'v, 'c>(
     setting: Setting<'c>,
     entry: &HostEntry<'c>,
 ) -> Option<FencedDomain<'v, 'c>> {
-    let range = entry.plug_range().unwrap_or(entry.host_range.clone());
-    let domain = entry.plug.unwrap_or(entry.host);
-    (!domain.is_empty()).then(|| FencedDomain {
+    let plug = machine_of_entry(setting, entry).plug()?;
+    (!plug.name.is_empty()).then_some(FencedDomain {
         device,
-        node: entry.host,
-        domain,
-        span: setting.value.part(&range),
+        node: plug.node,
+        domain: plug.name,
+        span: plug.span,
     })
 }
 

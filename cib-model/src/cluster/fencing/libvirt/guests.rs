@@ -1,10 +1,11 @@
 //! Detects nodes that are virtual machines on the same host.
 
 use crate::cluster::{Cluster, FenceDevice};
+use crate::facts::Through;
 use crate::text::hash::HashSet;
 
 impl Cluster<'_> {
-    /// Returns whether the fence devices show that all these nodes are libvirt domains on one host, so that powering
+    /// Returns whether the fence devices show that all these nodes are virtual machines on one host, so that powering
     /// off that host stops them all.
     ///
     /// Each node must be fenceable through the same host, or through identically configured libvirt devices.
@@ -20,11 +21,15 @@ impl Cluster<'_> {
         false
     }
 
-    /// Returns the hypervisors of a node's libvirt devices. A device that names no host is represented by its
+    /// Returns the hypervisors of a node's devices. A device that names no host is represented by its
     /// connection parameters.
     fn hypervisors_of(&self, node: &str) -> HashSet<String> {
         let devices = self.devices_known_to_target(node);
-        let devices = devices.filter(|device| device.known.is_some_and(|agent| agent.libvirt));
+        let devices = devices.filter(|device| {
+            device
+                .known
+                .is_some_and(|agent| agent.libvirt || agent.through == Some(Through::Hypervisor))
+        });
         let host = devices.map(|device| {
             let endpoint = self.endpoint(device);
             endpoint.map_or_else(|| self.connection_key(device), |endpoint| endpoint.host)

@@ -1,0 +1,81 @@
+//! Checks whether an agent can find a machine by the plug that it receives.
+
+use super::machines::PlugSource;
+use crate::cib::Setting;
+use crate::cib::gap::Gap;
+use crate::cluster::Cluster;
+use crate::cluster::fencing::FenceDevice;
+use crate::facts;
+use crate::facts::fence_values::{ValueCheck, plug_checks};
+
+/// The reason why an agent does not find the machine of a node.
+#[derive(Debug, Clone, Copy)]
+pub enum PlugDefect<'c> {
+    /// The plug fails this check.
+    Form(&'static ValueCheck),
+    /// The agent needs a plug, but receives none because of this `pcmk_host_argument`.
+    NotPassed(Setting<'c>),
+    /// The node is not in the agent's own host list.
+    NotListed,
+}
+
+impl PlugDefect<'_> {
+    /// Returns whether fencing is certain to fail.
+    pub fn is_fatal(&self) -> bool {
+        match self {
+            Self::Form(check) => check.is_certain,
+            Self::NotPassed(_) | Self::NotListed => true,
+        }
+    }
+}
+
+/// Returns the defect of the plug that a device receives for `node`.
+pub fn plug_defect<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+    node: &str,
+) -> Option<PlugDefect<'c>> {
+    let source = cluster.plug_table(device).source(node);
+    if !matches!(source, PlugSource::Fixed(_) | PlugSource::Unknown)
+        && let Some(argument) = unread_host_argument(cluster, device)
+    {
+        return Some(PlugDefect::NotPassed(argument));
+    }
+    let plugs = match source {
+        PlugSource::Fixed(setting) if !setting.is_hidden() => setting.value.as_str(),
+        PlugSource::Listed(plug) => plug.name,
+        // The host map may be in a set that the text does not show.
+        PlugSource::NodeName if cluster.parsed.has_gap(Gap::Sets) => return None,
+        PlugSource::NodeName => cluster.node(node).map_or(node, |node| &node.name),
+        PlugSource::NotListed(_) => return Some(PlugDefect::NotListed),
+        PlugSource::Fixed(_) | PlugSource::Nothing | PlugSource::Unknown => return None,
+    };
+    for check in plug_checks(device.agent()) {
+        let separator = cluster.first_parameter(device, &["plug_separator", "plug-separator"]);
+        let separator = separator.map_or(",", |setting| setting.value.as_str());
+        // Pacemaker removes the escapes of a host map: `node1:1\:4`.
+        if plugs
+            .replace('\\', "")
+            .split(separator)
+            .any(|plug| check.rejects(plug))
+        {
+            return Some(PlugDefect::Form(check));
+        }
+    }
+    None
+}
+
+/// Returns `pcmk_host_argument` if the agent requires a plug, and this value names none of its parameters for one.
+fn unread_host_argument<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+) -> Option<Setting<'c>> {
+    let argument = cluster.device_parameter(device, "pcmk_host_argument")?;
+    let name = argument.value.as_str();
+    let is_read =
+        matches!(name, "plug" | "port") || facts::plug_parameter(device.agent()) == Some(name);
+    // Agents for disks, and those of fence-virt, have other ways to learn the target.
+    let is_required = plug_checks(device.agent()).next().is_some()
+        || matches!(device.agent(), "fence_virsh" | "fence_wti");
+    (is_required && !is_read).then_some(argument)
+}

@@ -1,0 +1,54 @@
+//! Checks whether the distribution of a cluster ships the agent of a fence device.
+
+use crate::cib::Setting;
+use crate::cluster::Cluster;
+use crate::cluster::fencing::FenceDevice;
+use crate::cluster::platform::{enterprise_linux_release, is_sles_16};
+use crate::facts;
+
+/// The evidence that a distribution does not ship an agent.
+#[derive(Debug, Clone, Copy)]
+pub struct MissingAgent<'c> {
+    /// The name of the distribution.
+    pub distribution: &'static str,
+    /// The option `dc-version`, which shows the distribution.
+    pub build: Setting<'c>,
+    /// Whether Pacemaker could not run the agent even if it were installed by hand.
+    pub is_fatal: bool,
+}
+
+/// Returns the evidence that the distribution in `dc-version` lacks the agent of a device.
+pub fn missing_agent<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+) -> Option<MissingAgent<'c>> {
+    let build = cluster.option("dc-version")?;
+    let (distribution, platform) = match enterprise_linux_release(build.value.as_str()) {
+        Some(release) => (
+            "Enterprise Linux",
+            facts::platform(&format!("el-{release}")),
+        ),
+        None if is_sles_16(build.value.as_str()) => ("SLES 16", facts::platform("sles-16")),
+        None => return None,
+    };
+    if device.resource.is_of_cluster_glue() {
+        // For releases before 8, third parties built Pacemaker with cluster-glue.
+        let is_fatal = platform.is_some_and(|platform| !platform.runs_cluster_glue);
+        return Some(MissingAgent {
+            distribution,
+            build,
+            is_fatal,
+        });
+    }
+    // Pacemaker's test suite installs its own `fence_dummy`.
+    if device.known.is_some_and(|agent| agent.testing) {
+        return None;
+    }
+    let platform = platform?;
+    let agent = facts::former_agent(&format!("stonith:{}", device.agent()))?;
+    agent.is_gone_from(platform).then_some(MissingAgent {
+        distribution: platform.title,
+        build,
+        is_fatal: false,
+    })
+}

@@ -1,0 +1,141 @@
+//! Checks the findings and the verdict for mistakes with the common fence agents, and for their healthy look-alikes.
+
+#![expect(
+    clippy::unwrap_used,
+    reason = "this file has only tests and their helpers"
+)]
+
+use std::collections::BTreeSet;
+use std::fmt::Write as _;
+
+use cib_lint::fencing::{Coverage, of_files};
+use cib_lint::{Config, Linter, Report, Severity};
+use cib_model::{SourceFile, facts};
+use cib_rules::Category;
+
+/// Rules about the cluster as a whole, or about a consequence.
+const IGNORED_RULES: [&str; 2] = ["fence-race", "node-without-fencing"];
+
+/// Returns the cluster for the devices of a line in `machines.txt`.
+fn document(devices: &str) -> SourceFile {
+    let (mut resources, mut bans, mut levels) = (String::new(), String::new(), String::new());
+    let mut build = "2.1.5-a3f44794f94";
+    for (number, device) in (1..).zip(devices.split(" + ")) {
+        let (agent, words) = device.split_once(' ').unwrap();
+        let address = format!("192.0.2.{number}");
+        let mut id = format!("fence{number}");
+        let mut parameters = Vec::new();
+        for word in words.split(' ') {
+            match word.split_once('=').unwrap() {
+                ("id", value) => value.clone_into(&mut id),
+                ("build", value) => build = value,
+                ("ban", node) => write!(bans, r#"<rsc_location id="ban-{id}" rsc="{id}" node="{node}" score="-INFINITY"/>"#).unwrap(),
+                ("level", node) => write!(levels, r#"<fencing-level id="{id}-{node}" target="{node}" index="{number}" devices="{id}"/>"#).unwrap(),
+                ("list", value) => parameters.push(("pcmk_host_list", value)),
+                ("map", value) => parameters.push(("pcmk_host_map", value)),
+                pair => parameters.push(pair),
+            }
+        }
+        add_login(agent, &address, &mut parameters);
+        write!(resources, r#"<primitive id="{id}" class="stonith" type="{agent}"><instance_attributes id="{id}-p">"#).unwrap();
+        for (name, value) in parameters {
+            let value = value.replace('␣', " ");
+            write!(
+                resources,
+                r#"<nvpair id="{id}-{name}" name="{name}" value="{value}"/>"#
+            )
+            .unwrap();
+        }
+        write!(resources, r#"</instance_attributes><operations><op id="{id}-m" name="monitor" interval="60s"/></operations></primitive>"#).unwrap();
+    }
+    let xml = format!(
+        r#"<configuration>
+<crm_config><cluster_property_set id="options"><nvpair id="build" name="dc-version" value="{build}"/></cluster_property_set></crm_config>
+<nodes><node id="1" uname="db1"/><node id="2" uname="db2"/></nodes>
+<resources>{resources}</resources><constraints>{bans}</constraints><fencing-topology>{levels}</fencing-topology>
+</configuration>"#
+    );
+    SourceFile::new("cib.xml", xml)
+}
+
+/// Adds the address and the credentials that the agent requires.
+fn add_login<'p>(agent: &str, address: &'p str, parameters: &mut Vec<(&'p str, &'p str)>) {
+    let Some(agent) = facts::agent(&format!("stonith:{agent}")) else {
+        return;
+    };
+    for (name, value) in [
+        ("ip", address),
+        ("ipaddr", address),
+        ("username", "fence@site"),
+        ("userid", "fence"),
+        ("password_script", "/etc/password"),
+        ("passwd", "****"),
+        ("VI_CREDSTORE", "/etc/store.xml"),
+    ] {
+        let missing = agent.missing(parameters.iter().map(|(name, _)| *name));
+        if missing.concat().contains(&name) {
+            parameters.push((name, value));
+        }
+    }
+}
+
+fn lint(devices: &str) -> Report {
+    Linter::new(Config::default()).lint(&document(devices))
+}
+
+#[test]
+fn reports_rule_and_verdict_of_each_case() {
+    let mut wrong = Vec::new();
+    for line in include_str!("machines.txt").lines() {
+        if line.is_empty() || line.starts_with('#') {
+            continue;
+        }
+        let (expected, devices) = line.split_once(" | ").unwrap();
+        let fencing = of_files(&[document(devices)], None).remove(0).unwrap();
+        let verdicts = fencing.nodes.iter().map(|node| match node.coverage {
+            Coverage::Covered => 'Y',
+            Coverage::Undecided => '?',
+            _ => 'N',
+        });
+        let mut rules = BTreeSet::new();
+        for finding in lint(devices).findings() {
+            if finding.severity > Severity::Info
+                && finding.rule.category != Category::Security
+                && !IGNORED_RULES.contains(&finding.rule.id)
+            {
+                rules.insert(finding.rule.id);
+            }
+        }
+        let rules = if rules.is_empty() {
+            "-".to_owned()
+        } else {
+            Vec::from_iter(rules).join(",")
+        };
+        let found = format!("{} {rules}", verdicts.collect::<String>());
+        if found != expected {
+            wrong.push(format!("{found}, not {line}"));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn blames_host_list_if_id_address_and_ban_agree() {
+    for list in ["db2", "db1-ipmi"] {
+        let report = lint(&format!(
+            "fence_ipmilan id=ipmi-db1 ip=db1-ipmi list={list} ban=db1"
+        ));
+        let mut findings = report
+            .findings()
+            .filter(|finding| finding.subject.id == "ipmi-db1");
+        let finding = findings.next().unwrap();
+        assert!(findings.next().is_none(), "{list}");
+        let help = finding.help.as_deref().unwrap();
+        assert!(
+            help.contains("`db1`") && help.contains("`pcmk_host_list`"),
+            "{help}"
+        );
+        assert_eq!(finding.severity, Severity::Warning);
+        assert!(finding.fix.is_none());
+    }
+}
