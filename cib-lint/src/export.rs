@@ -50,7 +50,7 @@ pub(crate) fn json(
             "nodes": objects(&model.nodes),
             "resources": objects(&model.resources),
             "constraints": objects(&model.constraints),
-            "fencing": FencingReport::new(cluster, project.companions).map(|it| export.fencing(&it)),
+            "fencing": FencingReport::of_project(project).map(|it| export.fencing(&it)),
             "not_checked": not_checked,
         }),
     };

@@ -42,6 +42,7 @@
         <nvpair id="pdu-pcmk_host_map" name="pcmk_host_map" value="node1:1;node2:2"/>
         <nvpair id="pdu-ip" name="ip" value="pdu.example.com"/>
         <nvpair id="pdu-username" name="username" value="apc"/>
+        <nvpair id="pdu-ssh" name="ssh" value="1"/>
         <nvpair id="pdu-identity_file" name="identity_file" value="/root/.ssh/pdu"/>
       </instance_attributes>
       <operations><op id="pdu-monitor" name="monitor" interval="60s"/></operations>

@@ -120,12 +120,7 @@ pub(super) fn find(
     let consequences = |is_worse: bool,
                         reports: [&Option<FencingReport>; 2],
                         findings: [&[ReportedFinding]; 2]| {
-        let message = if is_worse {
-            "can no longer be fenced"
-        } else {
-            "can now be fenced"
-        };
-        let mut all: Vec<_> = fencing_gaps(reports, message).into_iter().collect();
+        let mut all: Vec<_> = fencing_gaps(reports, is_worse).into_iter().collect();
         all.extend(failures(&diff.events, is_worse));
         let only = only_in(findings, &renames)
             .into_iter()
@@ -207,15 +202,22 @@ fn only_in<'f>(
 /// Describes the nodes that cannot be fenced according to the first report, but can according to the second.
 fn fencing_gaps(
     [report, other]: [&Option<FencingReport>; 2],
-    message: &str,
+    is_worse: bool,
 ) -> Option<Consequence> {
+    let message = if is_worse {
+        "can no longer be fenced"
+    } else {
+        "can now be fenced"
+    };
     let other: HashMap<_, _> = other
         .as_ref()?
         .nodes
         .iter()
         .map(|it| (&it.name, it.coverage))
         .collect();
-    let is_fenced = |coverage: &Coverage| !coverage.is_gap();
+    // A node whose verdict becomes unknown has not improved.
+    let is_fenced =
+        |coverage: &Coverage| !coverage.is_gap() && (is_worse || *coverage != Coverage::Undecided);
     let gaps = report
         .as_ref()?
         .gaps()

@@ -14,7 +14,7 @@ use cib_model::cluster::{
 };
 use cib_model::corosync::EvenSplit;
 use cib_model::facts::Through;
-use cib_model::input::Companions;
+use cib_model::input::{Companions, HostFiles};
 use cib_model::secrets::password_in_uri;
 use cib_model::value::Duration;
 use cib_model::{Cluster, SourceFile, Version};
@@ -32,7 +32,7 @@ use crate::linter::project::Project;
 /// be parsed, or lists no nodes. For other settings, use [`Project::load_each`].
 pub fn of_files(sources: &[SourceFile], pacemaker: Option<Version>) -> Vec<Option<FencingReport>> {
     Project::load_each(sources, &Config::for_release(pacemaker), |project| {
-        FencingReport::new(project.cluster, project.companions)
+        FencingReport::of_project(project)
     })
 }
 
@@ -41,23 +41,45 @@ impl FencingReport {
     ///
     /// Of the related files, `corosync.conf` determines which partition keeps quorum in a split.
     pub fn new(cluster: &Cluster<'_>, companions: &Companions<'_>) -> Option<Self> {
-        Self::build(cluster, companions, ListDetail::Whole)
+        Self::build(cluster, companions, HostFiles::NONE, ListDetail::Whole)
     }
 
     /// Builds the report for a table or picture. It shortens the lists of nodes that can run a device, which are
     /// quadratic in the size of the cluster.
     pub fn for_display(cluster: &Cluster<'_>, companions: &Companions<'_>) -> Option<Self> {
-        Self::build(cluster, companions, ListDetail::Short)
+        Self::build(cluster, companions, HostFiles::NONE, ListDetail::Short)
+    }
+
+    /// Like [`FencingReport::new`], but also uses the files of the nodes.
+    pub(crate) fn of_project(project: &Project<'_>) -> Option<Self> {
+        Self::build(
+            project.cluster,
+            project.companions,
+            project.hosts,
+            ListDetail::Whole,
+        )
+    }
+
+    /// Like [`FencingReport::for_display`], but also uses the files of the nodes.
+    #[cfg(feature = "cli")]
+    pub(crate) fn of_project_for_display(project: &Project<'_>) -> Option<Self> {
+        Self::build(
+            project.cluster,
+            project.companions,
+            project.hosts,
+            ListDetail::Short,
+        )
     }
 
     fn build(
         cluster: &Cluster<'_>,
         companions: &Companions<'_>,
+        hosts: &HostFiles<'_>,
         lists: ListDetail,
     ) -> Option<Self> {
         let name = cluster.option("cluster-name");
         let name = name.filter(|name| !name.conditional && !name.is_hidden());
-        let (findings, doubts) = findings::by_device(cluster, companions);
+        let (findings, doubts) = findings::by_device(cluster, companions, hosts);
         let hypervisors = hypervisors::weaknesses_by_node(cluster);
         let fenced = |node, lists| {
             let mut fencing = cluster.fencing_with(node, companions);

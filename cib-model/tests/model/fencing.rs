@@ -129,7 +129,7 @@ fn device_with_login(id: &str, agent: &str, ip: &str, hosts: &str) -> String {
 }
 
 fn simple_device(id: &str, hosts: &str) -> String {
-    device(id, "fence_x", &[("pcmk_host_list", hosts)])
+    device(id, "fence_xvm", &[("pcmk_host_list", hosts)])
 }
 
 fn stopped_device(id: &str, hosts: &str) -> String {
@@ -176,7 +176,7 @@ fn node_needs_device_usable_by_another_node() {
 
 #[test]
 fn device_without_host_list_is_undecided() {
-    let resources = device("f", "fence_x", &[]);
+    let resources = device("f", "fence_xvm", &[]);
     let document = TestCib {
         resources: &resources,
         ..EMPTY
@@ -339,7 +339,7 @@ fn multi_device_level_uses_off_action() {
     let resources = simple_device("f", "a")
         + &device(
             "g",
-            "fence_x",
+            "fence_xvm",
             &[
                 ("pcmk_host_list", "a"),
                 ("pcmk_off_action", "poweroff"),
@@ -405,7 +405,7 @@ fn reports_each_kind_of_weakness() {
             "f is for tests",
         ),
         (
-            device_with_login("f", "fence_apc", "A", "a"),
+            device_with_login("f", "fence_apc_snmp", "A", "a"),
             "",
             "through itself, a",
         ),
@@ -453,7 +453,7 @@ fn second_device_removes_weakness() {
         "fence_idrac",
         &[("ip", "bmc"), ("pcmk_host_list", "a")],
     );
-    let resources = onboard + &device_with_login("g", "fence_apc", "pdu", "a");
+    let resources = onboard + &device_with_login("g", "fence_apc_snmp", "pdu", "a");
     let document = TestCib {
         resources: &resources,
         ..EMPTY
@@ -473,7 +473,7 @@ fn delays_decide_two_node_split() {
     let delayed = |id, host, delay| {
         device(
             id,
-            "fence_x",
+            "fence_xvm",
             &[("pcmk_host_list", host), ("pcmk_delay_base", delay)],
         )
     };
@@ -493,13 +493,13 @@ fn delays_decide_two_node_split() {
         (delayed("f", "a b", "a:9;b:1"), SplitOutcome::FirstWins(0)),
         // The agent's own `delay` parameter counts too.
         (
-            device("f", "fence_x", &[("pcmk_host_list", "a"), ("delay", "5")])
+            device("f", "fence_xvm", &[("pcmk_host_list", "a"), ("delay", "5")])
                 + &simple_device("g", "b"),
             SplitOutcome::FirstWins(0),
         ),
         (simple_device("g", "b"), SplitOutcome::OnlyOne(0)),
         (String::new(), SplitOutcome::NobodyFences),
-        (device("f", "fence_x", &[]), SplitOutcome::Undecided),
+        (device("f", "fence_xvm", &[]), SplitOutcome::Undecided),
     ];
     for (resources, outcome) in cases {
         let document = TestCib {
@@ -524,7 +524,7 @@ fn delays_decide_two_node_split() {
 fn delays_within_level_add_up() {
     let delayed = |id, host, delay| {
         let pairs = [("pcmk_host_list", host), ("pcmk_delay_base", delay)];
-        device(id, "fence_x", &pairs)
+        device(id, "fence_xvm", &pairs)
     };
     let resources = delayed("f", "a", "2s") + &delayed("g", "a", "3s") + &delayed("h", "b", "4s");
     let topology = level("l", r#"target="a""#, "1", "f,g");
@@ -799,7 +799,7 @@ fn heuristic_levels_do_not_fence() {
         <fencing-level id="l2" target="a" index="2" devices="f"/>"#;
     let slow = device(
         "f",
-        "fence_x",
+        "fence_xvm",
         &[("pcmk_host_list", "a"), ("pcmk_delay_base", "5s")],
     );
     let cases = [

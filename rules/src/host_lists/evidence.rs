@@ -120,8 +120,14 @@ impl<'c> WrongTarget<'c> {
         } else if prefers_target() {
             witnesses.push("location");
         }
-        // One witness is not enough: some name a device after the node that runs it.
-        (witnesses.len() > 1).then_some(Self {
+        // Some name a device after the node that runs it, so the id alone counts only if no constraint places the device.
+        let is_unplaced = cluster.knows_constraints()
+            && cluster.node(meant).is_some_and(|other| {
+                [other, &node]
+                    .iter()
+                    .all(|node| cluster.placement(&device.resource, node).reasons.is_empty())
+            });
+        (witnesses.len() > 1 || (witnesses == ["id"] && is_unplaced)).then_some(Self {
             target,
             is_endpoint: false,
             meant: Some(meant),

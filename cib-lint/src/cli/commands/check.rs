@@ -70,7 +70,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
             let options = super::status::options(config);
             for reports in Project::load_each(&job.files, config, |project| {
                 Some((
-                    FencingReport::for_display(project.cluster, project.companions),
+                    FencingReport::of_project_for_display(project),
                     DrillReport::quick(project.cluster, clusters)
                         .map(|drill| drill.with_lines(project)),
                     StatusReport::new(project.cluster, &options).ok(),

@@ -14,8 +14,8 @@ pub(in crate::cli) fn run(args: &FencingArgs, color: Color) -> CommandResult {
         not_checked.extend(project.unjudged(&["stonith"]));
         let (cluster, companions) = (project.cluster, project.companions);
         let report = match args.format {
-            FencingFormat::Json => FencingReport::new(cluster, companions),
-            _ => FencingReport::for_display(cluster, companions),
+            FencingFormat::Json => FencingReport::of_project(project),
+            _ => FencingReport::of_project_for_display(project),
         };
         let name = plain(project.source.name());
         let report = report.ok_or_else(|| {

@@ -1,9 +1,9 @@
 //! The warnings and errors of the lint about each fence device, which the report shows as weak points.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use cib_model::Cluster;
-use cib_model::input::Companions;
+use cib_model::input::{Companions, HostFiles};
 use cib_model::schema::ValidationReport;
 use cib_rules::{Area, Category, Context, Rule, Severity};
 
@@ -24,10 +24,12 @@ const PARAMETER_RULES: [&str; 3] = [
 pub(super) fn by_device<'c>(
     cluster: &'c Cluster<'c>,
     companions: &'c Companions<'c>,
+    hosts: &'c HostFiles<'c>,
 ) -> (BTreeMap<String, Vec<String>>, Doubts) {
     let mut doubts = Doubts::new(cluster);
     let validation = ValidationReport::new(cluster.parsed(), None, None);
     let mut context = Context::new(cluster, &validation, companions);
+    context.hosts = hosts;
     let secrets = cluster.secrets();
     let mut messages: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for rule in cib_rules::ALL
@@ -36,17 +38,20 @@ pub(super) fn by_device<'c>(
     {
         (rule.check)(&mut context);
         for mut finding in context.take_findings() {
-            let subject = &finding.subject;
-            let is_device =
-                subject.kind == "primitive" && cluster.fence_device(&subject.id).is_some();
-            if !is_device || finding.severity.unwrap_or(rule.severity) == Severity::Info {
+            if finding.severity.unwrap_or(rule.severity) == Severity::Info {
                 continue;
             }
-            doubts.add(rule, &finding);
-            let of_device = messages.entry(finding.subject.id).or_default();
-            if of_device.len() < MAX_PER_DEVICE {
-                secrets.hide_in_message(&mut finding.message);
-                of_device.push(format!("{} ({})", finding.message, rule.id));
+            let mut devices = BTreeSet::from_iter(doubts.add(rule, &finding));
+            let subject = finding.subject;
+            if subject.kind == "primitive" && cluster.fence_device(&subject.id).is_some() {
+                devices.insert(subject.id);
+            }
+            secrets.hide_in_message(&mut finding.message);
+            for device in devices {
+                let of_device = messages.entry(device).or_default();
+                if of_device.len() < MAX_PER_DEVICE {
+                    of_device.push(format!("{} ({})", finding.message, rule.id));
+                }
             }
         }
     }

@@ -126,7 +126,7 @@ fn device_that_cannot_connect_does_not_count() {
         for format in ["table", "svg", "dot", "mermaid"] {
             let (exit, stdout, _) = run_on_cib(&text, &["fencing", "--format", format, "cib.xml"]);
             assert_eq!(exit, code, "{device}: {stdout}");
-            let shown_text = stdout.contains("cannot connect");
+            let shown_text = stdout.contains("cannot work");
             assert_eq!(shown_text, code == 1, "{format}: {stdout}");
         }
     }
@@ -149,8 +149,8 @@ fn no_op_level_fails_and_hides_next_level() {
 <fencing-level id="l2" target="n1" index="2" devices="pdu-a,pdu-b"/></fencing-topology>"#;
     let shown = |of_board, of_power| {
         let devices = device("ilo", "fence_ilo5", of_board)
-            + &device("pdu-a", "fence_apc", of_power)
-            + &device("pdu-b", "fence_apc", of_power)
+            + &device("pdu-a", "fence_apc_snmp", of_power)
+            + &device("pdu-b", "fence_apc_snmp", of_power)
             + &libvirt("f2", "n2", "hv2");
         let text = cib(&["n1", "n2"], &devices, levels);
         let args = ["fencing", "--pacemaker", "2.1.11", "cib.xml"];

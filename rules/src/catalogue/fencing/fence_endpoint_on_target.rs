@@ -53,6 +53,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for device in cluster.fence_devices() {
+        cx.report_if(target_as_proxmox_node(cluster, device));
         let Some(endpoint) = cluster.endpoint(device) else {
             cx.report_if(node_name_as_address(cluster, device));
             continue;
@@ -102,4 +103,22 @@ fn node_name_as_address<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> 
     );
     let help = "map each node to the address of its management board in `pcmk_host_map`";
     Some(Finding::for_device(device, flag.value.span(), message).help(help))
+}
+
+/// Returns a finding if `fence_pve` looks for a guest on a Proxmox node that has the name of a target.
+fn target_as_proxmox_node<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Finding> {
+    let host = cluster.device_parameter(device, "pve_node")?;
+    let target = device.target(host.value.as_str())?;
+    if cluster.device_parameter(device, "pve_node_auto").is_some()
+        || cluster.target_node(target).is_none()
+    {
+        return None;
+    }
+    let message = format!(
+        "the `pve_node` of the fence device {} is its own target {}: the agent does not find the machine there",
+        quote_value(device.id()),
+        quote_value(target.name)
+    );
+    let help = "write the Proxmox node that runs the machine, or set `pve_node_auto` to `1`";
+    Some(Finding::for_device(device, host.value.span(), message).help(help))
 }

@@ -165,7 +165,7 @@ fn describe_self_fencing(fencing: &NodeFencing<'_, '_>) -> (String, String) {
     (
         format!("the node {name} cannot be fenced, because no other node can use {id}"),
         format!(
-            "check that {id} switches {name}; if so, change its location constraints to allow it on another node"
+            "check that {id} switches {name}; if so, change its location constraints to allow it on a node other than {name}"
         ),
     )
 }
