@@ -3,6 +3,7 @@
 use cib_model::cib::Attr;
 use cib_model::cluster::{ClusterNode, FenceDevice, LocationScore, PlacementScore};
 use cib_model::input::Companions;
+use cib_model::internal::missing_agent;
 use cib_model::value::Score;
 use cib_model::{Cluster, Span};
 
@@ -52,6 +53,18 @@ fn check_guests(plan: &Plan, result: &Cluster<'_>, base: &Cluster<'_>) -> Result
     let mut devices = fencing.steps.iter().flat_map(|step| &step.devices);
     let failing =
         devices.find(|device| device.is_usable() == Some(false) || device.stops_nothing());
+    if let Some(device) = failing.and_then(|failing| failing.device)
+        && let Some(missing) = missing_agent(result, device).filter(|missing| missing.is_fatal)
+    {
+        let reason = format!(
+            "{} does not ship the agent `{}`",
+            missing.distribution,
+            device.agent()
+        );
+        let help = "use an agent from the fence-agents package, such as `agent = \"fence_virsh\"`"
+            .to_owned();
+        return Err(Problem::Unfenceable { node, reason, help }.at(Input::Base, Span::NONE));
+    }
     let (reason, help) = match failing {
         Some(device) if device.runs_only_on_target() => (
             format!("no other node can use the fence device `{}`", device.name),

@@ -73,6 +73,7 @@ fn compare(board: &str, agent: &str, login: &str, settings: &[&str]) {
 }
 
 #[test]
+#[ignore = "live: needs ipmitool and ipmi_sim"]
 fn ipmi_agents_fail_exactly_with_reported_settings() {
     let tools = [
         Tool::FenceVirsh,
@@ -105,6 +106,7 @@ fn ipmi_agents_fail_exactly_with_reported_settings() {
 }
 
 #[test]
+#[ignore = "live: needs ipmitool and ipmi_sim"]
 fn ipmi_board_hides_low_privilege_and_wrong_target() {
     let tools = [Tool::FenceVirsh, Tool::Ip, Tool::Ipmitool, Tool::IpmiSim];
     if !can_simulate("fence_ipmilan against a simulated board", &tools) {
@@ -132,6 +134,7 @@ fn ipmi_board_hides_low_privilege_and_wrong_target() {
 }
 
 #[test]
+#[ignore = "live: needs sushy-emulator"]
 fn redfish_agent_fails_exactly_with_reported_settings() {
     let tools = [
         Tool::FenceVirsh,

@@ -124,7 +124,7 @@ fn check_machines<'c>(cx: &mut Context<'c>, device: &FenceDevice<'c>, names: &No
     let cluster = cx.cluster;
     let Some(agent) = device
         .known
-        .filter(|agent| !agent.libvirt && !agent.heuristic && !agent.testing)
+        .filter(|agent| !agent.libvirt && !agent.heuristic && !agent.testing && !agent.storage)
     else {
         return;
     };
