@@ -78,7 +78,7 @@ pub enum Tool {
     Chromium,
     /// The IPMI client that fence agents call.
     Ipmitool,
-    /// OpenIPMI's simulator of a management board.
+    /// A simulator of a management board.
     IpmiSim,
     /// Creates certificates.
     Openssl,

@@ -83,7 +83,7 @@ impl<'c> WrongTarget<'c> {
             .known
             .filter(|agent| !agent.heuristic && agent.through.is_some())?;
         let machine = *switched_machines(cluster, device).first()?;
-        let named = machine_name(cluster, device, &machine);
+        let label = machine_name(cluster, device, &machine);
         let Some(node) = cluster.target_node(&target) else {
             return Self::of_endpoint(cluster, device, target, names);
         };
@@ -97,9 +97,9 @@ impl<'c> WrongTarget<'c> {
             return None;
         }
         let by_id = names.other_in(device.id(), target.name);
-        let by_machine = named.and_then(|(plug, _)| names.other_in(plug.name, target.name));
+        let by_machine = label.and_then(|(plug, _)| names.other_in(plug.name, target.name));
         let meant = by_machine.or(by_id)?;
-        if named.is_some_and(|(plug, _)| names.is_named_after(plug.name, target.name))
+        if label.is_some_and(|(plug, _)| names.is_named_after(plug.name, target.name))
             || node.kind != NodeKind::Member
             || is_banned(cluster, device, target.name)
             || may_switch_host(cluster, device, target.name)
@@ -108,7 +108,7 @@ impl<'c> WrongTarget<'c> {
         }
         let mut witnesses = Vec::new();
         witnesses.extend((by_id == Some(meant)).then_some("id"));
-        witnesses.extend(by_machine.and(named).map(|(_, kind)| kind));
+        witnesses.extend(by_machine.and(label).map(|(_, kind)| kind));
         let prefers_target = || {
             matches!(
                 cluster.on_own_target(device),

@@ -41,6 +41,7 @@ impl Doubt {
             | "hostlist-separator"
             | "hostlist-detached-domain"
             | "reset-method-reboot"
+            | "fencing-level-device-repeated"
             | "sbd-not-running"
             | "sbd-differs-from-cib"
             | "fence-domain-unknown"

@@ -12,8 +12,9 @@ use super::doubts::Doubts;
 /// The maximum number of findings shown for one device. The lint reports all of them.
 const MAX_PER_DEVICE: usize = 5;
 
-/// Rules outside the fencing area that find a device that cannot start.
-const PARAMETER_RULES: [&str; 3] = [
+/// Rules outside the fencing area that find a device that cannot start, or leaves its target running.
+const OTHER_RULES: [&str; 4] = [
+    "fencing-level-device-repeated",
     "agent-misspelt",
     "parameter-missing",
     "parameter-value-invalid",
@@ -63,5 +64,5 @@ fn can_prevent_fencing(rule: &Rule) -> bool {
         rule.category,
         Category::Safety | Category::Availability | Category::Correctness
     );
-    rule.area == Area::Fencing && is_harmful || PARAMETER_RULES.contains(&rule.id)
+    rule.area == Area::Fencing && is_harmful || OTHER_RULES.contains(&rule.id)
 }

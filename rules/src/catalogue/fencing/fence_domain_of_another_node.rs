@@ -131,13 +131,13 @@ fn check_machines<'c>(cx: &mut Context<'c>, device: &FenceDevice<'c>, names: &No
     let machines = switched_machines(cluster, device);
     for machine in &machines {
         let is_node = cluster.nodes().is_none() || cluster.node(machine.node).is_some();
-        let mut named = Vec::from_iter(machine_name(cluster, device, machine));
+        let mut labels = Vec::from_iter(machine_name(cluster, device, machine));
         // `external/ipmi` names the node of its board in `hostname`, which `pcmk_host_list` overrides.
         if let Some(own) = agent.targets.filter(|own| own.syntax == TargetSyntax::Host)
             && let Some(setting) = cluster.device_parameter(device, own.name)
             && machines.len() == 1
         {
-            named.push((
+            labels.push((
                 Plug {
                     node: machine.node,
                     name: setting.value.as_str(),
@@ -146,7 +146,7 @@ fn check_machines<'c>(cx: &mut Context<'c>, device: &FenceDevice<'c>, names: &No
                 "host name",
             ));
         }
-        for (plug, kind) in named {
+        for (plug, kind) in labels {
             // One machine for several targets is another mistake.
             let is_shared = machines.len() > 1
                 && (kind == "address" || matches!(machine.source, PlugSource::Fixed(_)));

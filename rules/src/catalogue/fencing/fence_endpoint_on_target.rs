@@ -1,7 +1,7 @@
 //! `fence-endpoint-on-target`: a fence device connects to the node that it fences
 
 use cib_model::Cluster;
-use cib_model::cluster::FenceDevice;
+use cib_model::cluster::{FenceDevice, host_name};
 use cib_model::facts::Through;
 use cib_model::internal::{PlugSource, switched_machines};
 use cib_model::text::quote_value;
@@ -65,7 +65,10 @@ fn check(cx: &mut Context<'_>) {
             .known_targets()
             .iter()
             .filter(|target| cluster.target_node(target).is_some());
-        let target = targets.find(|target| endpoint.is_node(target.name, cx.companions));
+        // `node1` is `node1.example.com`. The reverse is not certain: `node1.ipmi.example.com` is a board.
+        let target = targets.find(|target| {
+            endpoint.is_node(target.name, cx.companions) || endpoint.host == host_name(target.name)
+        });
         let Some(target) = target.filter(|_| is_host) else {
             continue;
         };

@@ -2,7 +2,9 @@
 
 use cib_model::Cluster;
 use cib_model::cib::{Attr, FencingLevel};
+use cib_model::facts::Through;
 use cib_model::text::quote_value;
+use foldhash::HashMap;
 
 use crate::context::Context;
 use crate::finding::{Finding, Subject};
@@ -10,6 +12,7 @@ use crate::fix::{Fix, Safety};
 use crate::references;
 use crate::rule::{Area, Category, Example, Rule};
 use crate::severity::Severity;
+use crate::shared::selectors::selectors;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fencing-level-device-repeated",
@@ -20,7 +23,8 @@ pub(crate) const RULE: Rule = Rule {
     summary: "A fencing level names a device twice",
     why: "Each node uses every device of a level only once. For the second time, Pacemaker needs \
           another node that can use the device. A cluster of two nodes has none while one of them \
-          is fenced: the level fails, although the device has switched the node off.",
+          is fenced: the level fails, although the device has switched the node off. \
+          Two devices that switch the same outlet are reported too: the second power supply of the node stays on.",
     remedy: "Name each device once. `cib-lint --fix --unsafe-fixes` removes the second one.",
     references: &[references::FENCING],
     bad: &[Example::new(
@@ -41,6 +45,9 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
+    for level in cx.cluster.cib.fencing_levels() {
+        cx.report_if(repeated_outlet(cx.cluster, level));
+    }
     let cluster = cx.cluster;
     for level in cluster.cib.fencing_levels() {
         let names: Vec<_> = level.device_names().collect();
@@ -81,4 +88,47 @@ fn add_deduplication_fix(
     let mut edits = cluster.edits();
     edits.set(devices, &once.join(","));
     finding.fix(Fix::new(Safety::Unsafe, "name each device once", edits))
+}
+
+/// Returns a finding if two devices of a level switch the same outlet, as when the copy for a second power supply keeps
+/// the address of the first.
+fn repeated_outlet<'c>(cluster: &Cluster<'c>, level: &'c FencingLevel<'c>) -> Option<Finding> {
+    let node = level.target.as_ref()?.as_str();
+    level.device_names().nth(1)?;
+    let mut outlets = HashMap::default();
+    for (name, span) in level.device_names() {
+        let device = cluster.fence_device(name)?;
+        let Some(switch) = cluster
+            .endpoint(device)
+            .filter(|endpoint| endpoint.through == Through::Switch)
+        else {
+            continue;
+        };
+        // Old guides have one device that switches an outlet off, and another that switches it on.
+        let action = cluster.first_parameter(device, &["pcmk_reboot_action", "action"]);
+        let plug = cluster.plug(device, node)?;
+        let outlet = (
+            switch.host.clone(),
+            selectors(cluster, device),
+            plug,
+            action.map(|action| action.value.as_str()),
+        );
+        let Some(first) = outlets.insert(outlet, name).filter(|first| *first != name) else {
+            continue;
+        };
+        let id = level.id.as_ref().map_or("", Attr::as_str);
+        let message = format!(
+            "{} and {} in the fencing level {} switch the same outlet: a second power supply stays on",
+            quote_value(first),
+            quote_value(name),
+            quote_value(id)
+        );
+        let finding = Finding::new(Subject::new("fencing-level", id), span, message);
+        return Some(
+            finding
+                .related(switch.span(), "the same switch")
+                .help("give each device the address and outlet of its own power supply"),
+        );
+    }
+    None
 }
