@@ -39,7 +39,13 @@ impl<'c> Diagnoses<'c> {
                     diagnoses.malformed.push(list);
                 }
             }
-            if !diagnoses.broken.contains(device.id())
+            // An id that two devices share is evidence for neither.
+            if !cluster
+                .fence_device(device.id())
+                .is_some_and(|first| std::ptr::eq(first, device))
+            {
+                diagnoses.wrong_targets.remove(device.id());
+            } else if !diagnoses.broken.contains(device.id())
                 && let Some(wrong) = WrongTarget::new(cluster, device, &names)
             {
                 diagnoses.broken.insert(device.id());
