@@ -614,3 +614,7 @@ fn generic_functions() {
     let _ = cib_model::nearest(any(), any::<std::str::Lines<'_>>());
     let _ = cib_model::limits::read(any::<&[u8]>());
 }
+
+fn hidden_host_field(file: &cib_model::input::OnHost<'_, u8>) {
+    let _ = &file.it;
+}
