@@ -103,6 +103,8 @@ prop_compose! {
             let _ = writeln!(text, "monitor-interval = \"{interval}s\"\nmonitor-timeout = \"{timeout}s\"");
         }
         if let Some((agent, ip, plug)) = second {
+            // A power switch cannot work without the number of an outlet.
+            let plug = plug.or((agent == "fence_apc").then_some(1));
             let plug = plug.map_or_else(String::new, |plug| format!("plug = \"{plug}\", "));
             let _ = writeln!(text, "second-level = {{ agent = \"{agent}\", {plug}parameters = {{ ip = \"{ip}\", password_script = \"/p\", username = \"u\" }} }}");
         }
