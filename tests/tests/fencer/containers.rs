@@ -157,7 +157,11 @@ const CASES: [Case; 14] = [
             ],
         ],
         expected_outcome: Outcome::Failed,
-        rules: &["fence-target-not-in-hostlist", "host-map-ignored"],
+        rules: &[
+            "fence-target-not-in-hostlist",
+            "host-map-ignored",
+            "node-without-fencing",
+        ],
         ..GOOD
     },
     Case {
