@@ -47,6 +47,7 @@ use crate::linter::selector::{RuleSelector, is_own_id};
 use crate::linter::suppress::allow::Allow;
 use crate::linter::suppress::review::{Origin, Review};
 use crate::linter::threads::Processors;
+use crate::report::broken_fencing::breaks_fencing;
 use crate::report::links::{FindingId, Links};
 use crate::report::not_checked::{Cause, syntax, unjudged};
 use crate::report::{FileReport, Report, ReportedFinding, help};
@@ -415,6 +416,15 @@ impl Linter {
                 },
             };
             trials.link(links);
+            for (rule, finding) in found.iter().flatten() {
+                if breaks_fencing(&cluster, rule, finding) {
+                    links.broken_fencing.insert(FindingId::new(
+                        rule,
+                        &finding.subject,
+                        &finding.message,
+                    ));
+                }
+            }
         }
         Previewer::new(self, &cluster, related, language)
             .add_all(&mut found, survey.links.as_mut());

@@ -16,6 +16,7 @@ mod conflicts;
 mod file;
 mod host;
 mod number;
+pub(crate) mod placeholders;
 mod settings;
 mod uri;
 

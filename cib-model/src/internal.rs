@@ -11,7 +11,7 @@ pub use crate::change::{
 pub use crate::cluster::host_lists::host_machine_entries;
 pub use crate::cluster::machines::{PlugSource, SwitchedMachine, switched_machines};
 pub use crate::cluster::plug_defect::{PlugDefect, plug_defect};
-pub use crate::cluster::shipping::{MissingAgent, missing_agent};
+pub use crate::cluster::shipping::{MissingAgent, missing_agent, missing_cluster_glue};
 pub use crate::facts::agent::suggestion::similar_fence_agents;
 pub use crate::facts::fence_values::{ValueCheck, has_machine_list};
 pub use crate::facts::synonyms::parameter_synonyms;

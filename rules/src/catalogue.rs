@@ -300,8 +300,10 @@ mod fencing_topology {
     pub(super) mod fencing_level_dropped;
     pub(super) mod fencing_level_fences_nothing;
     pub(super) mod fencing_level_heuristic_late;
+    pub(super) mod fencing_level_incomplete;
     pub(super) mod fencing_level_never_tried;
     pub(super) mod fencing_level_replaced;
+    pub(super) mod fencing_level_starts_copies;
     pub(super) mod fencing_level_unknown_device;
     pub(super) mod fencing_level_unknown_target;
     pub(super) mod fencing_level_wrong_device;
@@ -827,8 +829,10 @@ pub static ALL: &[&Rule] = &[
     &fencing_topology::fencing_level_dropped::RULE,
     &fencing_topology::fencing_level_fences_nothing::RULE,
     &fencing_topology::fencing_level_heuristic_late::RULE,
+    &fencing_topology::fencing_level_incomplete::RULE,
     &fencing_topology::fencing_level_never_tried::RULE,
     &fencing_topology::fencing_level_replaced::RULE,
+    &fencing_topology::fencing_level_starts_copies::RULE,
     &fencing_topology::fencing_level_unknown_device::RULE,
     &fencing_topology::fencing_level_unknown_target::RULE,
     &fencing_topology::fencing_level_wrong_device::RULE,

@@ -196,7 +196,18 @@ impl<'p, 'c> Previewer<'p, 'c> {
             let source = self.cluster.parsed().source;
             let copy = source.with_text(apply_edits(source.text(), &edits));
             let copy = self.cluster.parsed().parse_copy(&copy).ok()?;
-            let mut effect = self.linter.effect_of(self.cluster, &copy)?;
+            let effect = self.linter.effect_of(self.cluster, &copy);
+            if severity.is_some()
+                && let Some(rule) = self.broken_fencing_enabled_by(&copy)
+            {
+                let mut effect = effect.unwrap_or_else(|| self.implied(changes));
+                effect.withhold(&format!(
+                    "is not safe before {} is fixed",
+                    quote_value(rule.id)
+                ));
+                return Some(effect);
+            }
+            let mut effect = effect?;
             if let Some(harm) = severity.and_then(|it| self.harm(&effect, &copy, it)) {
                 effect.withhold(&harm);
             }
@@ -217,7 +228,7 @@ impl<'p, 'c> Previewer<'p, 'c> {
             return None;
         }
         let mut found = self.linter.rerun(copy, self.related, cib_rules::ALL);
-        found.retain(|entry| breaks_fencing(entry.0, &entry.1.subject, severity(entry)));
+        found.retain(|(rule, finding)| breaks_fencing(self.cluster, rule, finding));
         found.first().map(|(rule, _)| *rule)
     }
 
@@ -228,12 +239,6 @@ impl<'p, 'c> Previewer<'p, 'c> {
             &effect.unintended_outages,
             " running nowhere",
         );
-        if let Some(rule) = self.broken_fencing_enabled_by(copy) {
-            return Some(format!(
-                "is not safe before {} is fixed",
-                quote_value(rule.id)
-            ));
-        }
         if outage.is_some() || own == Severity::Error {
             return outage;
         }

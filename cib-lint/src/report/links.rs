@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use cib_model::secrets::Secrets;
 use cib_rules::{Rule, Subject};
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 
 use crate::report::ReportedFinding;
 use crate::report::effect::Effect;
@@ -34,6 +34,8 @@ pub(crate) struct Links {
     pub(crate) plurals: HashMap<FindingId, Cow<'static, str>>,
     /// The effect of each suggestion, by its complete help text.
     pub(crate) effects: HashMap<String, Effect>,
+    /// The findings to fix before fencing is enabled.
+    pub(crate) broken_fencing: HashSet<FindingId>,
     /// The findings that got a preview, if the budget did not suffice for all.
     pub(crate) exhausted_by: Vec<FindingId>,
 }

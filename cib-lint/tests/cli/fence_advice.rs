@@ -38,9 +38,7 @@ fn broken_device_comes_before_enabling_fencing() {
     let text = lint(&ipmi("192.0.2.52"), "stonith-enabled=false");
     assert!(text.contains(command), "{text}");
     let without_address = format!("fence_ipmilan params {LOGIN} pcmk_host_list=db2");
-    let text = lint(&without_address, "stonith-enabled=false");
-    assert!(!text.contains(command), "{text}");
-    for device in [ipmi("192.0.2.51"), ipmi("db1-ipmi")] {
+    for device in [ipmi("192.0.2.51"), ipmi("db1-ipmi"), without_address] {
         let text = lint(&device, "stonith-enabled=false");
         assert!(!text.contains(command), "{text}");
         assert!(text.contains("fix first: line 4:"), "{text}");

@@ -51,6 +51,7 @@ const COMPATIBLE: &[&str] = &[
     // Not about stopping a failed node.
     "domain-defined-twice",
     "fence-device-never-unfences",
+    "fencing-level-starts-copies",
     "healthy-node-fenced",
     "requires-unfencing-on-fence-device",
 ];

@@ -11,7 +11,7 @@ use cib_model::internal::switched_machines;
 use cib_model::{Cluster, Span};
 use cib_rules::Rule;
 use cib_rules::finding::{Finding, Label};
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 
 /// The way in which a device may not fence a node, from the mildest to the worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -94,6 +94,8 @@ pub(super) struct Doubts {
     /// The span and id of each device, by its start.
     devices: BTreeMap<u32, (Span, String)>,
     by_scope: HashMap<Scope, Doubt>,
+    /// The nodes with a level that can succeed while they run.
+    nodes: HashSet<String>,
     /// Whether Pacemaker stops on every node, because it expects a watchdog and has none.
     is_watchdog_disputed: bool,
 }
@@ -140,6 +142,9 @@ impl Doubts {
     /// A finding concerns the targets whose entries it points to, or else all targets of the devices that it points to.
     pub(super) fn add(&mut self, rule: &Rule, finding: &Finding) -> Vec<String> {
         self.is_watchdog_disputed |= rule.id == "watchdog-timeout-without-watchdog";
+        if rule.id == "fencing-level-incomplete" {
+            self.nodes.insert(finding.subject.id.clone());
+        }
         let Some(doubt) = Doubt::of(rule, finding) else {
             return Vec::new();
         };
@@ -185,7 +190,8 @@ impl Doubts {
 
     /// Returns the verdict of the model, or "undecided" if no undisputed device or level is sure to stop the node.
     pub(super) fn verdict(&self, fencing: &NodeFencing<'_, '_>) -> FencingVerdict {
-        if fencing.verdict.can_be_fenced() == Some(true) && self.is_watchdog_disputed {
+        let is_disputed = self.is_watchdog_disputed || self.nodes.contains(&*fencing.node.name);
+        if fencing.verdict.can_be_fenced() == Some(true) && is_disputed {
             return FencingVerdict::Undecided;
         }
         if fencing.verdict != FencingVerdict::Covered {

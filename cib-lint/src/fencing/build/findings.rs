@@ -13,7 +13,8 @@ use super::doubts::Doubts;
 const MAX_PER_DEVICE: usize = 5;
 
 /// Rules outside the fencing area that find a device that cannot start, or leaves its target running.
-const OTHER_RULES: [&str; 4] = [
+const OTHER_RULES: [&str; 5] = [
+    "fencing-level-incomplete",
     "fencing-level-device-repeated",
     "agent-misspelt",
     "parameter-missing",
@@ -46,6 +47,15 @@ pub(super) fn by_device<'c>(
             let subject = finding.subject;
             if subject.kind == "primitive" && cluster.fence_device(&subject.id).is_some() {
                 devices.insert(subject.id);
+            } else if rule.id == "fencing-level-incomplete" {
+                // The finding is about a node, and points to the name of a device.
+                devices.insert(
+                    cluster
+                        .parsed()
+                        .source
+                        .slice(finding.primary.span)
+                        .to_owned(),
+                );
             }
             secrets.hide_in_message(&mut finding.message);
             for device in devices {

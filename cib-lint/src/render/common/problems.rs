@@ -10,7 +10,6 @@ use foldhash::HashMap;
 
 use super::group::{first_clause, merge_by_key, names, wording};
 use crate::linter::suppress::review::Origin;
-use crate::report::broken_fencing::breaks_fencing;
 use crate::report::effect::Effect;
 use crate::report::links::FindingId;
 use crate::report::{Report, ReportedFinding};
@@ -31,6 +30,7 @@ pub(crate) struct Entry<'r> {
     /// The index of the entry that this one follows from, directly or not. That entry has no cause itself.
     pub(crate) cause: Option<usize>,
     plural: Option<&'r str>,
+    breaks_fencing: bool,
     pub(crate) effect: Option<&'r Effect>,
 }
 
@@ -49,6 +49,7 @@ pub(crate) fn entries<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Entr
                 file_name: &file.name,
                 finding,
                 cause: None,
+                breaks_fencing: links.is_some_and(|it| it.broken_fencing.contains(&id)),
                 effect: links.and_then(|it| it.effects.get(finding.help.as_ref()?)),
                 plural: links.and_then(|it| Some(&**it.plurals.get(&id)?)),
             });
@@ -176,13 +177,8 @@ impl<'r> Problem<'r> {
     }
 
     fn breaks_fencing(&self) -> bool {
-        let mut findings = self
-            .members()
-            .chain(&self.consequences)
-            .map(|entry| entry.finding);
-        self.first.finding.subject.kind != "option"
-            && findings
-                .any(|finding| breaks_fencing(finding.rule, &finding.subject, finding.severity))
+        let mut entries = self.members().chain(&self.consequences);
+        self.first.finding.subject.kind != "option" && entries.any(|entry| entry.breaks_fencing)
     }
 
     fn merge(&mut self, other: Self) {

@@ -1,10 +1,10 @@
 //! `fence-device-depends-on-resource`: a fence device depends on a resource of its own cluster
 
-use cib_model::Span;
-use cib_model::cib::{Attr, Colocation, Order, Primitive};
+use cib_model::cib::{Attr, Colocation, Order};
 use cib_model::cluster::{ClusterResource, OrderKind};
 use cib_model::text::quote_value;
 use cib_model::value::{IdRef, Score};
+use cib_model::{Cluster, Span};
 use foldhash::HashSet;
 
 use crate::context::Context;
@@ -92,18 +92,20 @@ fn check(cx: &mut Context<'_>) {
     };
     let colocations = cluster.cib.colocations().filter(drawn);
     let colocations = colocations.map(|it| (&it.id, &it.rsc, &it.with_rsc));
+    let devices = device_ids(cluster);
     for (id, device, resource) in orders.chain(colocations) {
-        if let (Some(place), Some(resource)) = (device, resource) {
+        if let (Some(place), Some(resource)) = (device, resource)
+            && !devices.contains(resource.as_str())
+        {
             let id = id.as_ref().map_or("", Attr::as_str);
             report_constraint(cx, id, place, resource.as_str());
         }
     }
-    check_dependent_services(cx);
+    check_dependent_services(cx, &devices);
 }
 
-/// Reports the mandatory constraints that make a service depend on a fence device.
-fn check_dependent_services(cx: &mut Context<'_>) {
-    let cluster = cx.cluster;
+/// Returns the ids of the fence devices, and of the groups and clones that have nothing else.
+fn device_ids<'c>(cluster: &'c Cluster<'c>) -> HashSet<&'c str> {
     let mut devices = HashSet::default();
     for device in cluster.fence_devices() {
         devices.insert(device.id());
@@ -117,6 +119,11 @@ fn check_dependent_services(cx: &mut Context<'_>) {
             devices.extend(resource.id().map(Attr::as_str));
         }
     }
+    devices
+}
+
+/// Reports the mandatory constraints that make a service depend on a fence device.
+fn check_dependent_services(cx: &mut Context<'_>, devices: &HashSet<&str>) {
     let is_device = |resource: &ClusterResource<'_>| devices.contains(resource.id());
     for (order, steps) in cx.orders().iter() {
         for step in steps.iter().flatten() {
@@ -169,29 +176,16 @@ fn dependent_service(
         "{service} depends on the fence device {device}: a failure of the device can stop the service"
     );
     let help = format!(
-        "remove the constraint {}, or only {device} if it has other resources",
+        "remove the constraint {}; if it also links other resources, take only {device} out of it",
         quote_value(&constraint.id)
     );
     Finding::new(constraint, span, message).help(help)
 }
 
 fn report_constraint(cx: &mut Context<'_>, id: &str, place: &Attr<'_, IdRef>, resource: &str) {
-    let cluster = cx.cluster;
-    let (Some(device), None) = (
-        cluster.fence_device(place.as_str()),
-        cluster.fence_device(resource),
-    ) else {
+    let Some(device) = cx.cluster.fence_device(place.as_str()) else {
         return;
     };
-    let is_device = |primitive: &Primitive<'_>| {
-        let id = primitive.id.as_ref().map_or("", Attr::as_str);
-        cluster.fence_device(id).is_some()
-    };
-    let mut containers = cluster.cib.resources();
-    let container = containers.find(|it| it.id().is_some_and(|id| id.as_str() == resource));
-    if container.is_some_and(|it| it.primitives().all(is_device)) {
-        return;
-    }
     let message = format!(
         "the fence device {} depends on the resource {}: Pacemaker may not monitor the device while the resource is stopped",
         quote_value(device.id()),

@@ -7,7 +7,7 @@ use crate::cib::Setting;
 use crate::cib::gap::Gap;
 use crate::cluster::Cluster;
 use crate::cluster::fencing::FenceDevice;
-use crate::connection::{Defect, defects_with};
+use crate::connection::{Defect, defects_with, placeholders};
 use crate::libvirt::{LibvirtUri, UriErrorKind};
 
 /// The reason why `fence_virt` or `fence_xvm` cannot send a request to an address.
@@ -86,6 +86,23 @@ impl<'c> Cluster<'c> {
                 defects_with(device.agent(), device.resource.known_agent(), &pairs, names);
             let defects = defects.into_iter().map(|it| (settings[it.parameter], it));
             found.extend(defects.filter(|(setting, _)| !setting.is_hidden()));
+        }
+        // A text without nodes may be an example, in which placeholders are intended.
+        if self.nodes().is_some() {
+            for (parameter, setting) in certain.into_iter().enumerate() {
+                if let Some(defect) = placeholders::check(setting.name, setting.value.as_str())
+                    && !setting.is_hidden()
+                    && found.iter().all(|(other, _)| other.name != setting.name)
+                {
+                    found.push((
+                        setting,
+                        Defect {
+                            parameter,
+                            ..defect
+                        },
+                    ));
+                }
+            }
         }
         found
     }

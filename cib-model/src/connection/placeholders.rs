@@ -1,0 +1,31 @@
+//! Finds the placeholders of a guide or template that were copied into a cluster, such as `username=<username>`.
+
+use super::{Defect, DefectKind};
+use crate::facts;
+use crate::value::placeholder::is_leftover;
+
+/// The endings of parameter names whose values are shell commands or regular expressions.
+const CODE_SUFFIXES: [&str; 6] = ["script", "options", "prompt", "command", "cmd", "runonfail"];
+
+/// Returns a defect if a value has a placeholder. It does not quote the value, which may be a secret.
+pub(crate) fn check(name: &str, value: &str) -> Option<Defect> {
+    if !is_leftover(value) || CODE_SUFFIXES.iter().any(|suffix| name.ends_with(suffix)) {
+        return None;
+    }
+    // Pacemaker's own parameters have their own rules, except for the plugs in a map.
+    if name.starts_with("pcmk_") && name != "pcmk_host_map" {
+        return None;
+    }
+    // `a<b>7` and `$ECRET` are possible passwords.
+    let is_enclosed = value.starts_with(['<', '$', '{']) && value.ends_with(['>', '}']);
+    if facts::is_secret(name) && !is_enclosed {
+        return None;
+    }
+    let defect = Defect::fatal(
+        DefectKind::Value,
+        0..value.len(),
+        "has a placeholder: the agent receives it literally",
+        "replace the placeholder with the real value",
+    );
+    Some(defect.not_fatal())
+}
