@@ -21,6 +21,7 @@ use situation::ChecklistInput;
 use crate::base::context::ClusterContext;
 use crate::diagnostic::error::Error;
 use crate::diagnostic::note::Note;
+use crate::generate::with_prepared_inputs;
 use crate::plan::build_plan;
 use crate::spec::Spec;
 
@@ -53,6 +54,11 @@ pub struct Checklist {
 ///
 /// As for [`generate`](crate::generate::generate).
 pub fn checklist(spec: &Spec, context: &ClusterContext<'_>) -> Result<Checklist, Error> {
+    let (checklist, _) = with_prepared_inputs(spec, context, plan_checklist)?;
+    Ok(checklist)
+}
+
+fn plan_checklist(spec: &Spec, context: &ClusterContext<'_>) -> Result<Checklist, Error> {
     context.read(|base, corosync| {
         let plan = build_plan(spec, base, corosync, context.pacemaker)?;
         let input = ChecklistInput {

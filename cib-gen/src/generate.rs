@@ -2,10 +2,13 @@
 
 mod document;
 mod elements;
-pub(crate) mod merge;
+mod machines;
+mod merge;
 pub(crate) mod output;
 mod prune;
 mod verify;
+
+use std::borrow::Cow;
 
 use cib_model::cluster::FenceDevice;
 use cib_model::text::{Edit, apply_edits};
@@ -19,7 +22,7 @@ use crate::diagnostic::note::Note;
 use crate::generate::document::render_standalone_cib;
 use crate::generate::merge::{Merged, merge};
 use crate::generate::output::Generated;
-use crate::generate::prune::prune;
+use crate::generate::prune::{Pruned, prune};
 use crate::plan::devices::{opt_in, startup};
 use crate::plan::{self, Plan, build_plan};
 use crate::spec::Spec;
@@ -30,21 +33,41 @@ use crate::spec::Spec;
 ///
 /// Fails if an input file is unusable, or the specification conflicts with the cluster; see [`Problem`].
 pub fn generate(spec: &Spec, context: &ClusterContext<'_>) -> Result<Generated, Error> {
-    let mut generated = match prune(spec, context)? {
-        None => generate_or_merge(spec, context)?,
-        Some(pruned) => {
-            let rest = ClusterContext {
-                base: Some(&pruned.source),
-                ..*context
-            };
-            let made = generate_or_merge(spec, &rest);
-            pruned.map_to_base(made)?
-        }
-    };
+    let (mut generated, pruned) = with_prepared_inputs(spec, context, generate_or_merge)?;
+    if let Some(pruned) = pruned {
+        pruned.map_to_base(&mut generated);
+    }
+    let warnings = machines::verify(spec, &generated, context)?;
+    generated.plan.notes.extend(warnings);
     if context.base.is_some() && generated.edits.is_empty() {
         generated.plan.notes.push(Note::NothingToChange);
     }
     Ok(generated)
+}
+
+/// Calls `make` with the specification for the platform of the base, and with the pruned base, which is also returned.
+pub(crate) fn with_prepared_inputs<T>(
+    spec: &Spec,
+    context: &ClusterContext<'_>,
+    make: impl FnOnce(&Spec, &ClusterContext<'_>) -> Result<T, Error>,
+) -> Result<(T, Option<Pruned>), Error> {
+    let (spec, pruned) = context.read(|base, corosync| {
+        let Some(base) = base else {
+            return Ok((Cow::Borrowed(spec), None));
+        };
+        let spec = spec.for_platform(&base.cluster)?;
+        let pruned = prune(&spec, base, corosync)?;
+        Ok((spec, pruned))
+    })?;
+    let Some(pruned) = pruned else {
+        return Ok((make(&spec, context)?, None));
+    };
+    let context = ClusterContext {
+        base: Some(&pruned.source),
+        ..*context
+    };
+    let made = make(&spec, &context).map_err(|error| pruned.map_error(error))?;
+    Ok((made, Some(pruned)))
 }
 
 /// Generates a new configuration, or merges into a base that is already pruned.
@@ -97,7 +120,10 @@ fn generate_or_merge(spec: &Spec, context: &ClusterContext<'_>) -> Result<Genera
 ///
 /// Fails if the specification conflicts with the cluster; see [`Problem`].
 pub fn plan(spec: &Spec, context: &ClusterContext<'_>) -> Result<Plan, Error> {
-    context.read(|base, corosync| build_plan(spec, base, corosync, context.pacemaker))
+    let (plan, _) = with_prepared_inputs(spec, context, |spec, context| {
+        context.read(|base, corosync| build_plan(spec, base, corosync, context.pacemaker))
+    })?;
+    Ok(plan)
 }
 
 /// Verifies the merged result: it must be valid, a second merge must change nothing, and some node must be able to run

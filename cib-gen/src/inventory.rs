@@ -4,11 +4,13 @@ mod assign;
 mod file;
 mod found;
 
+use std::collections::HashSet;
+
 use cib_model::SourceFile;
 pub use found::{CalledBy, FoundDomain, HypervisorDomains, Inventory, Naming};
 
 use crate::diagnostic::error::{Error, InventoryProblem};
-use crate::spec::{Hypervisor, Spec, same_hypervisor};
+use crate::spec::{Guest, Hypervisor, Spec, same_hypervisor};
 
 impl Inventory {
     /// Reads the domains of one hypervisor from files in the format of `virsh dumpxml`.
@@ -91,6 +93,43 @@ impl Inventory {
                 spec.add(guest).map_err(|error| Error {
                     place: error.place.or(place),
                     ..error
+                })?;
+            }
+        }
+        spec.finish(None)
+    }
+
+    /// Builds a specification like [`Inventory::spec`], in which every guest may run on every hypervisor.
+    ///
+    /// # Errors
+    ///
+    /// As for [`Inventory::spec`], except that several hypervisors may have a domain with the same UUID.
+    pub fn migrating_spec(&self, naming: &Naming<'_>) -> Result<Spec, Error> {
+        self.check_hypervisors()?;
+        let mut distinct = self.clone();
+        let mut seen = HashSet::new();
+        for found in &mut distinct.found {
+            found
+                .domains
+                .retain(|domain| seen.insert((domain.name.clone(), domain.uuid.clone())));
+            // A migration leaves a domain transient by default, and fencing never starts it.
+            for domain in &mut found.domains {
+                domain.is_transient = false;
+            }
+        }
+        let fixed = distinct.spec(naming)?;
+        let mut spec = Spec {
+            notes: fixed.notes,
+            ..Spec::empty()
+        };
+        for found in &self.found {
+            let hypervisor =
+                spec.add_hypervisor(found.hypervisor.clone(), naming.encryption, None)?;
+            for guest in &fixed.guests {
+                spec.add(Guest {
+                    hypervisor,
+                    migrates: true,
+                    ..guest.clone()
                 })?;
             }
         }

@@ -16,7 +16,8 @@ pub use device::{Device, Target};
 pub use devices::parameter::Parameter;
 pub(crate) use devices::parameter::{DELAY, DELAY_MAX};
 pub(crate) use devices::watchdog::OPTION as WATCHDOG_TIMEOUT;
-pub(crate) use existing::stale::is_named_for_host;
+pub(crate) use existing::ownership::is_named_for_host;
+pub(crate) use existing::settings::primitive_monitor;
 pub use options::ClusterOption;
 pub(crate) use options::timeout::OPTION as FENCING_TIMEOUT;
 pub(crate) use options::{contains, existing_option_setting as option_setting};
@@ -30,7 +31,7 @@ use crate::base::release::default_release;
 use crate::base::schema::is_future_schema;
 use crate::diagnostic::error::Error;
 use crate::diagnostic::note::Note;
-use crate::spec::Spec;
+use crate::spec::{Guest, Spec};
 
 /// The devices, levels and cluster options needed to fence the guests of a [`Spec`].
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -53,6 +54,21 @@ impl Plan {
         let levels = self.levels.iter().map(|level| level.id.as_str());
         let devices = self.devices.iter().map(|device| device.id.as_str());
         devices.chain(levels)
+    }
+
+    /// Returns the index, device and target with which the guest's hypervisor fences it.
+    pub(crate) fn first_level_device(&self, guest: &Guest) -> Option<(usize, &Device, &Target)> {
+        for (at, device) in self.devices.iter().enumerate() {
+            if device.hypervisor == Some(guest.hypervisor)
+                && let Some(target) = device
+                    .targets
+                    .iter()
+                    .find(|target| target.node.eq_ignore_ascii_case(&guest.node))
+            {
+                return Some((at, device, target));
+            }
+        }
+        None
     }
 
     /// Returns the names of the target nodes, without duplicates.
@@ -78,11 +94,11 @@ pub(crate) fn build_plan(
     };
     let membership = Membership::new(cluster, corosync);
     for guest in &spec.guests {
-        notes.extend(hypervisor::check_hypervisor_is_not_node(
-            guest,
-            spec,
-            &membership,
-        )?);
+        if let Some(note) = hypervisor::check_hypervisor_is_not_node(guest, spec, &membership)?
+            && !notes.contains(&note)
+        {
+            notes.push(note);
+        }
     }
     let mut devices = plan_devices(spec, &membership, &mut ids)?;
     devices::shared::note_targets_not_in_spec(&devices, spec, &mut notes);
@@ -117,6 +133,9 @@ pub(crate) fn build_plan(
         &devices,
     ));
     if let Some(cluster) = cluster {
+        for device in &mut devices {
+            notes.extend(existing::settings::reconcile(device, spec, cluster));
+        }
         note_base(spec, cluster, &devices, topology, &mut notes);
     }
     notes.extend(devices::ban::note_only_node(&membership, &devices));
@@ -129,6 +148,11 @@ pub(crate) fn build_plan(
         spec,
         &membership,
     ));
+    let migrating = spec.distinct_guests().filter(|guest| guest.migrates);
+    let nodes: Vec<_> = migrating.map(|guest| guest.node.clone()).collect();
+    if !nodes.is_empty() {
+        notes.push(Note::StaysOff { nodes });
+    }
     Ok(Plan {
         version,
         devices,

@@ -23,14 +23,16 @@
 
 pub(crate) mod command;
 mod diagnose;
+mod placement;
 mod verdict;
 
 pub use diagnose::Obstacle;
 pub(crate) use diagnose::packages_with_agent;
+pub use placement::compare_with_cluster;
 pub use verdict::{Verdict, verdicts};
 
 use crate::agent::Agent;
-use crate::plan::{Device, Plan, Target};
+use crate::plan::{Device, Plan};
 use crate::probe::command::Call;
 use crate::spec::{Guest, SecondLevel, Spec};
 
@@ -123,7 +125,7 @@ pub fn details(spec: &Spec, plan: &Plan, replies: &[(Subject, Reply)]) -> Vec<Qu
     };
     let mut questions = Vec::new();
     for (at, guest) in spec.guests().iter().enumerate() {
-        let Some((_, device, target)) = first_level_device(plan, guest) else {
+        let Some((_, device, target)) = plan.first_level_device(guest) else {
             continue;
         };
         if answers(guest) {
@@ -171,18 +173,4 @@ pub(crate) fn second_level_settings<'s>(
 ) -> Option<&'s SecondLevel> {
     let second = spec.hypervisor_of(guest).second_level.as_ref();
     second.filter(|second| device.agent == second.agent && device.has_target(&guest.node))
-}
-
-/// Returns the index, device and target of the guest's first-level fence device.
-pub(crate) fn first_level_device<'p>(
-    plan: &'p Plan,
-    guest: &Guest,
-) -> Option<(usize, &'p Device, &'p Target)> {
-    let devices = plan.devices.iter().enumerate();
-    let mut devices = devices.filter(|(_, device)| device.guest_agent().is_some());
-    devices.find_map(|(at, device)| {
-        let mut targets = device.targets.iter();
-        let target = targets.find(|target| target.node.eq_ignore_ascii_case(&guest.node))?;
-        Some((at, device, target))
-    })
 }

@@ -1,15 +1,20 @@
 //! The specification: the guests, their hypervisors and the fencing settings. A [`Spec`] is always valid.
 
+mod default_agent;
 mod file;
 mod guest;
 pub(crate) mod hypervisor;
+pub(crate) mod migration;
 mod name;
 mod quorum;
 mod sbd;
 pub(crate) mod time;
 
+use std::collections::HashSet;
+
 use cib_model::Span;
 use cib_model::value::{Duration, Scalar as _};
+use default_agent::AgentChoice;
 pub(crate) use file::wrong_file::DOMAINS;
 pub use guest::{Guest, Monitor};
 pub use hypervisor::Hypervisor;
@@ -43,6 +48,7 @@ pub struct Spec {
     /// The requested fencing timeout (`stonith-timeout`).
     pub(crate) fencing_timeout: Option<String>,
     pub(crate) sbd: Option<Sbd>,
+    pub(crate) agent_choice: AgentChoice,
     pub(crate) notes: Vec<Note>,
     /// Whether a merge may complete devices that cib-gen did not create.
     pub(crate) adopt: bool,
@@ -81,11 +87,13 @@ impl Spec {
         guests: impl IntoIterator<Item = &'g str>,
         encryption: Encryption,
     ) -> Result<Self, Error> {
-        Self::on(
+        let mut spec = Self::on(
             Hypervisor::new(uri, Agent::default(), None),
             guests,
             encryption,
-        )
+        )?;
+        spec.agent_choice.follows_platform = true;
+        Ok(spec)
     }
 
     /// Creates a specification like [`Spec::new`], with a custom agent and layout.
@@ -120,6 +128,7 @@ impl Spec {
                 hypervisor,
                 monitor: monitor.clone(),
                 delay: None,
+                migrates: false,
                 span: None,
             })?;
         }
@@ -141,7 +150,7 @@ impl Spec {
         self
     }
 
-    /// Returns the guests, in the order of the specification.
+    /// Returns the guests, in the order of the specification. One that migrates has an entry for each hypervisor.
     pub fn guests(&self) -> &[Guest] {
         &self.guests
     }
@@ -164,7 +173,26 @@ impl Spec {
         &self.hypervisors[guest.hypervisor]
     }
 
-    /// Returns each host with its number of guests, in order of first appearance.
+    /// Returns the entries of a node: none, one, or one for each hypervisor if it migrates.
+    pub(crate) fn entries_of<'s>(&'s self, node: &str) -> impl Iterator<Item = &'s Guest> {
+        self.guests
+            .iter()
+            .filter(move |guest| guest.node.eq_ignore_ascii_case(node))
+    }
+
+    pub(crate) fn has_guest(&self, node: &str) -> bool {
+        self.entries_of(node).next().is_some()
+    }
+
+    /// Returns the first entry of each node.
+    pub(crate) fn distinct_guests(&self) -> impl Iterator<Item = &Guest> {
+        let mut seen = HashSet::new();
+        self.guests
+            .iter()
+            .filter(move |guest| seen.insert(guest.node.to_ascii_lowercase()))
+    }
+
+    /// Returns each host with the highest number of guests that it may run, in order of first appearance.
     pub(crate) fn guests_by_host(&self) -> Vec<(&str, usize)> {
         let mut hosts: Vec<(&str, usize)> = Vec::new();
         for guest in &self.guests {
@@ -190,6 +218,7 @@ impl Spec {
             priority_delay: None,
             fencing_timeout: None,
             sbd: None,
+            agent_choice: AgentChoice::default(),
             notes: Vec::new(),
             adopt: false,
             prune: false,
@@ -278,6 +307,9 @@ impl Spec {
         for other in &self.guests {
             let same = || same_hypervisor(&self.hypervisor_of(other).uri, uri);
             let problem = if other.node.eq_ignore_ascii_case(&guest.node) {
+                if other.migrates && guest.migrates && !same() {
+                    continue;
+                }
                 Problem::GuestTwice(guest.node)
             } else if other.domain == guest.domain && same() {
                 Problem::DomainTwice {
@@ -308,6 +340,7 @@ impl Spec {
             return Err(Problem::NoGuests.in_spec(span));
         }
         self.share_second_levels();
+        self.check_migration()?;
         self.note_local_transports();
         Ok(self)
     }

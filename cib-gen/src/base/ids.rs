@@ -50,6 +50,11 @@ pub(crate) fn host_device_id(host: &str) -> String {
     format!("{PREFIX}host-{}", to_ncname(host))
 }
 
+/// Returns the id of the device that fences the migrating guests on one hypervisor: `fence-migrating-HOST`.
+pub(crate) fn migration_device_id(host: &str) -> String {
+    format!("{PREFIX}migrating-{}", to_ncname(host))
+}
+
 /// Whether `id` has the form of a [`host_device_id`].
 pub(crate) fn is_host_device_id(id: &str) -> bool {
     host_of_host_device_id(id).is_some()

@@ -37,11 +37,7 @@ pub(crate) fn has_node_states(cib: &Cib<'_>) -> bool {
 /// `startup_fencing` specifies whether unseen nodes are fenced. (`lib/pengine/unpack.c`,
 /// `determine_online_status_fencing`; tested with `crm_simulate` 2.1.5.)
 pub(crate) fn is_to_be_fenced(cib: &Cib<'_>, node: &str, startup_fencing: bool) -> bool {
-    let named = |state: &&NodeState<'_>| {
-        let name = state.uname.as_ref().map(Attr::as_str);
-        name.is_some_and(|name| name.eq_ignore_ascii_case(node))
-    };
-    let Some(state) = node_states(cib).find(named) else {
+    let Some(state) = node_state(cib, node) else {
         return startup_fencing;
     };
     if state.in_ccm.is_none() && state.crmd.is_none() {
@@ -50,6 +46,22 @@ pub(crate) fn is_to_be_fenced(cib: &Cib<'_>, node: &str, startup_fencing: bool) 
     let expected = state.expected.as_ref().map(Attr::as_str);
     let banned = attr_equals(state.join.as_ref(), "banned");
     is_offline(state) && (banned || expected.is_some_and(|expected| expected != "down"))
+}
+
+/// Whether a node is a member of the running cluster, or `None` if the status does not show it.
+pub(crate) fn is_online(cib: &Cib<'_>, node: &str) -> Option<bool> {
+    let state = node_state(cib, node)?;
+    state.in_ccm.as_ref()?;
+    Some(!is_offline(state))
+}
+
+fn node_state<'s, 'c>(cib: &'s Cib<'c>, node: &str) -> Option<&'s NodeState<'c>> {
+    node_states(cib).find(|state| {
+        state
+            .uname
+            .as_ref()
+            .is_some_and(|name| name.as_str().eq_ignore_ascii_case(node))
+    })
 }
 
 fn node_states<'s, 'c>(cib: &'s Cib<'c>) -> impl Iterator<Item = &'s NodeState<'c>> {

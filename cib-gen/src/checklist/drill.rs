@@ -104,7 +104,12 @@ fn virsh_tests(device: &Device) -> Vec<Item> {
     let status_checks = device.targets.iter().filter_map(|target| {
         let text = format!("`{}` finds the domain `{}`.", device.id, target.domain);
         let call = command::domain_status_call(device, target)?;
-        Some(Item::new(text).verified_by(call.line(), "`Status: ON`"))
+        let output = if device.is_for_migration {
+            "`Status: ON` for exactly one hypervisor, and `Status: OFF` for the others"
+        } else {
+            "`Status: ON`"
+        };
+        Some(Item::new(text).verified_by(call.line(), output))
     });
     status_checks.collect()
 }
@@ -204,6 +209,16 @@ fn disruptive_tests(hosts: &[Host<'_>], input: &ChecklistInput<'_>) -> Vec<Item>
                 format!("`reboot of {node} successful`, with the node that fenced it after `delegate=`; after its start, `{node}` is `Online`"),
             ),
         );
+    }
+    for guest in input.spec.distinct_guests().filter(|guest| guest.migrates) {
+        let (node, by) = (&guest.node, describe_other_nodes(&guest.node, &nodes));
+        let text = format!(
+            "On {by}, fence `{node}`. It stays off, also in the tests below: start it on one hypervisor. Repeat this after a migration to each hypervisor."
+        );
+        items.push(Item::new(text).verified_by(
+            format!("stonith_admin --reboot {node}"),
+            "no output, exit status 0 (`echo $?`); `virsh list` shows the domain on no hypervisor",
+        ));
     }
     items.push(crash_test());
     items.push(network_loss_test());
@@ -315,6 +330,11 @@ fn host_loss_tests(hosts: &[Host<'_>], input: &ChecklistInput<'_>) -> Vec<Item> 
             names(&without)
         );
         items.push(Item::new(text));
+        if without.iter().any(|host| !host.migrating.is_empty()) {
+            items.push(Item::new(
+                "No migrating guest can be fenced while one of its hypervisors is down. Before you confirm its fencing, check with `virsh list` that it runs on none of the others.",
+            ));
+        }
     }
     items
 }

@@ -6,7 +6,7 @@ use super::item::{Item, Section};
 use super::situation::{ChecklistInput, Host};
 use super::{direct, domain, listener, virtd};
 use crate::agent::Agent;
-use crate::diagnostic::text::quoted_list_with_per_line_hint;
+use crate::diagnostic::text::{quoted_alternatives, quoted_list_with_per_line_hint};
 use crate::probe::command::quoted;
 use crate::spec::DEFAULT_URI;
 
@@ -25,9 +25,14 @@ pub(super) fn hypervisor_section(host: &Host<'_>, input: &ChecklistInput<'_>) ->
     if host.agent() == Agent::Virsh {
         items.extend(default_uri_item(host));
     }
-    items.push(persistence_item(host));
-    items.push(autostart_item(host));
-    items.extend(domain::domain_xml_item(host));
+    if !host.targets.is_empty() {
+        items.push(persistence_item(host));
+        items.push(autostart_item(host));
+        items.extend(domain::domain_xml_item(host));
+    }
+    if !host.migrating.is_empty() {
+        items.push(no_autostart_item(host));
+    }
     Section { title, items }
 }
 
@@ -97,5 +102,17 @@ fn autostart_item(host: &Host<'_>) -> Item {
             host.list_column_flags()
         ),
         quoted_list_with_per_line_hint(&host.domains()),
+    )
+}
+
+fn no_autostart_item(host: &Host<'_>) -> Item {
+    let text = "No migrating domain starts together with the hypervisor (`virsh autostart --disable DOMAIN`): it may already run on another.";
+    let domains: Vec<_> = host.migrating.iter().map(|target| &target.domain).collect();
+    Item::new(text).verified_by(
+        format!(
+            "virsh -c {} list --all --autostart --uuid --name",
+            quoted(&host.local_uri())
+        ),
+        format!("no line with {}", quoted_alternatives(&domains)),
     )
 }

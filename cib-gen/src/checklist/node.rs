@@ -24,7 +24,12 @@ pub(super) fn node_sections(hosts: &[Host<'_>], input: &ChecklistInput<'_>) -> V
         items: all,
     }];
     for host in hosts {
-        sections.extend(host.targets.iter().map(|target| node_section(target, host)));
+        for target in host.targets.iter().chain(&host.migrating) {
+            let section = node_section(target, host);
+            if sections.iter().all(|other| other.title != section.title) {
+                sections.push(section);
+            }
+        }
     }
     sections
 }

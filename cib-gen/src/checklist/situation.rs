@@ -33,7 +33,9 @@ pub(super) struct Host<'a> {
     pub(super) hypervisor: &'a Hypervisor,
     pub(super) uri: LibvirtUri<'a>,
     pub(super) devices: Vec<&'a Device>,
+    /// The guests that run only here.
     pub(super) targets: Vec<&'a Target>,
+    pub(super) migrating: Vec<&'a Target>,
     /// The device that fences the hypervisor itself, and its plug.
     pub(super) board: Option<(&'a Device, Option<&'a str>)>,
 }
@@ -59,18 +61,20 @@ impl<'a> ChecklistInput<'a> {
             });
             let devices = self.plan.devices.iter();
             let devices: Vec<_> = devices
-                .filter(|device| device.guest_agent().is_some())
-                .filter(|device| device.targets.iter().any(is_here))
+                .filter(|device| device.hypervisor == Some(at))
                 .collect();
             let targets = devices.iter().flat_map(|device| &device.targets);
-            let targets: Vec<_> = targets.filter(|target| is_here(target)).collect();
+            let (migrating, targets): (Vec<_>, Vec<_>) = targets
+                .filter(|target| is_here(target))
+                .partition(|target| self.spec.migrates(&target.node));
             // Cannot fail: the specification's URIs are already validated.
             let uri = LibvirtUri::parse(&hypervisor.uri).ok()?;
-            (!targets.is_empty()).then_some(Host {
+            (!devices.is_empty()).then_some(Host {
                 hypervisor,
                 uri,
                 devices,
                 targets,
+                migrating,
                 board,
             })
         });

@@ -90,6 +90,9 @@ pub(super) struct ChecklistArguments {
 pub(super) struct ProbeArguments {
     #[command(flatten)]
     pub(super) source: SourceArguments,
+    /// Read the distribution and the online nodes from this file [default: the running cluster, if there is one]
+    #[arg(long, value_name = "FILE")]
+    pub(super) base: Option<OsString>,
 }
 
 /// Derive a specification from an existing configuration or from libvirt domains

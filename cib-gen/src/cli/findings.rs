@@ -1,9 +1,12 @@
 //! Runs cib-lint on the result, and selects the findings about planned devices, quorum and schema violations. A merge
 //! keeps the user's settings, so the result can still have mistakes.
 
+use std::collections::HashMap;
+
 use cib_lint::{Area, Config, FileReport, Linter, ReportedFinding, Severity};
 use cib_model::{SourceFile, Version};
 
+use crate::diagnostic::note::Note;
 use crate::generate::output::Generated;
 use crate::plan::Device;
 
@@ -32,6 +35,8 @@ pub(super) struct LintMessage {
     /// Whether this is an error in a planned device. If so, cib-gen refuses to write the result.
     pub(super) is_fatal: bool,
     pub(super) message: String,
+    /// The ids of further planned devices with the same finding.
+    pub(super) other_devices: Vec<String>,
     /// The location as `file:line:column`, if it is in an input file.
     pub(super) place: Option<String>,
     pub(super) help: Option<String>,
@@ -58,17 +63,46 @@ pub(super) fn relevant_findings(
         let is_quorum = finding.rule.area == Area::Quorum;
         let is_warning = finding.severity > Severity::Info;
         let is_beside = CONFLICT_RULES.contains(&finding.rule.id);
-        is_warning && (is_ours(finding) || is_quorum || is_beside)
+        let is_new = is_ours(finding) && !repeats_note(finding, &generated.plan.notes);
+        (is_warning && (is_new || is_quorum || is_beside))
             || NODE_LIST_RULES.contains(&finding.rule.id)
     };
-    let said = report.files.iter().enumerate().flat_map(|(at, file)| {
-        let findings = file.findings.iter().filter(concerned);
-        findings.map(move |finding| LintMessage {
-            is_fatal: finding.severity == Severity::Error && is_ours(finding),
-            ..to_message(finding, (at > 0).then_some(file))
+    let mut messages: Vec<LintMessage> = Vec::new();
+    let mut indexes: HashMap<String, usize> = HashMap::new();
+    for (at, file) in report.files.iter().enumerate() {
+        for finding in file.findings.iter().filter(concerned) {
+            let mut message = to_message(finding, (at > 0).then_some(file));
+            if is_ours(finding) {
+                message.is_fatal = finding.severity == Severity::Error;
+                // The devices of one hypervisor have the same findings.
+                let wording = message
+                    .message
+                    .replace(&format!("`{}`", finding.subject.id), "");
+                let index = *indexes.entry(wording).or_insert(messages.len());
+                if let Some(first) = messages.get_mut(index) {
+                    first.other_devices.push(finding.subject.id.clone());
+                    continue;
+                }
+            }
+            messages.push(message);
+        }
+    }
+    messages
+}
+
+/// Whether a note about the hypervisor already says what a warning about one of its devices does.
+fn repeats_note(finding: &ReportedFinding, notes: &[Note]) -> bool {
+    finding.severity == Severity::Warning
+        && notes.iter().any(|note| {
+            matches!(
+                (note, finding.rule.id),
+                (
+                    Note::NotEncrypted { .. } | Note::PasswordInClear { .. },
+                    "hypervisor-uri-unencrypted"
+                ) | (Note::ImplicitTls { .. }, "hypervisor-uri-implicit-tls")
+                    | (Note::DriverNotTold { .. }, "fence-virsh-default-driver")
+            )
         })
-    });
-    said.collect()
 }
 
 /// Returns the first schema violation of the base.
@@ -91,6 +125,7 @@ fn to_message(finding: &ReportedFinding, file: Option<&FileReport>) -> LintMessa
     LintMessage {
         is_warning: finding.severity > Severity::Info,
         is_fatal: false,
+        other_devices: Vec::new(),
         message: format!("{} ({})", finding.message, finding.rule.id),
         place: file.map(|file| format!("{}:{}:{}", file.name, start.line, start.column)),
         help: finding.help.clone(),

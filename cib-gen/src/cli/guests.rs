@@ -28,10 +28,14 @@ pub(super) struct GuestArguments {
     /// With --discover, use only domains whose name matches this glob pattern, such as `web*`
     #[arg(long = "match", value_name = "PATTERN")]
     pattern: Option<String>,
+    /// With --discover, every guest may run on any of the hypervisors
+    #[arg(long, requires = "discover")]
+    migrating: bool,
     /// With --domains or --discover, identify the domains by UUID instead of name
     #[arg(long)]
     uuid: bool,
-    /// The fence agent, if there is no specification [default: external/libvirt]
+    /// The fence agent, if there is no specification [default: external/libvirt, or `fence_virsh` if the
+    /// distribution lacks it]
     #[arg(long, value_parser = agent_value_parser())]
     agent: Option<Agent>,
     /// One fence device per guest or per hypervisor, if there is no specification [default: hypervisor for `fence_xvm` and
@@ -67,6 +71,18 @@ impl GuestArguments {
     /// Builds a specification from the flags. `words` are the guests, or `NODE:DOMAIN` mappings. `None` if no
     /// hypervisor is named.
     pub(super) fn read(
+        &self,
+        words: &[OsString],
+        context: &ClusterContext<'_>,
+    ) -> Result<Option<Spec>, Failure> {
+        let mut spec = self.read_guests(words, context)?;
+        if let Some(spec) = &mut spec {
+            spec.agent_choice.follows_platform = self.agent.is_none();
+        }
+        Ok(spec)
+    }
+
+    fn read_guests(
         &self,
         words: &[OsString],
         context: &ClusterContext<'_>,
@@ -191,7 +207,12 @@ impl GuestArguments {
             by,
             encryption: self.encryption(),
         };
-        inventory.spec(&naming).map_err(located)
+        let spec = if self.migrating {
+            inventory.migrating_spec(&naming)
+        } else {
+            inventory.spec(&naming)
+        };
+        spec.map_err(located)
     }
 
     fn check_uuid(&self) -> Result<(), Failure> {

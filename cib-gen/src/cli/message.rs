@@ -15,7 +15,10 @@ use super::findings::{self, LintMessage};
 use crate::base::context::ClusterContext;
 use crate::diagnostic::error::{Error, Input, Problem};
 use crate::diagnostic::note::Note;
-use crate::diagnostic::text::escape_unprintable;
+use crate::diagnostic::text::{abbreviated_list, escape_unprintable};
+
+/// The number of columns to which the summary is wrapped.
+const SUMMARY_WIDTH: usize = 80;
 
 /// A fatal error of the command.
 #[derive(Debug, thiserror::Error)]
@@ -182,11 +185,22 @@ impl Messages {
     /// Prints a line of the summary, with secrets redacted.
     pub(super) fn summary(&mut self, heading: &str, mut text: String, secrets: &Secrets<'_>) {
         secrets.hide_in_message(&mut text);
-        write_stderr(&self.format_line(AnsiColor::Green, heading, &text));
+        // Names stay whole, so that they can be copied.
+        let options = textwrap::Options::new(SUMMARY_WIDTH)
+            .subsequent_indent("  ")
+            .break_words(false)
+            .word_separator(textwrap::WordSeparator::AsciiSpace)
+            .word_splitter(textwrap::WordSplitter::NoHyphenation);
+        let line = self.format_line(AnsiColor::Green, heading, &text);
+        write_stderr(&format!("{}\n", textwrap::fill(line.trim_end(), options)));
     }
 
     pub(super) fn finding(&mut self, said: &LintMessage) {
-        let mut text = self.format_note(said.is_warning, &said.message);
+        let message = match &said.other_devices[..] {
+            [] => said.message.clone(),
+            others => format!("{}; likewise {}", said.message, abbreviated_list(others)),
+        };
+        let mut text = self.format_note(said.is_warning, &message);
         self.push_location_and_help(&mut text, said.place.as_deref(), said.help.as_deref());
         write_stderr(&text);
     }

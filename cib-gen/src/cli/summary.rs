@@ -9,6 +9,7 @@ use cib_model::{Cluster, SourceFile, Version, parse};
 
 use crate::agent::Agent;
 use crate::base::context::ClusterContext;
+use crate::diagnostic::text::quoted_list;
 use crate::generate::output::Generated;
 use crate::plan::devices::ban::is_banned;
 use crate::plan::{Device, Plan};
@@ -38,8 +39,11 @@ pub(super) fn summary_lines(generated: &Generated, context: &ClusterContext<'_>)
                 .and_then(describe_survivor)
                 .map(|text| ("split", text)),
         );
-        let risk = shared_host_risk(&report).or_else(|| own_host_risk(&report));
-        lines.extend(risk.map(|text| ("risk", text)));
+        lines.extend(
+            host_risks(&report, plan)
+                .into_iter()
+                .map(|text| ("risk", text)),
+        );
     }
     lines.push(("next", next_step(plan)));
     lines
@@ -155,17 +159,42 @@ fn shared_host_risk(report: &FencingReport) -> Option<String> {
     ))
 }
 
-fn own_host_risk(report: &FencingReport) -> Option<String> {
-    let mut nodes = report.nodes.iter();
-    let node = nodes.find(|node| {
-        node.weaknesses
+/// Describes which guests cannot be fenced after a hypervisor has failed.
+fn host_risks(report: &FencingReport, plan: &Plan) -> Vec<String> {
+    let (mut fixed, mut migrating) = (Vec::new(), Vec::new());
+    for node in &report.nodes {
+        let mut kinds = node.weaknesses.iter().map(|weakness| &*weakness.kind);
+        if !kinds.any(|kind| matches!(kind, "only-own-hypervisor" | "shared-endpoint")) {
+            continue;
+        }
+        if plan
+            .devices
             .iter()
-            .any(|it| it.kind == "only-own-hypervisor")
-    })?;
-    Some(format!(
-        "`{}` cannot be fenced if its hypervisor fails: give each hypervisor a `second-level`",
-        node.name
-    ))
+            .any(|device| device.is_for_migration && device.has_target(&node.name))
+        {
+            migrating.push(node.name.clone());
+        } else {
+            fixed.push(node.name.clone());
+        }
+    }
+    if migrating.is_empty()
+        && let Some(risk) = shared_host_risk(report)
+    {
+        return vec![risk];
+    }
+    let mut risks = Vec::new();
+    if !fixed.is_empty() {
+        let their = if fixed.len() == 1 { "its" } else { "their" };
+        let nodes = quoted_list(&fixed);
+        risks.push(format!("{nodes} cannot be fenced if {their} hypervisor fails: give each hypervisor a `second-level`"));
+    }
+    if !migrating.is_empty() {
+        let nodes = quoted_list(&migrating);
+        risks.push(format!(
+            "{nodes} cannot be fenced unless every listed hypervisor answers: virtual machines can add `[sbd]`"
+        ));
+    }
+    risks
 }
 
 fn next_step(plan: &Plan) -> String {

@@ -311,6 +311,44 @@ pub enum Note {
     Unguarded,
     /// The base already matches the specification.
     NothingToChange,
+    /// The devices use `fence_virsh`, because the distribution has no cluster-glue.
+    #[non_exhaustive]
+    DefaultAgent {
+        /// The name of the distribution.
+        distribution: &'static str,
+    },
+    /// A device that the specification no longer has loses some of its targets.
+    #[non_exhaustive]
+    TargetsRemoved {
+        /// The id of the fence device.
+        device: String,
+        /// The node names.
+        nodes: Vec<String>,
+    },
+    /// Values of an existing device are replaced or removed.
+    #[non_exhaustive]
+    Overwritten {
+        /// The id of the fence device.
+        device: String,
+        /// A description of each change, without secrets.
+        changes: Vec<String>,
+    },
+    /// A guest has moved, and a device that cib-gen did not create may still switch its old hypervisor.
+    #[non_exhaustive]
+    MayFenceOldHost {
+        /// The id of the fence device.
+        device: String,
+        /// The node name of the guest.
+        node: String,
+        /// The old hypervisor.
+        host: String,
+    },
+    /// Fencing does not start these migrating guests again.
+    #[non_exhaustive]
+    StaysOff {
+        /// The node names.
+        nodes: Vec<String>,
+    },
 }
 
 impl Note {
@@ -360,6 +398,7 @@ impl Note {
                 | Self::SecretNotSaid { .. }
                 | Self::WouldBeRefused { .. }
                 | Self::WouldChange { .. }
+                | Self::MayFenceOldHost { .. }
                 | Self::NoSchema
                 | Self::Unguarded
                 | Self::NewSchema { .. }
@@ -441,6 +480,11 @@ impl Note {
             Self::NoSchema => "the base has no `validate-with`: Pacemaker will not validate the configuration".to_owned(),
             Self::NewSchema { schema } => format!("cib-gen does not know the schema `{schema}`, which is too new: the result is not validated"),
             Self::Unguarded => "`cibadmin --scope configuration` does not compare versions: changes that others make in the meantime are lost".to_owned(),
+            Self::DefaultAgent { distribution } => format!("the agent is `fence_virsh`: {distribution} does not ship `external/libvirt`"),
+            Self::TargetsRemoved { device, nodes } => format!("`{device}` no longer fences {}", abbreviated_list(nodes)),
+            Self::Overwritten { device, changes } => format!("in `{device}`, {}", changes.join(", ")),
+            Self::MayFenceOldHost { device, node, host } => format!("`{node}` has left `{host}`, but `{device}` still fences it: if this device switches `{host}`, the node counts as fenced while it runs"),
+            Self::StaysOff { nodes } => format!("a migrating guest stays off after fencing, until you start it on one hypervisor: {}", abbreviated_list(nodes)),
             Self::NothingToChange => "nothing to change: do not run `cibadmin --replace`".to_owned(),
         }
     }

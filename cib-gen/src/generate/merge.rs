@@ -7,7 +7,6 @@ mod sections;
 mod topology;
 
 use cib_model::text::{Edit, apply_edits};
-pub(crate) use device::primitive_monitor;
 use edits::Merge;
 
 use crate::base::{Base, version};

@@ -1,19 +1,23 @@
-//! Removes stale devices and levels that cib-gen created. This runs before planning, so that the plan sees the pruned
-//! cluster.
+//! Removes what cib-gen created for an earlier specification. This runs before planning, so that the plan does not
+//! depend on it.
+//!
+//! The guests of the specification always lose their stale devices, levels and bans, which could switch the wrong
+//! machine. `--prune` also removes those of other nodes.
 
 use cib_model::cib::{Attr, Edits, ElementSpans, FencingLevel, Location};
-use cib_model::cluster::FenceDevice;
+use cib_model::cluster::{FenceDevice, host_domain_entries, host_list_entries, host_map_entries};
+use cib_model::corosync::CorosyncConf;
 use cib_model::text::{Edit, apply_edits};
-use cib_model::{SourceFile, Span};
+use cib_model::{Cluster, SourceFile, Span};
 
 use crate::base::Base;
-use crate::base::context::ClusterContext;
 use crate::base::membership::Membership;
 use crate::diagnostic::error::{self, Error, Input, Problem};
 use crate::diagnostic::note::Note;
 use crate::generate::output::Generated;
 use crate::plan;
 use crate::plan::devices::{ban, opt_in, watchdog};
+use crate::plan::existing::ownership::is_surely_generated;
 use crate::plan::existing::stale;
 use crate::plan::topology;
 use crate::spec::Spec;
@@ -21,59 +25,153 @@ use crate::spec::Spec;
 /// A base with its stale devices and levels removed.
 pub(crate) struct Pruned {
     pub(crate) source: SourceFile,
+    /// The edits that remove elements, or shorten host lists.
     removals: Vec<Edit>,
-    /// The ids to report: removed devices, and removed levels that do not use those devices.
-    ids: Vec<String>,
-    watchdogs: Option<Note>,
+    notes: Vec<Note>,
 }
 
-/// Removes the devices, constraints and levels that cib-gen created and the specification no longer needs. `None` if there are
-/// none.
-pub(crate) fn prune(spec: &Spec, context: &ClusterContext<'_>) -> Result<Option<Pruned>, Error> {
-    if !spec.prune {
+/// The objects to remove.
+struct Stale<'b> {
+    devices: Vec<&'b FenceDevice<'b>>,
+    /// The devices that stay for other nodes, each with the targets that it loses.
+    targets: Vec<(&'b FenceDevice<'b>, Vec<&'b str>)>,
+    levels: Vec<&'b FencingLevel<'b>>,
+    opt_ins: Vec<&'b Location<'b>>,
+}
+
+/// Returns the base without its stale objects, or `None` if it has none.
+pub(super) fn prune(
+    spec: &Spec,
+    base: &Base<'_>,
+    corosync: Option<&CorosyncConf<'_>>,
+) -> Result<Option<Pruned>, Error> {
+    let cluster = &base.cluster;
+    if cluster.fence_devices().is_empty() && cluster.cib.fencing_levels().next().is_none() {
         return Ok(None);
     }
-    context.read(|base, corosync| {
-        let Some(base) = base else { return Ok(None) };
-        let membership = Membership::new(Some(&base.cluster), corosync);
-        let planned = plan::plan_devices(spec, &membership, &mut base.ids.clone())?;
-        let devices = stale::stale_devices(&base.cluster, &planned);
-        let levels = stale::stale_levels(spec, &base.cluster, &planned);
-        let opt_ins = stale::stale_opt_ins(&base.cluster, &planned);
-        (!devices.is_empty() || !levels.is_empty() || !opt_ins.is_empty())
-            .then(|| remove_elements(&devices, &levels, &opt_ins, base))
-            .transpose()
-    })
+    let membership = Membership::new(Some(cluster), corosync);
+    let planned = plan::plan_devices(spec, &membership, &mut base.ids.clone())?;
+    let mut stale = Stale {
+        devices: stale::stale_devices(cluster, &planned),
+        targets: Vec::new(),
+        levels: stale::stale_levels(spec, cluster, &planned),
+        opt_ins: stale::stale_opt_ins(cluster, &planned),
+    };
+    if !spec.prune {
+        stale.limit_to_guests(spec, cluster);
+    }
+    let removals = stale.removals(base)?;
+    if removals.is_empty() {
+        return Ok(None);
+    }
+    let source = SourceFile::new(
+        base.source.name(),
+        apply_edits(base.source.text(), &removals),
+    );
+    Ok(Some(Pruned {
+        source,
+        removals,
+        notes: stale.notes(cluster),
+    }))
 }
 
-/// Removes these devices, levels and location constraints from the base.
-fn remove_elements(
-    devices: &[&FenceDevice<'_>],
-    levels: &[&FencingLevel<'_>],
-    opt_ins: &[&Location<'_>],
-    base: &Base<'_>,
-) -> Result<Pruned, Error> {
-    let source = base.source;
-    let parts = devices
-        .iter()
-        .flat_map(|device| device_elements(device, base));
-    let own = levels.iter();
-    let own = own.map(|level| (topology::level_id_or_empty(level), level.place));
-    let locations = opt_ins.iter();
-    let locations = locations.map(|it| (it.id.as_ref().map_or("", Attr::as_str), it.place));
-    let gone: Vec<_> = parts.chain(own).chain(locations).collect();
-    check_unreferenced(&gone, base)?;
-    let mut edits = Edits::new(source, base.cluster.cib);
-    for (_, place) in &gone {
-        edits.remove(*place);
+impl<'b> Stale<'b> {
+    /// Leaves alone what fences only other nodes, and the devices that the user may have created.
+    fn limit_to_guests(&mut self, spec: &Spec, cluster: &Cluster<'_>) {
+        let is_superseded = |node: &str| stale::is_superseded(node, spec, cluster);
+        self.opt_ins.clear();
+        self.levels
+            .retain(|level| is_superseded(topology::level_target_or_empty(level)));
+        for device in std::mem::take(&mut self.devices) {
+            let mut nodes: Vec<_> = device
+                .known_targets()
+                .iter()
+                .map(|target| target.name)
+                .collect();
+            nodes.retain(|node| is_superseded(node));
+            if nodes.is_empty() || !is_surely_generated(device, cluster) {
+                continue;
+            }
+            if nodes.len() == device.known_targets().len() {
+                self.devices.push(device);
+            } else {
+                self.targets.push((device, nodes));
+            }
+        }
     }
-    let removals = edits.finish();
-    Ok(Pruned {
-        source: SourceFile::new(source.name(), apply_edits(source.text(), &removals)),
-        removals,
-        ids: stale::reported_ids(devices, levels, opt_ins),
-        watchdogs: watchdog::note_leftover_timeout(levels, &base.cluster),
-    })
+
+    fn removals(&self, base: &'b Base<'b>) -> Result<Vec<Edit>, Error> {
+        let mut edits = Edits::new(base.source, base.cluster.cib);
+        let mut gone: Vec<_> = self
+            .devices
+            .iter()
+            .flat_map(|device| device_elements(device, base))
+            .collect();
+        for level in &self.levels {
+            gone.push((topology::level_id_or_empty(level), level.place));
+        }
+        for location in &self.opt_ins {
+            gone.push((
+                location.id.as_ref().map_or("", Attr::as_str),
+                location.place,
+            ));
+        }
+        for (device, nodes) in &self.targets {
+            remove_targets(device, nodes, &base.cluster, &mut edits);
+        }
+        check_unreferenced(&gone, base)?;
+        for (_, place) in gone {
+            edits.remove(place);
+        }
+        Ok(edits.finish())
+    }
+
+    fn notes(&self, cluster: &Cluster<'_>) -> Vec<Note> {
+        let ids = stale::reported_ids(&self.devices, &self.levels, &self.opt_ins);
+        let mut notes: Vec<_> = ids.into_iter().map(|id| Note::Pruned { id }).collect();
+        for (device, nodes) in &self.targets {
+            notes.push(Note::TargetsRemoved {
+                device: device.id().to_owned(),
+                nodes: nodes.iter().copied().map(str::to_owned).collect(),
+            });
+        }
+        notes.extend(watchdog::note_leftover_timeout(&self.levels, cluster));
+        notes
+    }
+}
+
+/// Removes nodes from the host lists of a device, with the bans that cib-gen created for them.
+fn remove_targets(
+    device: &FenceDevice<'_>,
+    nodes: &[&str],
+    cluster: &Cluster<'_>,
+    edits: &mut Edits<'_>,
+) {
+    let is_removed = |name: &str| nodes.iter().any(|node| node.eq_ignore_ascii_case(name));
+    for setting in cluster.parameters_of(device) {
+        let list = setting.value.as_str();
+        let (entries, separator) = match setting.name {
+            "hostlist" => (host_domain_entries(list), ","),
+            "pcmk_host_list" => (host_list_entries(list), " "),
+            "pcmk_host_map" => (host_map_entries(list, cluster.version), ";"),
+            _ => continue,
+        };
+        let mut kept = Vec::new();
+        for entry in entries.iter().filter(|entry| !is_removed(entry.host)) {
+            kept.push(match entry.plug {
+                Some(plug) => format!("{}:{plug}", entry.host),
+                None => entry.host.to_owned(),
+            });
+        }
+        edits.set(setting.value, &kept.join(separator));
+    }
+    for location in cluster.cib.locations() {
+        if ban::is_generated_ban_of(location, device.id())
+            && is_removed(location.node.as_ref().map_or("", Attr::as_str))
+        {
+            edits.remove(location.place);
+        }
+    }
 }
 
 /// Returns the elements to remove with a device: its primitive and the constraints that cib-gen created for it.
@@ -112,28 +210,27 @@ fn check_unreferenced(gone: &[(&str, ElementSpans)], base: &Base<'_>) -> Result<
 }
 
 impl Pruned {
-    /// Maps the edits or error of a merge into the pruned text back to the original base, and adds the removals.
-    pub(crate) fn map_to_base(
-        self,
-        generated: Result<Generated, Error>,
-    ) -> Result<Generated, Error> {
-        let mut generated = generated.map_err(|error| self.map_error(error))?;
+    /// Maps the edits of a merge into the pruned text back to the original base, and adds the removals.
+    pub(super) fn map_to_base(mut self, generated: &mut Generated) {
         let later = std::mem::take(&mut generated.edits).into_iter();
         let later = later.map(|edit| Edit {
             span: self.original_span(edit.span),
             text: edit.text,
         });
         let mut edits: Vec<_> = later.collect();
+        // The merge may rewrite a host list that was shortened here.
+        self.removals
+            .retain(|removal| edits.iter().all(|edit| edit.span != removal.span));
         edits.extend(self.removals);
         edits.sort_by_key(|edit| (edit.span.start(), edit.span.end()));
         generated.edits = edits;
-        let notes = self.ids.into_iter().map(|id| Note::Pruned { id });
-        let notes = notes.chain(self.watchdogs);
-        generated.plan.notes.splice(..0, notes);
-        Ok(generated)
+        // A level that the plan creates again under the same id is not worth a note.
+        let plan = &mut generated.plan;
+        self.notes.retain(|note| !matches!(note, Note::Pruned { id } if plan.levels.iter().any(|level| level.id == *id)));
+        plan.notes.splice(..0, self.notes);
     }
 
-    fn map_error(&self, error: Error) -> Error {
+    pub(super) fn map_error(&self, error: Error) -> Error {
         let place = error.place.map(|place| match place.input {
             Input::Base => error::Place {
                 span: self.original_span(place.span),
@@ -158,10 +255,12 @@ impl Pruned {
 
     fn original_offset(&self, mut at: u32, counts: impl Fn(u32, u32) -> bool) -> u32 {
         for removal in &self.removals {
-            if !counts(removal.span.start(), at) {
+            let is_start_of_list = !removal.text.is_empty() && removal.span.start() == at;
+            if is_start_of_list || !counts(removal.span.start(), at) {
                 break;
             }
-            at += removal.span.end() - removal.span.start();
+            let inserted = u32::try_from(removal.text.len()).unwrap_or(u32::MAX);
+            at = (at + removal.span.len()).saturating_sub(inserted);
         }
         at
     }

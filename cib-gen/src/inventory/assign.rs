@@ -38,6 +38,7 @@ impl Node<'_> {
             hypervisor,
             monitor,
             delay: None,
+            migrates: false,
             // Without a node list, the cluster may spell the node differently, so keep libvirt's spelling of the
             // domain.
             domain_is_default: naming.nodes.is_some() && domain == self.name,

@@ -1,5 +1,7 @@
 //! Plans the fencing delays that decide which of two nodes survives a split: the one whose fencing is delayed.
 
+use std::collections::HashSet;
+
 use cib_model::cluster::{FenceDevice, base_delay, base_delay_may_be_map};
 use cib_model::value::{Duration, Scalar as _, Score};
 use cib_model::{Cluster, Version};
@@ -52,10 +54,11 @@ impl DelayPlanner<'_, '_> {
                 .as_ref()
                 .filter(|(node, _)| device.has_target(node));
             let parameters = match own {
-                Some((node, delay)) => {
+                // The delays of one level add up, and would give a guest time to migrate between its devices.
+                Some((node, delay)) if is_first || !device.is_for_migration => {
                     self.delay_parameters(device, node, delay, is_first, notes)?
                 }
-                None => vec![Parameter::absent(DELAY)],
+                _ => vec![Parameter::absent(DELAY)],
             };
             is_first &= own.is_none();
             device.parameters.extend(parameters);
@@ -77,8 +80,12 @@ impl DelayPlanner<'_, '_> {
         if !helps {
             notes.push(Note::RandomDelayLeftOut);
         }
+        let mut delayed = HashSet::new();
         for device in devices {
-            let random = if helps {
+            let count = delayed.len();
+            delayed.extend(device.targets.iter().map(|target| target.node.clone()));
+            let starts_level = !device.is_for_migration || delayed.len() > count;
+            let random = if helps && starts_level {
                 Parameter::new(DELAY_MAX, most)
             } else {
                 Parameter::absent(DELAY_MAX)

@@ -16,6 +16,10 @@ pub struct Device {
     pub exists: bool,
     /// Set if the device exists and matches, but cib-gen did not create it.
     pub(crate) foreign: Option<Foreign>,
+    /// The index in the specification of the hypervisor that the device asks. `None` for a second level.
+    pub(crate) hypervisor: Option<usize>,
+    /// Whether the targets migrate, so that the device shares its level with those of their other hypervisors.
+    pub(crate) is_for_migration: bool,
     /// The agent's name, as in the primitive's `type` attribute.
     pub agent: String,
     /// The nodes that the device fences.

@@ -3,4 +3,6 @@
 pub(super) mod foreign;
 pub(super) mod matching;
 pub(super) mod noop_actions;
+pub(crate) mod ownership;
+pub(super) mod settings;
 pub(crate) mod stale;

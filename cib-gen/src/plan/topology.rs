@@ -37,12 +37,13 @@ pub(super) fn plan_fencing_levels(
     notes: &mut Vec<Note>,
 ) -> Result<Vec<Level>, Error> {
     let mut levels = Vec::new();
-    for node in target_nodes(devices) {
-        let wanted = wanted_devices(spec, devices, node);
+    for node in guest_nodes(spec, devices) {
+        let wanted = wanted_levels(spec, devices, node);
+        let names = wanted.concat();
         let known = cluster.map(|cluster| ExistingLevels::new(cluster, node));
         let known = known.unwrap_or_default();
         let needs_levels =
-            || wanted.len() > 1 || cluster.is_some_and(|it| is_left_out(it, node, &wanted));
+            || names.len() > 1 || cluster.is_some_and(|it| is_left_out(it, node, &names));
         if let Some(level) = known.uncertain_level.filter(|_| needs_levels()) {
             let problem = Problem::LevelForMany {
                 level: level_id_or_empty(level).to_owned(),
@@ -52,7 +53,7 @@ pub(super) fn plan_fencing_levels(
         }
         if known.is_shared {
             levels.extend(known.plan_levels_with_copies(node, &wanted, ids, notes)?);
-        } else if wanted.len() > 1 || !known.levels.is_empty() {
+        } else if names.len() > 1 || !known.levels.is_empty() {
             levels.extend(known.plan_levels(node, &wanted, ids, notes)?);
         }
     }
@@ -67,14 +68,30 @@ pub(super) fn target_nodes(devices: &[Device]) -> Vec<&str> {
     nodes.filter(|node| seen.insert(*node)).collect()
 }
 
-/// Returns the ids of the devices to try against a node, in order.
-pub(super) fn wanted_devices<'d>(spec: &Spec, devices: &'d [Device], node: &str) -> Vec<&'d str> {
-    let own = devices.iter().filter(|device| device.has_target(node));
-    let mut wanted: Vec<_> = own.map(|device| device.id.as_str()).collect();
+/// Like [`target_nodes`], but without the targets that a shared device only keeps from an earlier specification.
+pub(super) fn guest_nodes<'d>(spec: &Spec, devices: &'d [Device]) -> Vec<&'d str> {
+    let mut nodes = target_nodes(devices);
+    nodes.retain(|node| spec.has_guest(node));
+    nodes
+}
+
+/// Returns the device ids of each level to try against a node, in order.
+pub(super) fn wanted_levels<'d>(
+    spec: &Spec,
+    devices: &'d [Device],
+    node: &str,
+) -> Vec<Vec<&'d str>> {
+    let mut wanted: Vec<Vec<&str>> = Vec::new();
+    for device in devices.iter().filter(|device| device.has_target(node)) {
+        match wanted.first_mut() {
+            Some(first) if device.is_for_migration => first.push(&device.id),
+            _ => wanted.push(vec![&device.id]),
+        }
+    }
     if spec.has_watchdog() {
         // The fencer provides `watchdog` without a primitive (`daemons/fenced/fenced_cib.c`; tested with a live
         // fencer).
-        wanted.push(WATCHDOG);
+        wanted.push(vec![WATCHDOG]);
     }
     wanted
 }
@@ -119,7 +136,7 @@ impl<'c> ExistingLevels<'c> {
     fn plan_levels_with_copies(
         &self,
         node: &str,
-        wanted: &[&str],
+        wanted: &[Vec<&str>],
         ids: &mut Ids,
         notes: &mut Vec<Note>,
     ) -> Result<Vec<Level>, Error> {
@@ -149,7 +166,7 @@ impl<'c> ExistingLevels<'c> {
     fn plan_levels(
         &self,
         node: &str,
-        wanted: &[&str],
+        wanted: &[Vec<&str>],
         ids: &mut Ids,
         notes: &mut Vec<Note>,
     ) -> Result<Vec<Level>, Error> {
@@ -163,7 +180,7 @@ impl<'c> ExistingLevels<'c> {
         let mut taken: Vec<_> = self.levels.iter().map(|(index, _)| *index).collect();
         let mut last = last_index.unwrap_or(0);
         let mut levels = Vec::new();
-        for (at, device) in wanted.iter().enumerate() {
+        for (at, devices) in wanted.iter().enumerate() {
             let Some((index, level)) = found.get(at).copied().flatten() else {
                 let later = found.iter().skip(at).flatten().map(|(index, _)| *index);
                 let index = free_index(last, later.min(), &taken);
@@ -178,7 +195,7 @@ impl<'c> ExistingLevels<'c> {
                     exists: false,
                     node: node.to_owned(),
                     index,
-                    devices: vec![(*device).to_owned()],
+                    devices: devices.iter().copied().map(str::to_owned).collect(),
                 });
                 continue;
             };
@@ -189,22 +206,22 @@ impl<'c> ExistingLevels<'c> {
                     exists: true,
                     node: node.to_owned(),
                     index,
-                    devices: level_devices_including(level, device),
+                    devices: level_devices_including(level, devices),
                 });
             }
         }
         Ok(levels)
     }
 
-    /// Returns, for each wanted device, the existing level that lists it, or else an unused level that cib-gen created.
-    fn match_levels(&self, node: &str, wanted: &[&str]) -> Vec<Option<IndexedLevel<'c>>> {
-        let naming = |device: &&str| {
+    /// Returns, for each wanted level, an existing one with one of its devices, or else an unused one that cib-gen created.
+    fn match_levels(&self, node: &str, wanted: &[Vec<&str>]) -> Vec<Option<IndexedLevel<'c>>> {
+        let naming = |devices: &Vec<&str>| {
             let mut levels = self.levels.iter().copied();
-            levels.find(|(_, level)| names_device(level, device))
+            levels.find(|(_, level)| names_any(level, devices))
         };
         let mut found: Vec<_> = wanted.iter().map(naming).collect();
         let spare = self.levels.iter().copied().filter(|(_, level)| {
-            is_generated(level, node) && !wanted.iter().any(|device| names_device(level, device))
+            is_generated(level, node) && !wanted.iter().any(|devices| names_any(level, devices))
         });
         let mut spare = spare.collect::<Vec<_>>().into_iter();
         for slot in found.iter_mut().filter(|slot| slot.is_none()) {
@@ -233,7 +250,7 @@ fn is_left_out(cluster: &Cluster<'_>, node: &str, devices: &[&str]) -> bool {
         let nodes = cluster.meant_by(level).unwrap_or_default();
         nodes.iter().any(|own| own.is_named(node))
     };
-    let lists = |level| devices.iter().any(|device| names_device(level, device));
+    let lists = |level| names_any(level, devices);
     cluster.cib.fencing_levels().any(matches) && !cluster.cib.fencing_levels().any(lists)
 }
 
@@ -266,8 +283,10 @@ pub(super) fn names_node(level: &FencingLevel<'_>, node: &str) -> bool {
     target.is_some_and(|target| target.as_str().eq_ignore_ascii_case(node))
 }
 
-fn names_device(level: &FencingLevel<'_>, device: &str) -> bool {
-    level.device_names().any(|(name, _)| name == device)
+fn names_any(level: &FencingLevel<'_>, devices: &[&str]) -> bool {
+    level
+        .device_names()
+        .any(|(name, _)| devices.contains(&name))
 }
 
 /// Whether cib-gen created the level, regardless of its current devices.
@@ -286,7 +305,7 @@ pub(crate) fn level_id_or_empty<'c>(level: &'c FencingLevel<'_>) -> &'c str {
     level.id.as_ref().map_or("", Attr::as_str)
 }
 
-pub(super) fn level_target_or_empty<'c>(level: &'c FencingLevel<'_>) -> &'c str {
+pub(crate) fn level_target_or_empty<'c>(level: &'c FencingLevel<'_>) -> &'c str {
     level.target.as_ref().map_or("", Attr::as_str)
 }
 
@@ -296,21 +315,21 @@ pub(super) fn is_generated_with_only(level: &FencingLevel<'_>, device: &str) -> 
         && level_devices(level).all(|name| name == device)
 }
 
-pub(super) fn level_devices<'c>(level: &'c FencingLevel<'_>) -> impl Iterator<Item = &'c str> {
+pub(crate) fn level_devices<'c>(level: &'c FencingLevel<'_>) -> impl Iterator<Item = &'c str> {
     let devices = level.devices.as_ref().map_or("", Attr::as_str);
     devices.split(',')
 }
 
-/// Returns the level's devices if they include `device`, to keep the user's additions. Otherwise returns only `device`.
-fn level_devices_including(level: &FencingLevel<'_>, device: &str) -> Vec<String> {
-    if names_device(level, device) {
-        level
-            .device_names()
-            .map(|(name, _)| name.to_owned())
-            .collect()
+/// Returns the wanted devices, with the user's additions if the level already has one of them.
+fn level_devices_including(level: &FencingLevel<'_>, wanted: &[&str]) -> Vec<String> {
+    let mut names: Vec<_> = level.device_names().map(|(name, _)| name).collect();
+    if let Some(at) = names.iter().position(|name| wanted.contains(name)) {
+        names.retain(|name| !wanted.contains(name));
+        names.splice(at..at, wanted.iter().copied());
     } else {
-        vec![device.to_owned()]
+        names = wanted.to_vec();
     }
+    names.into_iter().map(str::to_owned).collect()
 }
 
 /// The fencing topology after the merge: planned levels combined with those of the base.

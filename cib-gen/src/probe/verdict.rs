@@ -4,7 +4,8 @@ use cib_model::internal::suggest_name;
 use cib_model::libvirt::{is_readable_uuid, same_uuid};
 
 use super::diagnose::{CheckKind, Obstacle, diagnose_failure};
-use super::{Reply, Subject, find_reply, first_level_device, second_level_settings};
+use super::placement::{self, MISSING};
+use super::{Reply, Subject, find_reply, second_level_settings};
 use crate::agent::Agent;
 use crate::diagnostic::text::quoted_list;
 use crate::plan::{Device, Plan, Target};
@@ -33,7 +34,7 @@ pub struct Verdict {
 pub fn verdicts(spec: &Spec, plan: &Plan, replies: &[(Subject, Reply)]) -> Vec<Verdict> {
     let guests = spec.guests().iter().enumerate();
     let asked = guests.filter_map(|(at, guest)| {
-        let (device_at, device, target) = first_level_device(plan, guest)?;
+        let (device_at, device, target) = plan.first_level_device(guest)?;
         Some(GuestReplies {
             spec,
             plan,
@@ -45,7 +46,11 @@ pub fn verdicts(spec: &Spec, plan: &Plan, replies: &[(Subject, Reply)]) -> Vec<V
             replies,
         })
     });
-    asked.map(|asked| asked.verdict()).collect()
+    let mut verdicts: Vec<_> = asked.map(|asked| asked.verdict()).collect();
+    for guest in spec.distinct_guests().filter(|guest| guest.migrates) {
+        placement::join_hypervisors(&mut verdicts, &guest.node);
+    }
+    verdicts
 }
 
 /// A guest with its device and the replies of all checks.
@@ -121,6 +126,18 @@ impl GuestReplies<'_> {
     /// persistent.
     fn check_virsh(&self) -> Result<(Option<String>, Option<String>), Obstacle> {
         let state = self.power_state()?;
+        if self.guest.migrates {
+            // The agent reports a missing domain as off. Fencing never starts the domain, so it may be transient.
+            let is_missing = self.is_domain_missing() && state.as_deref() != Some("running");
+            return Ok((
+                if is_missing {
+                    Some(MISSING.to_owned())
+                } else {
+                    state
+                },
+                None,
+            ));
+        }
         if self.domain_list_output().is_ok() {
             let domain = self.domain_info()?;
             return Ok((Some(domain.state), None));
@@ -160,12 +177,16 @@ impl GuestReplies<'_> {
             .ok_or_else(|| self.diagnose_reply(reply, CheckKind::Libvirt))
     }
 
+    fn is_domain_missing(&self) -> bool {
+        let reply = self.reply(Subject::Domain(self.guest_at));
+        matches!(reply, Some(Reply::Ended { stderr, .. }) if stderr.contains("failed to get domain"))
+    }
+
     /// Returns libvirt's information about the domain. Fails if the domain is missing or transient.
     fn domain_info(&self) -> Result<Domain, Obstacle> {
         let reply = self.reply(Subject::Domain(self.guest_at));
         let Some(info) = reply.and_then(Reply::stdout_if_successful) else {
-            let missing = matches!(reply, Some(Reply::Ended { stderr, .. }) if stderr.contains("failed to get domain"));
-            if missing {
+            if self.is_domain_missing() {
                 let names = self
                     .domain_list_output()?
                     .lines()

@@ -4,7 +4,7 @@ mod second;
 mod time;
 mod way;
 
-use cib_model::cib::Setting;
+use cib_model::cib::{FencingLevel, Setting};
 use cib_model::cluster::FenceDevice;
 use cib_model::secrets::has_secret;
 use cib_model::value::{Duration, Scalar as _};
@@ -23,6 +23,7 @@ use crate::spec::time::{
 };
 use crate::spec::{
     Encryption, Guest, Hypervisor, NO_QUORUM_POLICY, Policy, Spec, are_generated_ssh_options,
+    migration,
 };
 
 const PRIORITY: &str = "priority-fencing-delay";
@@ -68,7 +69,9 @@ fn recover_spec(cluster: &Cluster<'_>) -> Result<(Spec, Vec<Note>), Error> {
         return Err(left_out.unwrap_or_else(|| Problem::NoDevices.in_spec(None)));
     }
     // Group the guests by hypervisor, as a specification file does.
-    spec.guests.sort_by_key(|guest| guest.hypervisor);
+    spec.guests
+        .sort_by_key(|guest| (guest.hypervisor, guest.migrates));
+    spec.check_migration()?;
     second::recover_second_levels(&mut spec, cluster, &mut notes);
     spec.delay_max = common_random_delay(&spec, cluster);
     recover_delay(&mut spec, cluster);
@@ -93,12 +96,29 @@ impl ExistingDevice<'_, '_> {
             return Err("its targets are unknown".to_owned());
         }
         let uri = self.uri()?;
-        let (parameters, secrets) = self.parameters(&uri);
+        let (mut parameters, secrets) = self.parameters(&uri);
+        let is_for_migration = targets
+            .iter()
+            .all(|target| self.has_other_host(target.name));
+        if targets
+            .iter()
+            .any(|target| self.has_other_host(target.name))
+        {
+            parameters.retain(|(name, _)| {
+                migration::PARAMETERS
+                    .iter()
+                    .all(|(managed, _)| managed != name)
+            });
+        }
         let monitor = recover_monitor(self.device);
         let hypervisor = Hypervisor {
             uri,
             agent: self.agent,
-            layout: self.layout(),
+            layout: if is_for_migration {
+                self.agent.default_layout()
+            } else {
+                self.layout()
+            },
             parameters,
             monitor: monitor.clone(),
             second_level: None,
@@ -108,7 +128,7 @@ impl ExistingDevice<'_, '_> {
         let known = spec.hypervisors.iter();
         let known = known
             .enumerate()
-            .find(|(_, own)| can_share_table(own, &hypervisor));
+            .find(|(_, own)| can_share_table(own, &hypervisor, is_for_migration));
         let at = match known {
             Some((at, _)) => at,
             None => spec
@@ -126,6 +146,7 @@ impl ExistingDevice<'_, '_> {
                 hypervisor: at,
                 monitor: monitor.clone(),
                 delay: None,
+                migrates: self.has_other_host(target.name),
                 span: None,
             };
             spec.add(guest).map_err(refused)?;
@@ -135,6 +156,17 @@ impl ExistingDevice<'_, '_> {
             parameter,
         }));
         Ok(spec)
+    }
+
+    /// Whether another `fence_virsh` device fences the node through another hypervisor, as for a guest that migrates.
+    fn has_other_host(&self, node: &str) -> bool {
+        let host = |device| self.cluster.endpoint(device).map(|endpoint| endpoint.host);
+        self.agent == Agent::Virsh
+            && self.cluster.fence_devices().iter().any(|other| {
+                other.agent() == self.device.agent()
+                    && other.target(node).is_some()
+                    && host(other) != host(self.device)
+            })
     }
 
     fn layout(&self) -> Layout {
@@ -195,13 +227,15 @@ fn node_spelling(name: &str, cluster: &Cluster<'_>) -> String {
     found.unwrap_or(name).to_owned()
 }
 
-/// Whether both fit into one `[[hypervisor]]` table. A shared device always needs its own table.
-fn can_share_table(one: &Hypervisor, other: &Hypervisor) -> bool {
-    let watched_alike = Hypervisor {
-        monitor: other.monitor.clone(),
-        ..one.clone()
-    };
-    one.layout == Layout::Guest && watched_alike == *other
+/// Whether both fit into one `[[hypervisor]]` table. A shared device needs its own table, unless its guests migrate.
+fn can_share_table(one: &Hypervisor, other: &Hypervisor, is_for_migration: bool) -> bool {
+    let mut alike = one.clone();
+    if is_for_migration {
+        alike.layout = other.layout;
+        return alike == *other;
+    }
+    alike.monitor = other.monitor.clone();
+    one.layout == Layout::Guest && alike == *other
 }
 
 /// Returns `pcmk_delay_max` if all guest devices have the same value and none has a fixed delay.
@@ -214,7 +248,16 @@ fn common_random_delay(spec: &Spec, cluster: &Cluster<'_>) -> Option<String> {
             spec.hypervisor_of(guest).agent.name() == device.agent()
                 && device.target(&guest.node).is_some()
         });
-        if !keeps_usual {
+        // Only the first device of a level has a delay.
+        let continues_level = |level: &&FencingLevel<'_>| {
+            level
+                .device_names()
+                .skip(1)
+                .any(|(name, _)| name == device.id())
+        };
+        let has_no_delay = cluster.device_parameter(device, DELAY_MAX).is_none();
+        if !keeps_usual || (has_no_delay && cluster.levels_with(device).iter().any(continues_level))
+        {
             continue;
         }
         let own = cluster.device_parameter(device, DELAY_MAX)?.value.as_str();
@@ -256,6 +299,8 @@ fn recover_delay(spec: &mut Spec, cluster: &Cluster<'_>) {
             waiting.extend(delay.filter(|it| *it > Duration::ZERO).map(|it| (at, it)));
         }
     }
+    // A migrating guest has an entry for each hypervisor.
+    waiting.dedup_by_key(|(at, _)| spec.guests[*at].node.clone());
     let [(at, delay)] = waiting[..] else { return };
     let Some(text) = accepted_duration(&delay.to_string(), delay, check_delay) else {
         return;

@@ -42,7 +42,9 @@ struct File {
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 struct HypervisorTable {
     uri: Spanned<String>,
-    guests: Spanned<Vec<Spanned<Entry>>>,
+    guests: Option<Spanned<Vec<Spanned<Entry>>>>,
+    #[serde(default)]
+    migrating: Vec<Spanned<Entry>>,
     agent: Option<Agent>,
     layout: Option<Layout>,
     /// Extra agent parameters, sorted by name.
@@ -147,9 +149,17 @@ fn parse_spec(text: &str, encryption: Encryption) -> Result<Spec, Error> {
         .transpose()?;
     // In an empty file, point the error at the start.
     let mut guests = Span::new(0, 0);
+    spec.agent_choice.follows_platform = file
+        .hypervisor
+        .iter()
+        .all(|table| table.agent.or(file.agent) != Some(Agent::Libvirt));
     for table in file.hypervisor {
-        guests = span_from_range(&table.guests.span());
         let place = span_from_range(&table.uri.span());
+        if let Some(list) = &table.guests {
+            guests = span_from_range(&list.span());
+        } else if table.migrating.is_empty() {
+            return Err(Problem::Toml("missing key `guests`".to_owned()).in_spec(Some(place)));
+        }
         let monitor = MonitorOverride {
             interval: table.monitor_interval,
             timeout: table.monitor_timeout,
@@ -172,8 +182,15 @@ fn parse_spec(text: &str, encryption: Encryption) -> Result<Spec, Error> {
             second_level: second_level.transpose()?,
         };
         let hypervisor = spec.add_hypervisor(hypervisor, encryption, Some(place))?;
-        for entry in table.guests.into_inner() {
+        for entry in table.guests.map(Spanned::into_inner).unwrap_or_default() {
             spec.add(parse_guest(entry, hypervisor, &monitor, layout)?)?;
+        }
+        for entry in table.migrating {
+            let guest = parse_guest(entry, hypervisor, &monitor, Layout::Hypervisor)?;
+            spec.add(Guest {
+                migrates: true,
+                ..guest
+            })?;
         }
     }
     check_priority_delay(file.priority_fencing_delay.as_ref(), &spec)?;
@@ -232,6 +249,7 @@ fn parse_guest(
                 hypervisor,
                 monitor: monitor.clone(),
                 delay: None,
+                migrates: false,
                 span: Some(place),
             })
         }
@@ -281,6 +299,7 @@ fn from_table(table: Table, hypervisor: usize, monitor: &Monitor) -> Result<Gues
         hypervisor,
         monitor,
         delay,
+        migrates: false,
         span: Some(place),
     })
 }

@@ -17,6 +17,8 @@ pub struct Guest {
     pub delay: Option<String>,
     /// Whether the domain name was defaulted from the node name.
     pub(crate) domain_is_default: bool,
+    /// Whether the guest may also run on other hypervisors. It then has one entry for each.
+    pub(crate) migrates: bool,
     /// The guest's location in the specification file.
     pub(crate) span: Option<Span>,
 }
@@ -30,6 +32,7 @@ impl PartialEq for Guest {
             monitor,
             delay,
             domain_is_default,
+            migrates,
             span: _,
         } = self;
         *node == other.node
@@ -38,6 +41,7 @@ impl PartialEq for Guest {
             && *monitor == other.monitor
             && *delay == other.delay
             && *domain_is_default == other.domain_is_default
+            && *migrates == other.migrates
     }
 }
 

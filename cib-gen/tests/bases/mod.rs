@@ -144,3 +144,39 @@ pub(crate) const KDUMP: &str = r#"<primitive id="kd" class="stonith" type="fence
 /// A first level with [`KDUMP`] for all nodes.
 pub(crate) const KDUMP_LEVEL: &str =
     r#"<fencing-level id="many" target-pattern="[a-c]" index="1" devices="kd"/>"#;
+
+/// Parses a specification.
+#[track_caller]
+pub(crate) fn parsed_spec(text: &str) -> Spec {
+    Spec::from_toml(text, Encryption::Required).unwrap()
+}
+
+/// Merges a specification into a base.
+pub(crate) fn merge_into(spec: &Spec, base: &str) -> Result<Generated, cib_gen::Error> {
+    generate(spec, &ClusterContext::of(&SourceFile::new("base", base)))
+}
+
+/// Builds a `[[hypervisor]]` table that suits every agent, followed by the keys in `rest`.
+pub(crate) fn host_table(host: &str, rest: &str) -> String {
+    format!(
+        "[[hypervisor]]\nuri = 'qemu+ssh://root@{host}/system?keyfile=/root/.ssh/fence'\n{rest}\n"
+    )
+}
+
+/// Builds the key `second-level` for the management board of a host.
+pub(crate) fn board(host: &str) -> String {
+    format!(
+        "second-level = {{ agent = 'fence_ipmilan', parameters = {{ ip = '{host}-bmc', username = 'u', password_script = '/p' }} }}\n"
+    )
+}
+
+/// Returns the notes of a result, one per line.
+pub(crate) fn note_text(generated: &Generated) -> String {
+    let notes: Vec<_> = generated
+        .plan
+        .notes
+        .iter()
+        .map(ToString::to_string)
+        .collect();
+    notes.join("\n")
+}

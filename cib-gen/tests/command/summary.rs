@@ -1,6 +1,6 @@
 //! The summary on stderr, and what cib-gen refuses because cib-lint would report an error.
 
-use crate::bases::{ON, ban, cib, device, meta, nodes, option, with_section};
+use crate::bases::{ON, ban, cib, device, host_table, meta, nodes, option, with_section};
 use crate::common::{URI, cib_gen, refused};
 
 #[test]
@@ -14,7 +14,8 @@ risk: all fencing depends on `192.168.122.1`: if it cannot be reached, no node c
 next: install cluster-glue and virsh on every node, and test the connection with `cib-gen probe`
 note: this is a new configuration: with `--scope configuration`, `cibadmin --replace` deletes all resources and nodes of a cluster; use `--live` to add the fencing to one
 ";
-    assert_eq!(ran.stderr, expected);
+    assert_eq!(ran.stderr.replace("\n  ", " "), expected);
+    assert!(ran.stderr.lines().all(|line| line.len() <= 80));
     let quiet = cib_gen(
         &["--uri", URI, "--pacemaker", "2.1.5", "--quiet", "a", "b"],
         "",
@@ -29,7 +30,10 @@ fn summarizes_the_settings_that_enable_the_devices() {
     let base = with_section(&base, "rsc_defaults", &meta("d", "target-role", "Stopped"));
     let ran = cib_gen(&["--base", "-", "--uri", URI, "a", "b"], &base);
     let expected = "and 2 bans, adds 2 location constraints for `symmetric-cluster=false`, sets `target-role=Started` in 2 fence devices\n";
-    assert!(ran.stderr.contains(expected), "{ran:?}");
+    assert!(
+        ran.stderr.replace("\n  ", " ").contains(expected),
+        "{ran:?}"
+    );
 }
 
 #[test]
@@ -198,4 +202,20 @@ fn names_risk_of_hypervisor_without_second_level() {
         let risk = "risk: `a` cannot be fenced if its hypervisor fails";
         assert_eq!(ran.stderr.contains(risk), has_risk, "{}", ran.stderr);
     }
+}
+
+#[test]
+fn warns_once_about_an_unencrypted_uri() {
+    let ran = cib_gen(&["--allow-insecure", "--uri", "lxc+tcp://h/", "a", "b"], "");
+    assert_eq!(ran.stderr.matches("warning: ").count(), 1, "{ran:?}");
+}
+
+#[test]
+fn risk_names_every_guest() {
+    let spec = host_table("h1", "guests = ['a', 'b']") + &host_table("h2", "guests = ['c']");
+    let ran = cib_gen(&["-"], &spec);
+    assert!(
+        ran.stderr.contains("risk: `a`, `b`, `c` cannot be fenced"),
+        "{ran:?}"
+    );
 }

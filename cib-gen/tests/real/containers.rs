@@ -10,6 +10,7 @@
 
 mod drill;
 mod four_guests;
+mod moves;
 mod page;
 mod two_guests;
 mod user;

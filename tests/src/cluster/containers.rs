@@ -2,6 +2,7 @@
 
 mod site;
 
+use std::collections::BTreeMap;
 use std::ffi::OsStr;
 use std::fs;
 use std::process::Command;
@@ -64,6 +65,8 @@ const ISOLATE: &str = concat!(
 pub struct Containers {
     site: Site,
     enclosure: Enclosure,
+    /// The present hypervisor of each node that was moved.
+    moved: BTreeMap<String, String>,
 }
 
 impl Containers {
@@ -84,7 +87,11 @@ impl Containers {
             site.folder()?,
             HYPERVISOR_START_LIMIT,
         )?;
-        let cluster = Self { site, enclosure };
+        let cluster = Self {
+            site,
+            enclosure,
+            moved: BTreeMap::new(),
+        };
         cluster.wait_until("all nodes are online", START_LIMIT, Self::is_whole)?;
         Ok(cluster)
     }
@@ -139,14 +146,14 @@ impl Containers {
 
     /// Prepares to run a program on a node. The exit code is not 0 if the node is down.
     pub fn on(&self, node: &str, program: impl AsRef<OsStr>) -> Invocation {
-        self.on_host(&self.site.hypervisor_of(node), "sh")
+        self.on_host(&self.hypervisor_of(node), "sh")
             .args(["-c", ENTER_CONTAINER, "enter", node])
             .arg(program)
     }
 
     /// Runs `virsh -c lxc:/// COMMAND NODE` on the node's hypervisor.
     pub fn virsh(&self, command: &str, node: &str) -> Result<RunOutput, RunError> {
-        self.on_host(&self.site.hypervisor_of(node), "virsh")
+        self.on_host(&self.hypervisor_of(node), "virsh")
             .args(["--quiet", "--connect", "lxc:///", command, node])
             .run()
     }
@@ -163,7 +170,10 @@ impl Containers {
 
     /// Returns the name of the hypervisor that hosts a node, such as `h1`.
     pub fn hypervisor_of(&self, node: &str) -> String {
-        self.site.hypervisor_of(node)
+        self.moved
+            .get(node)
+            .cloned()
+            .unwrap_or_else(|| self.site.hypervisor_of(node))
     }
 
     /// Returns whether every node sees all nodes as online.
@@ -265,6 +275,23 @@ impl Containers {
             0 => Ok(()),
             _ => Err(self.error_with_logs(format!("virsh start: {ran:?}"))),
         }
+    }
+
+    /// Shuts a node down cleanly if it runs, and starts it on another hypervisor. The old one keeps its definition.
+    pub fn move_node(&mut self, node: &str, hypervisor: &str) -> Result<(), ClusterError> {
+        let shutdown = "pkill -x pacemakerd; while pgrep -x pacemakerd; do sleep 0.2; done";
+        self.on(node, "sh").args(["-c", shutdown]).run()?;
+        self.virsh("destroy", node)?;
+        let definition = self.virsh("dumpxml", node)?.stdout;
+        let define = self.on_host(hypervisor, "virsh").args([
+            "--connect",
+            "lxc:///",
+            "define",
+            "/dev/stdin",
+        ]);
+        define.stdin(&definition).run()?;
+        self.moved.insert(node.to_owned(), hypervisor.to_owned());
+        self.restart(node)
     }
 
     /// Polls until `condition` is true. On timeout, returns an error with `what` and the logs.

@@ -1,5 +1,6 @@
 //! `cib-gen probe`: checks from this node whether each guest can be fenced. The checks run in parallel, with a time limit.
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::io::ErrorKind;
 use std::os::unix::fs::MetadataExt as _;
@@ -7,14 +8,16 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 use std::{fs, thread};
 
-use cib_lint::system::process;
+use cib_lint::system::{cibadmin, process};
+use cib_model::{Cluster, SourceFile};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
 use crate::base::context::ClusterContext;
+use crate::base::read_base;
 use crate::cli::arguments::ProbeArguments;
 use crate::cli::done::CommandOutput;
 use crate::cli::message::{Failure, Messages, input_secrets};
-use crate::cli::table;
+use crate::cli::{input, table};
 use crate::generate::plan;
 use crate::probe::command::Call;
 use crate::probe::{self, Obstacle, Question, Reply, Subject, Verdict};
@@ -33,6 +36,24 @@ pub(in crate::cli) fn run(
     let nothing = ClusterContext::default();
     let (spec, file) = arguments.source.read(&nothing)?;
     let located = |error| Failure::from_input_error(error, file.as_ref(), &nothing);
+    let cib = read_cib(arguments)?;
+    let in_cib = |error| {
+        Failure::from_input_error(
+            error,
+            None,
+            &ClusterContext {
+                base: cib.as_ref(),
+                ..nothing
+            },
+        )
+    };
+    let parsed = cib.as_ref().map(read_base).transpose().map_err(in_cib)?;
+    let spec = match &parsed {
+        Some(parsed) => spec
+            .for_platform(&Cluster::new(parsed, None))
+            .map_err(located)?,
+        None => Cow::Borrowed(&spec),
+    };
     let plan = plan(&spec, &nothing).map_err(located)?;
     if !is_root() {
         messages.warning("this probe does not run as root: the cluster fences as root, with root's keys, and may get other results");
@@ -45,7 +66,8 @@ pub(in crate::cli) fn run(
     let mut replies = run_checks(&probe::connections(&spec), &bar);
     replies.extend(run_checks(&probe::details(&spec, &plan, &replies), &bar));
     bar.finish_and_clear();
-    let verdicts = probe::verdicts(&spec, &plan, &replies);
+    let mut verdicts = probe::verdicts(&spec, &plan, &replies);
+    probe::compare_with_cluster(&mut verdicts, parsed.as_ref().map(|parsed| &parsed.cib));
     let found: Vec<_> = verdicts.iter().flat_map(verdict_obstacles).collect();
     let helps: BTreeSet<_> = found
         .iter()
@@ -59,6 +81,17 @@ pub(in crate::cli) fn run(
         bytes: table.into_bytes(),
         status: if found.is_empty() { 0 } else { FAILED },
     })
+}
+
+/// Returns the file of `--base`, or else the CIB of the running cluster. A probe also works before a cluster exists.
+fn read_cib(arguments: &ProbeArguments) -> Result<Option<SourceFile>, Failure> {
+    if let Some(path) = &arguments.base {
+        return input::read_nonempty_file(path).map(Some);
+    }
+    match cibadmin::query() {
+        Ok(bytes) => input::decode_text("the running cluster", bytes).map(Some),
+        Err(_) => Ok(None),
+    }
 }
 
 const HEAD: [&str; 4] = ["NODE", "DOMAIN", "DEVICE", "FROM THIS NODE"];

@@ -174,7 +174,7 @@ impl InventoryProblem {
             }
             Self::DomainTwice { .. } => "give each node its own domain: `NODE:DOMAIN`".to_owned(),
             Self::OnSeveral { .. } => {
-                "remove the old definition with `virsh undefine`, or name only the current hypervisor; for two domains with the same name, write `NODE:UUID`".to_owned()
+                "add `--migrating` if the guests move between these hypervisors, or else remove the old definition with `virsh undefine`; for two domains with the same name, write `NODE:UUID`".to_owned()
             }
             Self::Alike { .. } => "choose one domain: `NODE:DOMAIN`".to_owned(),
             Self::Transient { .. } | Self::AllTransient(_) => {

@@ -429,6 +429,37 @@ pub enum Problem {
         /// The value that would be written.
         value: String,
     },
+    /// A migrating guest could count as fenced while it runs.
+    #[error("the migrating guest `{node}` cannot be fenced safely: {reason}")]
+    #[non_exhaustive]
+    Migration {
+        /// The guest's node name.
+        node: String,
+        /// The reason why fencing would not be safe.
+        reason: String,
+        /// The suggested fix.
+        help: &'static str,
+    },
+    /// The distribution lacks `external/libvirt`, and the specification does not suit `fence_virsh`.
+    #[error("{distribution} does not ship `external/libvirt`, and {reason}")]
+    #[non_exhaustive]
+    NoDefaultAgent {
+        /// The name of the distribution.
+        distribution: &'static str,
+        /// The reason why `fence_virsh` cannot be used.
+        reason: String,
+    },
+    /// A device in the result could report success without stopping a guest.
+    #[error("`{node}` could count as fenced while it runs: {reason}")]
+    #[non_exhaustive]
+    WrongMachine {
+        /// The guest's node name.
+        node: String,
+        /// The device, and the machine that it switches.
+        reason: String,
+        /// The suggested fix.
+        help: String,
+    },
 }
 
 fn describe_layout(layout: Layout) -> &'static str {

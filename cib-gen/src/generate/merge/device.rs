@@ -1,14 +1,14 @@
 //! Updates an existing device in place, and adds its missing settings.
 
 use cib_model::Span;
-use cib_model::cib::{Attr, AttributeSet, Operation, Primitive};
+use cib_model::cib::{Attr, AttributeSet, Primitive};
 use cib_model::cluster::FenceDevice;
 use cib_model::value::{Duration, Scalar, Score};
 
 use super::edits::Merge;
 use crate::generate::elements::{self, META, PARAMS, STARTED};
 use crate::plan::devices::ban;
-use crate::plan::{DELAY, Device, Parameter, current_delay};
+use crate::plan::{DELAY, Device, Parameter, current_delay, primitive_monitor};
 
 impl<'c> Merge<'_, 'c> {
     /// Updates the planned parameters and the monitor of an existing device. The user's other settings are kept.
@@ -97,6 +97,7 @@ impl<'c> Merge<'_, 'c> {
             (None, None) if parameter.name == DELAY => {
                 self.add_parameter(primitive, device, DELAY, "0s");
             }
+            // The value is in a template. Verification refuses the result if it selects another machine.
             (None, None) => {}
         }
     }
@@ -168,15 +169,18 @@ impl<'c> Merge<'_, 'c> {
         }
     }
 
-    /// Removes cib-gen's own ban from a device that had one target and now has several. With two nodes, the ban would
-    /// leave the new target without fencing.
+    /// Removes cib-gen's own bans that a device no longer needs: a guest has moved away, or the device had one target and
+    /// now has several. Such a ban could leave a target without fencing.
     pub(super) fn remove_obsolete_bans(&mut self, device: &Device) {
-        if !device.bans.is_empty() {
-            return;
-        }
-        let locations = self.base.cluster.cib.locations();
-        for ban in locations.filter(|location| ban::is_generated_ban_of(location, &device.id)) {
-            self.edits.remove(ban.place);
+        for location in self.base.cluster.cib.locations() {
+            if ban::is_generated_ban_of(location, &device.id)
+                && !device
+                    .bans
+                    .iter()
+                    .any(|node| ban::is_generated_ban(location, device, node))
+            {
+                self.edits.remove(location.place);
+            }
         }
     }
 
@@ -197,20 +201,6 @@ impl<'c> Merge<'_, 'c> {
         let ban = elements::build_ban(device, node, &mut self.ids);
         self.sections.constraints.push(ban.to_xml("rsc_location"));
     }
-}
-
-/// Returns the monitor defined on the primitive itself, preferring a recurring one.
-pub(crate) fn primitive_monitor<'c>(primitive: &'c Primitive<'c>) -> Option<&'c Operation<'c>> {
-    let is_monitor = |operation: &&Operation<'_>| {
-        operation
-            .name
-            .as_ref()
-            .is_some_and(|name| name.as_str() == "monitor")
-    };
-    let recurring = primitive
-        .own_operations()
-        .find(|operation| operation.is_recurring_monitor());
-    recurring.or_else(|| primitive.own_operations().find(is_monitor))
 }
 
 fn same_duration<T: Scalar<Value = Duration>>(attr: Option<&Attr<'_, T>>, wanted: &str) -> bool {

@@ -1,13 +1,14 @@
 //! Plans the devices that fence guests through their hypervisor: one per guest, or one shared device.
 
+use super::parameter::Parameter;
 use super::{parameters, shared};
 use crate::agent::Layout;
 use crate::base::ids::{self, Ids};
 use crate::base::membership::Membership;
 use crate::diagnostic::error::Error;
 use crate::plan::device::{Device, Target};
-use crate::plan::existing::matching;
-use crate::spec::{Guest, Hypervisor, Spec};
+use crate::plan::existing::matching::DeviceMatcher;
+use crate::spec::{Guest, Hypervisor, Spec, migration};
 
 /// Adds the devices of all guests.
 pub(in crate::plan) fn add_guest_devices(
@@ -17,7 +18,8 @@ pub(in crate::plan) fn add_guest_devices(
     devices: &mut Vec<Device>,
 ) -> Result<(), Error> {
     for wanted in wanted_devices(spec) {
-        devices.push(wanted.plan_device(membership, ids)?);
+        let device = wanted.plan_device(membership, ids, devices)?;
+        devices.push(device);
     }
     Ok(())
 }
@@ -27,6 +29,8 @@ struct WantedDevice<'s> {
     spec: &'s Spec,
     hypervisor: &'s Hypervisor,
     guests: Vec<&'s Guest>,
+    /// Whether the guests migrate. They then share a device, whatever the layout.
+    is_for_migration: bool,
 }
 
 /// Groups the guests into devices according to the layout, in the order of each device's first guest.
@@ -34,9 +38,10 @@ fn wanted_devices(spec: &Spec) -> Vec<WantedDevice<'_>> {
     let mut all: Vec<WantedDevice<'_>> = Vec::new();
     for guest in &spec.guests {
         let hypervisor = spec.hypervisor_of(guest);
-        let shared = (hypervisor.layout == Layout::Hypervisor).then(|| {
-            all.iter_mut()
-                .find(|own| std::ptr::eq(own.hypervisor, hypervisor))
+        let shared = (hypervisor.layout == Layout::Hypervisor || guest.migrates).then(|| {
+            all.iter_mut().find(|own| {
+                std::ptr::eq(own.hypervisor, hypervisor) && own.is_for_migration == guest.migrates
+            })
         });
         match shared.flatten() {
             Some(own) => own.guests.push(guest),
@@ -44,6 +49,7 @@ fn wanted_devices(spec: &Spec) -> Vec<WantedDevice<'_>> {
                 spec,
                 hypervisor,
                 guests: vec![guest],
+                is_for_migration: guest.migrates,
             }),
         }
     }
@@ -51,7 +57,12 @@ fn wanted_devices(spec: &Spec) -> Vec<WantedDevice<'_>> {
 }
 
 impl WantedDevice<'_> {
-    fn plan_device(&self, membership: &Membership<'_, '_>, ids: &mut Ids) -> Result<Device, Error> {
+    fn plan_device(
+        &self,
+        membership: &Membership<'_, '_>,
+        ids: &mut Ids,
+        planned: &[Device],
+    ) -> Result<Device, Error> {
         let targets = self
             .guests
             .iter()
@@ -60,12 +71,18 @@ impl WantedDevice<'_> {
         let name = self.id_stem(&targets).to_owned();
         let cluster = membership.cluster;
         let known = match cluster {
-            Some(cluster) => matching::find_matching_device(
-                (self.spec, self.hypervisor),
-                &name,
-                &targets,
-                cluster,
-            )?,
+            Some(cluster) => {
+                let matcher = DeviceMatcher {
+                    spec: self.spec,
+                    hypervisor: self.hypervisor,
+                    name: &name,
+                    targets: &targets,
+                    is_for_migration: self.is_for_migration,
+                    planned,
+                    cluster,
+                };
+                matcher.find()?
+            }
             None => None,
         };
         let (known, foreign) = known.map_or((None, None), |known| (Some(known.id), known.foreign));
@@ -74,18 +91,28 @@ impl WantedDevice<'_> {
         if let Some((cluster, current)) = current {
             shared::keep_existing_targets(&mut targets, current, self.spec, cluster);
         }
-        let per_guest = self.hypervisor.layout == Layout::Guest;
+        let per_guest = self.hypervisor.layout == Layout::Guest && !self.is_for_migration;
         let monitor = match self.guests.as_slice() {
             [guest, ..] if per_guest => &guest.monitor,
             _ => &self.hypervisor.monitor,
         };
         let own = targets.iter().filter(|_| per_guest || targets.len() == 1);
+        let mut parameters = parameters::agent_parameters(self.hypervisor, &targets, current);
+        let id = if self.is_for_migration {
+            parameters
+                .extend(migration::PARAMETERS.map(|(name, value)| Parameter::new(name, value)));
+            ids::migration_device_id(self.hypervisor.host())
+        } else {
+            ids::device_id(&name)
+        };
         Ok(Device {
+            hypervisor: self.guests.first().map(|guest| guest.hypervisor),
+            is_for_migration: self.is_for_migration,
             exists: known.is_some(),
             foreign,
-            id: known.unwrap_or_else(|| ids.take(&ids::device_id(&name))),
+            id: known.unwrap_or_else(|| ids.take(&id)),
             agent: self.hypervisor.agent.name().to_owned(),
-            parameters: parameters::agent_parameters(self.hypervisor, &targets, current),
+            parameters,
             monitor: monitor.clone(),
             bans: own.map(|target| target.node.clone()).collect(),
             targets,

@@ -6,12 +6,13 @@ use cib_model::cluster::FenceDevice;
 use super::first_level::target_from_guest;
 use super::parameter::{HOST_LIST, HOST_MAP, Parameter};
 use super::parameters::host_map;
+use super::shared::keep_existing_targets;
 use crate::base::ids::{self, Ids};
 use crate::base::membership::Membership;
 use crate::diagnostic::error::{Error, Problem};
 use crate::plan::delay::member_names;
 use crate::plan::device::{Device, Target, is_planned};
-use crate::plan::existing::matching;
+use crate::plan::existing::{matching, ownership};
 use crate::spec::{Hypervisor, Monitor, SBD_AGENT, SBD_NAME, Sbd, SecondLevel, Spec};
 
 /// Appends the second-level devices to the first-level ones.
@@ -37,7 +38,7 @@ pub(in crate::plan) fn add_second_level_devices(
             let host = hypervisor.host().to_owned();
             return Err(Problem::NobodyOutside { host }.in_spec(second.span));
         }
-        let device = wanted.plan_device(membership.cluster, ids, devices)?;
+        let device = wanted.plan_device(spec, membership.cluster, ids, devices)?;
         devices.push(device);
     }
     if let Some(Sbd::Disks {
@@ -47,7 +48,7 @@ pub(in crate::plan) fn add_second_level_devices(
     }) = &spec.sbd
     {
         let wanted = sbd_device(spec, disks, monitor, membership)?;
-        devices.push(wanted.plan_device(membership.cluster, ids, devices)?);
+        devices.push(wanted.plan_device(spec, membership.cluster, ids, devices)?);
     }
     Ok(())
 }
@@ -60,12 +61,14 @@ struct WantedDevice<'s> {
     targets: Vec<Target>,
     parameters: Vec<Parameter>,
     monitor: Monitor,
-    bans: Vec<String>,
+    /// The hypervisor that the device switches off, or `None` for SBD.
+    host: Option<&'s Hypervisor>,
+    plug: Option<&'s str>,
 }
 
 fn hypervisor_device<'s>(
     spec: &'s Spec,
-    hypervisor: &Hypervisor,
+    hypervisor: &'s Hypervisor,
     second: &'s SecondLevel,
     membership: &Membership<'_, '_>,
 ) -> Result<WantedDevice<'s>, Error> {
@@ -74,17 +77,16 @@ fn hypervisor_device<'s>(
     let targets = guests.map(|guest| target_from_guest(guest, membership));
     let targets = targets.collect::<Result<Vec<_>, _>>()?;
     let own = second.parameters.iter();
-    let mut parameters: Vec<_> = own
+    let parameters: Vec<_> = own
         .map(|(name, value)| Parameter::new(name, value))
         .collect();
-    parameters.extend(target_parameters(&targets, second.plug.as_deref()));
     Ok(WantedDevice {
         agent: &second.agent,
         id: ids::host_device_id(hypervisor.host()),
         parameters,
         monitor: second.monitor.clone(),
-        // The guests go down with their host, so none of them may run its device.
-        bans: targets.iter().map(|target| target.node.clone()).collect(),
+        host: Some(hypervisor),
+        plug: second.plug.as_deref(),
         targets,
     })
 }
@@ -96,20 +98,18 @@ fn sbd_device<'s>(
     membership: &Membership<'_, '_>,
 ) -> Result<WantedDevice<'s>, Error> {
     let targets = spec
-        .guests
-        .iter()
+        .distinct_guests()
         .map(|guest| target_from_guest(guest, membership));
     let targets = targets.collect::<Result<Vec<_>, _>>()?;
-    let mut parameters = vec![Parameter::new("devices", disks.join(","))];
-    parameters.extend(target_parameters(&targets, None));
+    let parameters = vec![Parameter::new("devices", disks.join(","))];
     Ok(WantedDevice {
         agent: SBD_AGENT,
         id: ids::device_id(SBD_NAME),
         targets,
         parameters,
         monitor: monitor.clone(),
-        // Any surviving node must be able to write a fencing message for any other.
-        bans: Vec::new(),
+        host: None,
+        plug: None,
     })
 }
 
@@ -126,16 +126,36 @@ fn target_parameters(targets: &[Target], plug: Option<&str>) -> [Parameter; 2] {
 
 impl WantedDevice<'_> {
     fn plan_device(
-        self,
+        mut self,
+        spec: &Spec,
         cluster: Option<&Cluster<'_>>,
         ids: &mut Ids,
         planned: &[Device],
     ) -> Result<Device, Error> {
         let known = match cluster {
-            Some(cluster) => self.find_generated_device(cluster, planned)?,
+            Some(cluster) => self.find_generated_device(spec, cluster, planned)?,
             None => None,
         };
+        if let (Some(id), Some(cluster)) = (&known, cluster)
+            && let Some(current) = cluster.fence_device(id)
+        {
+            keep_existing_targets(&mut self.targets, current, spec, cluster);
+        }
+        self.parameters
+            .extend(target_parameters(&self.targets, self.plug));
+        let bans = match self.host {
+            // The guests go down with their host, so none of them may run its device.
+            Some(_) => self
+                .targets
+                .iter()
+                .map(|target| target.node.clone())
+                .collect(),
+            // Any surviving node must be able to write a fencing message for any other.
+            None => Vec::new(),
+        };
         Ok(Device {
+            hypervisor: None,
+            is_for_migration: false,
             exists: known.is_some(),
             foreign: None,
             id: known.unwrap_or_else(|| ids.take(&self.id)),
@@ -143,7 +163,7 @@ impl WantedDevice<'_> {
             targets: self.targets,
             parameters: self.parameters,
             monitor: self.monitor,
-            bans: self.bans,
+            bans,
             opt_ins: Vec::new(),
             needs_target_role: false,
         })
@@ -153,6 +173,7 @@ impl WantedDevice<'_> {
     /// can fence one of the guests.
     fn find_generated_device(
         &self,
+        spec: &Spec,
         cluster: &Cluster<'_>,
         planned: &[Device],
     ) -> Result<Option<String>, Error> {
@@ -161,7 +182,14 @@ impl WantedDevice<'_> {
             if device.agent() != self.agent || is_planned(device, planned) {
                 continue;
             }
-            let is_ours = ids::is_numbered_id(device.id(), &self.id);
+            let is_ours = match self.host {
+                Some(host) => ownership::is_id_for_host(device, host, spec, ids::host_device_id),
+                None => ids::is_numbered_id(device.id(), &self.id),
+            };
+            // The device of a guest's old hypervisor loses that guest.
+            if (!is_ours || owned.is_some()) && ownership::is_surely_generated(device, cluster) {
+                continue;
+            }
             let Some(node) = self
                 .first_shared_target(device)
                 .or_else(|| is_ours.then_some(""))
@@ -203,8 +231,10 @@ fn all_members_on_host(
     wanted: &WantedDevice<'_>,
 ) -> bool {
     let inside = |node: &String| {
-        let mut bans = wanted.bans.iter();
-        bans.any(|ban| ban.eq_ignore_ascii_case(node))
+        wanted
+            .targets
+            .iter()
+            .any(|target| target.node.eq_ignore_ascii_case(node))
     };
     member_names(membership, devices).iter().all(inside)
 }

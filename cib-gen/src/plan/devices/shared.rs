@@ -5,6 +5,7 @@ use cib_model::cluster::FenceDevice;
 
 use crate::diagnostic::note::Note;
 use crate::plan::device::{Device, Target};
+use crate::plan::existing::stale::is_superseded;
 use crate::spec::Spec;
 
 /// Keeps the existing targets of a device in their order, and appends new ones. Targets missing from the specification
@@ -17,7 +18,9 @@ pub(in crate::plan) fn keep_existing_targets(
 ) {
     let known = current.known_targets();
     if !spec.prune {
-        let left = known.iter().filter(|target| !is_guest(spec, target.name));
+        let left = known
+            .iter()
+            .filter(|target| !is_superseded(target.name, spec, cluster));
         targets.extend(left.map(|target| {
             Target {
                 node: cluster
@@ -42,14 +45,9 @@ pub(in crate::plan) fn note_targets_not_in_spec(
 ) {
     let targets = devices.iter();
     let targets = targets.flat_map(|device| device.targets.iter().map(move |it| (device, it)));
-    let left = targets.filter(|(_, target)| !is_guest(spec, &target.node));
+    let left = targets.filter(|(_, target)| !spec.has_guest(&target.node));
     notes.extend(left.map(|(device, target)| Note::TargetStays {
         node: target.node.clone(),
         device: device.id.clone(),
     }));
-}
-
-fn is_guest(spec: &Spec, node: &str) -> bool {
-    let mut guests = spec.guests.iter();
-    guests.any(|guest| guest.node.eq_ignore_ascii_case(node))
 }

@@ -3,7 +3,7 @@
 use cib_model::Cluster;
 use cib_model::cluster::FenceDevice;
 
-use super::stale;
+use super::{ownership, stale};
 use crate::agent::{Agent, Layout};
 use crate::base::ids;
 use crate::diagnostic::error::{Error, Input, Problem};
@@ -19,56 +19,47 @@ pub(in crate::plan) struct MatchedDevice {
 
 pub(in crate::plan) const DUPLICATE_REASON: &str = "another device does the same";
 
-/// Finds the existing device for these targets. Fails if several devices match.
-pub(in crate::plan) fn find_matching_device(
-    (spec, hypervisor): (&Spec, &Hypervisor),
-    name: &str,
-    targets: &[Target],
-    cluster: &Cluster<'_>,
-) -> Result<Option<MatchedDevice>, Error> {
-    let matcher = DeviceMatcher {
-        spec,
-        hypervisor,
-        name,
-        targets,
-        cluster,
-    };
-    let candidates = matcher.candidates();
-    let owned = candidates
-        .iter()
-        .find(|device| matcher.is_generated(device));
-    let Some(found) = owned.or(candidates.first()) else {
-        return Ok(None);
-    };
-    let mut others = candidates.iter().filter(|device| device.id() != found.id());
-    if let Some(other) = others.next() {
-        return Err(foreign_device_error(other, name, DUPLICATE_REASON));
-    }
-    if let Some(hidden) = unpredictable_reason(found, cluster) {
-        return Err(foreign_device_error(found, name, hidden));
-    }
-    Ok(Some(MatchedDevice {
-        id: found.id().to_owned(),
-        foreign: matcher.foreign_status(found),
-    }))
-}
-
-struct DeviceMatcher<'w, 'c> {
-    spec: &'w Spec,
-    hypervisor: &'w Hypervisor,
+/// Looks for a planned first-level device in the base.
+pub(in crate::plan) struct DeviceMatcher<'w, 'c> {
+    pub(in crate::plan) spec: &'w Spec,
+    pub(in crate::plan) hypervisor: &'w Hypervisor,
     /// The guest or host name from which cib-gen derives the device's id.
-    name: &'w str,
-    targets: &'w [Target],
-    cluster: &'w Cluster<'c>,
+    pub(in crate::plan) name: &'w str,
+    pub(in crate::plan) targets: &'w [Target],
+    pub(in crate::plan) is_for_migration: bool,
+    /// The devices that are planned so far.
+    pub(in crate::plan) planned: &'w [Device],
+    pub(in crate::plan) cluster: &'w Cluster<'c>,
 }
 
 impl<'w, 'c> DeviceMatcher<'w, 'c> {
+    /// Finds the existing device for the targets. Fails if several devices match.
+    pub(in crate::plan) fn find(&self) -> Result<Option<MatchedDevice>, Error> {
+        let candidates = self.candidates();
+        let owned = candidates.iter().find(|device| self.is_generated(device));
+        let Some(found) = owned.or(candidates.first()) else {
+            return Ok(None);
+        };
+        if let Some(other) = candidates.iter().find(|device| device.id() != found.id()) {
+            return Err(foreign_device_error(other, self.name, DUPLICATE_REASON));
+        }
+        if let Some(hidden) = unpredictable_reason(found, self.cluster) {
+            return Err(foreign_device_error(found, self.name, hidden));
+        }
+        Ok(Some(MatchedDevice {
+            id: found.id().to_owned(),
+            foreign: self.foreign_status(found),
+        }))
+    }
+
     /// Returns the matching devices. One that cib-gen created for the other layout is used only as a fallback.
     fn candidates(&self) -> Vec<&'w FenceDevice<'c>> {
         let agent = self.hypervisor.agent.name();
         let devices = self.cluster.fence_devices().iter();
         let same = devices.filter(|device| device.agent() == agent && self.is_match(device));
-        let same = same.filter(|device| !self.is_named_for_other_host(device));
+        let same = same.filter(|device| {
+            !self.is_named_for_other_host(device) && !is_planned(device, self.planned)
+        });
         let (other_layout, named): (Vec<_>, Vec<_>) =
             same.partition(|device| self.is_of_other_layout(device));
         if named.is_empty() {
@@ -84,6 +75,19 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
 
     fn is_match(&self, device: &FenceDevice<'_>) -> bool {
         let hypervisor = self.hypervisor;
+        if ownership::is_named_for_migration(device, self.cluster) {
+            return self.is_for_migration && connects_to(device, hypervisor, self.cluster);
+        }
+        if self.is_for_migration {
+            // The user's device must have no other targets, for which a missing domain would count as off.
+            return self.shares_target(device)
+                && connects_to(device, hypervisor, self.cluster)
+                && !ownership::is_surely_generated(device, self.cluster)
+                && device
+                    .known_targets()
+                    .iter()
+                    .all(|target| self.spec.migrates(target.name));
+        }
         match (hypervisor.layout, self.targets) {
             (Layout::Guest, _) => device.only_target().is_some_and(|only| only.is(self.name)),
             (Layout::Hypervisor, [target]) if device.only_target().is_some() => {
@@ -104,6 +108,7 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
     /// Whether the device's id shows that cib-gen created it for the other layout.
     fn is_of_other_layout(&self, device: &FenceDevice<'_>) -> bool {
         match self.hypervisor.layout {
+            _ if self.is_for_migration => false,
             Layout::Guest => self.is_named_for_host(device),
             Layout::Hypervisor => is_named_for_guest(device),
         }
@@ -118,9 +123,10 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
     /// Whether cib-gen created the device for another hypervisor. It belongs to that host even if its guest has moved
     /// away.
     fn is_named_for_other_host(&self, device: &FenceDevice<'_>) -> bool {
-        stale::is_named_for_host(device, self.cluster)
+        ownership::is_named_for_host(device, self.cluster)
             && !is_named_for_guest(device)
-            && !ids::is_device_id(device.id(), self.hypervisor.host())
+            && !(connects_to(device, self.hypervisor, self.cluster)
+                && ownership::is_id_for_host(device, self.hypervisor, self.spec, ids::device_id))
     }
 
     fn shares_target(&self, device: &FenceDevice<'_>) -> bool {
@@ -139,8 +145,11 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
     }
 
     fn foreign_status(&self, device: &FenceDevice<'_>) -> Option<Foreign> {
-        let is_own_id =
-            ids::is_device_id(device.id(), self.name) || self.is_of_other_layout(device);
+        let is_own_id = if self.is_for_migration {
+            ownership::is_named_for_migration(device, self.cluster)
+        } else {
+            ids::is_device_id(device.id(), self.name) || self.is_of_other_layout(device)
+        };
         let (reason, is_adoptable) = foreign_reason(device, is_own_id)?;
         Some(Foreign {
             reason,
@@ -186,7 +195,8 @@ pub(in crate::plan) fn check_layouts(
         }
         let same = spec.guests.iter().find(|guest| {
             let hypervisor = spec.hypervisor_of(guest);
-            hypervisor.agent.name() == other.agent()
+            !guest.migrates
+                && hypervisor.agent.name() == other.agent()
                 && other.target(&guest.node).is_some()
                 && connects_to(other, hypervisor, cluster)
         });

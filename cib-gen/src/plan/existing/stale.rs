@@ -4,12 +4,13 @@ use cib_model::Cluster;
 use cib_model::cib::{Attr, FencingLevel, Location};
 use cib_model::cluster::{FenceDevice, WATCHDOG};
 
+use super::ownership::is_generated;
 use crate::agent::Agent;
 use crate::base::ids;
 use crate::plan::device::{Device, is_planned};
 use crate::plan::devices::opt_in;
 use crate::plan::topology;
-use crate::spec::{SBD_AGENT, SBD_NAME, Spec};
+use crate::spec::Spec;
 
 /// Returns the existing devices that cib-gen created and that are no longer planned.
 pub(crate) fn stale_devices<'b, 'c>(
@@ -22,7 +23,7 @@ pub(crate) fn stale_devices<'b, 'c>(
     stale.collect()
 }
 
-/// Returns the stale levels that cib-gen created. A level is stale if none of its devices is planned for its node, as
+/// Returns the stale levels that cib-gen created. A level is stale if one of its devices is not planned for its node, as
 /// after a move to another host, or if it is the last level of a node with a single device. Copied levels are stale once
 /// a node that is not a guest has no others.
 pub(crate) fn stale_levels<'c>(
@@ -40,9 +41,13 @@ pub(crate) fn stale_levels<'c>(
         is_stale || name == WATCHDOG && !(spec.has_watchdog() && is_for(node))
     };
     let (mut gone, mut left): (Vec<_>, Vec<_>) = cluster.cib.fencing_levels().partition(|level| {
-        let mut names = topology::level_devices(level);
         let node = topology::level_target_or_empty(level);
-        topology::is_generated(level, node) && names.all(|name| is_needless(name, node))
+        let is_ours =
+            |name| is_needless(name, node) || planned.iter().any(|device| device.id == name);
+        may_be_generated(level)
+            && (topology::level_devices(level).any(|name| is_needless(name, node))
+                || lacks_hypervisor(level, planned))
+            && topology::level_devices(level).all(is_ours)
     });
     left.retain(|level| level.valid_index().is_some());
     gone.extend(left.iter().filter(|level| {
@@ -50,18 +55,42 @@ pub(crate) fn stale_levels<'c>(
         let mut node_levels = left.iter().filter(|it| topology::names_node(it, node));
         topology::is_copy(level) && !is_for(node) && node_levels.all(|it| topology::is_copy(it))
     }));
-    for node in topology::target_nodes(planned) {
+    for node in topology::guest_nodes(spec, planned) {
         let mut node_levels = left
             .iter()
             .filter(|level| topology::names_node(level, node));
         if let (Some(last), None) = (node_levels.next(), node_levels.next())
-            && let [only] = topology::wanted_devices(spec, planned, node).as_slice()
+            && let [only] = topology::wanted_levels(spec, planned, node)
+                .concat()
+                .as_slice()
             && topology::is_generated_with_only(last, only)
         {
             gone.push(*last);
         }
     }
     gone
+}
+
+/// Whether a level has an id of cib-gen, or one that pcs or crmsh gives to the levels in cib-gen's commands.
+fn may_be_generated(level: &FencingLevel<'_>) -> bool {
+    let (id, node) = (
+        topology::level_id_or_empty(level),
+        topology::level_target_or_empty(level),
+    );
+    let is_from_tool =
+        !node.is_empty() && (id.starts_with("fl-") || ids::is_numbered_id(id, "fencing"));
+    topology::is_generated(level, node)
+        || (is_from_tool && topology::level_devices(level).all(|name| name != WATCHDOG))
+}
+
+/// Whether a level has some of the devices of a migrating guest, but not all.
+fn lacks_hypervisor(level: &FencingLevel<'_>, planned: &[Device]) -> bool {
+    let node = topology::level_target_or_empty(level);
+    let is_listed = |device: &Device| topology::level_devices(level).any(|name| name == device.id);
+    let mut devices = planned
+        .iter()
+        .filter(|device| device.is_for_migration && device.has_target(node));
+    devices.clone().any(is_listed) && !devices.all(is_listed)
 }
 
 /// Returns the constraints that cib-gen created to allow a planned device on a node that has left the cluster, or that
@@ -102,43 +131,25 @@ pub(crate) fn reported_ids(
     all.map(str::to_owned).collect()
 }
 
-/// Whether cib-gen created the device: a plain primitive whose id is derived from its only guest or its host.
-fn is_generated(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> bool {
-    let resource = &device.resource;
-    if resource.container.is_some() || resource.template.is_some() {
-        return false;
+/// Whether the specification decides how a node is fenced: it is a guest, or its domain now belongs to one.
+pub(crate) fn is_superseded(node: &str, spec: &Spec, cluster: &Cluster<'_>) -> bool {
+    if spec.has_guest(node) {
+        return true;
     }
-    if Agent::named(device.agent()).is_none() {
-        return is_generated_second_level(device);
-    }
-    let mut only = device.only_target().into_iter();
-    only.any(|only| ids::is_device_id(device.id(), only.name)) || is_named_for_host(device, cluster)
-}
-
-/// Whether the device has the ids that cib-gen gives to a hypervisor or SBD device.
-fn is_generated_second_level(device: &FenceDevice<'_>) -> bool {
-    let is_named = ids::is_host_device_id(device.id())
-        || device.agent() == SBD_AGENT && ids::is_device_id(device.id(), SBD_NAME);
-    is_named && has_generated_ids(device)
-}
-
-/// Whether the id is the one that cib-gen gives to the shared device of the host that it connects to.
-pub(crate) fn is_named_for_host(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> bool {
-    match Agent::named(device.agent()) {
-        None => false,
-        Some(Agent::Libvirt | Agent::Virsh) => cluster
-            .endpoint(device)
-            .is_some_and(|endpoint| ids::is_device_id(device.id(), &endpoint.host)),
-        Some(Agent::Xvm | Agent::Virt) => has_generated_ids(device),
-    }
-}
-
-/// Whether the device and its nvset have ids in cib-gen's format. Used if no parameter names the host.
-fn has_generated_ids(device: &FenceDevice<'_>) -> bool {
-    let mut sets = device.resource.primitive.instance_attributes.iter();
-    ids::name_of_device_id(device.id()).is_some()
-        && sets.any(|set| {
-            let id = set.id.as_ref().map_or("", Attr::as_str);
-            ids::is_part_id(id, device.id(), "params")
+    // After `old:vm1` has become `new:vm1`, fencing `old` would stop `new`.
+    let mut devices = cluster.fence_devices().iter();
+    devices.any(|device| {
+        let Some(target) = device.target(node) else {
+            return false;
+        };
+        let domain = cluster.plug(device, node).unwrap_or(target.name);
+        spec.guests.iter().any(|guest| {
+            let host = spec.hypervisor_of(guest).host();
+            guest.domain == domain
+                && Agent::named(device.agent()).is_some()
+                && cluster
+                    .endpoint(device)
+                    .is_none_or(|endpoint| endpoint.host.eq_ignore_ascii_case(host))
         })
+    })
 }

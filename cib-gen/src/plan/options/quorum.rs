@@ -88,7 +88,7 @@ pub(in crate::plan) fn note_quorum_critical_hosts(
 ) -> Option<Note> {
     let split = membership.corosync.and_then(CorosyncConf::even_split);
     let is_settled = split.is_some_and(|split| split != EvenSplit::Neither);
-    let members = membership.count().unwrap_or(spec.guests.len());
+    let members = membership.count().unwrap_or(spec.distinct_guests().count());
     if is_settled || members <= 2 {
         return None;
     }

@@ -5,7 +5,7 @@ use cib_model::cluster::FenceDevice;
 use cib_model::value::{Duration, Scalar};
 
 use crate::diagnostic::error::Problem;
-use crate::generate::merge::primitive_monitor;
+use crate::plan::primitive_monitor;
 use crate::spec::Monitor;
 use crate::spec::time::{check_interval, check_timeout};
 

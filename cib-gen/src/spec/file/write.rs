@@ -83,11 +83,21 @@ fn hypervisor_table(hypervisor: &Hypervisor, guests: &[&Guest], usual: &Monitor)
             second_level_table(second, monitor)
         );
     }
-    text.push_str("guests = [\n");
-    for guest in guests {
-        let _ = writeln!(text, "  {},", guest_entry(guest, monitor));
+    let (migrating, fixed): (Vec<&Guest>, Vec<&Guest>) =
+        guests.iter().partition(|guest| guest.migrates);
+    let mut push_list = |key: &str, guests: &[&Guest]| {
+        let _ = writeln!(text, "{key} = [");
+        for guest in guests {
+            let _ = writeln!(text, "  {},", guest_entry(guest, monitor));
+        }
+        text.push_str("]\n");
+    };
+    if !fixed.is_empty() || migrating.is_empty() {
+        push_list("guests", &fixed);
     }
-    text.push_str("]\n");
+    if !migrating.is_empty() {
+        push_list("migrating", &migrating);
+    }
     text
 }
 

@@ -106,17 +106,13 @@ fn check_transport(hypervisor: &Hypervisor) -> Result<(), Problem> {
     }
 }
 
-/// Returns a note if `fence_virsh` cannot select the driver: sudo clears the environment, or custom `ssh_options` omit
-/// the URI.
 fn note_driver(hypervisor: &Hypervisor) -> Option<Note> {
-    let own_options = hypervisor.parameter("ssh_options");
-    let says = own_options.is_some_and(|options| options.contains(DEFAULT_URI));
-    let told = (says || own_options.is_none()) && !hypervisor.uses_sudo();
-    let needed = hypervisor.agent == Agent::Virsh && hypervisor.needs_default_uri();
-    (needed && !told).then(|| Note::DriverNotTold {
-        host: hypervisor.host().to_owned(),
-        uri: hypervisor.local_uri(),
-    })
+    hypervisor
+        .may_use_wrong_driver()
+        .then(|| Note::DriverNotTold {
+            host: hypervisor.host().to_owned(),
+            uri: hypervisor.local_uri(),
+        })
 }
 
 impl Hypervisor {
@@ -168,6 +164,14 @@ impl Hypervisor {
     /// other than root.
     pub(crate) fn needs_default_uri(&self) -> bool {
         !self.has_driver("qemu") || self.user() != "root" && !self.uses_sudo()
+    }
+
+    /// Whether `fence_virsh` cannot select the driver: sudo clears the environment, or custom `ssh_options` omit the URI.
+    pub(in crate::spec) fn may_use_wrong_driver(&self) -> bool {
+        let has_uri = self
+            .parameter("ssh_options")
+            .is_none_or(|options| options.contains(DEFAULT_URI));
+        self.agent == Agent::Virsh && self.needs_default_uri() && (!has_uri || self.uses_sudo())
     }
 
     /// Whether cib-gen generates `ssh_options` that select the driver on the hypervisor.

@@ -9,6 +9,7 @@ pub(super) fn help(problem: &Problem) -> Option<String> {
         Problem::Uri { help, .. }
         | Problem::Parameter { help, .. }
         | Problem::Connection { help, .. }
+        | Problem::WrongMachine { help, .. }
         | Problem::Unfenceable { help, .. }
         | Problem::SecondLevelAgent { help, .. } => return Some(help.clone()),
         Problem::Inventory(problem) => return Some(problem.help()),
@@ -24,11 +25,16 @@ pub(super) fn help(problem: &Problem) -> Option<String> {
                 "add the parameter to `parameters`; `{agent} -o metadata` describes it"
             ));
         }
-        Problem::Name { help, .. } => help,
+        Problem::Name { help, .. } | Problem::Migration { help, .. } => help,
+        Problem::NoDefaultAgent { .. } => {
+            "`fence_virsh` needs a URI such as `qemu+ssh://root@HOST/system?keyfile=/root/.ssh/id_ed25519`; or choose another `agent`"
+        }
         Problem::NoGuests => {
             "name the nodes to fence; docs/cib-gen/specification.md shows a specification"
         }
-        Problem::GuestTwice(_) => "name each node once; upper and lower case are the same",
+        Problem::GuestTwice(_) => {
+            "if the guest moves between hypervisors, list it under `migrating` of each, instead of `guests`; otherwise name it once, in upper or lower case"
+        }
         Problem::DomainTwice { .. } => "give each node its own domain: `node:domain`",
         Problem::DelayTwice { .. } => "keep `delay` only for the guest that must survive",
         Problem::DelayAndRandom => "remove `delay` or `delay-max`",

@@ -1,0 +1,215 @@
+//! Checks that the result fences each guest only through its own hypervisor and domain.
+//!
+//! This reads the result as cib-lint does, so it also covers the user's devices, levels and templates.
+
+use cib_model::cluster::{FenceDevice, FencingStep};
+use cib_model::facts::Through;
+use cib_model::internal::plug_defect;
+use cib_model::libvirt::is_uuid;
+use cib_model::{Cluster, SourceFile, Span};
+
+use super::output::Generated;
+use crate::agent::Agent;
+use crate::base::context::ClusterContext;
+use crate::base::membership::node_or_assumed_member;
+use crate::base::read_base;
+use crate::diagnostic::error::{Error, Input, Problem};
+use crate::diagnostic::note::Note;
+use crate::plan::existing::ownership::is_generated;
+use crate::plan::{Device, Plan, Target};
+use crate::spec::Spec;
+
+/// Fails if a guest could count as fenced while it runs. Returns warnings about the devices for which that is unknown.
+pub(super) fn verify(
+    spec: &Spec,
+    generated: &Generated,
+    context: &ClusterContext<'_>,
+) -> Result<Vec<Note>, Error> {
+    let plan = &generated.plan;
+    context.read(|base, _| {
+        let source = SourceFile::new("the result", generated.document.as_str());
+        let parsed = read_base(&source)?;
+        let result = Cluster::new(&parsed, Some(plan.version));
+        let base = base.map(|base| &base.cluster);
+        let mut notes = Vec::new();
+        for guest in spec.distinct_guests() {
+            let Some((_, _, target)) = plan.first_level_device(guest) else {
+                continue;
+            };
+            let check = GuestCheck {
+                spec,
+                plan,
+                target,
+                result: &result,
+                base,
+            };
+            for step in &steps(&result, &target.node) {
+                for device in devices_in_use(step) {
+                    check.check_device(device, step)?;
+                    notes.extend(check.note_old_host(device));
+                }
+            }
+        }
+        Ok(notes)
+    })
+}
+
+fn steps<'v, 'c>(cluster: &'v Cluster<'c>, node: &str) -> Vec<FencingStep<'v, 'c>> {
+    cluster
+        .fencing_steps(&node_or_assumed_member(cluster, node))
+        .unwrap_or_default()
+}
+
+fn devices_in_use<'v, 'c>(step: &FencingStep<'v, 'c>) -> impl Iterator<Item = &'v FenceDevice<'c>> {
+    let entries = step.devices.iter();
+    // In a level, a device without a host list is meant for this node too.
+    let in_use = entries
+        .filter(|entry| entry.can_fence.unwrap_or(step.level.is_some()) && !entry.is_stopped);
+    in_use.filter_map(|entry| entry.device)
+}
+
+struct GuestCheck<'a> {
+    spec: &'a Spec,
+    plan: &'a Plan,
+    target: &'a Target,
+    result: &'a Cluster<'a>,
+    base: Option<&'a Cluster<'a>>,
+}
+
+impl GuestCheck<'_> {
+    fn check_device(
+        &self,
+        device: &FenceDevice<'_>,
+        step: &FencingStep<'_, '_>,
+    ) -> Result<(), Error> {
+        let (id, node) = (device.id(), &self.target.node);
+        let planned = self.planned(device);
+        if planned.is_some_and(|planned| planned.hypervisor.is_none()) {
+            return self.check_second_level(device);
+        }
+        if Agent::named(device.agent()).is_none() {
+            return Ok(());
+        }
+        let remove = if planned.is_some() {
+            format!("remove the value that `{id}` inherits from its template or through `id-ref`")
+        } else if is_generated(device, self.result) {
+            format!(
+                "remove `{node}` from the targets of `{id}`, or add `--prune` to remove the device"
+            )
+        } else {
+            format!(
+                "remove `{node}` from the targets of `{id}`, or remove the device if it has no others"
+            )
+        };
+        if let Some(host) = self.other_host(device, self.result) {
+            let help = format!("{remove}; if `{host}` is the same machine, use one name for it");
+            return Err(self.error(device, format!("`{id}` fences it through `{host}`"), help));
+        }
+        let (plug, domain) = (
+            self.result.plug(device, node).unwrap_or(node),
+            &self.target.domain,
+        );
+        // Only the hypervisor knows whether a name and a UUID are the same domain.
+        if !plug.eq_ignore_ascii_case(domain) && is_uuid(plug) == is_uuid(domain) {
+            return Err(self.error(
+                device,
+                format!("`{id}` stops the domain `{plug}`, not `{domain}`"),
+                remove,
+            ));
+        }
+        let is_in_step = |other: &Device| {
+            step.level.is_some() && step.devices.iter().any(|entry| entry.name == other.id)
+        };
+        for other in &self.plan.devices {
+            if other.is_for_migration && other.has_target(node) && !is_in_step(other) {
+                let reason = format!("a fencing level has `{id}`, but not `{}`", other.id);
+                return Err(self.error(
+                    device,
+                    reason,
+                    format!("remove the fencing levels of `{node}` that have `{id}`"),
+                ));
+            }
+        }
+        Ok(())
+    }
+
+    fn check_second_level(&self, device: &FenceDevice<'_>) -> Result<(), Error> {
+        let (id, node) = (device.id(), &self.target.node);
+        let second = self
+            .spec
+            .entries_of(node)
+            .find_map(|guest| self.spec.hypervisor_of(guest).second_level.as_ref());
+        let Some(second) = second else {
+            return Ok(());
+        };
+        if let (Some(wanted), Some(plug)) = (&second.plug, self.result.plug(device, node))
+            && wanted != plug
+        {
+            let reason = format!("`{id}` switches the plug `{plug}`, not `{wanted}`");
+            return Err(self.error(
+                device,
+                reason,
+                format!("remove `plug` or `port` from `{id}`"),
+            ));
+        }
+        if plug_defect(self.result, device, node).is_some_and(|defect| defect.is_fatal()) {
+            let problem = Problem::SecondLevelAgent {
+                name: second.agent.clone(),
+                reason: "has no valid plug for the hypervisor",
+                help: "write `plug` beside `agent`, with the number or id by which the agent knows the hypervisor".to_owned(),
+            };
+            return Err(problem.in_spec(second.span));
+        }
+        Ok(())
+    }
+
+    /// Warns about one of the user's power devices if the guest has moved: only the user knows which host it switches.
+    fn note_old_host(&self, device: &FenceDevice<'_>) -> Option<Note> {
+        if !matches!(device.known?.through?, Through::Board | Through::Switch)
+            || self.planned(device).is_some()
+        {
+            return None;
+        }
+        let (base, node) = (self.base?, &self.target.node);
+        let old_steps = steps(base, node);
+        let host = old_steps
+            .iter()
+            .flat_map(devices_in_use)
+            .find_map(|old| self.other_host(old, base))?;
+        Some(Note::MayFenceOldHost {
+            device: device.id().to_owned(),
+            node: node.clone(),
+            host,
+        })
+    }
+
+    /// Returns the libvirt host of a device, unless the guest may run there.
+    fn other_host(&self, device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> Option<String> {
+        Agent::named(device.agent())?;
+        let host = cluster.endpoint(device)?.host;
+        let is_own = self.spec.entries_of(&self.target.node).any(|guest| {
+            let hypervisor = self.spec.hypervisor_of(guest);
+            // `fence_virt` has the address in a parameter.
+            host.eq_ignore_ascii_case(hypervisor.host())
+                || hypervisor
+                    .parameters
+                    .iter()
+                    .any(|(_, value)| host.eq_ignore_ascii_case(value))
+        });
+        (!is_own).then_some(host)
+    }
+
+    fn planned(&self, device: &FenceDevice<'_>) -> Option<&Device> {
+        self.plan
+            .devices
+            .iter()
+            .find(|planned| planned.id == device.id())
+    }
+
+    fn error(&self, device: &FenceDevice<'_>, reason: String, help: String) -> Error {
+        let in_base = self.base.and_then(|base| base.fence_device(device.id()));
+        let node = self.target.node.clone();
+        Problem::WrongMachine { node, reason, help }
+            .at(Input::Base, in_base.map_or(Span::NONE, FenceDevice::span))
+    }
+}

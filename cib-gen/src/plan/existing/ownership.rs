@@ -1,0 +1,107 @@
+//! Recognizes the devices that cib-gen created, by their ids.
+
+use cib_model::Cluster;
+use cib_model::cib::Attr;
+use cib_model::cluster::FenceDevice;
+
+use crate::agent::Agent;
+use crate::base::ids;
+use crate::plan::devices::ban;
+use crate::plan::topology;
+use crate::spec::{Hypervisor, SBD_AGENT, SBD_NAME, Spec};
+
+/// Whether cib-gen manages the device: a plain primitive whose id is derived from its only guest or its host.
+pub(crate) fn is_generated(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> bool {
+    let resource = &device.resource;
+    if resource.container.is_some() || resource.template.is_some() {
+        return false;
+    }
+    let is_second_level = ids::is_host_device_id(device.id())
+        || (device.agent() == SBD_AGENT && ids::is_device_id(device.id(), SBD_NAME));
+    if is_second_level && has_generated_parts(device, cluster) {
+        return true;
+    }
+    Agent::named(device.agent()).is_some()
+        && (device
+            .only_target()
+            .is_some_and(|only| ids::is_device_id(device.id(), only.name))
+            || is_named_for_host(device, cluster)
+            || is_named_for_migration(device, cluster))
+}
+
+/// Like [`is_generated`], but false for a device that a user may have named `fence-NODE` or `fence-HOST` by hand.
+pub(crate) fn is_surely_generated(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> bool {
+    is_generated(device, cluster) && has_generated_parts(device, cluster)
+}
+
+/// Whether the id is the one that cib-gen gives to the shared device of the host that it connects to.
+pub(crate) fn is_named_for_host(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> bool {
+    match Agent::named(device.agent()) {
+        None => false,
+        Some(Agent::Libvirt | Agent::Virsh) => cluster
+            .endpoint(device)
+            .is_some_and(|endpoint| ids::is_device_id(device.id(), &endpoint.host)),
+        // No parameter of these agents names the host.
+        Some(Agent::Xvm | Agent::Virt) => {
+            ids::name_of_device_id(device.id()).is_some() && has_generated_parts(device, cluster)
+        }
+    }
+}
+
+/// Whether the id is the one that cib-gen gives to the device for the migrating guests of its host.
+pub(super) fn is_named_for_migration(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> bool {
+    device.id().starts_with(&ids::migration_device_id(""))
+        && cluster.endpoint(device).is_some_and(|endpoint| {
+            ids::is_numbered_id(device.id(), &ids::migration_device_id(&endpoint.host))
+        })
+}
+
+/// Whether a device has the id that `id_of` gives to a hypervisor.
+///
+/// `fence-kvm-2` is either the device of `kvm-2`, or that of `kvm` with a number. It counts as the latter only if all
+/// its targets run on `kvm`.
+pub(in crate::plan) fn is_id_for_host(
+    device: &FenceDevice<'_>,
+    hypervisor: &Hypervisor,
+    spec: &Spec,
+    id_of: fn(&str) -> String,
+) -> bool {
+    let is_exact =
+        |hypervisor: &Hypervisor| device.id().eq_ignore_ascii_case(&id_of(hypervisor.host()));
+    let runs_here = |node| {
+        spec.entries_of(node)
+            .any(|guest| spec.hypervisor_of(guest).is_same_machine_as(hypervisor))
+    };
+    is_exact(hypervisor)
+        || (ids::is_numbered_id(device.id(), &id_of(hypervisor.host()))
+            && !spec.hypervisors.iter().any(is_exact)
+            && device
+                .known_targets()
+                .iter()
+                .all(|target| runs_here(target.name)))
+}
+
+/// Whether the device's nvset has the id that cib-gen writes. pcs replaces it with its own.
+pub(super) fn has_generated_nvset(device: &FenceDevice<'_>) -> bool {
+    let mut sets = device.resource.primitive.instance_attributes.iter();
+    sets.any(|set| {
+        ids::is_part_id(
+            set.id.as_ref().map_or("", Attr::as_str),
+            device.id(),
+            "params",
+        )
+    })
+}
+
+/// Whether cib-gen created the device's nvset, one of its bans, or one of its levels.
+fn has_generated_parts(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> bool {
+    has_generated_nvset(device)
+        || cluster
+            .cib
+            .locations()
+            .any(|location| ban::is_generated_ban_of(location, device.id()))
+        || cluster
+            .levels_with(device)
+            .iter()
+            .any(|level| topology::is_generated(level, topology::level_target_or_empty(level)))
+}

@@ -1,0 +1,69 @@
+//! Chooses the fence agent by the distribution, if the specification names none.
+
+use std::borrow::Cow;
+
+use cib_model::Cluster;
+use cib_model::internal::missing_cluster_glue;
+
+use super::{Encryption, Spec};
+use crate::agent::Agent;
+use crate::diagnostic::error::{Error, Problem};
+use crate::diagnostic::note::Note;
+
+/// Records why a specification has `external/libvirt`. Like a span, this does not affect equality.
+#[derive(Debug, Clone, Copy, Default, Eq)]
+pub(crate) struct AgentChoice {
+    /// Whether the agent is only the default, which the platform may change.
+    pub(crate) follows_platform: bool,
+}
+
+impl PartialEq for AgentChoice {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+impl Spec {
+    /// Replaces the default agent with `fence_virsh` if the distribution has no cluster-glue, and no device uses it yet.
+    pub(crate) fn for_platform(&self, cluster: &Cluster<'_>) -> Result<Cow<'_, Self>, Error> {
+        let Some(missing) = missing_cluster_glue(cluster) else {
+            return Ok(Cow::Borrowed(self));
+        };
+        let has_default = self.agent_choice.follows_platform
+            && self
+                .hypervisors
+                .iter()
+                .any(|hypervisor| hypervisor.agent == Agent::Libvirt);
+        let is_in_use = cluster
+            .fence_devices()
+            .iter()
+            .any(|device| device.agent() == Agent::Libvirt.name());
+        if !has_default || is_in_use {
+            return Ok(Cow::Borrowed(self));
+        }
+        let distribution = missing.distribution;
+        let mut spec = self.clone();
+        // The other notes are about the hypervisors, which are checked again.
+        spec.notes.retain(|note| {
+            matches!(
+                note,
+                Note::DomainsLeftOut { .. } | Note::TransientLeftOut { .. }
+            )
+        });
+        spec.notes.push(Note::DefaultAgent { distribution });
+        for mut hypervisor in std::mem::take(&mut spec.hypervisors) {
+            if hypervisor.agent == Agent::Libvirt {
+                hypervisor.agent = Agent::Virsh;
+            }
+            if let Err(error) = spec.add_hypervisor(hypervisor, Encryption::Optional, None) {
+                let reason = error.problem.to_string();
+                return Err(Problem::NoDefaultAgent {
+                    distribution,
+                    reason,
+                }
+                .in_spec(None));
+            }
+        }
+        spec.finish(None).map(Cow::Owned)
+    }
+}
