@@ -66,8 +66,8 @@ pub(crate) fn with_prepared_inputs<T>(
         base: Some(&pruned.source),
         ..*context
     };
-    let made = make(&spec, &context).map_err(|error| pruned.map_error(error))?;
-    Ok((made, Some(pruned)))
+    let result = make(&spec, &context).map_err(|error| pruned.map_error(error))?;
+    Ok((result, Some(pruned)))
 }
 
 /// Generates a new configuration, or merges into a base that is already pruned.

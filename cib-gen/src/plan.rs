@@ -149,9 +149,9 @@ pub(crate) fn build_plan(
         &membership,
     ));
     let migrating = spec.distinct_guests().filter(|guest| guest.migrates);
-    let nodes: Vec<_> = migrating.map(|guest| guest.node.clone()).collect();
-    if !nodes.is_empty() {
-        notes.push(Note::StaysOff { nodes });
+    let names: Vec<_> = migrating.map(|guest| guest.node.clone()).collect();
+    if !names.is_empty() {
+        notes.push(Note::StaysOff { nodes: names });
     }
     Ok(Plan {
         version,

@@ -163,7 +163,7 @@ fn shared_host_risk(report: &FencingReport) -> Option<String> {
 fn host_risks(report: &FencingReport, plan: &Plan) -> Vec<String> {
     let (mut fixed, mut migrating) = (Vec::new(), Vec::new());
     for node in &report.nodes {
-        let mut kinds = node.weaknesses.iter().map(|weakness| &*weakness.kind);
+        let mut kinds = node.weaknesses.iter().map(|weakness| weakness.kind);
         if !kinds.any(|kind| matches!(kind, "only-own-hypervisor" | "shared-endpoint")) {
             continue;
         }

@@ -199,7 +199,7 @@ fn names_risk_of_hypervisor_without_second_level() {
         });
         let ran = cib_gen(&["-"], &hosts.concat());
         assert_eq!(ran.code, 0, "{}", ran.stderr);
-        let risk = "risk: `a` cannot be fenced if its hypervisor fails";
+        let risk = "risk: `a`, `b` cannot be fenced if their hypervisor fails";
         assert_eq!(ran.stderr.contains(risk), has_risk, "{}", ran.stderr);
     }
 }

@@ -38,19 +38,17 @@ fn rejects_conflicting_foreign_devices() {
 }
 
 #[test]
-fn keeps_and_notes_device_of_other_hypervisor() {
+fn rejects_device_of_other_hypervisor() {
     let shared = device(
         "st-all",
         &[("hostlist", "a,b"), ("hypervisor_uri", "lxc+ssh://other/")],
         "",
     );
-    let generated = merged(&cib([ON, "", &shared, ""]), &["a"]);
-    assert!(generated.document.contains(&shared));
-    let note = Note::AlsoFencedBy {
-        node: "a".to_owned(),
-        device: "st-all".to_owned(),
-    };
-    assert_eq!(generated.plan.notes, [note]);
+    let (problem, _) = refused(&cib([ON, "", &shared, ""]), &["a"]);
+    assert!(
+        matches!(problem, Problem::WrongMachine { .. }),
+        "{problem:?}"
+    );
 }
 
 #[test]

@@ -138,9 +138,9 @@ fn layout_change_prunes_devices_and_keeps_delay() {
     assert_eq!(back.plan.notes, [pruned_note("fence-h")]);
     assert!(back.document.contains("fence-b-ban") && !back.document.contains("fence-h"));
     assert_eq!(merge(&each, &back.document).unwrap().edits, []);
-    // Without pruning, the old and the new devices both remain.
+    // Without pruning, the devices of the same guests are replaced too.
     let both = merge(&one, &fresh(&each)).unwrap();
-    assert!(both.plan.notes.contains(&left_behind_note("fence-a")));
+    assert_eq!(both.document, generated.document);
     assert_eq!(merge(&one, &both.document).unwrap().edits, []);
 }
 

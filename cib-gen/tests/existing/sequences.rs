@@ -11,6 +11,7 @@ use std::fmt::Write as _;
 use cib_gen::{Agent, Encryption, Spec};
 use cib_model::text::apply_edits;
 use cib_model::{Cluster, SourceFile, parse};
+use cib_tests::sample_size::sample_or_full;
 use proptest::collection::vec;
 use proptest::prelude::*;
 
@@ -136,10 +137,10 @@ impl Site {
             match agent {
                 // The first host has the default key.
                 Agent::Xvm if at > 0 => {
-                    writeln!(keys, "parameters = {{ key_file = '/etc/{at}.key' }}").unwrap()
+                    writeln!(keys, "parameters = {{ key_file = '/etc/{at}.key' }}").unwrap();
                 }
                 Agent::Virt => {
-                    writeln!(keys, "parameters = {{ ipaddr = '192.0.2.1{at}' }}").unwrap()
+                    writeln!(keys, "parameters = {{ ipaddr = '192.0.2.1{at}' }}").unwrap();
                 }
                 _ => {}
             }
@@ -220,7 +221,7 @@ fn fencing_of_guests(spec: &Spec, document: &str) -> Vec<String> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(if std::env::var_os("CIB_FULL").is_some() { 1000 } else { 40 }))]
+    #![proptest_config(ProptestConfig::with_cases(sample_or_full(40, 1000)))]
 
     #[test]
     fn result_equals_first_generation(members in 2..=NODES.len(), steps in vec((vec(change(), 1..4), any::<bool>()), 2..10)) {

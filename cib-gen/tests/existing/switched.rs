@@ -64,7 +64,7 @@ fn stale_second_level_does_not_remove_delay() {
     let before = generate_document(&format!("{DISK}{VIRSH}"), &two_node_cib());
     let after = merge(VIRSH, &before, false).unwrap();
     assert_eq!(delays(&after), [("fence-a", "10s")]);
-    assert_eq!(after.edits, []);
+    assert!(!after.document.contains("fence_sbd"));
 }
 
 #[test]
@@ -72,7 +72,7 @@ fn new_agent_gets_delay_despite_stale_devices() {
     for sbd in ["", DISK, WATCHDOG] {
         let before = generate_document(&format!("{sbd}{VIRSH}"), &two_node_cib());
         let after = merge(OTHER_AGENT, &before, false).unwrap();
-        assert_eq!(delays(&after), [("fence-a-2", "10s")], "{sbd}");
+        assert_eq!(delays(&after), [("fence-a", "10s")], "{sbd}");
         assert_eq!(findings(&after.document), [""; 0], "{sbd}");
     }
 }
@@ -127,12 +127,16 @@ fn notes_leftover_watchdog_timeout() {
     let stays = Note::WatchdogsStay {
         name: "stonith-watchdog-timeout".to_owned(),
     };
-    let left = Note::LeftBehind {
+    let removed = Note::Pruned {
         id: "fence-a-level-2".to_owned(),
     };
     let after = merge(VIRSH, &before, false).unwrap();
     assert!(after.plan.notes.contains(&stays), "{:?}", after.plan.notes);
-    assert!(after.plan.notes.contains(&left), "{:?}", after.plan.notes);
+    assert!(
+        after.plan.notes.contains(&removed),
+        "{:?}",
+        after.plan.notes
+    );
     let after = merge(VIRSH, &before, true).unwrap();
     assert!(after.plan.notes.contains(&stays), "{:?}", after.plan.notes);
     let after = merge(&format!("{WATCHDOG}{VIRSH}"), &before, false).unwrap();
@@ -140,7 +144,7 @@ fn notes_leftover_watchdog_timeout() {
 }
 
 #[test]
-fn moved_guest_leaves_old_host_device_stale() {
+fn moved_guest_loses_device_of_old_host() {
     let on_hosts = |first: &str, second: &str| {
         let one = VIRSH.replace("\"a\", \"b\"", first);
         let two = VIRSH.replace("h1", "h2").replace("\"a\", \"b\"", second);
@@ -149,10 +153,14 @@ fn moved_guest_leaves_old_host_device_stale() {
     let before = generate_document(&on_hosts("\"a\"", "\"b\""), &two_node_cib());
     let both = format!("layout = \"guest\"\n{VIRSH}");
     let after = merge(&both, &before, false).unwrap();
-    let left = Note::LeftBehind {
+    let removed = Note::Pruned {
         id: "fence-h2".to_owned(),
     };
-    assert!(after.plan.notes.contains(&left), "{:?}", after.plan.notes);
+    assert!(
+        after.plan.notes.contains(&removed),
+        "{:?}",
+        after.plan.notes
+    );
     let after = merge(&both, &before, true).unwrap();
     let ids: Vec<_> = after
         .plan

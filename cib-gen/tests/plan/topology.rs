@@ -310,16 +310,13 @@ fn spec_changes_update_values_in_place() {
     let moved = TWO_HOSTS.replace("bmc1", "bmc9");
     assert_eq!(edits(&moved), pairs([("bmc1", "bmc9")]));
     let shared = format!("layout = \"hypervisor\"\n{TWO_HOSTS}");
-    let expected = pairs([
-        ("fence-a", "fence-h1"),
-        ("fence-b", "fence-h1"),
-        ("fence-c", "fence-h2"),
-        ("fence-d", "fence-h2"),
-    ]);
-    assert_eq!(edits(&shared), expected);
     let other_agent = TWO_HOSTS.replace("fence_ipmilan", "fence_redfish");
-    let twice = ("fence-host-h1", "fence-host-h1-2");
-    assert_eq!(edits(&other_agent), pairs([twice, twice]));
+    for spec in [shared, other_agent] {
+        assert_eq!(
+            levels(&generated(&spec, Some(&first)).plan.levels),
+            levels(&generated(&spec, None).plan.levels)
+        );
+    }
     // Without the plug, `pcmk_host_list` replaces `pcmk_host_map`.
     let plain = TWO_HOSTS.replace(" plug = \"7\",", "");
     let after = generated(&plain, Some(&first)).document;
@@ -479,11 +476,11 @@ fn prune_removes_stale_devices_with_their_levels() {
         .flat_map(|line| [line, "\n"])
         .collect();
     let kept = generated(&plain, Some(&first));
-    assert_eq!(kept.edits, []);
-    let left = Note::LeftBehind {
+    assert!(!kept.document.contains("fence-host-"));
+    let removed = Note::Pruned {
         id: "fence-host-h1".to_owned(),
     };
-    assert!(kept.plan.notes.contains(&left), "{:?}", kept.plan.notes);
+    assert!(kept.plan.notes.contains(&removed), "{:?}", kept.plan.notes);
     let spec = Spec::from_toml(&plain, Encryption::Required)
         .unwrap()
         .pruning();
@@ -548,10 +545,10 @@ guests = [{second}]
     let before = generated(&spec(r#""a", "b""#, r#""c""#), None).document;
     let moved = spec(r#""b""#, r#""c", "a""#);
     let kept = generated(&moved, Some(&before));
-    let left = Note::LeftBehind {
+    let removed = Note::Pruned {
         id: "fence-a-level-2".to_owned(),
     };
-    assert!(kept.plan.notes.contains(&left), "{:?}", kept.plan.notes);
+    assert!(kept.plan.notes.contains(&removed), "{:?}", kept.plan.notes);
     let pruning = Spec::from_toml(&moved, Encryption::Required)
         .unwrap()
         .pruning();

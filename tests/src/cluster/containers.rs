@@ -289,7 +289,7 @@ impl Containers {
             "define",
             "/dev/stdin",
         ]);
-        define.stdin(&definition).run()?;
+        define.stdin(definition).run()?;
         self.moved.insert(node.to_owned(), hypervisor.to_owned());
         self.restart(node)
     }

@@ -10,7 +10,7 @@ use super::ownership::has_generated_nvset;
 use crate::base::ids;
 use crate::diagnostic::note::Note;
 use crate::plan::device::Device;
-use crate::plan::devices::parameter::{HOST_LIST, Parameter};
+use crate::plan::devices::parameter::{HOST_LIST, Parameter, SSH_OPTIONS};
 use crate::spec::{Monitor, Spec};
 
 /// The two names that fence-agents accepts for one parameter.
@@ -159,7 +159,7 @@ fn contradicts(setting: &Setting<'_>, device: &Device, spec: &Spec) -> bool {
 }
 
 /// Whether cib-gen wrote a value that is no longer planned. Secrets and timeouts stay, because a specification that is
-/// derived from the cluster lacks them.
+/// derived from the cluster lacks them. Generated `ssh_options` are recognized by their value instead.
 fn is_from_earlier_spec(
     setting: &Setting<'_>,
     device: &Device,
@@ -171,7 +171,10 @@ fn is_from_earlier_spec(
         && ids::is_part_id(id, &device.id, setting.name)
         && !setting.is_hidden()
         && !has_secret(setting.name, setting.value.as_str())
-        && !matches!(setting.name, "pcmk_off_timeout" | "pcmk_reboot_timeout")
+        && !matches!(
+            setting.name,
+            "pcmk_off_timeout" | "pcmk_reboot_timeout" | SSH_OPTIONS
+        )
 }
 
 fn describe_change(old: &Setting<'_>, new: &Parameter) -> String {

@@ -8,6 +8,18 @@ const TIME_WITH_UNIT: &str = "agent = 'fence_xvm'\n[[hypervisor]]\nuri = 'qemu+s
 pub(crate) fn all() -> Vec<Attempt> {
     let mut all = malformed_bases();
     all.extend(conflicting_bases());
+    let elsewhere = device(
+        "st",
+        &[("hostlist", "a,b"), ("hypervisor_uri", "lxc+ssh://x/")],
+        "",
+    );
+    let without_glue = option("build", "dc-version", "2.1.7-5.el9-0f7f88312");
+    for base in [
+        cib([ON, "", &elsewhere, ""]),
+        cib([&without_glue, "", "", ""]),
+    ] {
+        all.push(Attempt::new(&hypervisor(URI, ""), Some(&base), None));
+    }
     all
 }
 
