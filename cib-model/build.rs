@@ -28,6 +28,8 @@ mod operations;
 mod platforms;
 #[path = "build/profiles.rs"]
 mod profiles;
+#[path = "build/replication.rs"]
+mod replication;
 #[path = "build/requirements.rs"]
 mod requirements;
 #[path = "build/rules.rs"]
@@ -298,6 +300,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     constraints::write(&mut code)?;
     corosync::write(&mut code)?;
     needs::write(&mut code)?;
+    replication::write(&mut code)?;
     requirements::write(&mut code)?;
     nodes::write(&mut code)?;
     status::write(&mut code)?;

@@ -54,7 +54,7 @@ pub struct DiffReport {
     pub fencing: Vec<NodeAction>,
     /// The changes that do more than they seem to.
     pub traps: Vec<Trap>,
-    /// The new findings, the nodes that lose fencing, and the failures with a worse outcome.
+    /// The outages that were not asked for, the new findings, the nodes that lose fencing, and the failures with a worse outcome.
     pub worse: Vec<Consequence>,
     /// The solved findings, the nodes that gain fencing, and the failures with a better outcome.
     pub better: Vec<Consequence>,
@@ -65,6 +65,9 @@ pub struct DiffReport {
     /// Whether a script may do more than the changes and actions show.
     #[serde(skip)]
     has_assumptions: bool,
+    /// The descriptions of the outages that the change asks for. The others are in `worse`.
+    #[serde(skip)]
+    requested_outages: Vec<String>,
 }
 
 /// An object that differs.
@@ -151,6 +154,9 @@ pub struct Action {
     /// The line of the responsible command in a script. `None` unless its steps differ from applying it at once.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub step: Option<u32>,
+    /// The position among all actions, in the order in which they complete.
+    #[serde(skip)]
+    pub(crate) sequence: usize,
 }
 
 /// A change, or one property of it, that causes an action.
@@ -193,7 +199,7 @@ pub struct Trap {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Consequence {
-    /// One of `finding`, `fencing`, `fenced-node` and `failure`.
+    /// One of `outage`, `replication`, `finding`, `fencing`, `fenced-node` and `failure`.
     pub kind: &'static str,
     /// The description.
     pub message: String,

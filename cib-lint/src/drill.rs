@@ -55,6 +55,8 @@ pub use table::{event_table, table};
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct DrillReport {
+    /// What the simulation has assumed because the input does not show it.
+    assumed: Assumed,
     /// The name of the cluster, if the document has it.
     pub cluster: Option<String>,
     /// The cluster nodes, in document order.
@@ -198,6 +200,13 @@ pub struct PlayedEvent {
     pub harms: Vec<EventHarm>,
 }
 
+/// The assumptions that a status section or `corosync.conf` can replace.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+struct Assumed {
+    quorum: bool,
+    promotion_scores: bool,
+}
+
 /// One bad consequence of an event.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
@@ -215,6 +224,9 @@ pub struct EventHarm {
     pub line: Option<u32>,
     #[serde(skip)]
     span: Option<Span>,
+    /// The meta-attribute whose default causes the harm. The overview has such harms in one note.
+    #[serde(skip)]
+    unset: Option<&'static str>,
 }
 
 /// A node that fails with its hypervisor.

@@ -9,7 +9,7 @@
 //! | `fencing` | finds why the fencing of a node cannot succeed |
 //! | `diagnosis` | finds the state of each service and node, and its direct cause (`causes`) |
 //! | `remedy`, `effect` | give the command that removes a cause, and simulate it |
-//! | `risks` | finds what the cluster could not survive in its present state |
+//! | `failover`, `risks` | find what the cluster could not survive in its present state |
 //! | `build` | groups the consequences under their root causes |
 //! | `health`, `monitoring` | reduce the report to numbers and a verdict, and write them for Nagios and Prometheus |
 //! | `history` | compares a series of scheduler inputs |
@@ -38,6 +38,7 @@ mod build;
 mod causes;
 mod diagnosis;
 mod effect;
+mod failover;
 mod fencing;
 mod forecast;
 mod health;
@@ -84,8 +85,7 @@ pub struct StatusOptions {
     pub is_current: bool,
     /// The fencing history, which shows the attempts that have failed or are in progress.
     pub fencing_history: Option<FencingHistory>,
-    /// Whether to count the services that cannot fail over, for [`nagios`] and [`prometheus`]. This simulates the failure
-    /// of each node.
+    /// Has no effect: the failure of each node is always simulated, because the [`Verdict`] depends on it.
     pub counts_failover: bool,
 }
 
@@ -274,6 +274,12 @@ pub enum State {
     Orphaned,
     /// An operation of the resource nearly timed out.
     Slow,
+    /// More instances are promoted than `promoted-max` allows.
+    PromotedTwice,
+    /// The resource does not run on the node of the promoted instance that it needs.
+    Apart,
+    /// Pacemaker has not checked yet whether the resource runs.
+    Unprobed,
 }
 
 /// The kind of a root cause.
@@ -323,6 +329,14 @@ impl StatusReport {
     /// Returns whether something that should run does not, or a node must be fenced.
     pub fn has_alarm(&self) -> bool {
         self.problems.iter().any(|it| it.alarm)
+    }
+
+    /// Returns the summary. Without an alarm, it also says if the cluster would not survive a failure, or might not.
+    fn headline(&self) -> String {
+        match &self.health.caveat {
+            Some(caveat) if !self.has_alarm() => format!("{}{caveat}", self.summary),
+            _ => self.summary.clone(),
+        }
     }
 
     /// Returns the heading and the sentences of each list below the problems, except the empty ones.
@@ -382,6 +396,9 @@ impl State {
             Self::Recovered => "recovered",
             Self::Orphaned => "orphaned",
             Self::Slow => "slow",
+            Self::PromotedTwice => "promoted twice",
+            Self::Apart => "apart",
+            Self::Unprobed => "unprobed",
         };
         if is_alarm {
             label.to_uppercase()

@@ -34,9 +34,11 @@ pub(crate) mod effective;
 mod fencing;
 mod host;
 mod index;
+pub(crate) mod node_files;
 mod nodes;
 mod options;
 mod platform;
+pub(crate) mod replication;
 mod resources;
 pub(crate) mod rules;
 mod settings;
@@ -98,6 +100,7 @@ pub use rules::constant::DecidingConditions;
 pub use rules::dates::{SpecPart, TimeSpan};
 use settings::{LayeredSets, SettingsByName};
 pub use start_order::StartOrder;
+pub(crate) use status::recorded_failures;
 pub use status::{
     ActiveInstance, FailCount, Failure, FailureBan, FencingAttempt, FencingHistory, History,
     Membership, MissingTicket, NodeCondition, NodeStatus, OnFail, RecordedFailure, SlowOperation,
@@ -191,8 +194,7 @@ pub struct Cluster<'c> {
     address_holders: OnceLock<HashMap<String, usize>>,
     // The endpoint that all fencing of all cluster nodes depends on, if there is one.
     common_endpoint: OnceLock<Option<(facts::Through, String)>>,
-    // Whether a node's SBD settings give Pacemaker no watchdog timeout.
-    lacks_sbd_timeout: bool,
+    pub(crate) node_files: node_files::NodeFiles,
     // The paths of the disks of each libvirt domain, by the names of the domain and of its file.
     pub(crate) guest_disks: HashMap<String, Vec<String>>,
 }
@@ -269,7 +271,7 @@ impl<'c> Cluster<'c> {
             topology: layout.topology,
             address_holders: OnceLock::new(),
             common_endpoint: OnceLock::new(),
-            lacks_sbd_timeout: false,
+            node_files: node_files::NodeFiles::default(),
             guest_disks: HashMap::default(),
         };
         cluster.device_index = DeviceIndex::new(&cluster);

@@ -16,7 +16,7 @@ mod parse;
 mod quorum;
 mod release;
 mod totem;
-mod votes;
+pub(crate) mod votes;
 
 use std::collections::HashMap;
 use std::sync::OnceLock;

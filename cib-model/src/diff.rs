@@ -6,6 +6,7 @@
 //! | `changes` | compares the objects, and detects renames |
 //! | `effects` | runs the [drill's](crate::drill) scheduler, and links each action to the changes that cause it |
 //! | `script` | does that for each step of a script |
+//! | `outages` | finds the services that no longer work afterwards |
 //! | `resilience` | finds the failures that have another outcome after the change |
 //! | `traps` | finds changes that do more than they seem to |
 //!
@@ -29,6 +30,7 @@ mod causes;
 mod changes;
 mod effects;
 mod objects;
+mod outages;
 mod resilience;
 mod script;
 mod sections;
@@ -41,6 +43,7 @@ pub(crate) use causes::{is_in_digest, is_placement_setting};
 pub use changes::{Change, ChangeKind, PropertyChange};
 pub use effects::{Action, Effects, NotPredicted, Unfencing};
 pub use objects::{ObjectKind, PropertyKind};
+pub use outages::Outage;
 pub use resilience::{EventChange, Harm, Scenario};
 pub use script::apply_script;
 pub use sections::Fragment;
@@ -48,6 +51,7 @@ pub use traps::{Trap, TrapKind};
 
 use crate::cib::Parsed;
 use crate::cluster::Cluster;
+use crate::cluster::node_files::NodeFiles;
 use crate::drill::reconfigure::Reconfiguration;
 pub use crate::drill::steps::ActionKind;
 use crate::facts::Agent;
@@ -66,6 +70,15 @@ pub struct DiffOptions {
     pub agents: Vec<Agent>,
     /// Whether to leave [`Diff::events`] empty. Simulating the failures takes most of the time.
     pub skips_failures: bool,
+    /// What the files of the nodes add to the old and the new configuration.
+    node_files: [NodeFiles; 2],
+}
+
+impl DiffOptions {
+    /// Uses what two clusters know from the files of their nodes, such as the settings of SBD.
+    pub fn use_files_of(&mut self, old: &Cluster<'_>, new: &Cluster<'_>) {
+        self.node_files = [old.node_files.clone(), new.node_files.clone()];
+    }
 }
 
 /// The differences between two configurations, and their consequences.
@@ -120,7 +133,8 @@ impl Diff {
         script: Option<&Translation>,
         options: &DiffOptions,
     ) -> Result<Self, Fragment> {
-        let old_cluster = Cluster::with_agents(old, options.pacemaker, &options.agents);
+        let mut old_cluster = Cluster::with_agents(old, options.pacemaker, &options.agents);
+        old_cluster.node_files = options.node_files[0].clone();
         let version = Some(old_cluster.version);
         let new_cluster = Cluster::with_agents(new, version, &options.agents);
         let comparison = changes::compare(&old_cluster, &new_cluster);
@@ -154,7 +168,8 @@ impl Diff {
             return Ok(diff);
         }
         let applied = sections::apply(old, new);
-        let applied = Cluster::with_agents(&applied, version, &options.agents);
+        let mut applied = Cluster::with_agents(&applied, version, &options.agents);
+        applied.node_files = options.node_files[1].clone();
         let at_once = Reconfiguration::start(&old_cluster, options.now)
             .and_then(|mut it| it.apply(&applied, None).map(|()| it));
         // The order of resources breaks ties in the scheduler. It is worth showing only if it might move something.
@@ -183,7 +198,9 @@ impl Diff {
             result
         };
         match result {
-            Ok((reconfiguration, effects)) => {
+            Ok((reconfiguration, mut effects)) => {
+                effects.outages =
+                    outages::find(&reconfiguration, &applied, &diff.changes, &effects.stopped);
                 if !options.skips_failures {
                     let relations = operations
                         .is_empty()

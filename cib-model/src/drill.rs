@@ -18,7 +18,8 @@
 //! | `simulator` | [`Drill`]: applies an event, and lets the cluster settle |
 //! | `what_if` | repeats an event with other promotion scores, or with stickiness |
 //! | `explain` | finds the reasons why a resource runs where it does |
-//! | `harm` | judges a result, and finds the line that causes each harm |
+//! | `judgement` | decides whether each service runs as configured, now and after the loss of a node |
+//! | `harm` | lists what an event makes worse, and finds the line that causes each harm |
 //! | `simulate`, `plan` | assemble an [`Outcome`], and a [`Plan`] |
 //! | `reconfigure` | carries a state over to a new configuration, for [`diff`](crate::diff) |
 //!
@@ -47,7 +48,8 @@ mod definitions;
 mod explain;
 mod harm;
 mod index;
-mod model;
+pub(crate) mod judgement;
+pub(crate) mod model;
 mod on_fail;
 mod outcome;
 mod plan;
@@ -56,7 +58,7 @@ mod release;
 mod scheduler;
 mod scores;
 mod simulate;
-mod simulator;
+pub(crate) mod simulator;
 mod state;
 pub(crate) mod steps;
 mod transition;

@@ -21,6 +21,7 @@ mod libvirt;
 mod pacemaker;
 mod platforms;
 mod profiles;
+pub(crate) mod replication;
 mod requirements;
 mod secrets;
 pub(crate) mod synonyms;

@@ -10,10 +10,20 @@ pub use crate::change::{
 };
 pub use crate::cluster::host_lists::host_machine_entries;
 pub use crate::cluster::machines::{PlugSource, SwitchedMachine, switched_machines};
+pub use crate::cluster::node_files::{with_files_of, with_votes};
 pub use crate::cluster::plug_defect::{PlugDefect, plug_defect};
+pub use crate::cluster::recorded_failures::ignored_failures;
+pub use crate::cluster::replication::broken_replication;
 pub use crate::cluster::shipping::{MissingAgent, missing_agent, missing_cluster_glue};
+#[cfg(feature = "simulation")]
+pub use crate::drill::{
+    judgement::{Judgement, Loss, Shortfall},
+    model::setters::attribute_setter,
+    simulator::quorum::acts_without,
+};
 pub use crate::facts::agent::suggestion::similar_fence_agents;
 pub use crate::facts::fence_values::{ValueCheck, has_machine_list};
+pub use crate::facts::replication::is_drbd_constraint;
 pub use crate::facts::synonyms::parameter_synonyms;
 pub use crate::secrets::exit_reasons::{secret_values, without_secrets};
 pub use crate::text::suggest::suggest_name;

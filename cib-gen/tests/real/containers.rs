@@ -14,3 +14,4 @@ mod moves;
 mod page;
 mod two_guests;
 mod user;
+mod verdicts;

@@ -52,11 +52,13 @@ impl DiffReport {
         new: &Side<'_, '_>,
         linter: &Linter,
     ) -> Result<Self, CompareError> {
+        let mut options = options(linter);
+        old.add_files(new, &mut options);
         let diff = Diff::with_steps(
             old.project.cluster.parsed(),
             new.project.cluster.parsed(),
             new.project.translation,
-            &options(linter),
+            &options,
         )?;
         let (mut worse, mut better) = regressions::find(old, new, &diff, linter);
         let files = changed_files(old, new);
@@ -71,36 +73,16 @@ impl DiffReport {
         let fenced = effects.iter().flat_map(|it| &it.fenced);
         worse.splice(
             ..0,
-            fenced.clone().map(|node| Consequence {
+            fenced.map(|node| Consequence {
                 kind: "fenced-node",
                 message: format!("{} is fenced", name(&builder.redact(node))),
                 rule: None,
                 severity: None,
             }),
         );
-        let stopped = effects
-            .iter()
-            .flat_map(|it| &it.stopped)
-            .map(|it| (it, "stop"));
-        let on_nodes = fenced
-            .map(|it| (it, "fence"))
-            .chain(stopped)
-            .map(|(node, action)| NodeAction {
-                node: builder.redact(node),
-                action,
-                device: String::new(),
-            });
         for consequence in worse.iter_mut().chain(&mut better) {
             new.secrets.hide_in_message(&mut consequence.message);
         }
-        let unfenced = effects
-            .iter()
-            .flat_map(|it| &it.unfenced)
-            .map(|unfenced| NodeAction {
-                node: builder.redact(&unfenced.node),
-                action: "unfence",
-                device: builder.redact(&unfenced.device),
-            });
         let traps = diff.traps.iter().map(|trap| Trap {
             kind: trap.kind.name(),
             change: trap.change,
@@ -134,11 +116,17 @@ impl DiffReport {
                 .flat_map(|it| &it.actions)
                 .map(|it| builder.action(it))
                 .collect(),
-            fencing: on_nodes.chain(unfenced).collect(),
+            fencing: effects
+                .map(|it| builder.node_actions(it))
+                .unwrap_or_default(),
             traps: traps.collect(),
             worse,
             better,
             notes: notes.iter().map(|it| builder.redact(it)).collect(),
+            requested_outages: regressions::outages(&diff, true)
+                .iter()
+                .map(|it| builder.redact(it))
+                .collect(),
             has_assumptions: !diff.assumptions.is_empty(),
             not_checked: [&old.unread[..], &new.unread].concat(),
         })
@@ -231,6 +219,21 @@ impl Builder<'_, '_, '_> {
         }
     }
 
+    fn node_actions(&self, effects: &diff::Effects) -> Vec<NodeAction> {
+        let new = |node: &str, action, device: &str| NodeAction {
+            node: self.redact(node),
+            action,
+            device: self.redact(device),
+        };
+        let fenced = effects.fenced.iter().map(|node| new(node, "fence", ""));
+        let stopped = effects.stopped.iter().map(|node| new(node, "stop", ""));
+        let unfenced = effects
+            .unfenced
+            .iter()
+            .map(|it| new(&it.node, "unfence", &it.device));
+        fenced.chain(stopped).chain(unfenced).collect()
+    }
+
     fn change(&self, change: &diff::Change) -> Change {
         Change {
             change: change_kind(change.kind),
@@ -284,6 +287,7 @@ impl Builder<'_, '_, '_> {
             reason: self.redact(&action.reason),
             chain: action.chain.iter().map(|it| self.redact(it)).collect(),
             causes: causes.collect(),
+            sequence: action.sequence,
             step: action
                 .step
                 .filter(|it| !it.is_none())

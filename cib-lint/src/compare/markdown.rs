@@ -11,6 +11,7 @@ const MAX_LINES: usize = 100;
 /// Writes the report as Markdown.
 pub fn markdown(report: &DiffReport, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "### cib-lint diff\n\n**{}**", rows::summary(report))?;
+    list("Afterwards", rows::outages(report).into_iter(), out)?;
     if !report.changes.is_empty() {
         changes(report, out)?;
     }
@@ -55,9 +56,12 @@ fn actions(report: &DiffReport, out: &mut dyn Write) -> io::Result<()> {
             .step
             .map(|line| format!("(line {line}) "))
             .unwrap_or_default();
-        let direct = group.direct.iter().map(|row| (row, step.as_str()));
-        for (row, kind) in direct.chain(group.side_effects.iter().map(|row| (row, "side effect: ")))
-        {
+        for row in &group.rows {
+            let kind = if step.is_empty() && row.is_side_effect {
+                "side effect: "
+            } else {
+                &step
+            };
             let verb = if row.is_disruptive {
                 format!("**{}**", row.verb)
             } else {

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use cib_model::diff::{ChangeKind, Diff, EventChange, Harm, Scenario};
+use cib_model::diff::{ChangeKind, Diff, DiffOptions, EventChange, Harm, Scenario};
 use cib_model::input::FileKind;
+use cib_model::internal::is_drbd_constraint;
 use cib_model::text::prose_list;
 use cib_model::{Cluster, SourceFile, Version};
 use cib_rules::{Area, Category};
@@ -14,7 +15,7 @@ use crate::fencing::{Coverage, FencingReport};
 use crate::linter::Linter;
 use crate::linter::project::Project;
 use crate::report::ReportedFinding;
-use crate::text::phrases::short_list;
+use crate::text::phrases::{name, short_list};
 
 const MAX_NAMES: usize = 6;
 
@@ -56,6 +57,16 @@ impl<'s, 'p> Side<'s, 'p> {
         files.collect()
     }
 
+    /// Passes on what the related files add to this side and the `new` one.
+    pub(super) fn add_files(&self, new: &Side<'_, '_>, options: &mut DiffOptions) {
+        let (before, after) = (self.project.cluster, new.project.cluster);
+        match (self.related.is_empty(), new.related.is_empty()) {
+            (true, _) => options.use_files_of(after, after),
+            (_, true) => options.use_files_of(before, before),
+            _ => options.use_files_of(before, after),
+        }
+    }
+
     /// Returns the fencing and the findings. A side without related files, such as a script, keeps those of the other.
     fn check(
         &self,
@@ -63,10 +74,14 @@ impl<'s, 'p> Side<'s, 'p> {
         version: Version,
         linter: &Linter,
     ) -> (Option<FencingReport>, Vec<ReportedFinding>) {
-        let (related, companions) = if self.related.is_empty() {
-            (&other.related, other.project.companions)
+        let (related, companions, hosts) = if self.related.is_empty() {
+            (
+                &other.related,
+                other.project.companions,
+                other.project.hosts,
+            )
         } else {
-            (&self.related, self.project.companions)
+            (&self.related, self.project.companions, self.project.hosts)
         };
         let cluster = Cluster::with_agents(
             self.project.cluster.parsed(),
@@ -74,7 +89,7 @@ impl<'s, 'p> Side<'s, 'p> {
             &linter.config().agents,
         );
         (
-            FencingReport::new(&cluster, companions),
+            FencingReport::new(&cluster.with_hosts(hosts), companions),
             findings(self.cib, related, linter),
         )
     }
@@ -91,7 +106,7 @@ pub(super) fn find(
     // difference without a change comes from the form.
     let shares_files = old.related.is_empty() || new.related.is_empty();
     if diff.changes.is_empty() && old.is_text != new.is_text && shares_files {
-        return (Vec::new(), Vec::new());
+        return (immediate_harm(diff), Vec::new());
     }
     let version = old.project.cluster.version;
     let (old_fencing, old_findings) = old.check(new, version, linter);
@@ -120,7 +135,12 @@ pub(super) fn find(
     let consequences = |is_worse: bool,
                         reports: [&Option<FencingReport>; 2],
                         findings: [&[ReportedFinding]; 2]| {
-        let mut all: Vec<_> = fencing_gaps(reports, is_worse).into_iter().collect();
+        let mut all = if is_worse {
+            immediate_harm(diff)
+        } else {
+            Vec::new()
+        };
+        all.extend(fencing_gaps(reports, is_worse));
         all.extend(failures(&diff.events, is_worse));
         let only = only_in(findings, &renames)
             .into_iter()
@@ -147,6 +167,45 @@ pub(super) fn find(
             [&old_findings, &new_findings],
         ),
     )
+}
+
+/// Returns the outages that were not asked for, and the removal of what protects outdated data.
+fn immediate_harm(diff: &Diff) -> Vec<Consequence> {
+    let mut all: Vec<_> = outages(diff, false)
+        .into_iter()
+        .map(|line| consequence("outage", line))
+        .collect();
+    for change in &diff.changes {
+        if change.kind == ChangeKind::Removed && is_drbd_constraint(&change.id) {
+            let message = format!(
+                "without {}, outdated data can be promoted; DRBD removes it after a resync",
+                name(&change.id)
+            );
+            all.push(consequence("replication", message));
+        }
+    }
+    all
+}
+
+/// Describes the outages that the change asks for, or the others. Services with the same outcome share a line.
+pub(super) fn outages(diff: &Diff, is_requested: bool) -> Vec<String> {
+    let mut by_harm: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for outage in diff.effects.iter().flat_map(|effects| &effects.outages) {
+        if outage.is_requested == is_requested {
+            by_harm
+                .entry(&outage.harm)
+                .or_default()
+                .push(outage.resource.clone());
+        }
+    }
+    let describe = |(harm, names): (_, Vec<_>)| {
+        format!(
+            "{} {}",
+            short_list(&names, MAX_NAMES),
+            predicates(harm, &names, "").0
+        )
+    };
+    by_harm.into_iter().map(describe).collect()
 }
 
 fn findings(cib: &SourceFile, related: &[&SourceFile], linter: &Linter) -> Vec<ReportedFinding> {
@@ -294,14 +353,14 @@ fn describe_scenarios(scenarios: &[&Scenario]) -> String {
     }
 }
 
-fn describe_outcome(event: &EventChange, resources: &[String]) -> String {
+/// Returns what to say of resources that have a harm, and of those that run on `nodes` instead.
+fn predicates(harm: &Harm, resources: &[String], nodes: &str) -> (String, String) {
     let (s, is) = if resources.len() == 1 {
         ("s", "is")
     } else {
         ("", "are")
     };
-    let nodes = short_list(&event.otherwise, MAX_NAMES);
-    let (bad, good) = match &event.harm {
+    match harm {
         Harm::NotPromoted => (
             format!("{is} promoted nowhere"),
             format!("{is} promoted on {nodes}"),
@@ -319,7 +378,16 @@ fn describe_outcome(event: &EventChange, resources: &[String]) -> String {
         Harm::NeedsCleanup => (format!("need{s} a cleanup"), format!("run{s} on {nodes}")),
         Harm::Fenced => (format!("{is} fenced"), format!("{is} not fenced")),
         _ => (format!("run{s} nowhere"), format!("run{s} on {nodes}")),
-    };
+    }
+}
+
+fn describe_outcome(event: &EventChange, resources: &[String]) -> String {
+    let is = if resources.len() == 1 { "is" } else { "are" };
+    let (bad, good) = predicates(
+        &event.harm,
+        resources,
+        &short_list(&event.otherwise, MAX_NAMES),
+    );
     let good = if event.otherwise.is_empty() && event.harm != Harm::Fenced {
         format!("{is} stopped")
     } else {

@@ -21,6 +21,7 @@ pub(super) struct ChangeLine {
 pub(super) struct ActionRow {
     pub(super) verb: &'static str,
     pub(super) is_disruptive: bool,
+    pub(super) is_side_effect: bool,
     /// The resource with its nodes, such as `vip from pg1 to pg2`.
     pub(super) subject: String,
     pub(super) reason: String,
@@ -140,8 +141,7 @@ fn describe_effect(actions: &[&Action]) -> String {
 pub(super) struct ActionGroup {
     /// The line of the command, if the steps are shown.
     pub(super) step: Option<u32>,
-    pub(super) direct: Vec<ActionRow>,
-    pub(super) side_effects: Vec<ActionRow>,
+    pub(super) rows: Vec<ActionRow>,
 }
 
 /// Returns one group for each step that has actions. Fencing and unfencing are in the first.
@@ -150,8 +150,7 @@ pub(super) fn action_groups(report: &DiffReport) -> Vec<ActionGroup> {
     let mut groups: Vec<_> = steps
         .map(|actions| ActionGroup {
             step: actions[0].step,
-            direct: action_rows(report, actions, true),
-            side_effects: action_rows(report, actions, false),
+            rows: action_rows(report, actions),
         })
         .collect();
     if groups.is_empty() && !report.fencing.is_empty() {
@@ -162,6 +161,7 @@ pub(super) fn action_groups(report: &DiffReport) -> Vec<ActionGroup> {
         actions.map(move |action| ActionRow {
             verb,
             is_disruptive: true,
+            is_side_effect: verb == "unfence",
             subject: if verb == "stop" {
                 format!("node {}", name(&action.node))
             } else {
@@ -177,21 +177,18 @@ pub(super) fn action_groups(report: &DiffReport) -> Vec<ActionGroup> {
         })
     };
     if let Some(first) = groups.first_mut() {
-        first.direct.splice(..0, rows("fence"));
-        first.side_effects.splice(..0, rows("unfence"));
+        first.rows.splice(..0, rows("fence").chain(rows("unfence")));
     }
     if let Some(last) = groups.last_mut() {
-        last.direct.extend(rows("stop"));
+        last.rows.extend(rows("stop"));
     }
     groups
 }
 
-/// Returns the rows of the direct actions, or those of the side effects. Within a step, all are direct, to keep their order.
-fn action_rows(report: &DiffReport, actions: &[Action], is_direct: bool) -> Vec<ActionRow> {
-    let actions = actions
-        .iter()
-        .filter(|it| (it.direct || it.step.is_some()) == is_direct);
-    let actions: Vec<_> = actions.collect();
+/// Returns the rows for the actions of one step, in the order in which they complete.
+fn action_rows(report: &DiffReport, actions: &[Action]) -> Vec<ActionRow> {
+    let mut actions: Vec<_> = actions.iter().collect();
+    actions.sort_by_key(|action| action.sequence);
     let is_same = |one: &&Action, other: &&Action| {
         (&one.resource, one.action, &one.reason, &one.causes)
             == (&other.resource, other.action, &other.reason, &other.causes)
@@ -217,6 +214,7 @@ fn action_rows(report: &DiffReport, actions: &[Action], is_direct: bool) -> Vec<
         ActionRow {
             verb: first.action,
             is_disruptive: first.disruptive,
+            is_side_effect: !first.direct,
             subject: format!("{}{instance} {place}", name(&first.resource)),
             reason: if first.direct {
                 describe_causes(report, &first.causes)
@@ -259,6 +257,20 @@ fn describe_causes(report: &DiffReport, causes: &[Cause]) -> String {
     let mut described: Vec<_> = described.collect();
     described.extend((causes.len() > 2).then(|| format!("{} more", causes.len() - 2)));
     described.join(", ")
+}
+
+/// Returns the lines with which the report starts: what is down or unpromoted afterwards.
+pub(super) fn outages(report: &DiffReport) -> Vec<String> {
+    let unasked = report.worse.iter().filter(|it| it.kind == "outage");
+    let unasked = unasked.map(|it| format!("{}, as a side effect", line(&it.message)));
+    unasked
+        .chain(
+            report
+                .requested_outages
+                .iter()
+                .map(|it| format!("{}, as requested", line(it))),
+        )
+        .collect()
 }
 
 /// Returns the heading of the actions, which names the state that the prediction starts from.
@@ -306,7 +318,11 @@ fn describe_consequences(consequences: &[Consequence], state: &str) -> Vec<Strin
             None => message,
         }
     };
-    consequences.iter().map(describe).collect()
+    consequences
+        .iter()
+        .filter(|it| it.kind != "outage")
+        .map(describe)
+        .collect()
 }
 
 /// Returns the closing line, such as `2 changes: 2 restarts, 1 move. 1 failure is worse. No new findings.`
@@ -359,6 +375,9 @@ pub(super) fn summary(report: &DiffReport) -> String {
     };
     let mut sentences = vec![format!("{changes}: {}", parts.join(", "))];
     let worse = |kind: &str| report.worse.iter().filter(|it| it.kind == kind).count();
+    if worse("outage") > 0 {
+        sentences.push("Services go down as a side effect".to_owned());
+    }
     if worse("fencing") > 0 {
         sentences.push("Fencing is lost".to_owned());
     }

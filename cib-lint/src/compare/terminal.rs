@@ -15,6 +15,14 @@ const MIN_REASON_WIDTH: usize = 30;
 /// Writes the report as text, in lines of at most `width` columns where names allow it.
 pub fn text(report: &DiffReport, color: bool, width: usize, out: &mut dyn Write) -> io::Result<()> {
     let mut page = Page::new(color, width);
+    let outages = rows::outages(report);
+    if !outages.is_empty() {
+        page.line(0, "Afterwards:", Style::Bad);
+        for outage in &outages {
+            page.item("  ", 4, outage, Style::Normal);
+        }
+        page.blank_line();
+    }
     if report.has_effect() {
         for change in rows::change_lines(report) {
             add_change(&mut page, &change);
@@ -68,9 +76,7 @@ fn add_change(page: &mut Page, change: &ChangeLine) {
 fn add_actions(page: &mut Page, report: &DiffReport) {
     let groups = rows::action_groups(report);
     let room = page.width.saturating_sub(VERB_WIDTH + 6 + MIN_REASON_WIDTH);
-    let all = groups
-        .iter()
-        .flat_map(|it| it.direct.iter().chain(&it.side_effects));
+    let all = groups.iter().flat_map(|it| &it.rows);
     let widths = all.map(|row| visible_width(&row.subject));
     let subject_width = widths.filter(|it| *it <= room).max().unwrap_or_default();
     if !report.changes.is_empty() {
@@ -84,13 +90,7 @@ fn add_actions(page: &mut Page, report: &DiffReport) {
         if let Some(line) = group.step {
             page.paragraph(&format!("Line {line}:"), Style::Strong);
         }
-        for row in &group.direct {
-            add_action(page, row, subject_width);
-        }
-        if !group.direct.is_empty() && !group.side_effects.is_empty() {
-            page.paragraph("Also affected:", Style::Strong);
-        }
-        for row in &group.side_effects {
+        for row in &group.rows {
             add_action(page, row, subject_width);
         }
     }

@@ -8,6 +8,7 @@ mod unaffected;
 use cib_model::analysis;
 use cib_model::cluster::{ClusterResource, NodeKind, ResourceElement};
 use cib_model::drill::{Drill, Event, NotKnown};
+use cib_model::internal::{Judgement, acts_without};
 use cib_model::secrets::Secrets;
 use cib_model::value::{Boolean, Scalar as _};
 use cib_model::{Cluster, SourceFile, Version};
@@ -15,7 +16,9 @@ use foldhash::{HashMap, HashSet};
 use stage::{EventSimulator, new_event, placement};
 use unaffected::ServiceIndex;
 
-use super::{DrillReport, EventKind, PlacedInstance, PlayedEvent, Service, UnknownEvent, query};
+use super::{
+    Assumed, DrillReport, EventKind, PlacedInstance, PlayedEvent, Service, UnknownEvent, query,
+};
 use crate::linter::Config;
 use crate::linter::project::Project;
 use crate::linter::threads;
@@ -157,6 +160,7 @@ impl DrillReport {
             idle_by: blocking_option(cluster).map(str::to_owned),
             running: Vec::new(),
             found: Vec::new(),
+            assumed: Assumed::default(),
             doubt: None,
             unsettled: None,
             confined: confined
@@ -228,6 +232,10 @@ impl DrillReport {
         }
         separations::add(cluster, &redactor, &mut played);
         self.events = played;
+        self.assumed = Assumed {
+            quorum: acts_without(drill, &[]).is_none(),
+            promotion_scores: Judgement::new(drill).is_ok_and(|it| it.assumes_promotion_scores()),
+        };
         self.running = self.running(drill, events, &redactor);
         let found = drill.found().unwrap_or_default();
         self.found = placement(&found, &redactor, &mut HashMap::default());

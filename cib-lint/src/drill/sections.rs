@@ -1,5 +1,6 @@
 //! The contents of the drill's table, which the terminal and HTML formats share.
 
+mod defaults;
 pub(super) mod events;
 mod groups;
 mod lines;
@@ -258,10 +259,11 @@ fn notes(report: &DrillReport, rows: &[EventRow<'_>]) -> Vec<String> {
     let mut notes = Vec::new();
     let has = |kind| rows.iter().any(|it| it.outcome.has(kind));
     let has_event = |kind| rows.iter().any(|it| it.kind == kind);
-    let has_replicas = report.running.iter().any(|it| it.role == Role::Promoted);
+    let has_replicas = report.assumed.promotion_scores
+        && report.running.iter().any(|it| it.role == Role::Promoted);
     let assumptions = [
         (
-            has_event(EventKind::NodeFails),
+            has_event(EventKind::NodeFails) && report.assumed.quorum,
             if has(Kind::NoQuorum) {
                 "the cluster keeps quorum in the other events"
             } else {
@@ -277,6 +279,7 @@ fn notes(report: &DrillReport, rows: &[EventRow<'_>]) -> Vec<String> {
     if !assumptions.is_empty() {
         notes.push(format!("Assumed: {}.", prose_list(assumptions, "and")));
     }
+    notes.extend(defaults::note(report));
     if !report.confined.is_empty() {
         let confined = report
             .confined

@@ -2,8 +2,8 @@
 
 use super::sections::{Overview, Row};
 use super::{
-    DrillReport, EventKind, NotFenced, PlacedInstance, PlayedEvent, Reaction, RestartedInstance,
-    Role, Service,
+    Assumed, DrillReport, EventKind, NotFenced, PlacedInstance, PlayedEvent, Reaction,
+    RestartedInstance, Role, Service,
 };
 use crate::text::terminal::Style;
 
@@ -121,6 +121,10 @@ fn report(nodes: &str, services: &str, running: &str, events: &[(&str, &str)]) -
         running,
         found: Vec::new(),
         idle_by: None,
+        assumed: Assumed {
+            quorum: true,
+            promotion_scores: true,
+        },
         doubt: None,
         unsettled: None,
         confined: Vec::new(),

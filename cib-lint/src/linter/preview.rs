@@ -19,7 +19,7 @@ use super::causes::severity;
 use super::related::RelatedFiles;
 use super::{Linter, RuleFindings};
 use crate::report::broken_fencing::breaks_fencing;
-use crate::report::effect::{Effect, clause};
+use crate::report::effect::Effect;
 use crate::report::help;
 use crate::report::links::{FindingId, Links};
 
@@ -234,11 +234,7 @@ impl<'p, 'c> Previewer<'p, 'c> {
 
     /// Describes how a change does more harm than its finding of severity `own`.
     fn harm(&self, effect: &Effect, copy: &Parsed<'_>, own: Severity) -> Option<String> {
-        let outage = clause(
-            "would leave",
-            &effect.unintended_outages,
-            " running nowhere",
-        );
+        let outage = effect.unintended_outage.clone();
         if outage.is_some() || own == Severity::Error {
             return outage;
         }
@@ -280,6 +276,7 @@ impl Linter {
         (options.pacemaker, options.now) = (self.config.pacemaker, self.config.now);
         options.agents.clone_from(&self.config.agents);
         options.skips_failures = true;
+        options.use_files_of(old, old);
         let diff = Diff::new(old.parsed(), new, &options).ok()?;
         let new = Cluster::with_agents(new, Some(old.version), &options.agents);
         Some(Effect::of(&diff, [old, &new]))

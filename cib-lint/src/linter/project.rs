@@ -1,6 +1,7 @@
 //! Loads a cluster from its files and settings. Every report starts here.
 
 use cib_model::input::{Companions, FileKind, HostFiles, Translation};
+use cib_model::internal::with_votes;
 use cib_model::secrets::Secrets;
 use cib_model::{Cluster, Parsed, SourceFile, Span, parse};
 
@@ -207,6 +208,6 @@ impl Config {
         for conf in &companions.corosync {
             conf.set_cluster_release(self.corosync, cluster.corosync_generation());
         }
-        cluster
+        with_votes(cluster, companions)
     }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use cib_model::Cluster;
 use cib_model::change::Impact;
-use cib_model::diff::{ActionKind, Diff, TrapKind};
+use cib_model::diff::{ActionKind, Diff, Harm, Outage, TrapKind};
 use cib_model::secrets::Secrets;
 use cib_model::text::{prose_list, quote_value, truncated_list};
 use foldhash::HashSet;
@@ -29,9 +29,9 @@ pub(crate) struct Effect {
     /// Whether a fix with this effect is not safe.
     #[serde(skip)]
     pub(crate) is_disruptive: bool,
-    /// The services that then run nowhere, unless the change asks to stop one of them.
+    /// A phrase such as "would leave `db` running nowhere", unless the change asks to stop a service.
     #[serde(skip)]
-    pub(crate) unintended_outages: Vec<String>,
+    pub(crate) unintended_outage: Option<String>,
 }
 
 #[derive(Debug, Clone, Serialize)]
@@ -90,10 +90,6 @@ impl Effect {
         ));
         clauses.extend(clause("unfences", &unfenced, ""));
 
-        let outages = by_kind
-            .remove(&(ActionKind::Stop, false))
-            .unwrap_or_default();
-        let is_intended = outages.iter().any(|id| is_disabled(new, id));
         let actions = actions.into_iter().map(|planned| ServiceAction {
             action: planned.kind.name(),
             resource: planned.resource.clone(),
@@ -106,7 +102,7 @@ impl Effect {
             actions: actions.collect(),
             fenced: effects.fenced.clone(),
             unfenced,
-            unintended_outages: if is_intended { Vec::new() } else { outages },
+            unintended_outage: unintended_outage(&effects.outages),
             ..Self::default()
         }
     }
@@ -175,11 +171,20 @@ impl Effect {
     }
 }
 
-/// Returns whether the configuration asks for a primitive to be stopped.
-fn is_disabled(cluster: &Cluster<'_>, id: &str) -> bool {
-    let primitive = cluster.resource(id).and_then(|it| cluster.resolved(it));
-    cluster.switched_on("stop-all-resources").is_some()
-        || primitive.is_some_and(|it| cluster.is_stopped(it).is_some())
+fn unintended_outage(outages: &[Outage]) -> Option<String> {
+    if outages.iter().any(|outage| outage.is_requested) {
+        return None;
+    }
+    [
+        (Harm::RunsNowhere, " running nowhere"),
+        (Harm::NotPromoted, " promoted nowhere"),
+    ]
+    .into_iter()
+    .find_map(|(harm, state)| {
+        let alike = outages.iter().filter(|outage| outage.harm == harm);
+        let names: Vec<_> = alike.map(|outage| outage.resource.clone()).collect();
+        clause("would leave", &names, state)
+    })
 }
 
 /// Returns a verb with its objects, each named once. `None` if there are none.

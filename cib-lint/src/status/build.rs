@@ -73,7 +73,7 @@ impl StatusReport {
             forecast: &forecast,
             secrets: cluster.secrets(),
         };
-        let risks = Risks::find(&snapshot, &forecast, &drill, options.counts_failover);
+        let risks = Risks::find(&investigator);
         let problems = groups.iter().enumerate();
         Ok(Self {
             summary: builder.message(&match selected {
@@ -151,6 +151,7 @@ impl Builder<'_, '_> {
     }
 
     fn health(&self, mut health: Health) -> Health {
+        health.caveat = health.caveat.map(|it| self.message(&it));
         health.maintenance = health.maintenance.map(|it| self.message(&it));
         for (id, _) in &mut health.fail_counts {
             self.secrets.hide_in_value(id);
@@ -236,6 +237,7 @@ impl Builder<'_, '_> {
             chain: Vec::new(),
             causes: Vec::new(),
             step: None,
+            sequence: 0,
         }
     }
 

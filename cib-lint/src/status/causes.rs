@@ -11,7 +11,8 @@ use std::cell::Cell;
 
 use cib_model::change::Commands;
 use cib_model::cluster::{FailureBan, MissingTicket, RecordedFailure};
-use cib_model::drill::{Drill, Event, NodeScore};
+use cib_model::drill::{Drill, Event, NodeScore, NotKnown};
+use cib_model::internal::Judgement;
 use cib_model::text::{Language, quote_value};
 use dependencies::Dependencies;
 
@@ -119,7 +120,8 @@ pub(super) struct Investigator<'s, 'v> {
     pub(super) snapshot: &'s Snapshot<'v>,
     pub(super) forecast: &'s Forecast<'v>,
     pub(super) remedies: Remedies<'s, 'v>,
-    drill: &'s Drill<'v, 'v>,
+    pub(super) drill: &'s Drill<'v, 'v>,
+    pub(super) judgement: Result<Judgement<'s, 'v, 'v>, NotKnown<'v>>,
     dependencies: Dependencies<'v>,
     tickets: Vec<MissingTicket<'v, 'v>>,
     explained: Cell<usize>,
@@ -140,6 +142,7 @@ impl<'s, 'v> Investigator<'s, 'v> {
                 commands: Commands::new(snapshot.cluster, tool),
             },
             drill,
+            judgement: Judgement::new(drill),
             dependencies: Dependencies::new(snapshot),
             tickets: snapshot.cluster.missing_tickets(),
             explained: Cell::new(0),

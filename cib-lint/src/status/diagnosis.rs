@@ -3,6 +3,7 @@
 mod counts;
 mod failures;
 mod nodes;
+mod placement;
 
 use cib_model::cluster::SlowOperation;
 use cib_model::text::quote_value;
@@ -27,7 +28,12 @@ impl<'v> Diagnosis<'v> {
     fn new(subject: Subject, state: State, explanation: Explanation<'v>) -> Self {
         let is_notice = matches!(
             state,
-            State::Stopped | State::Unmanaged | State::Recovered | State::Orphaned | State::Slow
+            State::Stopped
+                | State::Unmanaged
+                | State::Recovered
+                | State::Orphaned
+                | State::Slow
+                | State::Unprobed
         );
         Self {
             subject,
@@ -92,7 +98,7 @@ impl<'v> Investigator<'_, 'v> {
         if let Some(failed) =
             all.find(|it| it.failure.is_some() && snapshot.lost_node_of(it).is_none())
         {
-            return vec![self.failed(service, failed)];
+            return vec![self.with_lasting_obstacle(index, self.failed(service, failed))];
         }
         let needs_promotion = self.is_promotable(service) && !snapshot.is_promoted(service);
         let lost = service.instances.iter().find_map(|instance| {
@@ -106,13 +112,22 @@ impl<'v> Investigator<'_, 'v> {
         if let Some((instance, node)) = lost {
             return vec![self.lost(service, instance, node)];
         }
+        if (service.instances.is_empty() || needs_promotion)
+            && let Some(unprobed) = self.unprobed(index, needs_promotion)
+        {
+            return vec![unprobed];
+        }
         if !snapshot.runs(service) {
             return vec![match service.instances.first() {
                 Some(starting) => (State::Starting, starting_on(service, starting.node)),
                 None => (State::Down, self.why_stopped(index)),
             }];
         }
-        let mut states = Vec::from_iter(self.active_twice(service));
+        let mut states = Vec::from_iter(
+            self.active_twice(service)
+                .or_else(|| self.promoted_twice(service)),
+        );
+        states.extend(self.apart(index));
         if let Some(stopping) = self.stopping(index) {
             states.push(stopping);
             return states;

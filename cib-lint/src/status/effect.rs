@@ -1,6 +1,7 @@
 //! Predicts what a remedy causes, by running the scheduler on a CIB with its changes.
 
 use cib_model::drill::{Drill, PlanAction};
+use cib_model::internal::with_files_of;
 use cib_model::text::{Edit, apply_edits, quote_value};
 use cib_model::{Cluster, parse};
 
@@ -22,7 +23,10 @@ pub(super) fn simulate(
     let source = snapshot.cluster.parsed().source;
     let source = source.with_text(apply_edits(source.text(), &without_overlaps(edits)));
     let parsed = parse(&source).ok()?;
-    let cluster = Cluster::new(&parsed, Some(snapshot.cluster.version));
+    let cluster = with_files_of(
+        Cluster::new(&parsed, Some(snapshot.cluster.version)),
+        snapshot.cluster,
+    );
     let edited = Snapshot::new(&cluster, snapshot.now);
     let after = Forecast::new(&edited, &Drill::at(&cluster, snapshot.now, 0));
     if after.unknown.is_some() {

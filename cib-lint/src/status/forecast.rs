@@ -109,7 +109,7 @@ impl<'v> Forecast<'v> {
 }
 
 /// Returns the node and role of each running instance, for each service.
-pub(super) fn by_service<'v>(
+fn by_service<'v>(
     snapshot: &Snapshot<'v>,
     placement: &Placement<'v>,
 ) -> Vec<Vec<(&'v str, InstanceRole)>> {

@@ -21,6 +21,10 @@ pub(super) struct Health {
     /// The fail count of each resource, summed over all nodes.
     pub(super) fail_counts: Vec<(String, Score)>,
     pub(super) risks: Risks,
+    /// Whether the state of every service, and the result of every failure, is known.
+    pub(super) is_known: bool,
+    /// The clause to append to a summary without an alarm, unless the cluster is known to survive a failure.
+    pub(super) caveat: Option<String>,
 }
 
 impl Health {
@@ -48,7 +52,18 @@ impl Health {
             let total = counts.fold(Score::ZERO, |sum, (_, count)| sum.plus(*count));
             (service.id().to_owned(), total)
         });
+        let caveat = match &risks.unknown {
+            _ if risks.is_vulnerable => {
+                Some(", but the failure of a node can cause an outage".to_owned())
+            }
+            Some(reason) => Some(format!(
+                "; whether a failover would work is not known, because {reason}"
+            )),
+            None => None,
+        };
         Self {
+            caveat,
+            is_known: risks.unknown.is_none() && outages.unknown == 0,
             services: outages.total,
             down: outages.down,
             unmanaged: unmanaged.count(),

@@ -9,7 +9,7 @@ use crate::text::sanitize::plain;
 
 /// Returns the summary as a phrase, and the details as tables.
 pub(crate) fn section(report: &StatusReport) -> (Markup, Markup) {
-    let summary = html! { span class=[report.has_alarm().then_some("error")] { (inline_markup(&report.summary)) } };
+    let summary = html! { span class=[report.has_alarm().then_some("error")] { (inline_markup(&report.headline())) } };
     let details = html! {
         @for problem in &report.problems {
             table {

@@ -11,13 +11,13 @@ use crate::text::sanitize::plain;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Verdict {
-    /// Everything that should run does, and there is no risk.
+    /// Everything that should run does, and would after the failure of any one node.
     Ok = 0,
     /// The services run, but there is a risk.
     Warning = 1,
     /// A service is down or about to be, a node must be fenced, or quorum is lost.
     Critical = 2,
-    /// The input could not be read.
+    /// The input could not be read, or does not show whether the services run and can fail over.
     Unknown = 3,
 }
 
@@ -27,7 +27,7 @@ impl Verdict {
         match report {
             Ok(report) if report.health.is_outage => Self::Critical,
             Ok(report) if report.has_alarm() || !concerns(report).is_empty() => Self::Warning,
-            Ok(report) if unread(report).is_none() => Self::Ok,
+            Ok(report) if report.health.is_known && unread(report).is_none() => Self::Ok,
             _ => Self::Unknown,
         }
     }
@@ -52,10 +52,7 @@ pub fn nagios(report: Result<&StatusReport, &str>, out: &mut dyn Write) -> io::R
         let summary = &report.summary;
         match (&concerns(report)[..], unread(report)) {
             _ if report.has_alarm() => summary.clone(),
-            ([], None) if report.health.risks.without_failover.is_none() => {
-                format!("{summary}; whether they can fail over was not checked")
-            }
-            ([], None) => summary.clone(),
+            ([], None) => report.headline(),
             ([], Some(unread)) => format!("{summary}, but {unread}"),
             ([only], _) => format!("{summary}, but {only}"),
             ([first, more @ ..], _) => {
@@ -84,7 +81,7 @@ pub fn nagios(report: Result<&StatusReport, &str>, out: &mut dyn Write) -> io::R
 /// Writes the metrics in the text format of Prometheus. If there is no report, the only metric is the state.
 pub fn prometheus(report: Result<&StatusReport, &str>, out: &mut dyn Write) -> io::Result<()> {
     let head = |name, help| format!("# HELP cib_lint_{name} {help}\n# TYPE cib_lint_{name} gauge");
-    let help = "0 for no problem, 1 for a risk, 2 for an outage, 3 if the input could not be read.";
+    let help = "0 for no problem, 1 for a risk, 2 for an outage, 3 if that is not known.";
     let state = Verdict::of(report) as u8;
     writeln!(out, "{}\ncib_lint_state {state}", head("state", help))?;
     let Ok(report) = report else { return Ok(()) };

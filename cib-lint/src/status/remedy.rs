@@ -5,6 +5,8 @@ mod maintenance;
 use cib_model::change::{Action, Change, ChangeTarget, Commands};
 use cib_model::cib::{Attr, ElementSpans, Location, Setting};
 use cib_model::cluster::{FailureBan, MissingTicket, NodeKind, SlowOperation};
+use cib_model::facts::left_by;
+use cib_model::internal::is_drbd_constraint;
 use cib_model::text::{Edit, Language, quote_value, shell_word};
 
 use super::fencing::{DeviceFault, Outlook};
@@ -138,6 +140,11 @@ impl<'v> Remedies<'_, 'v> {
 
     pub(super) fn remove_location(&self, location: &Location<'_>) -> Option<Remedy> {
         let id = location.id.as_ref()?.as_str().to_owned();
+        if is_drbd_constraint(&id) {
+            return Some(Remedy::advice(
+                "restore the replication: DRBD removes this constraint after the resync",
+            ));
+        }
         let command = self
             .commands
             .with_fallback(&Change::RemoveConstraint { id })?;
@@ -286,6 +293,5 @@ impl<'v> Remedies<'_, 'v> {
 /// Returns whether `crm_resource`, crm or pcs has created a constraint to move or ban a resource.
 pub(super) fn is_manual(location: &Location<'_>) -> bool {
     let id = location.id.as_ref().map_or("", Attr::as_str);
-    let mut prefixes = ["cli-ban-", "cli-prefer-", "cli-standby-"].iter();
-    prefixes.any(|it| id.starts_with(it))
+    left_by(id).is_some()
 }

@@ -1,18 +1,19 @@
-//! Finds what the cluster could not survive in its present state. `cib-lint drill` covers the risks of the configuration.
+//! Finds what the cluster could not survive in its present state.
 
-use cib_model::cib::Attr;
-use cib_model::cluster::{FailureBan, NodeCondition, NodeKind};
-use cib_model::drill::{Drill, Event, InstanceRole};
+use cib_model::cib::{Attr, Location};
+use cib_model::cluster::{FencingVerdict, NodeCondition, NodeKind};
+use cib_model::input::Companions;
+use cib_model::internal::{Shortfall, ignored_failures};
 use cib_model::text::quote_value;
 
+use super::causes::Investigator;
+use super::failover::Failover;
 use super::fencing::{self, DeviceFault, Outlook};
-use super::forecast::{Forecast, by_service};
+use super::forecast::Forecast;
 use super::remedy::is_manual;
 use super::snapshot::Snapshot;
-use super::wording::{names, names_are};
-
-/// The maximum product of nodes and services for which the failure of each node is simulated.
-const MAX_SIMULATED: usize = 2_000;
+use super::wording::{self, names, names_are};
+use crate::fencing::{Coverage, FencingReport};
 
 /// The risks as sentences, and as numbers for monitoring.
 #[derive(Debug, Clone, Default)]
@@ -23,66 +24,110 @@ pub(super) struct Risks {
     pub(super) leftover_moves: usize,
     /// The number of services that the failure of one more node would leave down or unpromoted, if that is known.
     pub(super) without_failover: Option<usize>,
+    /// Whether the failure of one more node would take down a service that is not pinned to it.
+    pub(super) is_vulnerable: bool,
+    /// The reason why that is not known.
+    pub(super) unknown: Option<String>,
 }
 
 impl Risks {
-    /// Finds the risks. Failures of nodes are simulated only in a weakened cluster, unless `counts_failover` is true.
-    pub(super) fn find<'v>(
-        snapshot: &Snapshot<'v>,
-        forecast: &Forecast<'v>,
-        drill: &Drill<'v, 'v>,
-        counts_failover: bool,
-    ) -> Self {
+    pub(super) fn find(investigator: &Investigator<'_, '_>) -> Self {
+        let (snapshot, forecast) = (investigator.snapshot, investigator.forecast);
         let mut risks = Self::default();
-        let available = risks.add_unavailable_nodes(snapshot, forecast);
+        let available = risks.add_unavailable_nodes(investigator);
         let blocking = risks.add_fencing(snapshot, forecast);
         risks.add_leftover_moves(snapshot);
-        let mut failures = snapshot.failures.iter();
-        let is_weakened = risks.unavailable_nodes + risks.leftover_moves > 0
-            || failures.any(|it| it.ban != FailureBan::Nowhere);
-        let services = 0..snapshot.services.len();
-        let mut running: Vec<_> = services
-            .filter(|it| !snapshot.services[*it].is_fence_device())
-            .filter(|it| !forecast.nodes_of(*it, false).is_empty())
-            .collect();
-        let total = running.len();
         if available.len() < 2 || snapshot.cluster.lacks_fencing() {
-            risks.without_failover = forecast.unknown.is_none().then_some(total);
-        } else if (is_weakened || counts_failover)
-            && available.len() * snapshot.services.len() <= MAX_SIMULATED
-        {
-            let (all, mut is_known) = (running.clone(), forecast.unknown.is_none());
-            for node in available {
-                let is_blocking = blocking.contains(&node);
-                let after = survivors(snapshot, forecast, drill, node, is_blocking);
-                let Some(after) = after else {
-                    is_known = false;
-                    continue;
-                };
-                let stopped = all.iter().filter(|it| after[**it].is_empty());
-                let stopped = names(stopped.map(|it| snapshot.services[*it].id()));
-                if is_weakened && !is_blocking && !stopped.is_empty() {
-                    let node = quote_value(node);
-                    let message = format!("if {node} fails, {stopped} cannot run anywhere");
-                    risks.messages.push(message);
-                }
-                running.retain(|index| {
-                    let needs_promotion = !forecast.nodes_of(*index, true).is_empty();
-                    let mut roles = after[*index].iter().map(|(_, role)| *role);
-                    roles.any(|role| !needs_promotion || role == InstanceRole::Promoted)
-                });
-            }
-            risks.without_failover = is_known.then_some(total - running.len());
+            let services = snapshot.services.iter().enumerate();
+            let running = services
+                .filter(|(index, service)| {
+                    !service.is_fence_device() && !forecast.nodes_of(*index, false).is_empty()
+                })
+                .count();
+            risks.without_failover = forecast.unknown.is_none().then_some(running);
+            risks.is_vulnerable = running > 0 && !snapshot.cluster.has_one_node();
+        } else {
+            let failover = Failover::check(investigator, &available, &blocking);
+            risks.unknown = failover.unknown.or_else(|| investigator.doubt());
+            risks.without_failover = risks.unknown.is_none().then_some(failover.lost.len());
+            risks.is_vulnerable = !failover.messages.is_empty()
+                || (!blocking.is_empty() && !failover.lost.is_empty());
+            risks.messages.extend(failover.messages);
         }
+        risks.add_shortfalls(investigator);
+        risks.add_disputed_fencing(snapshot);
         risks
     }
 
+    /// Describes the services that run, but not as configured, unless that is an alarm of its own.
+    fn add_shortfalls(&mut self, investigator: &Investigator<'_, '_>) {
+        let snapshot = investigator.snapshot;
+        for failure in ignored_failures(snapshot.cluster, snapshot.now) {
+            let (summary, node) = (
+                wording::failure_summary(&failure),
+                quote_value(failure.node),
+            );
+            self.messages.push(format!(
+                "{summary} on {node}, and `on-fail=ignore` keeps Pacemaker from recovering it"
+            ));
+        }
+        let Ok(judgement) = &investigator.judgement else {
+            return;
+        };
+        for service in snapshot
+            .services
+            .iter()
+            .filter(|service| snapshot.runs(service))
+        {
+            let id = quote_value(service.id());
+            self.messages.push(match judgement.shortfall(service.id()) {
+                Some(Shortfall::Apart {
+                    needs,
+                    is_promoted: false,
+                }) => format!(
+                    "{id} runs apart from {}, which it seems to need",
+                    quote_value(needs)
+                ),
+                Some(Shortfall::TooFew {
+                    is_promoted,
+                    found,
+                    wanted,
+                }) => {
+                    let role = if is_promoted { "promoted" } else { "running" };
+                    format!("{id} has only {found} of {wanted} {role} instances")
+                }
+                _ => continue,
+            });
+        }
+    }
+
+    /// Describes the nodes whose fence devices look usable, but have a finding that says otherwise.
+    fn add_disputed_fencing(&mut self, snapshot: &Snapshot<'_>) {
+        let cluster = snapshot.cluster;
+        let Some(report) = FencingReport::for_display(cluster, &Companions::default()) else {
+            return;
+        };
+        let undecided = report
+            .nodes
+            .iter()
+            .filter(|node| node.coverage == Coverage::Undecided);
+        let disputed = undecided.filter(|node| {
+            cluster
+                .node(&node.name)
+                .is_some_and(|node| cluster.fencing_of(node).verdict != FencingVerdict::Undecided)
+        });
+        let nodes = names(disputed.map(|node| &node.name));
+        if !nodes.is_empty() {
+            self.messages.push(format!(
+                "the fencing of {nodes} may not work: `cib-lint fencing` shows why"
+            ));
+        }
+    }
+
     /// Describes the cluster nodes that cannot take over a service, and returns the others.
-    fn add_unavailable_nodes<'v>(
-        &mut self,
-        snapshot: &Snapshot<'v>,
-        forecast: &Forecast<'v>,
-    ) -> Vec<&'v str> {
+    fn add_unavailable_nodes<'v>(&mut self, investigator: &Investigator<'_, 'v>) -> Vec<&'v str> {
+        let (snapshot, forecast) = (investigator.snapshot, investigator.forecast);
+        let judgement = investigator.judgement.as_ref().ok();
         let mut available = Vec::new();
         let mut unavailable: Vec<(&str, Vec<&str>)> = Vec::new();
         let members = snapshot.nodes.iter();
@@ -94,6 +139,12 @@ impl Risks {
                 NodeCondition::Joining => "still joining",
                 NodeCondition::ShuttingDown => "shutting down",
                 NodeCondition::Offline | NodeCondition::Unclean(_) => "offline",
+                _ if judgement.is_some_and(|it| it.is_in_standby(&node.name)) => {
+                    "in standby after a failure"
+                }
+                _ if judgement.is_some_and(|it| it.is_unhealthy(&node.name)) => {
+                    "marked as unhealthy"
+                }
                 _ => {
                     available.push(&*node.name);
                     continue;
@@ -177,7 +228,20 @@ impl Risks {
 
     /// Counts the constraints that manual moves have left, and describes those of services that run.
     fn add_leftover_moves(&mut self, snapshot: &Snapshot<'_>) {
-        let manual = || snapshot.cluster.cib.locations().filter(|it| is_manual(it));
+        let has_expired = |location: &Location<'_>| {
+            let mut ends = location
+                .rules
+                .iter()
+                .map(|rule| snapshot.cluster.span_of_rule(rule).until);
+            !location.rules.is_empty() && ends.all(|end| end < snapshot.now)
+        };
+        let manual = || {
+            snapshot
+                .cluster
+                .cib
+                .locations()
+                .filter(|it| is_manual(it) && !has_expired(it))
+        };
         self.leftover_moves = manual().count();
         let locations = manual().filter(|location| {
             let resource = location.rsc.as_ref();
@@ -192,26 +256,4 @@ impl Risks {
             self.messages.push(message);
         }
     }
-}
-
-/// Returns the instances of each service that work after a node has failed. If the node cannot be fenced, nothing moves.
-fn survivors<'v>(
-    snapshot: &Snapshot<'v>,
-    forecast: &Forecast<'v>,
-    drill: &Drill<'v, 'v>,
-    node: &'v str,
-    is_blocking: bool,
-) -> Option<Vec<Vec<(&'v str, InstanceRole)>>> {
-    let mut after = if is_blocking {
-        forecast.after.clone()
-    } else {
-        by_service(
-            snapshot,
-            &drill.placement_after(&Event::NodeFails(node)).ok()?,
-        )
-    };
-    for instances in &mut after {
-        instances.retain(|(at, _)| *at != node);
-    }
-    Some(after)
 }

@@ -49,6 +49,8 @@ pub(super) struct Service<'v> {
     pub(super) fail_counts: Vec<(&'v str, Score)>,
     /// The offline cluster nodes on which it was not stopped.
     pub(super) left_on: Vec<&'v str>,
+    /// The nodes that have a record of it.
+    pub(super) probed_on: Vec<&'v str>,
 }
 
 impl<'v> Service<'v> {
@@ -175,6 +177,11 @@ impl<'v> Snapshot<'v> {
         for failure in &self.failures {
             if let Some(index) = self.service_of(failure.resource) {
                 self.services[index].failures.push(failure.clone());
+            }
+        }
+        for history in self.cluster.histories() {
+            if let Some(index) = self.service_of(history.id) {
+                self.services[index].probed_on.push(history.node.name);
             }
         }
         for count in self.cluster.fail_counts() {
@@ -361,6 +368,7 @@ fn services<'v>(cluster: &'v Cluster<'v>) -> Vec<Service<'v>> {
         at_threshold: Vec::new(),
         fail_counts: Vec::new(),
         left_on: Vec::new(),
+        probed_on: Vec::new(),
     });
     services.collect()
 }

@@ -33,8 +33,8 @@ pub(super) struct Outages {
     pub(super) down: usize,
     /// Those that are stopped on purpose.
     stopped: usize,
-    /// Those that were left running on a node on which the cluster is stopped.
-    unknown: usize,
+    /// Those that are not probed yet, or were left running on a node on which the cluster is stopped.
+    pub(super) unknown: usize,
 }
 
 impl Outages {
@@ -56,6 +56,7 @@ impl Outages {
             let is_down = is_outage(investigator, index, diagnosis.state);
             match diagnosis.state {
                 _ if service.is_fence_device() => {}
+                State::Unprobed => outages.unknown += 1,
                 State::Unmanaged if !snapshot.runs(service) => outages.unknown += 1,
                 _ if is_down && diagnosis.is_alarm => outages.down += 1,
                 _ => outages.stopped += usize::from(is_down),
@@ -166,7 +167,7 @@ pub(super) fn of_resource<'v>(
     let instances: Vec<_> = instances.collect();
     if instances.is_empty() {
         let mut all = groups.iter().flatten();
-        return match all.find(|it| it.state == State::Unmanaged) {
+        return match all.find(|it| matches!(it.state, State::Unmanaged | State::Unprobed)) {
             Some(left) => format!(
                 "the state of {id} is not known: {}",
                 left.explanation.summary

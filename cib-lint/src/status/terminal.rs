@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use super::wording::readable_time;
-use super::{Event, EventKind, Problem, State, StatusReport, Step};
+use super::{Event, EventKind, Problem, State, StatusReport, Step, Verdict};
 use crate::text::phrases::{name, short_comma_list};
 use crate::text::sanitize::plain;
 use crate::text::terminal::{Page, Style, pad, visible_width, words_and_code, wrap_unbroken};
@@ -28,11 +28,13 @@ pub fn text(
     }
     let style = if report.has_alarm() {
         Style::Bad
-    } else {
+    } else if Verdict::of(Ok(report)) == Verdict::Ok {
         Style::Good
+    } else {
+        Style::Doubtful
     };
     // Scripts and pagers show the first line alone, so it is not wrapped.
-    page.line(0, &unquoted(&report.summary), style);
+    page.line(0, &unquoted(&report.headline()), style);
     let rows = report.problems.iter().flat_map(|problem| {
         let others = problem.consequences.iter();
         let others = others.map(|it| (&*it.resource, it.state));

@@ -4,6 +4,7 @@ mod fencing;
 mod history;
 mod monitoring;
 mod variants;
+mod verdicts;
 
 use std::fs;
 use std::path::Path;

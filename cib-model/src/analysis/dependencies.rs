@@ -150,14 +150,19 @@ pub fn partners<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<Partners<'v, 'c>> {
     let by_kind = uncolocated(cluster, &needs)
         .into_iter()
         .filter(|it| it.is_likely);
-    let addresses = addresses_apart(cluster).into_iter().filter_map(|apart| {
-        let first = |of| cluster.primitives_within(of).first().copied();
-        Some(Partners {
-            dependent: first(apart.address)?,
-            provider: first(apart.promotion.resource)?,
-            is_promoted: true,
-        })
-    });
+    let ordered = addresses_apart(cluster)
+        .into_iter()
+        .map(|apart| (apart.address, apart.promotion.resource));
+    let addresses = ordered
+        .chain(storage::loosely_colocated_addresses(cluster))
+        .filter_map(|(address, clone)| {
+            let first = |of| cluster.primitives_within(of).first().copied();
+            Some(Partners {
+                dependent: first(address)?,
+                provider: first(clone)?,
+                is_promoted: true,
+            })
+        });
     local
         .chain(by_kind.map(|it| it.partners))
         .chain(addresses)

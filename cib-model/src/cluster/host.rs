@@ -54,7 +54,7 @@ impl<'c> Cluster<'c> {
     /// Adds what the files of the nodes specify about watchdog fencing and about the disks of guests.
     #[must_use]
     pub fn with_hosts(mut self, hosts: &HostFiles<'_>) -> Self {
-        self.lacks_sbd_timeout = hosts.sbd.iter().any(|it| it.lacks_timeout_variable());
+        self.node_files.lacks_sbd_timeout = hosts.sbd.iter().any(|it| it.lacks_timeout_variable());
         for guest in &hosts.guests {
             let entries = guest
                 .names

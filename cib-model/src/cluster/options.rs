@@ -242,7 +242,8 @@ impl<'c> Cluster<'c> {
     /// Returns whether watchdog fencing is active: SBD is running, and the watchdog timeout is not zero. An automatic
     /// timeout is zero on a node without `SBD_WATCHDOG_TIMEOUT`.
     pub fn has_watchdog_fencing(&self) -> bool {
-        let is_zero = |timeout| timeout == WatchdogTimeout::Automatic && self.lacks_sbd_timeout;
+        let is_zero =
+            |timeout| timeout == WatchdogTimeout::Automatic && self.node_files.lacks_sbd_timeout;
         self.has_watchdog() && self.watchdog_timeout().is_some_and(|it| !is_zero(it.0))
     }
 

@@ -8,7 +8,7 @@ mod history;
 mod migration;
 mod node_conditions;
 mod on_fail;
-mod recorded_failures;
+pub(crate) mod recorded_failures;
 mod replay;
 mod results;
 mod tickets;

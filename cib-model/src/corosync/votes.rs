@@ -1,31 +1,88 @@
-//! Nodes without which the cluster has no quorum (votequorum(5)).
+//! Counts the votes of a partition (votequorum(5)).
 
 use std::cmp::Ordering;
 
 use super::{CorosyncConf, EvenSplit, Member};
 
+/// The votes of a cluster, independent of the text of `corosync.conf`.
+#[derive(Debug, Clone)]
+pub(crate) struct Votes {
+    pub(crate) members: Vec<Voter>,
+    /// The votes of the quorum device, which is assumed to answer.
+    device: u64,
+    split: EvenSplit,
+    tie_breaker: Option<u64>,
+    /// Whether `last_man_standing` lowers the expected votes after nodes have left.
+    shrinks: bool,
+}
+
+#[derive(Debug, Clone)]
+pub(crate) struct Voter {
+    pub(crate) name: String,
+    pub(crate) id: Option<u64>,
+    votes: u64,
+}
+
+impl Votes {
+    /// Returns whether the members `after` have quorum, if the others of `before` are lost at once. Both are indexes.
+    pub(crate) fn is_quorate(&self, before: &[usize], after: &[usize]) -> bool {
+        let sum = |indexes: &[usize]| {
+            indexes
+                .iter()
+                .map(|at| self.members[*at].votes)
+                .fold(self.device, u64::saturating_add)
+        };
+        let all: Vec<_> = (0..self.members.len()).collect();
+        let expected = sum(if self.shrinks { before } else { &all });
+        match (sum(after).saturating_mul(2).cmp(&expected), self.split) {
+            (Ordering::Greater, _) | (Ordering::Equal, EvenSplit::Both) => true,
+            (Ordering::Equal, EvenSplit::TieBreaker) => {
+                self.tie_breaker.is_some()
+                    && after
+                        .iter()
+                        .any(|at| self.members[*at].id == self.tie_breaker)
+            }
+            _ => false,
+        }
+    }
+}
+
 impl<'c> CorosyncConf<'c> {
+    /// Returns the votes, or `None` if the file lists no nodes or does not use votequorum.
+    pub(crate) fn votes(&self) -> Option<Votes> {
+        let voter = |member: &Member<'_, '_>| Voter {
+            name: member.label().to_owned(),
+            id: member.id(),
+            votes: member.votes(),
+        };
+        Some(Votes {
+            members: self.members().iter().map(voter).collect(),
+            device: self.counted_votes()? - self.node_votes()?,
+            split: self.even_split()?,
+            tie_breaker: self.tie_breaker_id(),
+            shrinks: self.is_on("quorum.last_man_standing"),
+        })
+    }
+
     /// Returns the nodes whose failure alone leaves the others without quorum. Returns `None` if this cannot be
     /// determined from the file, or if a quorum device decides.
     pub fn essential_members(&self) -> Option<Vec<Member<'_, 'c>>> {
-        let split = self
-            .even_split()
-            .filter(|split| *split != EvenSplit::Device)?;
-        let total = self.node_votes()?;
-        let mut members = self.members();
-        let tie_breaker = self.tie_breaker_id();
-        members.retain(
-            |member| match member.votes().saturating_mul(2).cmp(&total) {
-                Ordering::Less => false,
-                Ordering::Greater => true,
-                Ordering::Equal => match split {
-                    EvenSplit::Both => false,
-                    EvenSplit::TieBreaker => tie_breaker.is_none() || member.id() == tie_breaker,
-                    EvenSplit::Device | EvenSplit::Neither => true,
-                },
-            },
+        let votes = self
+            .votes()
+            .filter(|votes| votes.split != EvenSplit::Device)?;
+        let (total, all) = (
+            self.node_votes()?,
+            (0..votes.members.len()).collect::<Vec<_>>(),
         );
-        Some(members)
+        let mut essential = Vec::new();
+        for (at, member) in self.members().into_iter().enumerate() {
+            if member.votes().saturating_mul(2) >= total
+                && !votes.is_quorate(&all, &[&all[..at], &all[at + 1..]].concat())
+            {
+                essential.push(member);
+            }
+        }
+        Some(essential)
     }
 
     /// Returns the id of the node that `auto_tie_breaker` selects, or `None` if `auto_tie_breaker_node` matches no

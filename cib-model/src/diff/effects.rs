@@ -1,13 +1,13 @@
 //! The actions that the cluster takes when a new configuration is applied.
 
 use super::causes::{Cause, Explainer};
-use super::{ActionKind, Change};
+use super::{ActionKind, Change, Outage};
 use crate::cluster::{Cluster, NodeStatus};
 use crate::drill::NotKnown;
 use crate::drill::reconfigure::Reconfiguration;
 use crate::text::Span;
 
-/// The actions that follow a change, assuming that there is quorum and that every operation succeeds.
+/// The actions that follow a change, assuming that every operation succeeds.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Effects {
@@ -27,6 +27,8 @@ pub struct Effects {
     pub unknown_agents: Vec<String>,
     /// The number of disruptive actions if a script were applied in one step, if that is fewer.
     pub disruptions_at_once: Option<usize>,
+    /// The services that work before the change, but not afterwards.
+    pub outages: Vec<Outage>,
 }
 
 /// An action on one resource, and its reason.
@@ -56,6 +58,8 @@ pub struct Action {
     pub causes: Vec<Cause>,
     /// The span of the responsible command in a script. `None` unless its steps differ from applying it at once.
     pub step: Option<Span>,
+    /// The position among all actions, in the order in which they complete.
+    pub sequence: usize,
 }
 
 /// A node that is unfenced again.
@@ -95,6 +99,7 @@ impl Effects {
             stopped: Vec::new(),
             unknown_agents: Vec::new(),
             disruptions_at_once: None,
+            outages: Vec::new(),
         }
     }
 
@@ -104,25 +109,26 @@ impl Effects {
         changes: &[Change],
     ) -> Self {
         let explanations = Explainer::new(clusters, changes).explain(&reconfiguration.actions);
-        let actions =
-            reconfiguration
-                .actions
-                .iter()
-                .zip(explanations)
-                .map(|(action, explanation)| Action {
-                    resource: action.resource.to_owned(),
-                    instance: action.instance,
-                    kind: action.kind,
-                    from: action.from.map(str::to_owned),
-                    to: action.to.map(str::to_owned),
-                    is_outage: action.kind == ActionKind::Stop
-                        && !reconfiguration.is_running(action.resource),
-                    is_direct: explanation.reason.is_empty() && !explanation.causes.is_empty(),
-                    step: None,
-                    reason: explanation.reason,
-                    chain: explanation.chain,
-                    causes: explanation.causes,
-                });
+        let actions = reconfiguration
+            .actions
+            .iter()
+            .zip(explanations)
+            .zip(reconfiguration.sequence())
+            .map(|((action, explanation), sequence)| Action {
+                sequence,
+                resource: action.resource.to_owned(),
+                instance: action.instance,
+                kind: action.kind,
+                from: action.from.map(str::to_owned),
+                to: action.to.map(str::to_owned),
+                is_outage: action.kind == ActionKind::Stop
+                    && !reconfiguration.is_running(action.resource),
+                is_direct: explanation.reason.is_empty() && !explanation.causes.is_empty(),
+                step: None,
+                reason: explanation.reason,
+                chain: explanation.chain,
+                causes: explanation.causes,
+            });
         let mut actions: Vec<_> = actions.collect();
         let position = |id: &str| {
             clusters
@@ -162,6 +168,7 @@ impl Effects {
             stopped: Vec::new(),
             unknown_agents: reconfiguration.unknown_agents.iter().cloned().collect(),
             disruptions_at_once: None,
+            outages: Vec::new(),
         }
     }
 }

@@ -4,6 +4,7 @@ use super::changes::{self, Change};
 use super::{Action, Cause, DiffOptions, Effects, NotPredicted, sections, status};
 use crate::cib::Parsed;
 use crate::cluster::Cluster;
+use crate::cluster::node_files::with_files_of;
 use crate::drill::InstanceRole;
 use crate::drill::reconfigure::Reconfiguration;
 use crate::input::{MAX_STEPS, Operation, Places, Step, Translation};
@@ -65,9 +66,12 @@ pub(super) fn interpret<'a>(
     old: &Cluster<'_>,
     options: &'a DiffOptions,
 ) -> Vec<Cluster<'a>> {
-    let clusters = parsed
-        .iter()
-        .map(|it| Cluster::with_agents(it, Some(old.version), &options.agents));
+    let clusters = parsed.iter().map(|it| {
+        with_files_of(
+            Cluster::with_agents(it, Some(old.version), &options.agents),
+            old,
+        )
+    });
     clusters.collect()
 }
 
@@ -96,11 +100,13 @@ pub(super) fn simulate<'v>(
         }
         let own = changes::compare(previous, cluster).changes;
         let effects = Effects::new(&reconfiguration, [previous, cluster], &own);
+        let earlier = all.actions.len();
         all.actions
             .extend(effects.actions.into_iter().map(|action| {
                 let causes = action.causes.iter();
                 Action {
                     step: Some(step.span),
+                    sequence: earlier + action.sequence,
                     causes: causes.filter_map(|it| lasting(*it, &own, total)).collect(),
                     ..action
                 }

@@ -5,13 +5,15 @@ mod causes;
 use std::cell::LazyCell;
 
 use super::index::{NodeId, PerUnit, UnitId};
-use super::model::{Model, TargetRole, UnitKind};
+use super::judgement::{self, Shortfall, configured_role};
+use super::model::Model;
 use super::on_fail::{Reaction, Recovery};
 use super::outcome::{Event, Harm, HarmCause, HarmKind, InstanceRole};
 use super::simulator::Drill;
 use super::state::{ClusterState, FencingCause, Running};
 use super::transition::Settled;
 use crate::cluster::ResolvedPrimitive;
+use crate::value::Score;
 
 /// One result of an event, with all that is needed to judge it.
 pub(super) struct Judge<'d, 'v, 'c> {
@@ -142,21 +144,7 @@ impl<'v> Judge<'_, 'v, '_> {
     fn unstarted(&self) -> impl Iterator<Item = Harm<'v>> {
         let model = self.model;
         model.primitives.iter().filter_map(move |(id, units)| {
-            let unit = *units.first()?;
-            let is_promotable = model.clone_of(unit).is_some_and(|clone| {
-                matches!(
-                    model.units[clone].kind,
-                    UnitKind::Clone {
-                        promoted: Some((1.., _)),
-                        ..
-                    }
-                )
-            });
-            let expected_role = match model.units[unit].target_role {
-                TargetRole::Stopped => return None,
-                TargetRole::Promoted if is_promotable => InstanceRole::Promoted,
-                _ => InstanceRole::Started,
-            };
+            let expected_role = configured_role(model, *units.first()?);
             let kind = outage(
                 expected_role,
                 &self.locations(&self.after.state.running, id),
@@ -214,6 +202,33 @@ impl<'v> Judge<'_, 'v, '_> {
             })
     }
 
+    /// Returns whether a primitive belongs to SAP's ERS, and leaves the node of the instance whose locks it copies.
+    fn is_replicator_moving_away(&self, unit: UnitId) -> bool {
+        let (model, cluster) = (self.model, self.drill.cluster);
+        let top = model.units[unit].parent.unwrap_or(unit);
+        let old_node = self.after.log.first[unit].map(|running| running.node);
+        let avoids_partner = || {
+            model.colocations.iter().any(|colocation| {
+                (colocation.dependent == top
+                    || model.units[colocation.dependent].parent == Some(top))
+                    && colocation.score < Score::ZERO
+                    && self.after.state.node_of(model, colocation.primary) == old_node
+            })
+        };
+        let instance_name = |leaf: &UnitId| {
+            cluster.parameter(
+                cluster.resolved(cluster.resource(model.units[*leaf].id)?)?,
+                "InstanceName",
+            )
+        };
+        model
+            .leaves(top)
+            .iter()
+            .filter_map(instance_name)
+            .any(|name| name.value.as_str().contains("_ERS"))
+            && avoids_partner()
+    }
+
     /// Returns the services that are down, and those that leave a node although nothing that they need has failed.
     fn displaced(&self, initial: &ClusterState) -> Vec<Harm<'v>> {
         let (model, first, last) = (self.model, &self.after.log.first, &self.after.state.running);
@@ -259,6 +274,7 @@ impl<'v> Judge<'_, 'v, '_> {
                 (Some(kind), _) => kind,
                 // The connection to a remote node moves without an interruption.
                 _ if !leaves || unit.connects_to.is_some() => continue,
+                _ if self.is_replicator_moving_away(units[0]) => continue,
                 (_, Event::NodeReturns(_)) => HarmKind::MovesAgain,
                 _ if unit.allow_migrate || self.after.state.no_quorum.is_some() => continue,
                 _ if self.unforced.contains(id) || !is_affected[units[0]] => HarmKind::Interrupted,
@@ -284,10 +300,9 @@ impl<'v> Judge<'_, 'v, '_> {
 
 /// Returns the outage of a primitive that should have the role `expected_role`, if it has one.
 fn outage(expected_role: InstanceRole, locations: &Locations) -> Option<HarmKind> {
-    match locations.iter().map(|it| it.1).max() {
-        None => Some(HarmKind::RunsNowhere),
-        Some(role) => (expected_role == InstanceRole::Promoted && role < expected_role)
-            .then_some(HarmKind::NotPromoted),
+    match judgement::outage(expected_role, locations)? {
+        Shortfall::Unpromoted => Some(HarmKind::NotPromoted),
+        _ => Some(HarmKind::RunsNowhere),
     }
 }
 

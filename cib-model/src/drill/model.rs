@@ -11,7 +11,7 @@ mod recovery;
 mod remotes;
 mod resources;
 mod rules;
-mod setters;
+pub(crate) mod setters;
 mod tickets;
 mod unknown;
 

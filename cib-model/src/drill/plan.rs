@@ -92,8 +92,7 @@ pub struct PlanAction<'v> {
 impl<'v> Drill<'v, '_> {
     /// Returns what the cluster does from the state in its status section or, without one, at a cold start.
     ///
-    /// Unlike an [`Event`], the plan does not assume quorum. Failures expire only in a drill that has the
-    /// time; see [`Drill::at`].
+    /// Failures expire only in a drill that has the time; see [`Drill::at`].
     pub fn plan(&self) -> Result<Plan<'v>, NotKnown<'v>> {
         let model = self.model.as_ref().map_err(Clone::clone)?;
         let state = history::read(

@@ -4,6 +4,7 @@
 //! definition has changed are marked (`definitions`, `unfencing`), and the scheduler runs until nothing is left to do (`steps`).
 
 mod nodes;
+mod sequence;
 mod transfer;
 mod unfencing;
 
@@ -106,9 +107,15 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         let mut definitions = Definitions::new(previous.cluster, new);
         if self.is_from_status {
             history::read_lasting_failures(model, new, &mut state)?;
+            state.no_quorum = history::quorum_policy(model, new);
         }
         match operation {
             Some(Operation::Cleanup(cleanup)) => self.clean_up(cleanup, new, model, &mut state)?,
+            Some(Operation::Start(_)) if state.no_quorum.is_some() => {
+                return Err(NotKnown::new(
+                    "the cluster has no quorum, and may get it when a node starts",
+                ));
+            }
             Some(Operation::Start(names)) => nodes::start(names, model, &mut state)?,
             Some(Operation::Fence(name)) => nodes::fence(name, model, &mut state)?,
             Some(Operation::SetTicket) => history::apply_lost_tickets(model, new, &mut state),

@@ -4,6 +4,7 @@ mod dependents;
 pub(super) mod events;
 pub(super) mod hypervisors;
 pub(super) mod placement;
+pub(crate) mod quorum;
 
 use std::sync::OnceLock;
 
@@ -21,8 +22,8 @@ use crate::value::DateTime;
 
 /// A failure simulator for one cluster.
 ///
-/// The simulation assumes that fencing works, that the cluster has quorum, and that every start succeeds except that of
-/// the failing resource.
+/// The simulation assumes that fencing works, and that every start succeeds except that of the failing resource. It
+/// assumes quorum unless the status section or the votes show otherwise.
 #[derive(Debug)]
 pub struct Drill<'v, 'c> {
     pub(super) cluster: &'v Cluster<'c>,

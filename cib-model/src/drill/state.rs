@@ -338,7 +338,8 @@ impl ClusterState {
             return *score;
         }
         let all = self.recorded_scores.range(on_any_node(name));
-        let alike = all.filter(|(_, (_, was))| *was == is_promoted);
+        // A negative score is about the data of one instance.
+        let alike = all.filter(|(_, (score, was))| *was == is_promoted && *score >= Score::ZERO);
         let known = alike.map(|(_, (score, _))| *score).max();
         let default = if is_promoted {
             DEFAULT_PROMOTED_SCORE
@@ -348,6 +349,12 @@ impl ClusterState {
         let tried = self
             .agent_scores
             .map(|it| it.score_for(running.node, is_promoted));
-        known.or(tried).unwrap_or(Score::new(default))
+        let usual = known.or(tried).unwrap_or(Score::new(default));
+        // Otherwise two instances would swap their scores with their roles, again and again.
+        match recorded_scores {
+            Some((own, _)) if is_promoted => usual.max(*own),
+            Some((own, _)) => usual.min(*own),
+            None => usual,
+        }
     }
 }

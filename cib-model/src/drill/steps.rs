@@ -79,6 +79,8 @@ pub(crate) struct PlannedAction<'v> {
     pub(crate) from: Option<&'v str>,
     pub(crate) to: Option<&'v str>,
     pub(crate) trigger: Trigger<'v>,
+    /// The number of the transition that completes the action.
+    pub(crate) transition: usize,
 }
 
 /// One operation of an agent. Its kind is never a restart or a move.
@@ -89,6 +91,7 @@ struct Step<'v> {
     /// The target node of a migration.
     target: Option<&'v str>,
     trigger: Trigger<'v>,
+    transition: usize,
 }
 
 #[derive(Debug, Default)]
@@ -97,6 +100,8 @@ pub(super) struct Steps<'v> {
     by_resource: BTreeMap<InstanceName<'v>, Vec<Step<'v>>>,
     /// The units that restart in the first transition because their node is unfenced, with the device.
     pub(super) unfenced_by: BTreeMap<UnitId, &'v str>,
+    /// The number of recorded transitions.
+    transitions: usize,
 }
 
 /// The id of a primitive, and its instance number in a unique clone.
@@ -119,6 +124,7 @@ impl<'v> Steps<'v> {
             node,
             target: None,
             trigger,
+            transition: self.transitions,
         });
     }
 
@@ -203,6 +209,7 @@ impl<'v> Steps<'v> {
                         node: node_name(old),
                         target: Some(node_name(new)),
                         trigger,
+                        transition: self.transitions,
                     });
                 }
                 _ => {
@@ -219,6 +226,7 @@ impl<'v> Steps<'v> {
                 self.add(name, ActionKind::Promote, node_name(running), trigger);
             }
         }
+        self.transitions += 1;
     }
 
     /// Records the operations of an instance that keeps running on its node.
@@ -289,6 +297,7 @@ impl<'v> Steps<'v> {
                 from,
                 to,
                 trigger,
+                transition: last_transition(&steps, kind, to.or(from)),
             }));
         }
         actions
@@ -382,4 +391,16 @@ fn combine<'v>(history: &[Step<'v>]) -> Vec<Combined<'v>> {
             .map(|it| (ActionKind::Start, None, Some(it.node), it.trigger)),
     );
     actions
+}
+
+/// Returns the transition with the last operation of an action. A move or restart ends with its start on `node`.
+fn last_transition(history: &[Step<'_>], action: ActionKind, node: Option<&str>) -> usize {
+    let kind = match action {
+        ActionKind::Move | ActionKind::Restart => ActionKind::Start,
+        kind => kind,
+    };
+    let last = history
+        .iter()
+        .rfind(|step| step.kind == kind && Some(step.target.unwrap_or(step.node)) == node);
+    last.map_or(0, |step| step.transition)
 }

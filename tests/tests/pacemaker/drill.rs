@@ -17,6 +17,7 @@ mod releases;
 mod scores;
 mod simulation;
 mod transition;
+mod verdicts;
 
 use std::collections::BTreeMap;
 use std::env;

@@ -81,7 +81,7 @@ fn diagnose(
             resource,
             is_current: *live,
             fencing_history,
-            counts_failover: args.format.is_for_monitoring(),
+
             ..defaults
         }
     };

@@ -3,7 +3,8 @@
 use cib_model::Cluster;
 use cib_model::cib::{Operation, Setting};
 use cib_model::cluster::FencingVerdict;
-use cib_model::drill::{Drill, Event, Harm, InstanceRole, Outcome, Placement, Restart};
+use cib_model::drill::{Drill, Event, Harm, HarmCause, InstanceRole, Outcome, Placement, Restart};
+use cib_model::internal::acts_without;
 use cib_model::value::{Boolean, Role as ModelRole, Scalar as _};
 use foldhash::HashMap;
 
@@ -171,6 +172,12 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
             .to_fence
             .and_then(|it| not_fenced(self.cluster, self.drill, it));
         played.fenced_by = self.redactor.names(&outcome.fenced_by);
+        if let Event::NodeFails(node) = event
+            && acts_without(self.drill, &[node]) == Some(false)
+        {
+            played.not_fenced = Some(NotFenced::NoQuorum);
+            played.fenced_by.clear();
+        }
         if let Event::HypervisorFails(host) = event {
             let guests = self.drill.lost_guests(host).into_iter().map(|guest| {
                 let not_fenced = not_fenced(self.cluster, self.drill, guest.node);
@@ -233,6 +240,10 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
                 cause: harm.cause.map(|it| redactor.message(&it.to_string())),
                 line: None,
                 span: harm.span,
+                unset: match harm.cause {
+                    Some(HarmCause::Unset(name)) if !harm.kind.is_outage() => Some(name),
+                    _ => None,
+                },
             });
         played.harms = harms.collect();
         played

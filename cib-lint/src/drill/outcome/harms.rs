@@ -13,6 +13,7 @@ pub(in crate::drill) fn effects<'r>(
     let mut harms: Vec<_> = result
         .harms
         .iter()
+        .filter(|it| it.unset.is_none() || report.start().is_none())
         .filter_map(|it| Some((kind_and_cause(it)?, &*it.subject)))
         .collect();
     harms.sort_unstable();

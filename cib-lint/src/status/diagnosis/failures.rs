@@ -67,6 +67,14 @@ impl<'v> Investigator<'_, 'v> {
                 Some(OnFail::Stop) => {
                     "Pacemaker stops it; fix the cause, then clear the failure with"
                 }
+                Some(_)
+                    if self
+                        .snapshot
+                        .service_of(service.id())
+                        .is_some_and(|it| self.stays_down(it)) =>
+                {
+                    "Pacemaker stops it, and it stays down; fix the cause, then clear the failure with"
+                }
                 Some(_) => "Pacemaker recovers it; fix the cause, then clear the failure with",
             };
             let remedy = self.remedies.cleanup(service, advice);

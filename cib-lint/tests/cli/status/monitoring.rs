@@ -23,8 +23,8 @@ fn nagios_has_one_line_and_plugin_exit_status() {
                 r#"<group id="db">"#,
                 r#"<group id="db"><meta_attributes id="m"><nvpair id="i" name="isolation" value="x"/></meta_attributes>"#,
             ),
-            0,
-            "OK - All 5 services run; whether they can fail over was not checked |",
+            3,
+            "UNKNOWN - All 5 services run; whether a failover would work is not known",
         ),
         (fixture("target-role"), 0, "OK - 2 of 5 services run"),
         (

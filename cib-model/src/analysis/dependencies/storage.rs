@@ -9,6 +9,7 @@ use crate::cluster::{Cluster, ClusterResource, OrderAction, OrderedAction, Resol
 use crate::cluster::{is_filesystem, paths};
 use crate::facts;
 use crate::text::hash::HashSet;
+use crate::value::{Role, Score};
 
 /// A device that two resources may mount at the same time.
 #[derive(Debug, Clone, Copy)]
@@ -113,6 +114,29 @@ pub fn devices_mounted_twice<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<MountedTwi
         _ => None,
     });
     pairs.collect()
+}
+
+/// Returns each address that only prefers a promoted instance, with that clone. Other scores can separate the two.
+pub(super) fn loosely_colocated_addresses<'v, 'c>(
+    cluster: &'v Cluster<'c>,
+) -> Vec<(&'v ClusterResource<'c>, &'v ClusterResource<'c>)> {
+    let colocations = LazyCell::new(|| ColocationGraph::new(cluster));
+    let mut pairs = Vec::new();
+    for pair in cluster.colocations() {
+        let (address, clone) = (pair.dependent.resource, pair.primary.resource);
+        let mut members = cluster.primitives_within(address).into_iter();
+        if pair.primary.role == Some(Role::Promoted)
+            && pair.is_about_nodes()
+            && pair
+                .score
+                .is_some_and(|score| Score::ZERO < score && score < Score::INFINITY)
+            && let Some(member) = members.find(|member| is_address(cluster, member))
+            && !colocations.follows_unpromoted(address, clone)
+        {
+            pairs.push((member, clone));
+        }
+    }
+    pairs
 }
 
 /// Returns the addresses that wait for a promotion but are not colocated with the promoted instance.

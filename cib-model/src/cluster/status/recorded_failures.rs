@@ -90,3 +90,20 @@ impl<'c> Cluster<'c> {
         failure
     }
 }
+
+/// Returns the failures with `on-fail="ignore"` of instances that have not been restarted since.
+pub fn ignored_failures<'c>(cluster: &Cluster<'c>, now: DateTime) -> Vec<RecordedFailure<'c>> {
+    let mut failures = Vec::new();
+    for history in cluster.histories() {
+        let replay = history.replay(Some(now.epoch_seconds()));
+        if let Some(failure) = replay.ignored_failure
+            && replay.is_active
+            && history
+                .last_action()
+                .is_none_or(|action| action.time() <= failure.operation.time())
+        {
+            failures.push(history.record(failure));
+        }
+    }
+    failures
+}

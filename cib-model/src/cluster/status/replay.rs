@@ -32,6 +32,8 @@ pub(crate) struct Replay<'c> {
     pub(crate) failures: Vec<RecordedFailure<'c>>,
     /// The last failure that Pacemaker takes for a clean stop, because the resource is unmanaged.
     pub(super) unmanaged_failure: Option<Failure<'c>>,
+    /// The last failure with `on-fail="ignore"`.
+    pub(super) ignored_failure: Option<Failure<'c>>,
     /// Whether a failure was ignored, which also disables the migration threshold.
     pub(crate) ignores_failures: bool,
     /// Whether the failure of a remote connection is old enough to expire as soon as its node is fenced.
@@ -217,7 +219,10 @@ impl<'c> History<'_, 'c> {
             }
         }
         let ban = match reaction {
-            OnFail::Ignore => return,
+            OnFail::Ignore => {
+                replay.ignored_failure = (!is_expired).then_some(failure);
+                return;
+            }
             _ if is_expired || is_ignored => FailureBan::Nowhere,
             OnFail::Stop => FailureBan::Everywhere,
             OnFail::ResetRemote if settings.waits_to_reconnect => FailureBan::Everywhere,

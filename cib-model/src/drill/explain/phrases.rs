@@ -59,6 +59,9 @@ impl<'v> ReasonFormatter<'_, 'v> {
             Cause::NoStickiness => {
                 "nothing keeps it there: its `resource-stickiness` is 0".to_owned()
             }
+            Cause::Promotion if reason.own < Score::new(-1) => {
+                "its agent does not allow a promotion there".to_owned()
+            }
             Cause::Promotion if reason.own < Score::ZERO => {
                 "its agent has not set a promotion score yet".to_owned()
             }

@@ -1,5 +1,6 @@
 //! Finds the constraint or setting that is responsible for a harm.
 
+use crate::cluster::ClusterResource;
 use crate::drill::outcome::{Event, Harm, HarmCause, HarmKind, NodeScore, Possibility, ScorePart};
 use crate::drill::simulator::Drill;
 
@@ -29,10 +30,15 @@ impl<'v> Drill<'v, '_> {
                 // A group moves with its first member. A remote node has the name of its connection.
                 let group = resource
                     .and_then(|it| self.cluster.container_of(it))
-                    .filter(|it| it.is_group() && !harm.kind.is_outage());
-                let id = group.map_or(harm.subject, |it| it.id());
-                let scores = self.explain_scores(assumptions, event, id, false);
-                *harm = self.by_scores(harm.clone(), &scores.unwrap_or_default());
+                    .filter(|it| it.is_group());
+                // A member can also be down because a constraint keeps the rest of its group where it is.
+                let own = (group.is_none() || harm.kind.is_outage()).then_some(harm.subject);
+                for id in own.into_iter().chain(group.map(ClusterResource::id)) {
+                    if harm.cause.is_none() {
+                        let scores = self.explain_scores(assumptions, event, id, false);
+                        *harm = self.by_scores(harm.clone(), &scores.unwrap_or_default());
+                    }
+                }
                 searched.push((key, harm.clone()));
             }
         }

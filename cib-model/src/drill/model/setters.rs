@@ -74,3 +74,12 @@ fn read_setter<'c>(
         recorded_on: recorded_on(),
     })
 }
+
+/// Returns the id of the primitive that sets a node attribute while it runs.
+pub fn attribute_setter<'v>(cluster: &'v Cluster<'_>, name: &str) -> Option<&'v str> {
+    let mut primitives = cluster.primitives().iter();
+    let setter = primitives.find(|primitive| {
+        read_setter(cluster, primitive, &[]).is_some_and(|setter| setter.name == name)
+    })?;
+    Some(setter.id())
+}

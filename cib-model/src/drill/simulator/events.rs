@@ -2,6 +2,7 @@
 
 use super::Drill;
 use super::placement::placement;
+use super::quorum::acts_without;
 use crate::drill::index::{NodeId, UnitId};
 use crate::drill::model::{Model, Unit};
 use crate::drill::on_fail::{Reaction, Recovery};
@@ -143,7 +144,12 @@ impl<'v> Drill<'v, '_> {
         }
         match event {
             Event::Start | Event::Now => return Ok(state),
-            Event::NodeFails(name) => state.fail_node(model, failing_node(model, name)?),
+            Event::NodeFails(name) => {
+                state.fail_node(model, failing_node(model, name)?);
+                if acts_without(self, &[name]) == Some(false) {
+                    self.lose_quorum(model, &mut state)?;
+                }
+            }
             Event::HypervisorFails(host) => self.fail_hypervisor(model, &mut state, host)?,
             Event::NodeStandby(name) => state.nodes[node_index(model, name)?] = NodeState::Standby,
             Event::NodeReturns(name) => {

@@ -2,7 +2,8 @@
 
 use super::Drill;
 use super::events::failing_node;
-use crate::cluster::{Hypervisor, NoQuorumPolicy};
+use super::quorum::acts_without;
+use crate::cluster::Hypervisor;
 use crate::drill::model::Model;
 use crate::drill::outcome::{Event, NotKnown};
 use crate::drill::state::ClusterState;
@@ -41,7 +42,10 @@ impl<'v> Drill<'v, '_> {
         let Some(hypervisor) = self.hypervisors().iter().find(|it| it.host == host) else {
             return Vec::new();
         };
-        let loses_quorum = self.cluster.has_quorum_without(hypervisor) == Some(false);
+        let lost: Vec<_> = hypervisor.guests.iter().map(|guest| &*guest.name).collect();
+        let loses_quorum = acts_without(self, &lost)
+            .or_else(|| self.cluster.has_quorum_without(hypervisor))
+            == Some(false);
         let unfenceable: HashSet<_> = hypervisor
             .unfenceable_guests()
             .map(|it| &*it.name)
@@ -56,7 +60,7 @@ impl<'v> Drill<'v, '_> {
         guests.collect()
     }
 
-    /// Fails all guests of a hypervisor. If exactly half of the nodes remain, they are assumed to keep quorum.
+    /// Fails all guests of a hypervisor. Without the votes, exactly half of the nodes are assumed to keep quorum.
     pub(super) fn fail_hypervisor(
         &self,
         model: &Model<'v>,
@@ -71,16 +75,7 @@ impl<'v> Drill<'v, '_> {
             state.fail_node(model, failing_node(model, guest.node)?);
         }
         if first.loses_quorum {
-            let policy = self.cluster.no_quorum_policy_at(model.now);
-            state.no_quorum = match policy.map(|(policy, _)| policy) {
-                Some(NoQuorumPolicy::Fence) => {
-                    return Err(NotKnown::new(
-                        "the remaining nodes lose quorum, and fence themselves",
-                    ));
-                }
-                policy => policy.or(Some(NoQuorumPolicy::Stop)),
-            };
-            state.block_unfenceable(model);
+            self.lose_quorum(model, state)?;
         }
         Ok(())
     }

@@ -5,6 +5,7 @@ mod fail_counts;
 mod instances;
 mod locks;
 mod nodes;
+mod promotion;
 mod running;
 mod unfencing;
 
@@ -15,19 +16,21 @@ pub(in crate::drill) use running::read_lasting_failures;
 use super::{ClusterState, Condition, FencingCause};
 use crate::cib::Attr;
 use crate::cluster::{Cluster, NoQuorumPolicy};
-use crate::drill::index::{NodeId, UnitId};
+use crate::drill::index::NodeId;
 use crate::drill::model::{Model, is_granted};
 use crate::drill::outcome::{InstanceRole, NotKnown};
 
-use crate::value::{Scalar as _, Score};
-
-/// Returns the state from which the drill starts, which assumes quorum. Returns `None` if there is no status, or if the
+/// Returns the state from which the drill starts. Returns `None` if there is no status, or if the
 /// whole cluster is down.
 pub(in crate::drill) fn from_status<'v>(
     model: &Model<'v>,
     cluster: &'v Cluster<'_>,
 ) -> Result<Option<ClusterState>, NotKnown<'v>> {
-    Ok(read(model, cluster, None)?.filter(|state| {
+    let mut state = read(model, cluster, quorum_policy(model, cluster))?;
+    if let Some(state) = &mut state {
+        promotion::exclude_outdated_replicas(model, cluster, state);
+    }
+    Ok(state.filter(|state| {
         let is_there = |node: NodeId| state.is_up(node) && model.nodes[node].connection.is_none();
         let mut running = state.running.iter().flatten();
         running.any(|it| state.is_online(it.node))
@@ -54,7 +57,7 @@ pub(in crate::drill) fn read<'v>(
     apply_lost_tickets(model, cluster, &mut state);
     state.fence_broken_guests(model);
     state.block_unfenceable(model);
-    add_promotion_scores(model, cluster, &mut state);
+    promotion::read_scores(model, cluster, &mut state);
     state.normalize_clones(model);
     Ok(Some(state))
 }
@@ -81,57 +84,4 @@ pub(in crate::drill) fn apply_lost_tickets(
             }
         }
     }
-}
-
-/// Reads the promotion scores from the transient node attributes.
-fn add_promotion_scores(model: &Model<'_>, cluster: &Cluster<'_>, state: &mut ClusterState) {
-    for status in cluster.node_statuses() {
-        let Some(node) = model.node_index(status.name) else {
-            continue;
-        };
-        for pair in status.transient_sets().flat_map(|set| &set.pairs) {
-            let (Some(name), Some(value)) = (&pair.name, &pair.value) else {
-                continue;
-            };
-            let (Some(unit), Ok(score)) = (
-                model.unit_for_promotion_attribute(name.as_str()),
-                Score::read(value.as_str()),
-            ) else {
-                continue;
-            };
-            for node in nodes_with_attribute(model, state, unit, node) {
-                let is_promoted = model.instances_of(model.units[unit].id).iter().any(|at| {
-                    state.running[*at]
-                        .is_some_and(|it| it.node == node && it.role == InstanceRole::Promoted)
-                });
-                state.promotion_mut().insert((unit, node), score);
-                state
-                    .recorded_scores
-                    .insert((unit, node), (score, is_promoted));
-            }
-        }
-    }
-}
-
-/// Returns the nodes to which an attribute of `unit` on `node` applies. These are the bundle nodes that it hosts, if the
-/// bundle keeps its attributes on the host.
-fn nodes_with_attribute(
-    model: &Model<'_>,
-    state: &ClusterState,
-    unit: UnitId,
-    node: NodeId,
-) -> Vec<NodeId> {
-    let mut bundles = model.bundles.iter();
-    let Some(bundle) =
-        bundles.find(|it| it.has_host_attributes && it.inner == model.units[unit].parent)
-    else {
-        return vec![node];
-    };
-    let hosted = bundle
-        .replicas
-        .iter()
-        .filter(|it| state.running[it.container].is_some_and(|it| it.node == node));
-    hosted
-        .filter_map(|it| model.units[it.connection?].connects_to)
-        .collect()
 }

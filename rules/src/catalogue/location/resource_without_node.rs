@@ -2,6 +2,7 @@
 
 use cib_model::Cluster;
 use cib_model::change::Change;
+use cib_model::internal::is_drbd_constraint;
 use cib_model::text::quote_value;
 
 use crate::context::Context;
@@ -78,6 +79,17 @@ fn check(cx: &mut Context<'_>) {
         );
         for location in &stranded.reasons {
             finding = finding.related(location.place.tag, "excludes a node");
+        }
+        let mut ids = stranded
+            .reasons
+            .iter()
+            .filter_map(|location| location.id.as_ref());
+        if ids.any(|id| is_drbd_constraint(id.as_str())) {
+            cx.report(
+                finding
+                    .help("restore the replication: DRBD removes its constraint after the resync"),
+            );
+            continue;
         }
         let asymmetric = cluster.option("symmetric-cluster");
         let asymmetric = asymmetric.filter(|_| cluster.is_symmetric() == Some(false));

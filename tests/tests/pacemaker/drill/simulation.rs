@@ -402,14 +402,14 @@ fn anonymous_primitives(document: &Document<'_>) -> Vec<String> {
 }
 
 /// Turns off the validation of a CIB that the tools have written, because it takes most of their time.
-fn without_validation(text: &str) -> Option<String> {
+pub(super) fn without_validation(text: &str) -> Option<String> {
     let (start, rest) = text.split_once(r#"validate-with=""#)?;
     let (_, end) = rest.split_once('"')?;
     Some(format!(r#"{start}validate-with="none"{end}"#))
 }
 
 /// Removes a transient attribute from a node. Returns `None` if it is not set.
-fn without_attribute(text: &str, node: &str, name: &str) -> Option<String> {
+pub(super) fn without_attribute(text: &str, node: &str, name: &str) -> Option<String> {
     let document = Document::parse(text).ok()?;
     let mut pairs = document.descendants().filter(|it| {
         let mut parents = it.ancestors();
@@ -424,7 +424,7 @@ fn without_attribute(text: &str, node: &str, name: &str) -> Option<String> {
 }
 
 /// Sets a transient attribute on a node. Returns `None` if the CIB has no state for the node.
-fn with_attribute(text: &str, node: &str, name: &str, value: &str) -> Option<String> {
+pub(super) fn with_attribute(text: &str, node: &str, name: &str, value: &str) -> Option<String> {
     let document = Document::parse(text).ok()?;
     let mut states = document
         .descendants()

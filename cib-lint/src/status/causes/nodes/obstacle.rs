@@ -3,6 +3,7 @@
 use cib_model::Span;
 use cib_model::cib::{Attr, Location, Setting};
 use cib_model::cluster::NodeKind;
+use cib_model::internal::attribute_setter;
 use cib_model::text::quote_value;
 
 use crate::status::Cause;
@@ -123,19 +124,7 @@ impl<'v> Investigator<'_, 'v> {
                 of_nodes(Cause::Maintenance, "in maintenance mode").with_remedy(resume())
             }
             Obstacle::Attribute(location, name, state) => {
-                let line = self.snapshot.line(location.place.tag);
-                let name = quote_value(name);
-                let summary = format!("the node attribute {name} {state}");
-                let source = source(&format!("location {}", quote_value(id(location))), line);
-                let message = format!("a rule keeps it off {listed}, where {summary}{source}");
-                let advice = format!(
-                    "check the resource or script that sets {name}; Pacemaker reacts as soon as it changes"
-                );
-                Explanation {
-                    line,
-                    ..Explanation::new(Cause::Attribute, summary, message)
-                        .with_remedy(Remedy::advice(advice))
-                }
+                self.rejected_attribute(location, name, state, &listed)
             }
             Obstacle::Changing(state) => of_nodes(Cause::Offline, state),
             Obstacle::Offline => self.offline(&nodes, of_nodes(Cause::Offline, "offline")),
@@ -155,6 +144,39 @@ impl<'v> Investigator<'_, 'v> {
             .with_remedy(Remedy::advice(
                 "add a location constraint for each node that may run it",
             )),
+        }
+    }
+
+    /// Explains a rule that rejects the `state` of an attribute, by the resource that sets it if that is disabled.
+    fn rejected_attribute(
+        &self,
+        location: &Location<'_>,
+        name: &str,
+        state: &str,
+        nodes: &str,
+    ) -> Explanation<'v> {
+        let snapshot = self.snapshot;
+        let setter =
+            attribute_setter(snapshot.cluster, name).and_then(|id| snapshot.service_of(id));
+        let (line, name) = (snapshot.line(location.place.tag), quote_value(name));
+        let mut summary = format!("the node attribute {name} {state}");
+        let mut remedy = Some(Remedy::advice(format!(
+            "check the resource or script that sets {name}; Pacemaker reacts as soon as it changes"
+        )));
+        if let Some(setter) = setter.map(|index| &snapshot.services[index])
+            && let Some(disabled) = self.disabled(setter)
+        {
+            summary = format!(
+                "{summary}, because {} is disabled",
+                quote_value(setter.id())
+            );
+            remedy = disabled.remedy;
+        }
+        let source = source(&format!("location {}", quote_value(id(location))), line);
+        let message = format!("a rule keeps it off {nodes}, where {summary}{source}");
+        Explanation {
+            line,
+            ..Explanation::new(Cause::Attribute, summary, message).with_remedy(remedy)
         }
     }
 

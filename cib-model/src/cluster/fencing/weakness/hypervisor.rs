@@ -2,7 +2,7 @@
 
 use super::stopping_paths;
 use crate::cluster::fencing::{Endpoint, FenceDevice, FencingVerdict, StepDevice};
-use crate::cluster::{Cluster, ClusterNode, NodeKind};
+use crate::cluster::{Cluster, ClusterNode, NoQuorumPolicy, NodeKind};
 use crate::input::Companions;
 use crate::libvirt::is_loopback;
 use crate::text::Span;
@@ -94,14 +94,29 @@ impl<'c> Cluster<'c> {
     }
 
     /// Returns whether the cluster nodes that survive the failure of a hypervisor may fence, because they have quorum or
-    /// ignore it. Returns `None` if the nodes are unknown, or if `corosync.conf` decides because exactly half survive.
+    /// ignore it. Returns `None` if the nodes are unknown, or if exactly half survive and `corosync.conf` is not given.
     pub fn has_quorum_without(&self, hypervisor: &Hypervisor<'_>) -> Option<bool> {
         let total = self.nodes().and(Some(self.nodes.members().len()))?;
         let lost = hypervisor.guests.iter().chain(self.node(hypervisor.host));
-        let lost = lost.filter(|node| node.kind == NodeKind::Member).count();
-        match total.saturating_sub(lost) {
-            0 => Some(false),
-            survivors => self.may_act(survivors, total),
+        let lost: Vec<_> = lost
+            .filter(|node| node.kind == NodeKind::Member)
+            .map(|node| &*node.name)
+            .collect();
+        let all: Vec<_> = self
+            .members()?
+            .into_iter()
+            .map(|node| &*node.name)
+            .collect();
+        let ignores = self
+            .no_quorum_policy()
+            .is_some_and(|(policy, _)| policy == NoQuorumPolicy::Ignore);
+        match (
+            total.saturating_sub(lost.len()),
+            self.keeps_quorum(&all, &lost),
+        ) {
+            (0, _) => Some(false),
+            (_, Some(keeps_quorum)) => Some(keeps_quorum || ignores),
+            (survivors, None) => self.may_act(survivors, total),
         }
     }
 }

@@ -1,0 +1,48 @@
+//! Describes once what follows from Pacemaker's defaults, which most clusters keep on purpose.
+
+use std::collections::BTreeMap;
+
+use crate::drill::{DrillReport, PlayedEvent};
+use crate::text::phrases::short_list;
+
+/// The maximum number of services that are named for one default.
+const MAX_NAMES: usize = 4;
+
+/// Returns a note about the harms that only an unset meta-attribute causes.
+pub(super) fn note(report: &DrillReport) -> Option<String> {
+    let mut by_setting: BTreeMap<_, Vec<&str>> = BTreeMap::new();
+    let results = report
+        .events
+        .iter()
+        .filter(|event| !event.is_unnoticed)
+        .flat_map(PlayedEvent::outcomes);
+    for harm in results.flat_map(|result| &result.harms) {
+        if let Some(setting) = harm.unset
+            && report
+                .service(&harm.subject)
+                .is_some_and(|service| !service.is_fence_device)
+        {
+            by_setting.entry(setting).or_default().push(&harm.subject);
+        }
+    }
+    let mut sentences = Vec::new();
+    for (setting, mut subjects) in by_setting {
+        subjects.sort_unstable();
+        subjects.dedup();
+        let services: Vec<_> = report
+            .collapse_to_services(&subjects)
+            .into_iter()
+            .map(str::to_owned)
+            .collect();
+        let consequence = match setting {
+            "failure-timeout" => "can need a manual cleanup after a failure",
+            "migration-threshold" => "can restart in place forever",
+            _ => "can move while healthy",
+        };
+        sentences.push(format!(
+            "without `{setting}`, {} {consequence}",
+            short_list(&services, MAX_NAMES)
+        ));
+    }
+    (!sentences.is_empty()).then(|| format!("Pacemaker's defaults: {}.", sentences.join("; ")))
+}

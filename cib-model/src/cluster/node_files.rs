@@ -1,0 +1,55 @@
+//! What the files of the nodes add to a CIB for a simulation: the votes, and whether SBD has a timeout.
+
+use super::{Cluster, ClusterNode};
+use crate::corosync::votes::Votes;
+use crate::input::Companions;
+
+/// The facts from outside the CIB, which an edited copy of the CIB must keep.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct NodeFiles {
+    /// Whether a node's SBD settings give Pacemaker no watchdog timeout.
+    pub(super) lacks_sbd_timeout: bool,
+    votes: Option<Votes>,
+}
+
+/// Adds the votes of `corosync.conf`.
+pub fn with_votes<'c>(mut cluster: Cluster<'c>, companions: &Companions<'_>) -> Cluster<'c> {
+    cluster.node_files.votes = companions.corosync.iter().find_map(|conf| conf.votes());
+    cluster
+}
+
+/// Gives a cluster the facts that another one has from the files of its nodes.
+pub fn with_files_of<'c>(mut cluster: Cluster<'c>, other: &Cluster<'_>) -> Cluster<'c> {
+    cluster.node_files = other.node_files.clone();
+    cluster
+}
+
+impl Cluster<'_> {
+    /// Returns whether the `online` members keep quorum without the `lost` ones. `None` unless `corosync.conf` has them all.
+    pub(crate) fn keeps_quorum(&self, online: &[&str], lost: &[&str]) -> Option<bool> {
+        let votes = self.node_files.votes.as_ref()?;
+        let (mut before, mut after) = (Vec::new(), Vec::new());
+        for name in online {
+            let node = self.node(name)?;
+            let index = voter_index(self, votes, node)?;
+            before.push(index);
+            if !lost.iter().any(|name| node.is_named(name)) {
+                after.push(index);
+            }
+        }
+        Some(votes.is_quorate(&before, &after))
+    }
+}
+
+/// Finds a node by its name, or else by its id: `corosync.conf` may have only its address.
+fn voter_index(cluster: &Cluster<'_>, votes: &Votes, node: &ClusterNode<'_>) -> Option<usize> {
+    votes
+        .members
+        .iter()
+        .position(|voter| node.is_named(&voter.name))
+        .or_else(|| {
+            let element = cluster.nodes.element(&node.name)?;
+            let id = element.id.as_ref()?.as_str().parse().ok()?;
+            votes.members.iter().position(|voter| voter.id == Some(id))
+        })
+}

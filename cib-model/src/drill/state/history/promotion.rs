@@ -1,0 +1,140 @@
+//! Reads the promotion scores of a running cluster, and the lack of them.
+
+use crate::cluster::Cluster;
+use crate::cluster::replication::broken_replication;
+use crate::drill::index::{NodeId, UnitId, on_any_node};
+use crate::drill::model::{Model, UnitKind};
+use crate::drill::outcome::InstanceRole;
+use crate::drill::state::{ClusterState, Condition};
+use crate::value::{Scalar as _, Score};
+
+/// Records the scores in the transient node attributes, and those of the other running instances.
+pub(super) fn read_scores(model: &Model<'_>, cluster: &Cluster<'_>, state: &mut ClusterState) {
+    for status in cluster.node_statuses() {
+        let Some(node) = model.node_index(status.name) else {
+            continue;
+        };
+        for pair in status.transient_sets().flat_map(|set| &set.pairs) {
+            if let (Some(name), Some(value)) = (&pair.name, &pair.value)
+                && let Some(unit) = model.unit_for_promotion_attribute(name.as_str())
+                && let Ok(score) = Score::read(value.as_str())
+            {
+                for node in nodes_with_attribute(model, state, unit, node) {
+                    record(model, state, (unit, node), score);
+                }
+            }
+        }
+    }
+    for top in &model.top {
+        if let UnitKind::Clone {
+            instances,
+            promoted: Some(_),
+            ..
+        } = &model.units[model.role_holder(*top)].kind
+        {
+            record_other_instances(model, state, instances);
+        }
+    }
+}
+
+/// Records the permanent or missing score of each running instance that has no transient one.
+fn record_other_instances(model: &Model<'_>, state: &mut ClusterState, instances: &[UnitId]) {
+    let has_evidence = instances
+        .iter()
+        .flat_map(|instance| model.leaves(*instance))
+        .any(|leaf| {
+            state.promotion.range(on_any_node(*leaf)).next().is_some()
+                || state.running[*leaf]
+                    .is_some_and(|running| running.role == InstanceRole::Promoted)
+        });
+    // A clone that has just started has no scores yet.
+    if !has_evidence {
+        return;
+    }
+    for instance in instances {
+        let first = model
+            .leaves(*instance)
+            .first()
+            .and_then(|leaf| state.running[*leaf]);
+        let Some(running) = first.filter(|running| running.condition != Condition::Starting) else {
+            continue;
+        };
+        let keys = model.promotion_score_keys(instances, *instance);
+        let has_score = keys
+            .iter()
+            .any(|key| state.promotion.contains_key(&(*key, running.node)));
+        for (at, key) in keys.iter().enumerate() {
+            // Pacemaker uses -1 for an instance without a score. The scores of a group's members add up.
+            let missing = if at == 0 && !has_score {
+                Score::new(-1)
+            } else {
+                Score::ZERO
+            };
+            let score = state.promotion.get(&(*key, running.node)).copied();
+            record(model, state, (*key, running.node), score.unwrap_or(missing));
+        }
+    }
+}
+
+/// Rules out the promotion of replicas whose agent reports outdated data, even if their score does not show that yet.
+pub(super) fn exclude_outdated_replicas(
+    model: &Model<'_>,
+    cluster: &Cluster<'_>,
+    state: &mut ClusterState,
+) {
+    let is_broken = |(unit, node): (UnitId, NodeId)| {
+        broken_replication(cluster, model.units[unit].id, model.nodes[node].name).is_some()
+    };
+    let recorded = state.recorded_scores.clone();
+    for (&key, &(score, is_promoted)) in &recorded {
+        let mut peers = recorded.range(on_any_node(key.0));
+        if !is_promoted
+            && score >= Score::ZERO
+            && is_broken(key)
+            && peers.any(|(peer, (_, is_primary))| *is_primary && !is_broken(*peer))
+        {
+            record(model, state, key, Score::MINUS_INFINITY);
+        }
+    }
+}
+
+fn record(
+    model: &Model<'_>,
+    state: &mut ClusterState,
+    (unit, node): (UnitId, NodeId),
+    score: Score,
+) {
+    let mut running = model
+        .instances_of(model.units[unit].id)
+        .iter()
+        .filter_map(|at| state.running[*at]);
+    let is_promoted =
+        running.any(|running| running.node == node && running.role == InstanceRole::Promoted);
+    state.promotion_mut().insert((unit, node), score);
+    state
+        .recorded_scores
+        .insert((unit, node), (score, is_promoted));
+}
+
+/// Returns the nodes to which an attribute of `unit` on `node` applies. These are the bundle nodes that it hosts, if the
+/// bundle keeps its attributes on the host.
+fn nodes_with_attribute(
+    model: &Model<'_>,
+    state: &ClusterState,
+    unit: UnitId,
+    node: NodeId,
+) -> Vec<NodeId> {
+    let mut bundles = model.bundles.iter();
+    let Some(bundle) =
+        bundles.find(|it| it.has_host_attributes && it.inner == model.units[unit].parent)
+    else {
+        return vec![node];
+    };
+    let hosted = bundle
+        .replicas
+        .iter()
+        .filter(|it| state.running[it.container].is_some_and(|it| it.node == node));
+    hosted
+        .filter_map(|it| model.units[it.connection?].connects_to)
+        .collect()
+}
