@@ -318,7 +318,9 @@ fn spec_changes_update_values_in_place() {
         );
     }
     // Without the plug, `pcmk_host_list` replaces `pcmk_host_map`.
-    let plain = TWO_HOSTS.replace(" plug = \"7\",", "");
+    let plain = TWO_HOSTS
+        .replace(" plug = \"7\",", "")
+        .replace("fence_apc", "fence_ipmilan");
     let after = generated(&plain, Some(&first)).document;
     assert!(
         !after.contains("pcmk_host_map") && after.contains("value=\"c d\""),

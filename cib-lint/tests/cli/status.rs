@@ -17,7 +17,10 @@ const START_FAILED: &str = include_str!("../../../docs/examples/status.xml");
 
 fn fixture(name: &str) -> String {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/status");
-    fs::read_to_string(folder.join(format!("{name}.xml"))).unwrap()
+    // A test agent would be a risk of its own.
+    fs::read_to_string(folder.join(format!("{name}.xml")))
+        .unwrap()
+        .replace("fence_dummy", "fence_xvm")
 }
 
 fn edited(cib: &str, from: &str, to: &str) -> String {

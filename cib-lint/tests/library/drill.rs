@@ -339,10 +339,6 @@ Risks
   n2 fails          n2 is NOT FENCED: fencing is disabled
                     a moves to n1
 
-Harm
-  a keeps failing   it restarts on the same node forever; cause: no
-                      `migration-threshold`
-
 Handled by the cluster
   any node returns  nothing moves
   a fails           a moves to n1

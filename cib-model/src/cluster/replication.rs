@@ -27,7 +27,7 @@ pub fn broken_replication<'c>(cluster: &Cluster<'c>, id: &str, node: &str) -> Op
             .replace("{site}", site);
         let setting = cluster
             .recorded_attribute(node, &name)
-            .or_else(|| cluster.option(&name));
+            .or_else(|| cluster.private_option(&name));
         if state.broken.contains(&text(setting)) {
             return setting;
         }

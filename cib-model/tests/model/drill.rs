@@ -433,7 +433,7 @@ fn drill_starts_from_status_section() {
     };
     let state = |node: &str, id: &str, resources: String| {
         format!(
-            r#"<node_state id="{id}" uname="{node}" in_ccm="true" crmd="online" join="member" expected="member"><lrm id="{id}"><lrm_resources>{resources}</lrm_resources></lrm></node_state>"#
+            r#"<node_state id="{id}" uname="{node}" in_ccm="true" crmd="online" join="member" expected="member"><lrm id="{id}"><lrm_resources>{resources}</lrm_resources></lrm><transient_attributes><instance_attributes><nvpair name="master-db" value="10"/></instance_attributes></transient_attributes></node_state>"#
         )
     };
     let web1 =

@@ -60,7 +60,7 @@ fn key_and_value(key: &str, line: &str) -> Option<String> {
     if key == "uri_default" {
         return None;
     }
-    let uri = "qemu+ssh://root@h1/system";
+    let uri = "qemu+ssh://root@h1/system?keyfile=/root/.ssh/id";
     let plain = hypervisor(uri, "");
     let guest = format!("{{ node = \"a\", {line} }}");
     let places = [

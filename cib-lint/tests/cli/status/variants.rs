@@ -141,7 +141,7 @@ fn orphan_is_active_but_no_alarm() {
     let report = report(&cib, &[]);
     assert_eq!(
         problems(&report),
-        ["archive down pending", "backup orphaned orphan"]
+        ["backup orphaned orphan", "archive unprobed pending"]
     );
     assert_eq!(report["problems"][1]["alarm"], false);
     assert!(fields(&report["now"], &["resource", "node"]).contains(&"backup pg1".to_owned()));

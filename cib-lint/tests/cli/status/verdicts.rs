@@ -157,7 +157,15 @@ fn drill_counts_the_votes() {
             ("cib.xml", cib.as_bytes()),
             ("corosync.conf", conf.as_bytes()),
         ]);
-        let result = sandbox.run(&["drill", "--fail-on", "outage", "--event", "n1 fails", "."]);
+        let result = sandbox.run(&[
+            "drill",
+            "--fail-on",
+            "outage",
+            "--event",
+            "n1 fails",
+            "cib.xml",
+            "corosync.conf",
+        ]);
         assert_says(&result, code, text);
         assert!(!result.stdout.contains("keeps quorum"), "{}", result.stdout);
     }

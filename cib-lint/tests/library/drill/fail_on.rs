@@ -42,12 +42,12 @@ fn known_case_covers_only_its_event_and_subject() {
         code(&KNOWN_OUTAGES.replace("report", "shop"), "outage"),
         Some(1)
     );
-    assert_eq!(code(KNOWN_OUTAGES, "harm"), Some(1));
-    let allow = |event| {
-        format!("[[drill.allow]]\nevent = '{event}'\nsubject = '*'\nreason = 'monitored'\n")
-    };
-    let restarts = allow("* keeps failing*") + &allow("* fails to start once");
-    assert_eq!(code(&format!("{KNOWN_OUTAGES}{restarts}"), "harm"), Some(0));
+    let outages =
+        KNOWN_OUTAGES.replace('*', "web? fails") + &KNOWN_OUTAGES.replace('*', "report fails");
+    assert_eq!(code(&outages, "outage"), Some(0));
+    assert_eq!(code(&outages, "harm"), Some(1));
+    // What follows from Pacemaker's defaults needs no entry.
+    assert_eq!(code(KNOWN_OUTAGES, "harm"), Some(0));
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Sorts the actions of a change into the order in which they complete.
 
 use super::Reconfiguration;
+use crate::cluster::{Cluster, OrderKind, OrderedAction};
 use crate::drill::index::UnitId;
 use crate::drill::model::{Model, UnitKind};
 use crate::drill::steps::ActionKind;
@@ -11,11 +12,10 @@ impl Reconfiguration<'_, '_> {
     pub(crate) fn sequence(&self) -> Vec<usize> {
         let mut depths = HashMap::default();
         // Only the old configuration has the resources that were removed.
-        for model in [&self.before.model, &self.latest().model]
-            .into_iter()
-            .flatten()
-        {
-            depths.extend(start_depths(model));
+        for drill in [&self.before, self.latest()] {
+            if let Ok(model) = &drill.model {
+                depths.extend(start_depths(model, drill.cluster));
+            }
         }
         let mut indexes: Vec<_> = (0..self.actions.len()).collect();
         indexes.sort_by_cached_key(|at| {
@@ -41,7 +41,7 @@ impl Reconfiguration<'_, '_> {
 }
 
 /// Returns the length of the longest chain of primitives that must start before each one.
-fn start_depths<'v>(model: &Model<'v>) -> HashMap<&'v str, i64> {
+fn start_depths<'v>(model: &Model<'v>, cluster: &Cluster<'_>) -> HashMap<&'v str, i64> {
     let mut successors: HashMap<&str, Vec<&str>> = HashMap::default();
     let mut waiting: HashMap<&str, usize> = HashMap::default();
     let mut add = |first: UnitId, then: UnitId| {
@@ -66,6 +66,28 @@ fn start_depths<'v>(model: &Model<'v>) -> HashMap<&'v str, i64> {
     {
         for (first, _) in &ordering.first {
             add(*first, ordering.then);
+        }
+    }
+    // The model lacks optional orders, because they do not affect the placement.
+    let unit = |step: &OrderedAction<'_, '_>| {
+        let primitive = cluster
+            .first_primitive(step.resource)
+            .filter(|_| step.action.is_upward())?;
+        let leaf = *model.instances_of(primitive.id()).first()?;
+        std::iter::successors(Some(leaf), |unit| model.units[*unit].parent)
+            .find(|unit| model.units[*unit].id == step.resource.id())
+    };
+    for ordering in cluster
+        .orderings()
+        .iter()
+        .filter(|ordering| ordering.kind == OrderKind::Optional)
+    {
+        for first in ordering.first.iter().filter_map(unit) {
+            ordering
+                .then
+                .iter()
+                .filter_map(unit)
+                .for_each(|then| add(first, then));
         }
     }
     for (first, then) in &model.containment {

@@ -210,7 +210,7 @@ const CASES: &[Case] = &[
         name: "two instances are promoted where one should be",
         options: UNFENCED,
         resources: PROMOTABLE,
-        constraints: "",
+        constraints: r#"<rsc_location id="l" rsc="c" role="Promoted" node="n1" score="10"/>"#,
         states: &[("n1", State::Online, "a*"), ("n2", State::Online, "a*")],
         expected: Ok("a n1* n2"),
     },
