@@ -44,6 +44,7 @@ pub(super) fn verify(
                 base,
             };
             for step in &steps(&result, &target.node) {
+                check.check_devices_without_list(step)?;
                 for device in devices_in_use(step) {
                     check.check_device(device, step)?;
                     notes.extend(check.note_old_host(device));
@@ -133,6 +134,29 @@ impl GuestCheck<'_> {
         Ok(())
     }
 
+    /// Rejects a device that asks another host for its targets: a definition that was left there counts as shut off.
+    fn check_devices_without_list(&self, step: &FencingStep<'_, '_>) -> Result<(), Error> {
+        let open = step
+            .devices
+            .iter()
+            .filter(|entry| entry.can_fence.is_none() && !entry.is_stopped);
+        for device in open.filter_map(|entry| entry.device) {
+            if let Some(host) = self.other_host(device, self.result) {
+                let id = device.id();
+                let reason =
+                    format!("`{id}` has no host list, so it can fence the node through `{host}`");
+                return Err(self.error(
+                    device,
+                    reason,
+                    format!(
+                        "remove `{id}`, or list only the guests of `{host}` in its `pcmk_host_list`"
+                    ),
+                ));
+            }
+        }
+        Ok(())
+    }
+
     fn check_second_level(&self, device: &FenceDevice<'_>) -> Result<(), Error> {
         let (id, node) = (device.id(), &self.target.node);
         let second = self
@@ -163,9 +187,11 @@ impl GuestCheck<'_> {
         Ok(())
     }
 
-    /// Warns about one of the user's power devices if the guest has moved: only the user knows which host it switches.
+    /// Warns about one of the user's devices if the guest has moved: only the user knows which host it switches.
     fn note_old_host(&self, device: &FenceDevice<'_>) -> Option<Note> {
-        if !matches!(device.known?.through?, Through::Board | Through::Switch)
+        let hides_host =
+            Agent::named(device.agent()).is_some() && self.result.endpoint(device).is_none();
+        if !(hides_host || matches!(device.known?.through?, Through::Board | Through::Switch))
             || self.planned(device).is_some()
         {
             return None;

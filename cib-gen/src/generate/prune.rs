@@ -10,8 +10,8 @@ use cib_model::corosync::CorosyncConf;
 use cib_model::text::{Edit, apply_edits};
 use cib_model::{Cluster, SourceFile, Span};
 
-use crate::base::Base;
 use crate::base::membership::Membership;
+use crate::base::{Base, ids};
 use crate::diagnostic::error::{self, Error, Input, Problem};
 use crate::diagnostic::note::Note;
 use crate::generate::output::Generated;
@@ -57,6 +57,9 @@ pub(super) fn prune(
         levels: stale::stale_levels(spec, cluster, &planned),
         opt_ins: stale::stale_opt_ins(cluster, &planned),
     };
+    stale
+        .devices
+        .retain(|device| !is_handmade_for_other_host(device, spec, cluster));
     if !spec.prune {
         stale.limit_to_guests(spec, cluster);
     }
@@ -135,9 +138,70 @@ impl<'b> Stale<'b> {
                 nodes: nodes.iter().copied().map(str::to_owned).collect(),
             });
         }
+        notes.extend(
+            self.devices
+                .iter()
+                .filter_map(|device| note_lost_additions(device)),
+        );
         notes.extend(watchdog::note_leftover_timeout(&self.levels, cluster));
         notes
     }
+}
+
+/// Whether a device only has the id that cib-gen would choose, and concerns no host or guest of the specification.
+fn is_handmade_for_other_host(
+    device: &FenceDevice<'_>,
+    spec: &Spec,
+    cluster: &Cluster<'_>,
+) -> bool {
+    let is_other = |host: &str| {
+        spec.hypervisors
+            .iter()
+            .all(|known| !known.host().eq_ignore_ascii_case(host))
+    };
+    !is_surely_generated(device, cluster)
+        && cluster
+            .endpoint(device)
+            .is_some_and(|endpoint| is_other(&endpoint.host))
+        && device
+            .known_targets()
+            .iter()
+            .all(|target| !spec.has_guest(target.name) && cluster.node(target.name).is_some())
+}
+
+/// Names the values that the user has added to a device that is removed.
+fn note_lost_additions(device: &FenceDevice<'_>) -> Option<Note> {
+    let primitive = device.resource.primitive;
+    let mut changes = Vec::new();
+    for pair in primitive
+        .instance_attributes
+        .iter()
+        .chain(&primitive.meta_attributes)
+        .flat_map(|set| &set.pairs)
+    {
+        let [id, name] = [
+            pair.id.as_ref().map_or("", Attr::as_str),
+            pair.name.as_ref().map_or("", Attr::as_str),
+        ];
+        // pcs gives its own ids also to the parameters from cib-gen.
+        let is_basic = matches!(
+            name,
+            "hostlist"
+                | "hypervisor_uri"
+                | "identity_file"
+                | "ip"
+                | "pcmk_host_list"
+                | "pcmk_host_map"
+                | "username"
+        );
+        if !is_basic && !ids::is_part_id(id, device.id(), name) {
+            changes.push(format!("`{name}` is removed with the device"));
+        }
+    }
+    (!changes.is_empty()).then(|| Note::Overwritten {
+        device: device.id().to_owned(),
+        changes,
+    })
 }
 
 /// Removes nodes from the host lists of a device, with the bans that cib-gen created for them.

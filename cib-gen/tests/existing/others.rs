@@ -181,3 +181,14 @@ fn rejects_device_that_cannot_run_anywhere() {
         assert_eq!(merged(&base, &["a", "b"]).plan.notes, []);
     }
 }
+
+#[test]
+fn rejects_device_that_asks_another_hypervisor_for_its_targets() {
+    let asking = device("st", &[("ip", "other"), ("username", "root")], "")
+        .replace("external/libvirt", "fence_virsh");
+    let (problem, _) = refused(&cib([ON, "", &asking, ""]), &["a"]);
+    assert!(
+        problem.to_string().contains("has no host list"),
+        "{problem}"
+    );
+}

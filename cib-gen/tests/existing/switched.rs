@@ -205,3 +205,33 @@ fn guests_share_second_level_with_any_agent() {
         }
     }
 }
+
+#[test]
+fn new_agent_names_the_additions_that_are_lost() {
+    let added =
+        r#"<nvpair id="mine" name="pcmk_reboot_action" value="off"/></instance_attributes>"#;
+    let before =
+        generate_document(VIRSH, &two_node_cib()).replacen("</instance_attributes>", added, 1);
+    let notes = merge(OTHER_AGENT, &before, false).unwrap().plan.notes;
+    assert!(
+        notes
+            .iter()
+            .any(|note| note.to_string().contains("`pcmk_reboot_action` is removed")),
+        "{notes:?}"
+    );
+}
+
+#[test]
+fn prune_keeps_handmade_device_of_another_host() {
+    let own = crate::bases::device(
+        "fence-c",
+        &[("hostlist", "c"), ("hypervisor_uri", "lxc+ssh://h9/")],
+        "",
+    );
+    assert!(
+        merge(VIRSH, &cib([ON, &nodes(&["a", "b", "c"]), &own, ""]), true)
+            .unwrap()
+            .document
+            .contains(&own)
+    );
+}

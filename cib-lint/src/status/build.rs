@@ -4,6 +4,7 @@ mod groups;
 
 use cib_model::cluster::{ActiveInstance, ClusterResource, RecordedFailure};
 use cib_model::drill::{Drill, PlanAction};
+use cib_model::input::Companions;
 use cib_model::secrets::Secrets;
 use cib_model::text::{quote_value, suggest};
 use cib_model::value::{self, DateTime};
@@ -36,13 +37,26 @@ pub fn of_files(
     options: &StatusOptions,
 ) -> Vec<Option<StatusReport>> {
     Project::load_each(sources, &Config::for_release(pacemaker), |project| {
-        StatusReport::new(project.cluster, options).ok()
+        StatusReport::of_project(project, options).ok()
     })
 }
 
 impl StatusReport {
     /// Diagnoses the state that the status section of a CIB records.
     pub fn new(cluster: &Cluster<'_>, options: &StatusOptions) -> Result<Self, StatusError> {
+        Self::with_companions(cluster, &Companions::default(), options)
+    }
+
+    /// Like [`new`](Self::new), and also judges the fencing by `corosync.conf` and the libvirt files.
+    pub fn of_project(project: &Project<'_>, options: &StatusOptions) -> Result<Self, StatusError> {
+        Self::with_companions(project.cluster, project.companions, options)
+    }
+
+    fn with_companions(
+        cluster: &Cluster<'_>,
+        companions: &Companions<'_>,
+        options: &StatusOptions,
+    ) -> Result<Self, StatusError> {
         check_complete(cluster)?;
         let selected = options
             .resource
@@ -73,7 +87,7 @@ impl StatusReport {
             forecast: &forecast,
             secrets: cluster.secrets(),
         };
-        let risks = Risks::find(&investigator);
+        let risks = Risks::find(&investigator, companions);
         let problems = groups.iter().enumerate();
         Ok(Self {
             summary: builder.message(&match selected {

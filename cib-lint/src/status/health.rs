@@ -59,7 +59,7 @@ impl Health {
             Some(reason) => Some(format!(
                 "; whether a failover would work is not known, because {reason}"
             )),
-            None => None,
+            None => risks.limits(),
         };
         Self {
             caveat,

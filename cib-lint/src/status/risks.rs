@@ -28,10 +28,12 @@ pub(super) struct Risks {
     pub(super) is_vulnerable: bool,
     /// The reason why that is not known.
     pub(super) unknown: Option<String>,
+    /// The nodes of which only their fence agents know whether they can be fenced, as a phrase.
+    undecided: String,
 }
 
 impl Risks {
-    pub(super) fn find(investigator: &Investigator<'_, '_>) -> Self {
+    pub(super) fn find(investigator: &Investigator<'_, '_>, companions: &Companions<'_>) -> Self {
         let (snapshot, forecast) = (investigator.snapshot, investigator.forecast);
         let mut risks = Self::default();
         let available = risks.add_unavailable_nodes(investigator);
@@ -55,8 +57,26 @@ impl Risks {
             risks.messages.extend(failover.messages);
         }
         risks.add_shortfalls(investigator);
-        risks.add_disputed_fencing(snapshot);
+        risks.add_disputed_fencing(snapshot, companions);
         risks
+    }
+
+    /// Returns the clauses that limit an all-clear, each after a semicolon.
+    pub(super) fn limits(&self) -> Option<String> {
+        let pinned = self
+            .without_failover
+            .filter(|count| *count > 0)
+            .map(|count| format!("; the configuration gives {count} of them no other node"));
+        let undecided = (!self.undecided.is_empty()).then(|| {
+            format!(
+                "; the CIB does not show whether {} can be fenced",
+                self.undecided
+            )
+        });
+        pinned
+            .into_iter()
+            .chain(undecided)
+            .reduce(|all, next| all + &next)
     }
 
     /// Describes the services that run, but not as configured, unless that is an alarm of its own.
@@ -102,21 +122,24 @@ impl Risks {
     }
 
     /// Describes the nodes whose fence devices look usable, but have a finding that says otherwise.
-    fn add_disputed_fencing(&mut self, snapshot: &Snapshot<'_>) {
+    fn add_disputed_fencing(&mut self, snapshot: &Snapshot<'_>, companions: &Companions<'_>) {
         let cluster = snapshot.cluster;
-        let Some(report) = FencingReport::for_display(cluster, &Companions::default()) else {
+        let Some(report) = FencingReport::for_display(cluster, companions) else {
             return;
         };
         let undecided = report
             .nodes
             .iter()
             .filter(|node| node.coverage == Coverage::Undecided);
-        let disputed = undecided.filter(|node| {
+        let is_disputed = |name: &&String| {
             cluster
-                .node(&node.name)
+                .node(name)
                 .is_some_and(|node| cluster.fencing_of(node).verdict != FencingVerdict::Undecided)
-        });
-        let nodes = names(disputed.map(|node| &node.name));
+        };
+        let (disputed, undecided): (Vec<_>, Vec<_>) =
+            undecided.map(|node| &node.name).partition(is_disputed);
+        self.undecided = names(undecided);
+        let nodes = names(disputed);
         if !nodes.is_empty() {
             self.messages.push(format!(
                 "the fencing of {nodes} may not work: `cib-lint fencing` shows why"

@@ -31,7 +31,8 @@ pub(crate) fn is_generated(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> b
 
 /// Like [`is_generated`], but false for a device that a user may have named `fence-NODE` or `fence-HOST` by hand.
 pub(crate) fn is_surely_generated(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> bool {
-    is_generated(device, cluster) && has_generated_parts(device, cluster)
+    is_generated(device, cluster)
+        && (has_generated_parts(device, cluster) || is_named_for_migration(device, cluster))
 }
 
 /// Whether the id is the one that cib-gen gives to the shared device of the host that it connects to.

@@ -98,6 +98,8 @@ pub(super) struct Doubts {
     nodes: HashSet<String>,
     /// Whether Pacemaker stops on every node, because it expects a watchdog and has none.
     is_watchdog_disputed: bool,
+    /// Whether a lost node may keep quorum, so that its watchdog does not reset it.
+    is_reset_disputed: bool,
 }
 
 impl Doubts {
@@ -142,6 +144,7 @@ impl Doubts {
     /// A finding concerns the targets whose entries it points to, or else all targets of the devices that it points to.
     pub(super) fn add(&mut self, rule: &Rule, finding: &Finding) -> Vec<String> {
         self.is_watchdog_disputed |= rule.id == "watchdog-timeout-without-watchdog";
+        self.is_reset_disputed |= rule.id == "watchdog-fencing-without-tie-breaker";
         if rule.id == "fencing-level-incomplete" {
             self.nodes.insert(finding.subject.id.clone());
         }
@@ -190,7 +193,9 @@ impl Doubts {
 
     /// Returns the verdict of the model, or "undecided" if no undisputed device or level is sure to stop the node.
     pub(super) fn verdict(&self, fencing: &NodeFencing<'_, '_>) -> FencingVerdict {
-        let is_disputed = self.is_watchdog_disputed || self.nodes.contains(&*fencing.node.name);
+        let is_disputed = self.is_watchdog_disputed
+            || (self.is_reset_disputed && fencing.verdict != FencingVerdict::Covered)
+            || self.nodes.contains(&*fencing.node.name);
         if fencing.verdict.can_be_fenced() == Some(true) && is_disputed {
             return FencingVerdict::Undecided;
         }

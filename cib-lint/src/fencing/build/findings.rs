@@ -70,6 +70,9 @@ pub(super) fn by_device<'c>(
 }
 
 fn can_prevent_fencing(rule: &Rule) -> bool {
+    if rule.id == "watchdog-fencing-without-tie-breaker" {
+        return true;
+    }
     let is_harmful = matches!(
         rule.category,
         Category::Safety | Category::Availability | Category::Correctness

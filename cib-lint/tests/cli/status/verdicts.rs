@@ -58,7 +58,25 @@ fn monitoring_names_what_prevents_a_takeover() {
     for (cib, code, text) in [
         (healthy(), 0, "OK"),
         (with_constraints(&healthy(), expired), 0, "OK"),
-        (with_constraints(&healthy(), pin), 0, "OK"),
+        (
+            with_constraints(&healthy(), pin),
+            0,
+            "gives 2 of them no other node",
+        ),
+        (
+            edited(
+                &healthy(),
+                r#"with-rsc-role="Promoted" score="INFINITY""#,
+                r#"with-rsc-role="Promoted" score="-INFINITY""#,
+            ),
+            1,
+            "vip cannot run anywhere",
+        ),
+        (
+            edited(&state("hana-out-of-sync"), "-INFINITY", "100"),
+            1,
+            "SFAIL",
+        ),
         (
             state("replica-out-of-sync"),
             1,

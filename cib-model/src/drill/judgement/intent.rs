@@ -119,8 +119,10 @@ impl<'m, 'v> Intent<'m, 'v> {
                 } else {
                     InstanceRole::Started
                 };
-                // A test system yields to production, and the address of a replica does not follow its promotion.
-                let yields = colocation.score == Score::MINUS_INFINITY && there >= Some(needed);
+                // A test system with a node of its own yields to production, and the address of a replica does not follow its promotion.
+                let yields = colocation.score == Score::MINUS_INFINITY
+                    && there >= Some(needed)
+                    && model.nodes.ids().any(|other| self.bans(unit, other, role));
                 let needs_replica = colocation.score == Score::INFINITY
                     && colocation.primary_role == Some(Role::Unpromoted);
                 if yields || (needs_replica && there == Some(InstanceRole::Promoted)) {

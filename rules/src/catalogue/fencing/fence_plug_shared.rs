@@ -80,6 +80,7 @@ fn check(cx: &mut Context<'_>) {
                 outlets.map(move |outlet| (switch.clone(), outlet))
             });
             let earlier = outlets.filter_map(|outlet| {
+                let is_guess = outlet.0 == PlugNamespace::Agent("fence_pve");
                 let plugs = seen.entry(outlet).or_default();
                 let of_other_node = plugs.iter().copied().find(|(_, taken)| {
                     host_name(plug.node) != host_name(taken.node)
@@ -88,19 +89,19 @@ fn check(cx: &mut Context<'_>) {
                 if plugs.iter().all(|(_, taken)| taken.node != plug.node) {
                     plugs.push((number, plug));
                 }
-                of_other_node
+                of_other_node.map(|(number, taken)| (is_guess, number, taken))
             });
-            if let Some((_, taken)) = earlier.min_by_key(|(number, _)| *number) {
+            if let Some((is_guess, _, taken)) =
+                earlier.min_by_key(|(is_guess, number, _)| (*is_guess, *number))
+            {
                 let (node, other) = (quote_value(plug.node), quote_value(taken.node));
                 let message = format!(
                     "the nodes {other} and {node} share the plug {}: fencing one can stop the other",
                     quote_value(plug.name)
                 );
-                cx.report(
-                    Finding::for_device(device, plug.span, message)
-                        .related(taken.span, format!("the plug of {other}"))
-                        .help("give each node its own plug"),
-                );
+                let finding = Finding::for_device(device, plug.span, message)
+                    .related(taken.span, format!("the plug of {other}"));
+                cx.report(if is_guess { finding.severity(Severity::Warning).help("give each node its own plug, unless the two hosts are not in one Proxmox cluster") } else { finding.help("give each node its own plug") });
             }
         }
     }
@@ -170,6 +171,8 @@ fn cloud_account<'c>(
 #[derive(Clone, PartialEq, Eq, Hash)]
 enum PlugNamespace<'c> {
     Device(&'c str),
+    /// All devices of an agent whose ids do not depend on the endpoint.
+    Agent(&'c str),
     Endpoint(Through, String, Vec<&'c str>),
     /// A cloud account and region, identified by all parameters except the plug.
     Account(Vec<(&'c str, &'c str)>),
@@ -184,7 +187,10 @@ fn plug_namespaces<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Vec<P
         endpoint.map(|it| PlugNamespace::Endpoint(it.through, it.host, selectors(cluster, device)));
     let account = cloud_account(cluster, device).map(PlugNamespace::Account);
     let own = PlugNamespace::Device(device.id());
-    [Some(own), endpoint, account]
+    // Each host of a Proxmox cluster switches the machines of all.
+    let agent = matches!(device.agent(), "fence_aws" | "fence_pve")
+        .then(|| PlugNamespace::Agent(device.agent()));
+    [Some(own), endpoint, account, agent]
         .into_iter()
         .flatten()
         .collect()

@@ -1,6 +1,7 @@
 //! Damages running clusters, and compares the all-clears of monitoring and `diff` with what `crm_simulate` loses.
 
 #![expect(clippy::unwrap_used, reason = "test helpers")]
+#![expect(clippy::print_stdout, reason = "the counts are for the manual")]
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -225,7 +226,6 @@ fn no_all_clear_where_pacemaker_loses_a_service() {
         let damaged = State::new(&cib, healthy.nodes);
         if let Some(lost) = healthy.services.difference(&damaged.services).next() {
             vulnerable += 1;
-            fs::write(format!("/tmp/states/s{number}.xml"), &damaged.cib).ok(); // TEMP
             wrong.extend(
                 damaged
                     .is_ok()
@@ -237,8 +237,6 @@ fn no_all_clear_where_pacemaker_loses_a_service() {
         let mut lost = damaged.services.difference(&changed.services);
         if let Some(lost) = lost.find(|(_, id, _)| Some(id.as_str()) != disabled) {
             harmful += 1;
-            fs::write(format!("/tmp/states/o{number}.xml"), &damaged.cib).ok(); // TEMP
-            fs::write(format!("/tmp/states/n{number}.xml"), &new).ok(); // TEMP
             wrong.extend(
                 damaged
                     .accepts(&new)
