@@ -2,6 +2,8 @@
 
 #[path = "build/agents/mod.rs"]
 mod agents;
+#[path = "build/command_forms.rs"]
+mod command_forms;
 #[path = "build/connections.rs"]
 mod connections;
 #[path = "build/constraints.rs"]
@@ -310,6 +312,10 @@ fn main() -> Result<(), Box<dyn Error>> {
     rules::write(&mut code)?;
     let out = env::var_os("OUT_DIR").ok_or("cargo sets OUT_DIR")?;
     fs::write(Path::new(&out).join("facts.rs"), code)?;
+    fs::write(
+        Path::new(&out).join("command_forms.rs"),
+        command_forms::generate()?,
+    )?;
     fs::write(
         Path::new(&out).join("agents.rs"),
         agents::generate_tables()?,

@@ -7,6 +7,7 @@ mod causes;
     allow(dead_code, reason = "only the settings file defines checks")
 )]
 pub(crate) mod checks;
+mod commands;
 mod continuation;
 pub(crate) mod fix;
 pub(crate) mod preview;
@@ -85,6 +86,10 @@ pub struct Config {
     pub severities: Vec<(RuleSelector, Severity)>,
     /// The findings to accept instead of reporting them.
     pub allows: Vec<Allow>,
+    /// The platform that the cluster runs on, if the user has stated it.
+    pub(crate) current_platform: Option<&'static Platform>,
+    /// The node on which a script runs.
+    pub(crate) local_node: Option<String>,
     /// The team's own checks. One runs if [`rules`](Self::rules) has its rule.
     pub(crate) checks: Vec<checks::Check>,
     /// The team's replacements for values of the profiles.
@@ -107,6 +112,8 @@ impl Default for Config {
             rules: cib_rules::ALL.to_vec(),
             severities: Vec::new(),
             allows: Vec::new(),
+            current_platform: None,
+            local_node: None,
             checks: Vec::new(),
             overrides: Vec::new(),
         }
@@ -259,6 +266,7 @@ impl Linter {
         review.not_checked.extend(survey.entries(source, secrets));
         if cib.is_some() || review.upgrades.is_empty() {
             review.upgrades.extend(survey.upgrade.take());
+            review.rolling_upgrades.extend(survey.rolling_upgrade);
         }
         let files = &mut review.report.files;
         let at = |file| match file {
@@ -385,7 +393,7 @@ impl Linter {
             .config
             .cluster(parsed, &related.companions)
             .with_hosts(&related.hosts);
-        survey.inspect(parsed.source.name(), &cluster, self);
+        survey.inspect(parsed.source.name(), &cluster, &related.companions, self);
         // In crm and pcs text, the related locations decide whether a conflict is real.
         let needs_details = !self.is_brief || language != Language::Xml;
         let language = self.config.commands.unwrap_or(language);
@@ -494,7 +502,7 @@ impl Linter {
         related: &'c RelatedFiles<'c>,
     ) -> Context<'c> {
         let platform = self.config.platform;
-        let target = self.config.target.or(platform.map(|it| it.release));
+        let target = self.config.target_release();
         let mut context = Context::new(cluster, validation, &related.companions);
         context.hosts = &related.hosts;
         context.upgrade = target.map(|target| Upgrade::new(cluster.parsed(), target).on(platform));
@@ -567,6 +575,7 @@ impl Linter {
             findings.extend(self.lint_companions(related));
             return findings;
         };
+        findings.extend(self.check_commands(source, translation, &parsed, survey));
         let original = |place| translation.original(place);
         let language = translation.language();
         let completed = related.with_role(translation);

@@ -22,6 +22,11 @@ struct Platform {
     aliases: Vec<String>,
     title: String,
     release: String,
+    #[serde(default)]
+    minors: Vec<String>,
+    pcs: Option<String>,
+    #[serde(default)]
+    corosync_2: bool,
     #[serde(default = "yes")]
     cluster_glue: bool,
     #[serde(default)]
@@ -51,6 +56,20 @@ struct Agent {
     gone: Vec<String>,
 }
 
+impl Platform {
+    fn code(&self, release: &str) -> Result<String, Box<dyn Error>> {
+        Ok(format!(
+            "Platform {{ name: {:?}, title: {:?}, release: {}, runs_cluster_glue: {}, without_classes: &{:?}, without_filesystems: &{:?} }},\n",
+            self.name,
+            self.title,
+            version_code(release)?,
+            self.cluster_glue,
+            self.without_classes,
+            self.without_filesystems
+        ))
+    }
+}
+
 /// Appends the tables of platforms and replaced agents to `code`.
 pub(super) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
     let platforms = read_table::<Platforms>("platforms.toml")?.platform;
@@ -63,26 +82,28 @@ pub(super) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
             return Err(format!("{}: there is no platform {gone}", agent.name).into());
         }
     }
-    let aliases: Vec<_> = platforms
-        .iter()
-        .map(|it| format!("&{:?}", it.aliases))
-        .collect();
-    let aliases = aliases.join(", ");
-    writeln!(code, "static PLATFORM_ALIASES: &[&[&str]] = &[{aliases}];")?;
-    writeln!(code, "static PLATFORMS: &[Platform] = &[")?;
-    for platform in platforms {
+    let (mut majors, mut details) = (String::new(), String::new());
+    for platform in &platforms {
+        majors += &platform.code(&platform.release)?;
+        let minors: Result<String, _> = platform
+            .minors
+            .iter()
+            .map(|release| platform.code(release))
+            .collect();
         writeln!(
-            code,
-            "    Platform {{ name: {:?}, title: {:?}, release: {}, runs_cluster_glue: {}, without_classes: &{:?}, without_filesystems: &{:?} }},",
-            platform.name,
-            platform.title,
-            version_code(&platform.release)?,
-            platform.cluster_glue,
-            platform.without_classes,
-            platform.without_filesystems,
+            details,
+            "platforms::Details {{ aliases: &{:?}, minors: &[{}], pcs: {}, has_corosync_2: {} }},",
+            platform.aliases,
+            minors?,
+            optional_version_code(platform.pcs.as_deref())?,
+            platform.corosync_2
         )?;
     }
-    writeln!(code, "];")?;
+    writeln!(code, "static PLATFORMS: &[Platform] = &[{majors}];")?;
+    writeln!(
+        code,
+        "static PLATFORM_DETAILS: &[platforms::Details] = &[{details}];"
+    )?;
     writeln!(code, "static SUCCESSORS_SINCE: &[(&str, Version)] = &[")?;
     for agent in &agents {
         if let Some(since) = &agent.instead_since {

@@ -42,7 +42,7 @@ mod colocation_conflicts;
 mod dependencies;
 mod ordering_loops;
 pub(crate) mod timeouts;
-mod upgrade;
+pub(crate) mod upgrade;
 
 pub use colocation_conflicts::{
     AntiColocationConflict, ColocationConflict, ColocationLink, colocation_conflicts,

@@ -37,7 +37,7 @@ mod index;
 pub(crate) mod node_files;
 mod nodes;
 mod options;
-mod platform;
+pub(crate) mod platform;
 pub(crate) mod replication;
 mod resources;
 pub(crate) mod rules;

@@ -70,6 +70,8 @@ pub struct DiffOptions {
     pub agents: Vec<Agent>,
     /// Whether to leave [`Diff::events`] empty. Simulating the failures takes most of the time.
     pub skips_failures: bool,
+    /// The node on which a script runs, for commands that name none.
+    pub local_node: Option<String>,
     /// What the files of the nodes add to the old and the new configuration.
     node_files: [NodeFiles; 2],
 }

@@ -12,6 +12,8 @@
 //! ```
 
 pub(crate) mod agent;
+#[cfg(feature = "readers")]
+pub(crate) mod command_forms;
 mod connections;
 mod corosync;
 mod dependencies;

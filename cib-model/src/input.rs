@@ -68,7 +68,7 @@ pub use detect::FileKind;
 pub use detect::other_formats::OtherFormat;
 pub use host_files::{DrbdResource, HostFiles, OnHost, Unit};
 #[cfg(feature = "readers")]
-pub(crate) use script::{Cleanup, MAX_STEPS, Operation, Places, Step};
+pub(crate) use script::{Cleanup, Environment, MAX_STEPS, Operation, Places, Step};
 #[cfg(feature = "readers")]
 pub use translation::Translation;
 #[cfg(feature = "readers")]

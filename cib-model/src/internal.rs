@@ -1,6 +1,7 @@
 //! Items that only the crates of this workspace need. They are not part of the API, and may change in any release.
 
 pub use crate::analysis::timeouts::repair::TimeoutRepair;
+pub use crate::analysis::upgrade::rolling::RollingUpgrade;
 #[cfg(feature = "simulation")]
 pub use crate::change::{
     definition::definitions,
@@ -27,3 +28,9 @@ pub use crate::facts::replication::is_drbd_constraint;
 pub use crate::facts::synonyms::parameter_synonyms;
 pub use crate::secrets::exit_reasons::{secret_values, without_secrets};
 pub use crate::text::suggest::suggest_name;
+#[cfg(feature = "readers")]
+pub use crate::{
+    cluster::platform::tool_releases,
+    facts::command_forms::ToolReleases,
+    input::translation::{operations, unsupported_commands},
+};

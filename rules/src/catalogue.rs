@@ -538,6 +538,7 @@ mod rules {
 mod schema {
     pub(super) mod allow_without_effect;
     pub(super) mod command_not_checked;
+    pub(super) mod command_unsupported;
     pub(super) mod conflicting_attributes;
     pub(super) mod dangling_reference;
     pub(super) mod duplicate_id;
@@ -682,6 +683,7 @@ pub static ALL: &[&Rule] = &[
     &colocation::colocation_without_score::RULE,
     &colocation::colocations_opposite::RULE,
     &schema::command_not_checked::RULE,
+    &schema::command_unsupported::RULE,
     &rules::condition_out_of_place::RULE,
     &schema::conflicting_attributes::RULE,
     &location::constraint_about_nothing::RULE,
@@ -1163,6 +1165,9 @@ pub static LINE_UNREADABLE: &Rule = &schema::line_unreadable::RULE;
 
 /// The rule for a command that is not followed.
 pub static COMMAND_NOT_CHECKED: &Rule = &schema::command_not_checked::RULE;
+
+/// The rule for a command that the present or the target release of pcs or crmsh rejects.
+pub static COMMAND_UNSUPPORTED: &Rule = &schema::command_unsupported::RULE;
 
 /// The rule for a variable or key that the Ansible role `ha_cluster` ignores.
 pub static ROLE_VARIABLE_IGNORED: &Rule = &schema::role_variable_ignored::RULE;

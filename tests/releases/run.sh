@@ -19,7 +19,7 @@ sample=(
     formats::all_formats live::live_cluster_accepts_merge
 )
 others=(
-    drill:: diff::agrees_on crm_text::installed commands::suggested status::commands::
+    drill:: diff::agrees_on crm_text::installed commands::suggested rejections:: status::commands::
     formats::patch_and formats::patch::patch_ formats::changes:: formats::versions:: live::live_cluster_accepts_patch
 )
 if [[ ${1:-} = --sample ]]; then

@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 
 use cib_model::Version;
+use cib_model::facts::Platform;
 use cib_model::facts::{Profile, Schema};
 use cib_model::value::DateTime;
 use cib_rules::{Category, Safety, Severity};
@@ -10,6 +11,7 @@ use clap::{Arg, ArgAction, ArgGroup, Parser, value_parser};
 pub(super) use commands::{
     ClusterArgs, Command, DrillArgs, ExplainArgs, FencingArgs, InitArgs, NeedsArgs, RulesArgs,
 };
+pub(super) use values::platform;
 pub(super) use values::{Color, FailOn, FencingFormat, Format, TableFormat, Target, Tool, schema};
 use values::{category, now, output, parse_severity_override, profile, selector, target};
 
@@ -214,6 +216,11 @@ pub(super) struct SettingsArgs {
     /// Assume this Pacemaker release [default: the release that wrote the configuration]
     #[arg(long, value_name = "VERSION", help_heading = CLUSTER)]
     pub(super) pacemaker: Option<Version>,
+    /// Assume this distribution, such as `rhel-9.4` or `sles-15-sp6` [default: the one in `dc-version`]
+    ///
+    /// It selects the releases of Pacemaker, corosync, pcs and crmsh, and the agents.
+    #[arg(long, value_parser = platform, help_heading = CLUSTER)]
+    pub(super) platform: Option<&'static Platform>,
     #[command(flatten)]
     pub(super) agents: AgentArgs,
     /// Read the settings from this file [default: the nearest `cib-lint.toml` in or above the folder of each cluster]

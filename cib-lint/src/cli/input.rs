@@ -10,7 +10,7 @@ mod named;
 mod node_folders;
 mod search;
 pub(super) mod series;
-mod this_node;
+pub(super) mod this_node;
 
 use std::fs::File;
 use std::io;

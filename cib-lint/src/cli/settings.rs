@@ -53,6 +53,7 @@ struct File {
     commands: Option<Spanned<String>>,
     fail_on: Option<Spanned<String>>,
     pacemaker: Option<Spanned<String>>,
+    platform: Option<Spanned<String>>,
     corosync_version: Option<Spanned<String>>,
     schema: Option<Spanned<String>>,
     profile: Vec<Spanned<String>>,

@@ -34,7 +34,9 @@ impl DiffReport {
         let report = loader(old, new).load(Translation::of, |old_project| {
             let is_script = std::cell::Cell::new(false);
             let translate = |source: &SourceFile| {
-                let applied = apply_script(source, old_project.cluster.parsed(), &options(linter));
+                let mut options = options(linter);
+                options.use_files_of(old_project.cluster, old_project.cluster);
+                let applied = apply_script(source, old_project.cluster.parsed(), &options);
                 is_script.set(applied.is_some());
                 applied.or_else(|| Translation::of(source))
             };
@@ -308,6 +310,7 @@ fn change_kind(kind: diff::ChangeKind) -> ChangeKind {
 fn options(linter: &Linter) -> DiffOptions {
     let mut options = DiffOptions::default();
     options.pacemaker = linter.config().pacemaker;
+    options.local_node.clone_from(&linter.config().local_node);
     options.now = linter.config().now;
     options.agents.clone_from(&linter.config().agents);
     options

@@ -89,7 +89,12 @@ impl<'s, 'p> Side<'s, 'p> {
             &linter.config().agents,
         );
         (
-            FencingReport::new(&cluster.with_hosts(hosts), companions),
+            FencingReport::new(
+                &cluster
+                    .with_platform(linter.config().current_platform)
+                    .with_hosts(hosts),
+                companions,
+            ),
             findings(self.cib, related, linter),
         )
     }

@@ -1,5 +1,6 @@
 //! Loads a cluster from its files and settings. Every report starts here.
 
+use cib_model::facts::Platform;
 use cib_model::input::{Companions, FileKind, HostFiles, Translation};
 use cib_model::internal::with_votes;
 use cib_model::secrets::Secrets;
@@ -198,13 +199,28 @@ impl Config {
         }
     }
 
+    /// States the platform that the cluster runs on. Its Pacemaker release is the default for [`pacemaker`](Self::pacemaker).
+    #[must_use]
+    pub fn running_on(mut self, platform: Option<&'static Platform>) -> Self {
+        self.current_platform = platform;
+        self.pacemaker = self.pacemaker.or(platform.map(|platform| platform.release));
+        self
+    }
+
+    /// Returns the release of Pacemaker that the cluster will be upgraded to.
+    pub(crate) fn target_release(&self) -> Option<cib_model::Version> {
+        self.target
+            .or(self.platform.map(|platform| platform.release))
+    }
+
     /// Interprets a CIB with these settings, and records which corosync release reads its `corosync.conf`.
     pub(crate) fn cluster<'c>(
         &self,
         parsed: &'c Parsed<'c>,
         companions: &Companions<'_>,
     ) -> Cluster<'c> {
-        let cluster = Cluster::with_agents(parsed, self.pacemaker, &self.agents);
+        let cluster = Cluster::with_agents(parsed, self.pacemaker, &self.agents)
+            .with_platform(self.current_platform);
         for conf in &companions.corosync {
             conf.set_cluster_release(self.corosync, cluster.corosync_generation());
         }

@@ -1,6 +1,7 @@
 //! Collects information about a CIB besides its findings.
 
 use cib_model::input::Companions;
+use cib_model::internal::RollingUpgrade;
 use cib_model::secrets::Secrets;
 use cib_model::text::{Language, SyntaxError};
 use cib_model::{Cluster, SourceFile, Span};
@@ -22,10 +23,11 @@ pub(super) struct CibInfo {
     pub(super) last_written: Option<String>,
     /// Both ends of the upgrade that is checked, such as "from Pacemaker 2.1.5 to Pacemaker 3.0.0".
     pub(super) upgrade: Option<String>,
+    pub(super) rolling_upgrade: Option<RollingUpgrade>,
     /// The causes of the findings. `None` if they are not needed.
     pub(super) links: Option<Links>,
     unread: Vec<(Cause, Span, String)>,
-    unjudged: Vec<NotChecked>,
+    pub(super) unjudged: Vec<NotChecked>,
 }
 
 impl CibInfo {
@@ -71,11 +73,23 @@ impl CibInfo {
     }
 
     /// Records the identity of the cluster, and what the enabled rules cannot check in it.
-    pub(super) fn inspect(&mut self, file: &str, cluster: &Cluster<'_>, linter: &Linter) {
+    pub(super) fn inspect(
+        &mut self,
+        file: &str,
+        cluster: &Cluster<'_>,
+        companions: &Companions<'_>,
+        linter: &Linter,
+    ) {
         self.identity = Identity::from_cib(cluster.cib);
         let written = cluster.cib.cib_last_written.as_ref();
         self.last_written = written.map(|time| time.as_str().to_owned());
         self.upgrade = describe_upgrade(cluster, &linter.config);
+        self.rolling_upgrade = linter
+            .config
+            .target_release()
+            .map(|target| RollingUpgrade::of(cluster, companions, target, linter.config.platform));
+        self.unjudged
+            .extend(unjudged::variable_options(file, cluster));
         if !linter.is_enabled("resource-failed") {
             let status = unjudged::status(file, cluster, linter.config.now);
             self.unjudged.extend(status);
@@ -107,7 +121,7 @@ impl CibInfo {
 
 /// Names the cluster's release and the target of its upgrade. `None` if no upgrade is checked.
 fn describe_upgrade(cluster: &Cluster<'_>, config: &Config) -> Option<String> {
-    let release = config.target.or(config.platform.map(|it| it.release))?;
+    let release = config.target_release()?;
     let target = match config.platform {
         Some(platform) => format!("{} (Pacemaker {release})", platform.title),
         None => format!("Pacemaker {release}"),

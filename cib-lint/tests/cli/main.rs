@@ -46,6 +46,7 @@ mod previews;
 mod quiet;
 mod real_cluster;
 mod repository;
+mod runbooks;
 mod sample;
 mod sandbox;
 mod selection;

@@ -2,6 +2,7 @@
 
 pub(super) mod dropped;
 pub(super) mod retired;
+pub(crate) mod rolling;
 
 use crate::cib::Parsed;
 use crate::facts::{self, Platform, Schema};

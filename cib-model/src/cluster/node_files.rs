@@ -2,6 +2,7 @@
 
 use super::{Cluster, ClusterNode};
 use crate::corosync::votes::Votes;
+use crate::facts::Platform;
 use crate::input::Companions;
 
 /// The facts from outside the CIB, which an edited copy of the CIB must keep.
@@ -10,6 +11,8 @@ pub(crate) struct NodeFiles {
     /// Whether a node's SBD settings give Pacemaker no watchdog timeout.
     pub(super) lacks_sbd_timeout: bool,
     votes: Option<Votes>,
+    /// The platform that the user has stated.
+    pub(super) platform: Option<&'static Platform>,
 }
 
 /// Adds the votes of `corosync.conf`.

@@ -1,10 +1,39 @@
-//! Infers the distribution and the corosync version from the Pacemaker build that a cluster runs.
+//! The distribution of a cluster, as stated or as its Pacemaker build shows, and the releases of its other software.
 
 use super::Cluster;
 use crate::corosync::Generation;
+#[cfg(feature = "readers")]
+use crate::facts::command_forms::ToolReleases;
+use crate::facts::{self, Platform};
 use crate::value::Version;
 
+/// Returns the releases of pcs and crmsh, if the platform or the release of Pacemaker is known.
+#[cfg(feature = "readers")]
+pub fn tool_releases(cluster: &Cluster<'_>) -> Option<ToolReleases> {
+    cluster
+        .surely_runs(cluster.version)
+        .then(|| ToolReleases::new(cluster.version, cluster.platform()))
+}
+
 impl Cluster<'_> {
+    /// States the platform, which otherwise follows from `dc-version`.
+    #[must_use]
+    pub fn with_platform(mut self, platform: Option<&'static Platform>) -> Self {
+        self.node_files.platform = platform;
+        self
+    }
+
+    /// Returns the platform that the cluster runs on, if it is known.
+    pub fn platform(&self) -> Option<&'static Platform> {
+        self.node_files.platform.or_else(|| {
+            let build = self.option("dc-version")?.value.as_str();
+            facts::platform(&match enterprise_linux_release(build) {
+                Some(release) => format!("el-{release}"),
+                None => format!("sles-{}", sles_release(build)?),
+            })
+        })
+    }
+
     /// Returns the major version of corosync that distributions ship with this cluster's Pacemaker.
     ///
     /// All ship Pacemaker 1.1 with corosync 1 or 2, and Pacemaker 3 with corosync 3. Pacemaker 2 comes with both, so the
@@ -14,6 +43,12 @@ impl Cluster<'_> {
             Generation::Current
         } else if self.version.major < 2 {
             Generation::Older
+        } else if let Some(platform) = self.platform() {
+            if platform.has_corosync_2() {
+                Generation::Older
+            } else {
+                Generation::Current
+            }
         } else {
             let build = self.option("dc-version");
             build.map_or(Generation::Unknown, |it| shipped_with(it.value.as_str()))
@@ -31,14 +66,12 @@ pub(super) fn enterprise_linux_release(build: &str) -> Option<u32> {
         .ok()
 }
 
-/// Returns whether a build is for SLES 16, as `3.0.0+20250218.64cd85422c-160000.4.1`.
-pub(super) fn is_sles_16(build: &str) -> bool {
-    build.split('-').any(|release| {
-        let number = release.split('.').next().unwrap_or_default();
-        number
-            .parse()
-            .is_ok_and(|number: u32| (160_000..170_000).contains(&number))
-    })
+/// Returns the major release of SLES that a build is for: 16 for `3.0.0+20250218.64cd85422c-160000.4.1`.
+fn sles_release(build: &str) -> Option<u32> {
+    let mut numbers = build
+        .split('-')
+        .filter_map(|part| part.split('.').next()?.parse::<u32>().ok());
+    Some(numbers.find(|number| (150_000..1_000_000).contains(number))? / 10_000)
 }
 
 /// Returns the corosync version of the distribution that made a build of Pacemaker 2.

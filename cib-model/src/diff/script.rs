@@ -5,9 +5,10 @@ use super::{Action, Cause, DiffOptions, Effects, NotPredicted, sections, status}
 use crate::cib::Parsed;
 use crate::cluster::Cluster;
 use crate::cluster::node_files::with_files_of;
+use crate::cluster::platform::tool_releases;
 use crate::drill::InstanceRole;
 use crate::drill::reconfigure::Reconfiguration;
-use crate::input::{MAX_STEPS, Operation, Places, Step, Translation};
+use crate::input::{Environment, MAX_STEPS, Operation, Places, Step, Translation};
 use crate::text::SourceFile;
 use crate::value::DateTime;
 
@@ -18,8 +19,13 @@ pub fn apply_script(
     old: &Parsed<'_>,
     options: &DiffOptions,
 ) -> Option<Translation> {
-    Translation::applied_with(script, old, &|steps, id| {
-        let first = Cluster::with_agents(old, options.pacemaker, &options.agents);
+    let mut first = Cluster::with_agents(old, options.pacemaker, &options.agents);
+    first.node_files = options.node_files[0].clone();
+    let environment = Environment {
+        tools: tool_releases(&first),
+        local_node: options.local_node.as_deref(),
+    };
+    Translation::applied_with(script, old, environment, &|steps, id| {
         let parsed = parse_steps(old, steps);
         let clusters = interpret(&parsed, &first, options);
         let mut reconfiguration = Reconfiguration::start(&first, options.now).ok()?;
@@ -151,7 +157,9 @@ fn lasting(cause: Cause, own: &[Change], total: &[Change]) -> Option<Cause> {
     let property = cause.property.and_then(|at| {
         let wanted = &wanted.properties[at];
         let mut properties = total[change].properties.iter();
-        properties.position(|it| (it.property, &it.name) == (wanted.property, &wanted.name))
+        properties.position(|it| {
+            (it.property, &it.name, &it.new) == (wanted.property, &wanted.name, &wanted.new)
+        })
     });
     let is_whole = total[change].kind != changes::ChangeKind::Modified;
     (is_whole || property.is_some()).then(|| Cause {
@@ -194,7 +202,12 @@ pub(super) fn simplest(mut stepwise: Effects, at_once: Option<Effects>) -> Effec
             .filter(|it| it.kind.is_disruptive())
             .count()
     };
+    // If a later step undoes the cause of a disruption, as after a stop or a standby, the disruption is the purpose.
+    let is_intended = stepwise
+        .actions
+        .iter()
+        .any(|it| it.kind.is_disruptive() && it.causes.is_empty());
     stepwise.disruptions_at_once =
-        Some(disruptions(&at_once)).filter(|it| *it < disruptions(&stepwise));
+        Some(disruptions(&at_once)).filter(|it| *it < disruptions(&stepwise) && !is_intended);
     stepwise
 }

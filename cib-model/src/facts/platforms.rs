@@ -1,6 +1,6 @@
-//! The platforms that a cluster can be upgraded to, and the agents that were replaced or removed.
+//! The platforms that a cluster can run on, and the agents that were replaced or removed.
 
-use super::{FORMER_AGENTS, PLATFORM_ALIASES, PLATFORMS, SUCCESSORS_SINCE};
+use super::{FORMER_AGENTS, PLATFORM_DETAILS, PLATFORMS, SUCCESSORS_SINCE};
 use crate::value::Version;
 
 /// A major release of a Linux distribution.
@@ -10,7 +10,7 @@ pub struct Platform {
     pub name: &'static str,
     /// The display name, such as `SLES 16`.
     pub title: &'static str,
-    /// The Pacemaker release in the platform's newest minor release.
+    /// The Pacemaker release in the minor release that was named, or else in the newest.
     pub release: Version,
     /// Whether Pacemaker can run cluster-glue fence agents on this platform.
     pub runs_cluster_glue: bool,
@@ -20,12 +20,44 @@ pub struct Platform {
     pub without_filesystems: &'static [&'static str],
 }
 
+/// Further facts of a [`Platform`].
+pub(super) struct Details {
+    pub(super) aliases: &'static [&'static str],
+    pub(super) minors: &'static [Platform],
+    pub(super) pcs: Option<Version>,
+    pub(super) has_corosync_2: bool,
+}
+
+impl Platform {
+    /// Returns whether the platform has corosync 2 instead of 3.
+    pub fn has_corosync_2(&self) -> bool {
+        self.details().is_some_and(|details| details.has_corosync_2)
+    }
+
+    /// Returns the release of pcs, unless that of Pacemaker implies it.
+    #[cfg_attr(
+        not(feature = "readers"),
+        expect(dead_code, reason = "only scripts depend on it")
+    )]
+    pub(super) fn pcs(&self) -> Option<Version> {
+        self.details()?.pcs
+    }
+
+    fn details(&self) -> Option<&'static Details> {
+        PLATFORM_DETAILS.get(
+            PLATFORMS
+                .iter()
+                .position(|platform| platform.name == self.name)?,
+        )
+    }
+}
+
 /// Returns all known platforms, grouped by distribution.
 pub fn platforms() -> &'static [Platform] {
     PLATFORMS
 }
 
-/// Returns the platform with this name or alias, such as `el-9` or `RHEL9`. Ignores case and separators.
+/// Returns the platform with this name or alias, such as `el-9`, `RHEL9.4` or `sles-15-sp6`. Ignores case and separators.
 ///
 /// ```
 /// let platform = cib_model::facts::platform("sles-16").unwrap();
@@ -33,12 +65,20 @@ pub fn platforms() -> &'static [Platform] {
 /// ```
 pub fn platform(name: &str) -> Option<&'static Platform> {
     let key = |name: &str| name.replace(['-', '_', ' '], "").to_ascii_lowercase();
-    let wanted = key(name);
-    let mut platforms = PLATFORMS.iter().zip(PLATFORM_ALIASES);
-    let found = platforms.find(|(platform, aliases)| {
-        key(platform.name) == wanted || aliases.iter().any(|alias| key(alias) == wanted)
-    });
-    found.map(|(platform, _)| platform)
+    let wanted = key(name).replace("sp", ".");
+    let (major, minor) = match wanted.split_once('.') {
+        Some((major, minor)) => (major, Some(minor.parse::<usize>().ok()?)),
+        None => (wanted.as_str(), None),
+    };
+    let mut platforms = PLATFORMS.iter().zip(PLATFORM_DETAILS);
+    let (platform, details) = platforms.find(|(platform, details)| {
+        key(platform.name) == major || details.aliases.iter().any(|alias| key(alias) == major)
+    })?;
+    Some(
+        minor
+            .and_then(|minor| details.minors.get(minor))
+            .unwrap_or(platform),
+    )
 }
 
 /// An agent that another one replaced, or that a platform does not ship.

@@ -3,18 +3,21 @@
 mod copies;
 mod effect;
 mod prose;
+mod releases;
+pub(crate) mod tools;
+mod wrappers;
 
 pub(crate) use copies::{changed_copy, pushed_copies};
 pub(crate) use effect::{Effect, is_configure, is_edit, is_reset, operands};
 pub(crate) use prose::is_sentence;
+pub(crate) use releases::CallText;
+pub(crate) use wrappers::Wrappers;
+use wrappers::is_wrapper;
 
 use super::draft::{SpannedText, values};
 use super::shell::{self, base_name};
 use crate::text::{Span, SyntaxError};
 
-/// Programs that run their last arguments as a command.
-const WRAPPERS: &str = "sudo doas su runuser env nice nohup time timeout exec command eval sh bash ssh sshpass pdsh clush \
-    docker podman lxc kubectl vagrant xargs flock";
 /// The wrappers that run a command on another machine, which can belong to another cluster.
 const REMOTE: &str = "ssh pdsh clush docker podman lxc kubectl vagrant";
 /// Programs that do not run their arguments.
@@ -46,6 +49,17 @@ impl Program {
             Self::Crm => "crm",
             Self::Pcs => "pcs",
         }
+    }
+
+    /// Returns whether the next argument is the value of this option.
+    pub(crate) fn takes_value(self, option: &str) -> bool {
+        let options = match self {
+            Self::Crm => "-f --file -c --cib -D --display -H --history -o --opt",
+            Self::Pcs => {
+                "-f -u -p --after --before --corosync_conf --group --name --output-format --request-timeout"
+            }
+        };
+        is_listed(options, option)
     }
 
     /// Classifies a call of this program by its arguments.
@@ -116,6 +130,20 @@ pub(crate) enum Target {
     Script(usize),
 }
 
+impl Target {
+    /// Finds the call in a command, also if that passes it to a function of the script.
+    pub(super) fn of(command: &shell::Command, is_executed: bool) -> Option<Self> {
+        let behind_function = || {
+            Some(match find_target(&command.words[1..], true)? {
+                Self::Program(at, program) => Self::Program(at + 1, program),
+                Self::Script(at) => Self::Script(at + 1),
+            })
+        };
+        find_target(&command.words, is_executed)
+            .or_else(|| command.runs_arguments.then(behind_function)?)
+    }
+}
+
 /// Finds the call in the words of a command. Unknown wrappers, such as `retry 3 pcs ...`, are accepted only if
 /// `is_executed` is set: otherwise the words may be a sentence.
 pub(crate) fn find_target(words: &[SpannedText], is_executed: bool) -> Option<Target> {
@@ -124,7 +152,7 @@ pub(crate) fn find_target(words: &[SpannedText], is_executed: bool) -> Option<Ta
     let start = words
         .iter()
         .position(|it| shell::assigned_name(it.text()).is_none())?;
-    let is_wrapped = is_listed(WRAPPERS, base_name(&words[start]));
+    let is_wrapped = is_wrapper(base_name(&words[start]));
     for (at, word) in words.iter().enumerate().skip(start).take(MAX_WRAPPER_WORDS) {
         let arguments = &words[at + 1..];
         if let Some(program) = program_of(word, arguments, at == start) {
@@ -160,7 +188,7 @@ pub(crate) fn is_introduction(text: &str) -> bool {
         let word = written.trim_matches(|c: char| !c.is_alphanumeric());
         let key = word.trim_start_matches("ansible.builtin.");
         word.is_empty()
-            || is_listed(WRAPPERS, word)
+            || is_wrapper(word)
             || is_listed(KEYWORDS, word)
             || written.contains(':') && is_listed(KEYS, key)
             || word.starts_with("crm(")
@@ -179,7 +207,7 @@ pub(crate) fn unknown_wrapper(before: &[SpannedText]) -> Option<String> {
         .iter()
         .find(|it| shell::assigned_name(it.text()).is_none());
     let name = base_name(first?).to_ascii_lowercase();
-    let always_runs = is_listed(WRAPPERS, &name) && name != "xargs"
+    let always_runs = is_wrapper(&name) && name != "xargs"
         || ["sudo", "retry", "trap"].iter().any(|it| name.contains(it));
     (!always_runs).then_some(name)
 }
@@ -216,13 +244,16 @@ fn program_of(word: &SpannedText, arguments: &[SpannedText], is_first: bool) -> 
         .find(|it| !has_program && it.effect(arguments) == Effect::Changes)
 }
 
-/// Returns whether a text contains `pcs` or `crm`, followed by whitespace or nothing.
+/// Returns whether a text contains the name of a cluster tool, followed by whitespace or nothing.
 pub(crate) fn mentions_program(text: &str) -> bool {
     let ends_word = |(at, name): (usize, &str)| {
         let after = text[at + name.len()..].chars().next();
         after.is_none_or(|c| c.is_whitespace() || "\\\"'<".contains(c))
     };
-    text.match_indices("pcs").any(ends_word) || text.match_indices("crm").any(ends_word)
+    ["pcs", "crm"]
+        .into_iter()
+        .chain(tools::names())
+        .any(|name| text.match_indices(name).any(ends_word))
 }
 
 /// Returns whether a program or function probably prints its arguments: `echo`, `log_error`, `die`.

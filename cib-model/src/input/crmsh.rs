@@ -70,7 +70,9 @@ fn has_crm_syntax(text: &str) -> bool {
             let is_agent = ["ocf:", "stonith:", "systemd:", "lsb:"]
                 .iter()
                 .any(|it| word.starts_with(it));
-            is_agent || word.strip_suffix(':').is_some_and(is_score) && !text.ends_with(word)
+            is_agent
+                || word.strip_suffix(':').is_some_and(is_score)
+                    && (!text.ends_with(word) || word.ends_with("inf:"))
         })
 }
 

@@ -10,6 +10,7 @@ mod continuation;
 mod corosync;
 mod format;
 mod html;
+mod invocation;
 mod languages;
 mod literal;
 mod markdown;
@@ -22,9 +23,10 @@ mod template;
 
 use conditions::Condition;
 pub(super) use format::Format;
+pub(super) use invocation::Invocation;
 pub(super) use readable::contents;
 
-use super::calls::Call;
+use super::calls::{Call, CallText};
 use super::crmsh::CrmText;
 use super::draft::{Repairs, SpannedText};
 use super::skipped::{SkippedCall, find_mentions};
@@ -92,6 +94,12 @@ pub(super) struct Contents {
     /// The code blocks with variables of the Ansible role `ha_cluster`.
     pub(super) role_variables: Vec<SpannedText>,
     pub(super) skipped: Vec<SkippedCall>,
+    /// The text of each call of crm or pcs, including queries.
+    pub(super) call_texts: Vec<CallText>,
+    /// The spans of the calls that act on the running cluster, and leave nothing to check.
+    pub(super) operations: Vec<Span>,
+    /// Every program that a script runs, in order. `None` if only the calls of crm and pcs are wanted.
+    invocations: Option<Vec<Invocation>>,
     /// Shell and YAML syntax errors, and exceeded limits.
     pub(super) errors: Vec<SyntaxError>,
     pub(super) repairs: Repairs,
@@ -153,6 +161,20 @@ pub(super) fn split(source: &SourceFile, format: Format) -> Vec<Contents> {
         }
     }
     all
+}
+
+/// Returns every program that a shell script runs, and the errors for parts that cannot be read.
+pub(super) fn invocations(script: &SpannedText) -> (Vec<Invocation>, Vec<SyntaxError>) {
+    let mut contents = Contents {
+        invocations: Some(Vec::new()),
+        ..Contents::default()
+    };
+    blocks::read(
+        &Block::new(script.clone(), BlockKind::Script),
+        false,
+        &mut contents,
+    );
+    (contents.invocations.unwrap_or_default(), contents.errors)
 }
 
 fn split_text(text: &SpannedText, format: Format, is_template: bool) -> Contents {

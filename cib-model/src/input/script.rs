@@ -12,25 +12,27 @@ mod integrity;
 mod moves;
 mod operations;
 mod pcs;
-mod statements;
+mod programs;
 mod steps;
 #[cfg(test)]
 mod tests;
-mod tools;
+
+use std::collections::BTreeSet;
 
 use files::Files;
 pub(super) use moves::Locate;
 pub(crate) use moves::Places;
-use statements::{Kind, Statement};
 pub(crate) use steps::{Cleanup, MAX_STEPS, Operation, Step};
 
-use super::calls::Program;
+use super::calls::{CallText, Effect, Program, changed_copy, mentions_program};
 use super::detect::FileKind;
+use super::document::{self, Invocation};
 use super::draft::{Element, SpannedText, values, writer};
 use super::store::Store;
 use super::store::refusal::{self, Outcome, refuse};
-use super::{paste, shell};
+use super::{crmsh, paste, shell};
 use crate::cib::Parsed;
+use crate::facts::command_forms::ToolReleases;
 use crate::text::{Language, SourceFile, Span, SyntaxError};
 
 /// The result of a script.
@@ -44,20 +46,23 @@ pub(super) struct Applied {
     pub(super) language: Language,
 }
 
+/// What is known about where a script runs.
+#[derive(Debug, Clone, Copy, Default)]
+pub(crate) struct Environment<'e> {
+    pub(crate) tools: Option<ToolReleases>,
+    pub(crate) local_node: Option<&'e str>,
+}
+
 /// Applies a script. Returns `None` if the text is not a script.
 pub(super) fn apply(
     script: &SourceFile,
     base: &Parsed<'_>,
+    environment: Environment<'_>,
     locate: Locate<'_, Element>,
 ) -> Option<Applied> {
     let all = script_text(script)?;
-    let statements = statements::statements(&all);
-    let first = statements
-        .iter()
-        .find_map(|statement| match statement.kind {
-            Kind::Call(program) => Some(program),
-            _ => None,
-        });
+    let (statements, errors) = document::invocations(&all);
+    let first = statements.iter().find_map(Invocation::program);
     let crm_level = if is_shell(&all, &statements) {
         None
     } else {
@@ -70,6 +75,7 @@ pub(super) fn apply(
             .unwrap_or_else(|| Element::new("configuration", Span::NONE)),
         root,
         status: Element::new("status", Span::NONE),
+        environment,
         locate,
         is_conditional: false,
         host: None,
@@ -90,14 +96,15 @@ pub(super) fn apply(
     } else if let Some(level) = crm_level {
         crm::run_input(&all, level, &mut run);
     } else {
-        for statement in &statements {
-            run.statement(statement);
-        }
+        run.unread = errors;
+        run.invoke_all(&statements);
     }
     run.commit(statements.last().map_or(Span::NONE, |it| it.span));
     let outcome = run.files.finish();
     run.report(outcome);
     run.unread.sort_by_key(|error| error.span);
+    run.unread.dedup_by_key(|error| error.span);
+    let statements: BTreeSet<_> = statements.iter().map(|it| it.span).collect();
     Some(Applied {
         root: match run.root {
             Some(cib) => base::assemble(cib, run.configuration, Element::new("status", Span::NONE)),
@@ -106,7 +113,7 @@ pub(super) fn apply(
         steps: run.steps,
         assumptions: run.assumptions,
         unread: run.unread,
-        statements: statements.iter().map(|it| it.span).collect(),
+        statements: statements.into_iter().collect(),
         language: match first {
             Some(Program::Pcs) => Language::Pcs,
             _ => Language::Crm,
@@ -116,7 +123,7 @@ pub(super) fn apply(
 
 /// Returns whether a file is a shell script, as opposed to a configuration or a file of crm commands.
 pub(super) fn is_shell_script(script: &SourceFile) -> bool {
-    script_text(script).is_some_and(|text| is_shell(&text, &statements::statements(&text)))
+    script_text(script).is_some_and(|text| is_shell(&text, &document::invocations(&text).0))
 }
 
 /// Returns the text without its byte order mark, or `None` for XML and for related files such as `corosync.conf`.
@@ -132,10 +139,26 @@ fn script_text(script: &SourceFile) -> Option<SpannedText> {
     ))))
 }
 
-fn is_shell(text: &SpannedText, statements: &[Statement]) -> bool {
-    shell::has_shebang(text.text())
-        || statements.iter().any(Statement::names_a_tool)
-            && !statements.iter().any(Statement::is_output)
+fn is_shell(text: &SpannedText, invocations: &[Invocation]) -> bool {
+    if shell::has_shebang(text.text()) {
+        return true;
+    }
+    let mut has_tool = false;
+    for invocation in invocations {
+        let line = SpannedText::join(&invocation.words);
+        let line = line.text();
+        if invocation.program().is_none()
+            && (line.starts_with('<')
+                || crmsh::is_definition(line)
+                || super::pcs::is_output_line(line))
+        {
+            return false;
+        }
+        // A definition such as `primitive crm Dummy` only uses the name as an id.
+        has_tool |= crmsh::subcommand_effect(line) != Effect::Changes
+            && (mentions_program(line) || invocation.name() == "systemctl");
+    }
+    has_tool
 }
 
 /// The state of a script between two commands.
@@ -145,6 +168,7 @@ struct Run<'l> {
     configuration: Element,
     /// The changes to the status so far.
     status: Element,
+    environment: Environment<'l>,
     locate: Locate<'l, Element>,
     /// Whether the current command may not run.
     is_conditional: bool,
@@ -159,47 +183,54 @@ struct Run<'l> {
 }
 
 impl Run<'_> {
-    fn statement(&mut self, statement: &Statement) {
-        (self.is_conditional, self.host) = (statement.is_conditional, statement.host.clone());
-        let outcome = match &statement.kind {
-            Kind::Harmless => match &statement.words[..] {
-                [name, .., from, to] if matches!(name.text(), "cp" | "mv") => {
-                    self.files.copy(from, to)
-                }
-                _ => Ok(()),
-            },
-            Kind::Invalid(error) => Err(error.clone()),
-            Kind::Unknown => match (
-                cibadmin::parse(&statement.words),
-                tools::rewrite(&statement.words),
-            ) {
-                (Some((is_deletion, xml)), _) => self
-                    .files
-                    .change(None, statement.name_span())
-                    .and_then(|()| {
-                        self.change(&statement.words, |store| {
-                            cibadmin::apply(store, is_deletion, xml)
-                        })
-                    }),
-                (_, Some(words)) => {
-                    let mut call = statement.clone();
-                    call.kind =
-                        Kind::Call(Program::from_name(words[0].text()).unwrap_or(Program::Crm));
-                    call.words = words;
-                    return self.statement(&call);
-                }
-                (None, None) => refuse(
-                    statement.name_span(),
-                    "it may change the configuration, and is not a plain call of `pcs` or `crm`",
-                    "write the change as a `pcs` or `crm` command on its own line, or remove the line",
-                ),
-            },
-            Kind::Call(Program::Pcs) => pcs::run(statement, self),
-            Kind::Call(Program::Crm) => crm::run(statement, self),
+    fn invoke_all(&mut self, invocations: &[Invocation]) {
+        // A jump before the first change skips the whole script, but a later one leaves it half applied.
+        let mut initial_jumps = None;
+        let mut end = None;
+        for invocation in invocations {
+            // After `exit`, only the traps that were set before it run.
+            if end.is_some_and(|end| invocation.span > end) {
+                continue;
+            }
+            end = end.or(invocation.is_last.then_some(invocation.span));
+            let surroundings = &invocation.surroundings;
+            let changes_copy = invocation
+                .program()
+                .is_some_and(|it| changed_copy(&invocation.words, 0, it).is_some());
+            if !programs::is_harmless(invocation) && !changes_copy {
+                initial_jumps.get_or_insert(&surroundings.jumps);
+            }
+            self.is_conditional = surroundings.is_conditional
+                || initial_jumps.is_some_and(|it| *it != surroundings.jumps);
+            let local = self
+                .environment
+                .local_node
+                .map(|node| SpannedText::replaced(node, invocation.name_span()));
+            self.host = surroundings.host.clone().or(local);
+            let outcome = self.invoke(invocation);
+            self.report(outcome);
+            if !self.files.is_edited() {
+                self.commit(invocation.name_span());
+            }
+        }
+    }
+
+    fn invoke(&mut self, invocation: &Invocation) -> Outcome {
+        invocation.error.clone().map_or(Ok(()), Err)?;
+        let Some(program) = invocation.program() else {
+            return programs::run(invocation, self);
         };
-        self.report(outcome);
-        if !self.files.is_edited() {
-            self.commit(statement.name_span());
+        if let Some(tools) = self.environment.tools.filter(|_| !invocation.is_rewritten) {
+            let is_device =
+                |id: &str| Some(self.store().resource(id)?.text("class") == Some("stonith"));
+            CallText::new(program, invocation.arguments())
+                .rejected_by(tools, is_device)
+                .pop()
+                .map_or(Ok(()), Err)?;
+        }
+        match program {
+            Program::Pcs => pcs::run(invocation, self),
+            Program::Crm => crm::run(invocation, self),
         }
     }
 

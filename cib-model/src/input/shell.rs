@@ -6,10 +6,12 @@
 mod expansion;
 mod functions;
 mod jumps;
+mod loops;
 mod nesting;
 pub(super) mod prompt;
 mod quoting;
 mod scanner;
+mod variables;
 pub(super) mod words;
 
 pub(super) use expansion::may_be_secret;
@@ -51,6 +53,7 @@ enum Construct {
 
 /// A simple command.
 #[derive(Debug, Clone, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent")]
 pub(super) struct Command {
     /// The program and its arguments, without quotes, keywords and redirections.
     pub(super) words: Vec<SpannedText>,
@@ -59,6 +62,12 @@ pub(super) struct Command {
     pub(super) separator: Separator,
     /// Whether the command is in a condition, loop or function.
     pub(super) is_nested: bool,
+    /// Whether the command is in a function, or in a loop that is not unrolled.
+    pub(super) may_repeat: bool,
+    /// Whether the command calls a function, whose commands follow it.
+    pub(super) calls_function: bool,
+    /// Whether that function runs its arguments as a command.
+    pub(super) runs_arguments: bool,
     /// The offsets of the branches that must be taken for the command to run.
     pub(super) branches: Vec<u32>,
     /// The earlier jumps that can skip the command.
@@ -88,6 +97,16 @@ impl Command {
         self.name() == "trap" && self.words.iter().any(|it| it.text() == "EXIT")
     }
 
+    /// Returns whether the command is an `exit` outside of loops, subshells and pipelines.
+    pub(super) fn leaves_script(&self) -> bool {
+        self.name() == "exit" && self.scopes.is_empty() && self.separator != Separator::Pipe
+    }
+
+    /// Returns whether nothing remains of the command without its keywords.
+    fn is_empty(&self) -> bool {
+        self.words.is_empty() && self.substitutions.is_empty() && self.error.is_none()
+    }
+
     /// Returns the first argument.
     fn argument(&self) -> Option<&str> {
         self.words.get(1).map(SpannedText::text)
@@ -111,7 +130,7 @@ impl Command {
             self.words.last().map(base_name),
             Some("crm" | "pcs" | "]" | "]]")
         );
-        matches!(self.name(), "cd" | "echo" | "sleep")
+        matches!(self.name(), "cd" | "cp" | "echo" | "printf" | "sleep")
             || has(&["crm", "pcs"]) && has_arguments && !has(&["config", "list", "show", "status"])
     }
 }
@@ -126,23 +145,8 @@ pub(super) struct Line {
     pub(super) comment: Option<Span>,
     /// The offset of the next line.
     pub(super) end: usize,
-}
-
-/// Returns all commands of a script, without expanding its variables or calling its functions.
-pub(super) fn commands(script: &SpannedText) -> Vec<Command> {
-    let mut scanner = Scanner::new(script, Syntax::Script);
-    let (mut commands, mut at) = (Vec::new(), 0);
-    while at < script.text().len() {
-        let line = scanner.read_line(at);
-        commands.extend(line.commands);
-        at = line.end;
-    }
-    let (mut jumps, mut previous) = (jumps::Jumps::new(Syntax::Script), None);
-    for command in commands.iter_mut().filter(|it| it.function.is_none()) {
-        jumps.pass(command, previous);
-        previous = Some(&*command);
-    }
-    commands
+    /// Whether `end` is the start of the body of a loop, which runs again.
+    pub(super) repeats: bool,
 }
 
 /// Returns a word without its directory: `pcs` for `/usr/sbin/pcs`.

@@ -35,7 +35,7 @@ impl SkippedCall {
 /// call in a script or after a prompt.
 pub(super) fn reason(call: &Call, effect: Effect, is_executed: bool) -> Option<Reason> {
     match effect {
-        Effect::Nothing | Effect::Changes | Effect::ReadsInput => None,
+        Effect::Reads | Effect::Acts | Effect::Changes | Effect::ReadsInput => None,
         Effect::Loads => Some(Reason::File),
         Effect::Unsupported => Some(Reason::Unsupported),
         Effect::Unknown {

@@ -22,11 +22,13 @@ mod assembly;
 
 pub(super) mod role;
 
+use super::calls::CallText;
 use super::draft::writer::SourceMap;
 use super::draft::{Draft, Element, Repairs, SpannedText};
 use super::embedded::EmbeddedCorosync;
 use crate::cib::gap::Gap;
 use crate::cib::{Parsed, parse};
+use crate::facts::command_forms::ToolReleases;
 use crate::input::draft::values;
 use crate::input::{ansible, document, paste, pcs, script};
 use crate::text::{Language, SourceFile, Span, SyntaxError};
@@ -50,6 +52,9 @@ pub struct Translation {
     corosync: Vec<EmbeddedCorosync>,
     /// The spans of the secret values in calls.
     secrets: Vec<Span>,
+    call_texts: Vec<CallText>,
+    /// The spans of the calls that act on the running cluster.
+    operations: Vec<Span>,
     /// Whether the text is more than a configuration file, so that even its comments can contain secrets.
     has_commands: bool,
     role: Option<Box<role::RoleVariables>>,
@@ -116,13 +121,14 @@ impl Translation {
     /// # Ok::<(), cib_model::XmlError>(())
     /// ```
     pub fn applied(script: &SourceFile, base: &Parsed<'_>) -> Option<Self> {
-        Self::applied_with(script, base, &|_, _| None)
+        Self::applied_with(script, base, script::Environment::default(), &|_, _| None)
     }
 
     /// Like [`applied`](Self::applied), and also applies the moves that depend on where a resource runs.
     pub(crate) fn applied_with(
         script: &SourceFile,
         base: &Parsed<'_>,
+        environment: script::Environment<'_>,
         locate: script::Locate<'_, Self>,
     ) -> Option<Self> {
         let of = |root: &Element| {
@@ -143,6 +149,8 @@ impl Translation {
                 branches: Vec::new(),
                 corosync: Vec::new(),
                 secrets: Vec::new(),
+                call_texts: Vec::new(),
+                operations: Vec::new(),
                 has_commands: true,
             }
         };
@@ -154,7 +162,9 @@ impl Translation {
             });
             steps.collect::<Vec<_>>()
         };
-        let applied = script::apply(script, base, &|steps, id| locate(&written(steps), id))?;
+        let applied = script::apply(script, base, environment, &|steps, id| {
+            locate(&written(steps), id)
+        })?;
         Some(Self {
             steps: written(&applied.steps),
             language: applied.language,
@@ -208,6 +218,8 @@ impl Translation {
             branches: Vec::new(),
             corosync: Vec::new(),
             secrets: Vec::new(),
+            call_texts: Vec::new(),
+            operations: Vec::new(),
             has_commands: false,
         }
     }
@@ -325,6 +337,27 @@ impl Translation {
     pub fn damage(&self) -> Option<&SyntaxError> {
         self.damage.as_ref()
     }
+}
+
+/// Returns an error for each form of a call that these releases reject. `is_device` is `None` for an unknown resource.
+pub fn unsupported_commands(
+    translation: &Translation,
+    tools: ToolReleases,
+    is_device: impl Fn(&str) -> Option<bool>,
+) -> Vec<SyntaxError> {
+    let mut errors: Vec<_> = translation
+        .call_texts
+        .iter()
+        .flat_map(|call| call.rejected_by(tools, &is_device))
+        .collect();
+    errors.sort_by_key(|error| error.span);
+    errors.dedup_by_key(|error| error.span);
+    errors
+}
+
+/// Returns the spans of the calls that act on the running cluster, and are not part of the configuration.
+pub fn operations(translation: &Translation) -> &[Span] {
+    &translation.operations
 }
 
 /// Returns whether any node name is a placeholder, such as a shell or template variable.

@@ -7,5 +7,9 @@ mod drbdadm;
 mod mistakes;
 mod pasted;
 mod pcs_text;
+#[path = "../pacemaker/random.rs"]
+#[expect(dead_code, reason = "the other test program uses the rest")]
+mod random;
+mod rejections;
 mod scripts;
 mod shown;

@@ -32,12 +32,27 @@ pub(super) fn target(text: &str) -> Result<Target, String> {
         Ok(release) => format!("Pacemaker {} is not a known release; ", release.major),
         Err(_) => String::new(),
     };
-    let names = facts::platforms().iter().map(|it| format!("`{}`", it.name));
-    let names: Vec<_> = names.collect();
     Err(format!(
         "{reason}expected a Pacemaker release such as `{newest}`, or a platform: {}",
-        names.join(", ")
+        platform_names()
     ))
+}
+
+pub(in crate::cli) fn platform(text: &str) -> Result<&'static Platform, String> {
+    facts::platform(text).ok_or_else(|| {
+        format!(
+            "expected one of {}; for others, name the release of Pacemaker",
+            platform_names()
+        )
+    })
+}
+
+fn platform_names() -> String {
+    let names: Vec<_> = facts::platforms()
+        .iter()
+        .map(|it| format!("`{}`", it.name))
+        .collect();
+    names.join(", ")
 }
 
 /// Parses a selector. Whether `own/ID` exists is known only when the settings have been read.

@@ -1,6 +1,7 @@
 //! The default command: checks the clusters, writes the reports, and decides the exit status.
 
 use cib_model::SourceFile;
+use cib_model::internal::RollingUpgrade;
 
 use super::coverage::Coverage;
 use super::fix::{self, WriteBackError};
@@ -73,7 +74,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
                     FencingReport::of_project_for_display(project),
                     DrillReport::quick(project.cluster, clusters)
                         .map(|drill| drill.with_lines(project)),
-                    StatusReport::new(project.cluster, &options).ok(),
+                    StatusReport::of_project(project, &options).ok(),
                 ))
             }) {
                 let (picture, drill, status) = reports.unwrap_or_default();
@@ -97,6 +98,14 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
         drills,
         statuses,
     };
+    if let Some(worst) = reported
+        .review
+        .rolling_upgrades
+        .first()
+        .filter(|_| !args.quiet)
+    {
+        output::print_message(&describe_rolling_upgrade(*worst));
+    }
     let is_written = write_reports(&reported, args, stream, color);
     print_not_checked(
         &reported.review,
@@ -118,6 +127,19 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     // Skip the destructors: the process is about to exit.
     std::mem::forget((reported, scopes));
     Ok(if is_written { status } else { EXIT_ERROR })
+}
+
+fn describe_rolling_upgrade(answer: RollingUpgrade) -> String {
+    let reason = match answer {
+RollingUpgrade::Possible => return "Pacemaker and corosync allow a rolling upgrade; check that your vendor supports it".to_owned(),
+RollingUpgrade::Unknown => return "whether a rolling upgrade is possible is not known; name the present distribution with --platform".to_owned(),
+RollingUpgrade::OtherCorosync => "corosync 2 and 3 cannot form one cluster".to_owned(),
+RollingUpgrade::Downgrade => "the target is older than the present release".to_owned(),
+RollingUpgrade::NeedsPacemaker(oldest) => format!("it needs at least Pacemaker {oldest}"),
+};
+    format!(
+        "a rolling upgrade is not possible, because {reason}: stop the cluster on all nodes first"
+    )
 }
 
 /// Returns the source files of a cluster, with fixes applied if `--fix` is given.

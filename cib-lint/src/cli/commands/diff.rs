@@ -13,6 +13,7 @@ use crate::cli::output::{self, Stream};
 use crate::cli::settings::scope::{self, SettingsScope};
 use crate::cli::{CommandResult, EXIT_ERROR};
 use crate::compare::{self, DiffReport};
+use crate::linter::Linter;
 use crate::system::git;
 use crate::text::sanitize::plain;
 
@@ -37,7 +38,9 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
     let [old, new] =
         [old, new].map(|files| files.into_iter().map(|it| it.source).collect::<Vec<_>>());
     let scope = SettingsScope::for_report(&args.settings, path.as_deref(), old.iter().chain(&new))?;
-    let mut report = DiffReport::new(&old, &new, &scope.with_rules()?.linter)?;
+    let mut config = scope.with_rules()?.linter.config().clone();
+    config.local_node = args.live.then(input::this_node::name).flatten();
+    let mut report = DiffReport::new(&old, &new, &Linter::new(config))?;
     report.not_checked.splice(..0, not_checked);
 
     let terminal = output::terminal_options(Stream::Stdout, color);

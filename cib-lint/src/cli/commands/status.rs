@@ -95,7 +95,7 @@ fn diagnose(
         report
     } else {
         report::load(&args.cluster, inputs, |project, not_checked, _| {
-            let mut report = StatusReport::new(project.cluster, &options(project.config))?;
+            let mut report = StatusReport::of_project(project, &options(project.config))?;
             report.not_checked = not_checked;
             Ok(report)
         })?

@@ -38,6 +38,18 @@ pub(super) fn has_other_cib() -> bool {
     OTHER_CIB.iter().any(|it| env::var_os(it).is_some())
 }
 
+/// Returns the name of this machine in its cluster.
+pub(in crate::cli) fn name() -> Option<String> {
+    if has_other_cib() {
+        return None;
+    }
+    let answer = process::run("crm_node", ["--name"], TIMEOUT).ok()??;
+    answer
+        .status
+        .success()
+        .then(|| String::from_utf8_lossy(&answer.stdout).trim().to_owned())
+}
+
 /// Reads the files that concern the cluster with this CIB. Nothing is read unless this machine is one of its nodes.
 pub(super) fn read(cib: &SourceFile) -> NodeFiles {
     if has_other_cib() {

@@ -4,7 +4,7 @@ use cib_model::value::Scalar as _;
 use cib_model::{Version, facts};
 
 use super::{Settings, SettingsError, fail_on, selector, severity, tool};
-use crate::cli::args::{LintArgs, schema};
+use crate::cli::args::{LintArgs, platform, schema};
 use crate::linter::selector::{OWN, RuleSelector};
 use crate::text::sanitize::plain;
 
@@ -58,6 +58,11 @@ pub(in crate::cli) fn apply(settings: &Settings, args: &mut LintArgs) -> Result<
         .as_ref()
         .map(|it| settings.value(it, release));
     args.settings.pacemaker = args.settings.pacemaker.or(pacemaker.transpose()?);
+    let stated = file
+        .platform
+        .as_ref()
+        .map(|it| settings.value(it, platform));
+    args.settings.platform = args.settings.platform.or(stated.transpose()?);
     let corosync = file
         .corosync_version
         .as_ref()

@@ -199,7 +199,9 @@ fn config<'r>(
         allows,
         checks: standard.checks,
         overrides: standard.overrides,
-    })
+        ..Config::default()
+    }
+    .running_on(args.settings.platform))
 }
 
 /// Builds a linter that skips the work that this run does not need.

@@ -7,6 +7,7 @@ use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
 use cib_model::SourceFile;
+use cib_model::internal::RollingUpgrade;
 use cib_model::secrets::{Secrets, masked_text};
 use cib_rules::finding::Finding;
 use cib_rules::{Rule, Severity, reading};
@@ -39,6 +40,8 @@ pub struct Review {
     pub(crate) origins: Vec<Origin>,
     /// The upgrades that were checked, such as "from Pacemaker 2.1.5 to Pacemaker 3.0.0".
     pub(crate) upgrades: BTreeSet<String>,
+    /// Whether the clusters can be upgraded node by node, the worst answer first.
+    pub(crate) rolling_upgrades: BTreeSet<RollingUpgrade>,
 }
 
 /// A finding that an allow accepts.
@@ -133,6 +136,7 @@ impl Review {
             self.origins.push(origin);
         }
         self.upgrades.extend(other.upgrades);
+        self.rolling_upgrades.extend(other.rolling_upgrades);
         self.known += other.known;
         self.report.append(other.report);
     }

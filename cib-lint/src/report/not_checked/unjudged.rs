@@ -2,11 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use cib_model::cib::Setting;
 use cib_model::cluster::{Membership, ResolvedPrimitive};
+use cib_model::facts;
 use cib_model::input::{Companions, FileId, HostFiles, Translation};
 use cib_model::text::{quote_value, truncated_list};
 use cib_model::value::DateTime;
-use cib_model::{Cluster, SourceFile};
+use cib_model::{Cluster, SourceFile, Span};
 
 use super::{Cause, NotChecked};
 
@@ -40,6 +42,45 @@ pub(crate) fn script(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
             entry(file, cluster, Cause::Excerpt, message, help)
         },
     )
+}
+
+/// Returns an entry if a script sets cluster options to values that are not known.
+pub(crate) fn variable_options(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
+    let options = facts::cluster_options()
+        .iter()
+        .filter(|_| cluster.parsed().is_script);
+    let settings = options.filter_map(|option| cluster.option(option.name));
+    let names: BTreeSet<_> = settings
+        .filter(Setting::is_hidden)
+        .map(|setting| setting.name.to_owned())
+        .collect();
+    let message = format!("the value of {}, which a variable decides", list(&names));
+    (!names.is_empty()).then(|| {
+        entry(
+            file,
+            cluster,
+            Cause::Excerpt,
+            message,
+            "check the output of `cibadmin --query`",
+        )
+    })
+}
+
+/// Returns an entry for the calls of a script that act on the running cluster.
+pub(crate) fn operations(source: &SourceFile, calls: &[Span]) -> Option<NotChecked> {
+    let lines: BTreeSet<_> = calls
+        .iter()
+        .map(|span| source.position(span.start()).line)
+        .collect();
+    let noun = if lines.len() == 1 { "line" } else { "lines" };
+    let message = format!(
+        "the effect of {noun} {} on the running cluster",
+        truncated_list(lines.iter().map(u32::to_string), MAX_NAMES)
+    );
+    (!lines.is_empty()).then(|| NotChecked {
+        help: Some("simulate the script with `cib-lint diff`".to_owned()),
+        ..NotChecked::new(Cause::Excerpt, source.name(), message)
+    })
 }
 
 /// Returns the entries for the templates and excerpts of related files, which were read from `sources`.

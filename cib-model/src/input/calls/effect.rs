@@ -11,8 +11,10 @@ use crate::text::suggest;
 /// The effect of a crm or pcs call on the configuration.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Effect {
-    /// The call is read-only, changes only a description or something other than the CIB, or restores a default.
-    Nothing,
+    /// The call is read-only.
+    Reads,
+    /// The call acts on the running cluster or on other files than the CIB, or it restores a default.
+    Acts,
     /// The call makes a change that the crm or pcs reader applies.
     Changes,
     /// The call makes a change that the readers do not support.
@@ -35,21 +37,21 @@ struct Subcommand {
     name: &'static str,
     changes: &'static str,
     unsupported: &'static str,
-    /// Subcommands that do not change the configuration. `*` matches all that are not listed elsewhere.
-    nothing: &'static str,
+    /// Subcommands that [act](Effect::Acts). `*` matches all that are not listed elsewhere.
+    acts: &'static str,
 }
 
 const fn subcommand(
     name: &'static str,
     changes: &'static str,
     unsupported: &'static str,
-    nothing: &'static str,
+    acts: &'static str,
 ) -> Subcommand {
     Subcommand {
         name,
         changes,
         unsupported,
-        nothing,
+        acts,
     }
 }
 
@@ -59,22 +61,22 @@ const PCS: [Subcommand; 11] = [
         "create update meta utilization op defaults clone promotable master group ungroup unclone bundle disable enable \
          unmanage manage delete remove ban move-with-constraint clear",
         "move relocate safe-disable",
-        "describe standards providers agents restart debug-start debug-stop debug-promote debug-demote debug-monitor \
-         failcount cleanup refresh relations description",
+        "restart debug-start debug-stop debug-promote debug-demote debug-monitor \
+         failcount cleanup refresh description",
     ),
     subcommand(
         "stonith",
         "create update meta op defaults level disable enable delete remove",
         "update-scsi-devices",
-        "describe failcount fence cleanup refresh confirm sbd history description",
+        "failcount fence cleanup refresh confirm sbd history description",
     ),
     subcommand(
         "constraint",
         "location colocation order ticket rule delete remove",
         "",
-        "ref",
+        "",
     ),
-    subcommand("property", "set unset", "", "defaults describe"),
+    subcommand("property", "set unset", "", ""),
     subcommand("tag", "create update delete remove", "", ""),
     subcommand("alert", "create update delete remove", "recipient", ""),
     subcommand("acl", "", "enable disable role user group permission", ""),
@@ -95,14 +97,14 @@ const CRM: [Subcommand; 3] = [
         "resource",
         "",
         "stop promote demote unmanage move migrate ban maintenance param meta utilization secret",
-        "start restart manage clear unmove unban unmigrate cleanup refresh reprobe scores locate operations constraints \
+        "start restart manage clear unmove unban unmigrate cleanup refresh reprobe \
          failcount trace untrace",
     ),
     subcommand(
         "node",
         "",
         "standby maintenance delete attribute utilization",
-        "online ready fence clearstate print server status-attr status_attr",
+        "online ready fence clearstate status-attr status_attr",
     ),
     subcommand("maintenance", "", "on", "off action"),
 ];
@@ -110,16 +112,18 @@ const CRM_OTHERS: &str = "status cluster cib cibstatus corosync history options 
                           cd ls up end back quit bye exit";
 
 /// Subcommands that are read-only at any level.
-const QUERIES: &str = "show config list status help verify get dry-run";
+const QUERIES: &str = "show config list status help verify get dry-run describe standards providers agents relations ref scores locate operations \
+    constraints print server wait_for_startup";
 /// Subcommands that list the current values when they have no arguments.
-const LISTING: &str = "defaults op level location order colocation ticket relocate";
+const LISTING: &str =
+    "defaults op level location order colocation ticket relocate failcount history sbd checkpoint";
 
 impl Effect {
     /// Classifies a call by the arguments after the program name.
     pub(crate) fn classify(program: Program, arguments: &str) -> Self {
         let mut options = arguments.split_whitespace();
         if options.any(|word| matches!(word, "-h" | "--help" | "--version")) {
-            return Self::Nothing;
+            return Self::Reads;
         }
         let words: Vec<_> = operands(program, arguments).take(8).collect();
         match program {
@@ -135,10 +139,6 @@ impl Effect {
 
 /// Returns the positional arguments of a call, without quotes and list punctuation. Skips options and their values.
 pub(crate) fn operands(program: Program, arguments: &str) -> impl Iterator<Item = &str> {
-    let with_value = match program {
-        Program::Crm => "-f --file -c --cib -D --display -H --history -o --opt",
-        Program::Pcs => "-f -u -p --corosync_conf --request-timeout --output-format --name",
-    };
     let is_punctuation = |c: char| "\"'`,[]\\*".contains(c);
     let (mut is_value, mut in_placeholder) = (false, false);
     let words = arguments.split(|c: char| c.is_whitespace() || c == ',');
@@ -148,7 +148,7 @@ pub(crate) fn operands(program: Program, arguments: &str) -> impl Iterator<Item 
         // An option value can span several words: `{{ file }}`, `$(mktemp -u)`.
         in_placeholder = is_value && (in_placeholder || word.contains("{{") || word.contains("$("));
         in_placeholder &= !word.contains("}}") && !word.contains(')');
-        is_value = in_placeholder || is_listed(with_value, word);
+        is_value = in_placeholder || program.takes_value(word);
         is_operand
     })
 }
@@ -192,7 +192,10 @@ pub(crate) fn is_configure(word: &str) -> bool {
 
 fn pcs_effect(words: &[&str]) -> Effect {
     match words {
-        [] => Effect::Nothing,
+        []
+        | ["cluster", "cib" | "corosync" | "pcsd-status", ..]
+        | ["config", "backup", ..]
+        | ["property", "defaults", ..] => Effect::Reads,
         // A leading shell variable contains options: `pcs "$@" resource ...`.
         [options, rest @ ..]
             if options.starts_with(['$', '{'])
@@ -238,17 +241,25 @@ fn crm_effect(words: &[&str], arguments: &str) -> Effect {
         [] => Effect::ReadsInput,
         ["load", ..] if is_input => Effect::ReadsInput,
         ["load" | "edit" | "filter", ..] => Effect::Loads,
+        ["upgrade" | "rsctest" | "default-timeouts", ..] | ["schema", _] => Effect::Acts,
         [verb, ..] => crmsh::subcommand_effect(verb),
     }
 }
 
 fn look_up_effect(table: &'static [Subcommand], others: &'static str, words: &[&str]) -> Effect {
     let [name, rest @ ..] = words else {
-        return Effect::Nothing;
+        return Effect::Reads;
     };
     let Some(subcommand) = table.iter().find(|it| it.name == *name) else {
         if is_listed(others, name) {
-            return Effect::Nothing;
+            let is_read_only = is_listed("status help history ra report verify cd", name)
+                || rest.is_empty()
+                || rest.iter().take(2).any(|it| is_listed(QUERIES, it));
+            return if is_read_only {
+                Effect::Reads
+            } else {
+                Effect::Acts
+            };
         }
         let known = table.iter().map(|it| it.name).chain(["configure"]);
         return Effect::Unknown {
@@ -257,21 +268,23 @@ fn look_up_effect(table: &'static [Subcommand], others: &'static str, words: &[&
         };
     };
     let [verb, rest @ ..] = rest else {
-        return Effect::Nothing;
+        return Effect::Reads;
     };
-    if is_listed(QUERIES, verb) || is_listed(subcommand.nothing, verb) || is_query(verb, rest) {
-        Effect::Nothing
+    if is_listed(QUERIES, verb) || is_query(verb, rest) {
+        Effect::Reads
+    } else if is_listed(subcommand.acts, verb) {
+        Effect::Acts
     } else if is_listed(subcommand.changes, verb) {
         Effect::Changes
     } else if is_listed(subcommand.unsupported, verb) {
         Effect::Unsupported
-    } else if subcommand.nothing == "*" {
-        Effect::Nothing
+    } else if subcommand.acts == "*" {
+        Effect::Acts
     } else {
         let known = [
             subcommand.changes,
             subcommand.unsupported,
-            subcommand.nothing,
+            subcommand.acts,
             QUERIES,
         ];
         let suggestion = suggest(verb, known.into_iter().flat_map(str::split_whitespace));
@@ -292,6 +305,7 @@ fn is_query(verb: &str, rest: &[&str]) -> bool {
         ("op", ["defaults"])
         | ("defaults", ["set"])
         | ("group", ["list", ..])
+        | ("failcount" | "status-attr", [_, "show", ..])
         | ("param" | "meta" | "secret" | "attribute" | "utilization", [_, "show" | "check", _])
         | ("attribute" | "utilization", [] | [_]) => true,
         (_, [query, ..]) => is_listed(LISTING, verb) && is_listed(QUERIES, query),

@@ -1,13 +1,14 @@
-//! Separates the shell commands of a block from its other lines, and follows the scripts and files that they embed.
+//! Separates the shell commands of a block from its other lines.
 
+mod commands;
+
+use super::invocation::Surroundings;
 use super::session::{Lead, emphasized, is_hash_a_prompt, logical_line_end, may_be_shell};
-use super::{Block, BlockKind, Condition, Contents, Part, continuation, languages};
-use crate::input::calls::{self, Call, Effect, Program, Target, is_sentence};
-use crate::input::crmsh::{self, CrmText, Trust};
-use crate::input::draft::{Repair, SpannedText};
-use crate::input::paste;
-use crate::input::shell::{self, CallOrder, Command, Scanner, Separator, Syntax};
-use crate::input::skipped::{self, Reason, SkippedCall};
+use super::{Block, BlockKind, Condition, Contents, continuation, languages};
+use crate::input::calls::{self, Target, Wrappers, is_sentence, tools};
+use crate::input::draft::SpannedText;
+use crate::input::shell::{CallOrder, Command, Scanner, Syntax};
+use crate::input::{crmsh, paste, skipped};
 use crate::text::{Span, SyntaxError};
 
 /// The limit for scripts within scripts, such as `ssh node1 "sh -c '...'"`.
@@ -21,6 +22,7 @@ pub(super) fn read(block: &Block, is_optional: bool, contents: &mut Contents) {
         is_optional,
         depth: 0,
         conditions: block.conditions.clone(),
+        surroundings: Surroundings::default(),
         handled: Vec::new(),
     };
     let text = reader.read_block(&block.text);
@@ -41,11 +43,21 @@ struct Reader<'c> {
     depth: usize,
     /// The conditions of the current command.
     conditions: Vec<Condition>,
+    surroundings: Surroundings,
     /// The spans of the calls, definitions and comments, which need no search for missed calls.
     handled: Vec<Span>,
 }
 
 impl Reader<'_> {
+    /// Returns whether every program is listed, and not only the cluster tools.
+    fn lists_all(&self) -> bool {
+        self.contents.invocations.is_some()
+    }
+
+    fn is_wanted(&self, script: &SpannedText) -> bool {
+        self.lists_all() || calls::mentions_program(script.text())
+    }
+
     /// Reads a block, and returns its text without the damage from copying.
     fn read_block(&mut self, text: &SpannedText) -> SpannedText {
         let repairs = &mut self.contents.repairs;
@@ -90,7 +102,9 @@ impl Reader<'_> {
             let typed = written[lead.length..].trim();
             // Guides omit the program name of `crm configure`.
             let omits_program = lead.is_prompt && typed.starts_with("configure ");
-            let is_definition = (!lead.is_prompt || omits_program) && crmsh::is_definition(typed);
+            let is_definition = (!lead.is_prompt || omits_program)
+                && !self.lists_all()
+                && crmsh::is_definition(typed);
             if is_definition || typed.starts_with('#') {
                 self.handled.push(block.slice(at..end).span());
                 at += if omits_program { lead.length } else { 0 };
@@ -143,6 +157,7 @@ impl Reader<'_> {
             others.extend(paste::lines(&block.slice(at..end)));
             at = end;
         }
+        self.contents.errors.extend(scanner.limit_error());
         let mut commands = order.advance(script);
         commands.extend(order.finish(&mut self.contents.errors));
         self.read_commands(commands, is_script);
@@ -151,7 +166,7 @@ impl Reader<'_> {
 
     fn read_nested(&mut self, text: &SpannedText, kind: BlockKind, is_optional: bool) {
         if self.depth == MAX_DEPTH {
-            if calls::mentions_program(text.text()) {
+            if self.is_wanted(text) {
                 self.handled.push(text.span());
                 self.contents.errors.push(SyntaxError {
                     message: format!("scripts are nested more than {MAX_DEPTH} levels deep: this one is not checked"),
@@ -167,218 +182,20 @@ impl Reader<'_> {
         self.read_block(text);
         (self.kind, self.is_optional, self.depth) = outer;
     }
-
-    fn read_commands(&mut self, commands: Vec<Command>, is_executed: bool) {
-        // The text that the previous command writes to a pipe, if it is known.
-        let mut piped: Option<Option<SpannedText>> = None;
-        let mut is_guarded = false;
-        self.contents.record_conditions(&self.conditions);
-        let outer = self.conditions.len();
-        for mut command in commands {
-            let branches = command.branches.iter().copied();
-            self.conditions.extend(branches.map(Condition::Branch));
-            let jumps = command.jumps.iter().copied();
-            self.conditions.extend(jumps.map(Condition::NoJump));
-            let is_optional = command.is_nested || is_guarded;
-            is_guarded = command.separator == Separator::Or;
-            for inner in std::mem::take(&mut command.substitutions) {
-                if calls::mentions_program(inner.text()) && is_executed {
-                    self.read_nested(&inner, BlockKind::Script, is_optional);
-                }
-            }
-            let is_piped = piped.is_some();
-            command.input = command.input.take().or(piped.take().flatten());
-            if command.separator == Separator::Pipe {
-                piped = Some(take_printed(&mut command));
-            }
-            let target = calls::find_target(&command.words, is_executed);
-            if let Some(Target::Program(at, _) | Target::Script(at)) = target {
-                let before = &command.words[..at];
-                let wrapper =
-                    calls::remote_target(before).or_else(|| calls::unknown_wrapper(before));
-                self.conditions.extend(wrapper.map(Condition::Named));
-            }
-            for copy in calls::pushed_copies(&command.words) {
-                self.contents.record_push(&copy, &self.conditions);
-            }
-            match target {
-                Some(Target::Program(at, program)) => {
-                    let copy = calls::changed_copy(&command.words, at, program);
-                    self.conditions.extend(copy.map(Condition::Pushed));
-                    let name = command.words[at].clone();
-                    let end = command.span.map_or(0, Span::end).max(name.span().end());
-                    let call = Call {
-                        program,
-                        span: Span::new(name.span().start(), end),
-                        name,
-                        arguments: command.words.split_off(at + 1),
-                        is_optional: self.is_optional || is_optional,
-                        is_in_prose: self.kind == BlockKind::Prose && !is_executed,
-                    };
-                    if is_optional && self.kind == BlockKind::Script && !self.is_optional {
-                        self.contents.branches.push(call.span);
-                    }
-                    self.read_call(call, command, is_executed, is_piped);
-                }
-                Some(Target::Script(at)) => {
-                    // These programs join all their arguments into one script.
-                    let mut wrappers = command.words[..at].iter().map(shell::base_name);
-                    let is_joined = wrappers.any(|it| matches!(it, "ssh" | "eval"))
-                        && !command.words[at - 1].text().ends_with("-c");
-                    let end = if is_joined {
-                        command.words.len()
-                    } else {
-                        at + 1
-                    };
-                    let script = SpannedText::join(&command.words[at..end]);
-                    if command.name() == "trap" && !command.is_exit_trap() {
-                        self.conditions
-                            .push(Condition::Quoted(script.span().start()));
-                    }
-                    self.read_nested(&script, BlockKind::Script, true);
-                }
-                None => self.read_data(command, is_optional),
-            }
-            self.contents.record_conditions(&self.conditions);
-            self.conditions.truncate(outer);
-        }
-    }
-
-    fn read_call(&mut self, call: Call, command: Command, is_executed: bool, is_piped: bool) {
-        if !is_executed && is_prose(&call.arguments) {
-            return;
-        }
-        // With nested quotes, the arguments can end up outside the inner script.
-        if self.depth == 0 || !call.arguments.is_empty() || command.input.is_some() {
-            self.handled.push(call.span);
-        }
-        self.contents.has_calls = true;
-        let mut effect = call.program.effect(&call.arguments);
-        // An edit matters only for what earlier commands have defined.
-        let follows_own = self.contents.parts.last().is_some_and(|part| match part {
-            Part::Call(earlier) => earlier.program == call.program,
-            Part::Crm(_) => call.program == Program::Crm,
-            Part::PcsOutput(_) => false,
-        });
-        let is_certain = !call.is_optional && !self.contents.is_guide;
-        if calls::is_reset(call.program, &call.arguments) {
-            effect = if follows_own {
-                Effect::Changes
-            } else {
-                Effect::Nothing
-            };
-        } else if effect == Effect::Unsupported
-            && follows_own
-            && is_certain
-            && calls::is_edit(call.program, &call.arguments)
-        {
-            effect = Effect::Changes;
-        }
-        let reads_input =
-            call.program == Program::Crm && matches!(effect, Effect::ReadsInput | Effect::Loads);
-        let reason = match command.input {
-            Some(input) if reads_input => {
-                self.handled.push(input.span());
-                self.contents.blocks.push(input.span());
-                let lines = paste::lines(&input).collect();
-                let text = CrmText {
-                    lines,
-                    trust: Trust::Input,
-                    may_be_wrapped: false,
-                    may_be_truncated: false,
-                };
-                return self.contents.parts.push(Part::Crm(text));
-            }
-            None if reads_input && is_piped => Some(Reason::File),
-            _ => skipped::reason(&call, effect, is_executed),
-        };
-        if let Some(reason) = reason {
-            return self.contents.skipped.push(SkippedCall::new(&call, reason));
-        }
-        if effect != Effect::Changes {
-            return;
-        }
-        if let Some(error) = command.error {
-            // The words after a missing quote are only a guess.
-            if error.message.contains("is missing") {
-                let reason = if call.is_in_prose {
-                    Reason::Ambiguous
-                } else {
-                    Reason::Arguments
-                };
-                let skipped = SkippedCall {
-                    error,
-                    ..SkippedCall::new(&call, reason)
-                };
-                return self.contents.skipped.push(skipped);
-            }
-            if call.is_in_prose {
-                self.contents.repairs.note(Repair::Joined, error.span);
-            } else {
-                self.contents.errors.push(error);
-            }
-        }
-        self.contents.parts.push(Part::Call(call));
-    }
-
-    /// Reads the text that a command other than a call passes on: a here-document, a file that it writes, or a variable.
-    fn read_data(&mut self, mut command: Command, is_optional: bool) {
-        let name = command.name().to_owned();
-        let is_shown = name == "cat" && command.output.is_none();
-        let is_shell = command
-            .words
-            .iter()
-            .any(|it| matches!(shell::base_name(it), "sh" | "bash" | "ssh" | "su"));
-        let text = match &command.output {
-            Some(file) if !file.text().starts_with(['&', '2']) && !file.text().contains("log") => {
-                take_printed(&mut command)
-            }
-            _ => None,
-        };
-        if let Some(text) = text.or(command.input) {
-            let kind = match text.text() {
-                // `: <<END` comments out several lines.
-                _ if name == ":" => return self.handled.push(text.span()),
-                script if is_shell || shell::has_shebang(script) => BlockKind::Script,
-                _ if is_shown => BlockKind::Prose,
-                _ => BlockKind::Data,
-            };
-            let condition = if is_shell {
-                calls::remote_target(&command.words).map(Condition::Named)
-            } else {
-                Some(Condition::Quoted(text.span().start()))
-            };
-            self.conditions.extend(condition);
-            return self.read_nested(&text, kind, is_optional || !is_shell);
-        }
-        let assignment = command
-            .words
-            .last()
-            .filter(|it| shell::assigned_name(it.text()).is_some());
-        if let Some((_, value)) = assignment
-            .and_then(|it| it.split_once('='))
-            .filter(|_| command.words.len() <= 2)
-            && (calls::mentions_program(value.text())
-                || value.text().lines().any(crmsh::is_definition))
-            && !value.text().starts_with("$(")
-        {
-            self.conditions
-                .push(Condition::Quoted(value.span().start()));
-            self.read_nested(&value, BlockKind::Prose, true);
-        }
-    }
 }
 
 /// Returns whether a command, or a script that it embeds, may call crm or pcs.
 fn may_call(command: &Command) -> bool {
     let mut scripts = command.substitutions.iter().chain(&command.input);
     calls::find_target(&command.words, true).is_some()
+        || calls_other_tool(command)
         || scripts.any(|it| calls::mentions_program(it.text()))
 }
 
 /// Returns whether a command in mixed text is a call or has a here-document, and so cannot be prose or tool output.
 fn is_relevant(command: &Command) -> bool {
     command.input.is_some()
+        || calls_other_tool(command)
         || match calls::find_target(&command.words, false) {
             Some(Target::Program(at, _)) => !is_prose(&command.words[at + 1..]),
             target => target.is_some(),
@@ -392,16 +209,6 @@ fn is_prose(words: &[SpannedText]) -> bool {
     !text.contains('=') && is_sentence(&text)
 }
 
-/// Takes the text that `cat`, `tee` or `echo` prints.
-fn take_printed(command: &mut Command) -> Option<SpannedText> {
-    match command.name() {
-        "cat" | "tee" => command.input.take(),
-        "echo" | "printf" => {
-            let words = command.words[1..]
-                .iter()
-                .skip_while(|it| it.text().starts_with('-'));
-            Some(SpannedText::join(words).replace("\\n", "\n"))
-        }
-        _ => None,
-    }
+fn calls_other_tool(command: &Command) -> bool {
+    tools::rewrite(&command.words[Wrappers::of(&command.words).length..], None).is_some()
 }

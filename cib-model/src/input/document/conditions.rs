@@ -50,7 +50,8 @@ impl Contents {
     }
 
     /// Makes the earlier changes to a copy of the CIB depend on the conditions of the command that pushes it.
-    pub(super) fn record_push(&mut self, copy: &str, of_push: &[Condition]) {
+    /// With a `scope`, only that section is pushed.
+    pub(super) fn record_push(&mut self, copy: &str, scope: Option<&str>, of_push: &[Condition]) {
         let Some(changes) = self.unpushed.remove(copy) else {
             return;
         };
@@ -64,6 +65,15 @@ impl Contents {
             }
         }
         for index in changes {
+            if scope.is_some_and(|scope| {
+                scope != "configuration" && scope != self.parts[index].section()
+            }) {
+                self.unpushed
+                    .entry(copy.to_owned())
+                    .or_default()
+                    .push(index);
+                continue;
+            }
             let conditions = &mut self.conditions[index];
             conditions.retain(|it| !matches!(it, Condition::Pushed(_)));
             conditions.extend_from_slice(of_push);
@@ -110,6 +120,21 @@ impl Part {
             Self::PcsOutput(lines) => lines,
         };
         texts.iter().map(SpannedText::text)
+    }
+
+    /// Returns the section of the CIB that a call of pcs changes.
+    fn section(&self) -> &'static str {
+        let Self::Call(call) = self else {
+            return "configuration";
+        };
+        match call.subcommands()[..] {
+            ["property", ..] => "crm_config",
+            ["constraint", ..] => "constraints",
+            [_, "defaults", ..] => "rsc_defaults",
+            [_, "op", "defaults"] => "op_defaults",
+            ["resource" | "stonith", verb, ..] if verb != "level" => "resources",
+            _ => "configuration",
+        }
     }
 
     fn replaces(&self) -> bool {

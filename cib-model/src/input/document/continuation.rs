@@ -19,7 +19,7 @@ pub(super) fn join_arguments(
     let Some(command) = line
         .commands
         .last_mut()
-        .filter(|it| it.separator == Separator::Sequence)
+        .filter(|it| it.separator == Separator::Sequence && !line.repeats)
     else {
         return;
     };

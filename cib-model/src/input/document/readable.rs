@@ -47,6 +47,8 @@ pub(in crate::input) fn contents(source: &SourceFile) -> Option<Vec<Contents>> {
             || has_files
                 && !has_cib
                 && (is_template || contents.is_structured || contents.is_guide && !is_corosync_conf)
+            || format == Format::Script && contents.has_calls
+            || format == Format::Yaml && !contents.call_texts.is_empty()
             || has_errors && contents.is_structured && !has_cib
     };
     (other == Some(OtherFormat::PcsCommands) || variants.iter().any(is_readable))

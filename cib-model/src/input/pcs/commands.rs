@@ -15,6 +15,7 @@ mod primitives;
 mod replay;
 mod roles;
 mod settings;
+pub(super) mod validation;
 
 use call::Arguments;
 pub(in crate::input) use moves::parse as parse_move;

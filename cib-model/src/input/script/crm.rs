@@ -1,9 +1,9 @@
 //! Runs a call of crm, or the lines that crm reads from a here-document or file.
 
 use super::Run;
-use super::statements::Statement;
 use crate::input::calls::is_listed;
 use crate::input::crmsh::edit::{self, Level};
+use crate::input::document::Invocation;
 use crate::input::draft::SpannedText;
 use crate::input::shell;
 use crate::input::store::nvsets::implied;
@@ -61,12 +61,12 @@ pub(super) fn run_input(text: &SpannedText, level: Level, run: &mut Run<'_>) {
     session.read(text, run);
 }
 
-pub(super) fn run(statement: &Statement, run: &mut Run<'_>) -> Outcome {
+pub(super) fn run(invocation: &Invocation, run: &mut Run<'_>) -> Outcome {
     let mut session = Session {
         level: Level::Top,
         is_forced: false,
     };
-    let mut words = statement.arguments();
+    let mut words = invocation.arguments();
     while let [option, rest @ ..] = words
         && option.text().starts_with('-')
     {
@@ -86,9 +86,9 @@ pub(super) fn run(statement: &Statement, run: &mut Run<'_>) -> Outcome {
     {
         return session.command(words, run);
     }
-    let Some(input) = &statement.input else {
+    let Some(input) = &invocation.input else {
         return refuse(
-            statement.name_span(),
+            invocation.name_span(),
             "the input of crm is unknown",
             "pass the commands in a here-document",
         );

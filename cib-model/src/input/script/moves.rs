@@ -8,8 +8,6 @@ use crate::input::store::{Move, tree};
 
 const LIFETIME: &str =
     "a move with a lifetime is shown as if it lasted; when it ends, the resource can return";
-const TEMPORARY: &str = "`pcs resource move` is played as in pcs 0.11 and later, which remove the constraint afterwards. \
-    Older releases keep it, as `move-with-constraint` does";
 
 /// Finds where a resource runs after some steps. Returns `None` if that is not known.
 pub(in crate::input) type Locate<'l, T> = &'l dyn Fn(&[Step<T>], &str) -> Option<Places>;
@@ -97,10 +95,24 @@ impl Run<'_> {
             self.steps.len(),
             command_span(words),
         );
+        let before = (self.locate)(&self.steps, command.resource.text());
         self.move_resource(words, command)?;
         self.commit(span);
         let moved = (self.locate)(&self.steps, command.resource.text());
         self.configuration = old;
+        let misses_node = |places: &Places| {
+            command.node.as_ref().map_or(before == moved, |node| {
+                places.nodes.iter().all(|it| it != node.text())
+            })
+        };
+        if moved.as_ref().is_some_and(misses_node) {
+            self.steps.truncate(first_step);
+            return refuse(
+                span,
+                "pcs 0.11 and later refuse it, because the resource would not move",
+                "check that the resource is enabled, managed and allowed on that node",
+            );
+        }
         if let Some(node) = &command.node {
             // The move has replaced an earlier one, and has lifted a ban from its node.
             self.change(words, |store| {
@@ -118,7 +130,7 @@ impl Run<'_> {
             let problem = "pcs 0.11 and later refuse it, because the resource would return once its constraint is removed";
             return refuse(span, problem, "use `pcs resource move-with-constraint`");
         }
-        self.assumptions.push(TEMPORARY);
+
         Ok(())
     }
 }

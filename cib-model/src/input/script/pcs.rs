@@ -3,12 +3,13 @@
 mod preconditions;
 
 use super::Run;
-use super::statements::Statement;
 use crate::facts;
+use crate::facts::command_forms::ToolReleases;
 use crate::input::calls::is_listed;
 use crate::input::calls::{Effect, Program};
+use crate::input::document::Invocation;
 use crate::input::draft::{Element, SpannedText};
-use crate::input::pcs::{Arguments, apply_to, parse_move};
+use crate::input::pcs::{Arguments, apply_to, check_arguments, parse_move};
 use crate::input::store::refusal::{
     self, Outcome, USE_A_COPY, acts_on_cluster, missing, refuse, unsupported,
 };
@@ -16,26 +17,28 @@ use crate::input::store::{Store, tree};
 use crate::text::{Span, quote_value};
 
 const OLD_MOVE: &str = "with `--master`, `-f` or a lifetime, `pcs resource move` is played as in pcs 0.10, which keeps the constraint";
+const NEW_MOVE: &str = "`pcs resource move` is played as in pcs 0.11 and later, which remove the constraint afterwards. \
+    Older releases keep it: name yours with `--platform`";
 const SAFE: &str = "with `--safe`, pcs refuses to disable a resource if that affects another one; the actions show what would happen";
 
-pub(super) fn run(statement: &Statement, run: &mut Run<'_>) -> Outcome {
-    let call = Arguments::new(statement.arguments());
+pub(super) fn run(invocation: &Invocation, run: &mut Run<'_>) -> Outcome {
+    let call = Arguments::new(invocation.arguments());
     let span = match refusal::command_span(&call.words) {
-        span if span.is_none() => statement.name_span(),
+        span if span.is_none() => invocation.name_span(),
         span => span,
     };
     let all = call.words.clone();
     let words: Vec<_> = all.iter().map(SpannedText::text).collect();
-    let is_query = Program::Pcs.effect(statement.arguments()) == Effect::Nothing;
+    let is_query = Program::Pcs.effect(invocation.arguments()) == Effect::Reads;
     match words[..] {
         ["cluster", "cib", ..] if !call.has("-f") => {
             let file = all.get(2).filter(|it| !it.text().contains('='));
             return file
-                .or(statement.output.as_ref())
+                .or(invocation.output.as_ref())
                 .map_or(Ok(()), |it| run.files.save(it));
         }
         ["cluster", "cib-push", _, ref options @ ..] => {
-            if statement.is_conditional {
+            if run.is_conditional {
                 return refusal::conditional(span);
             }
             let is_whole =
@@ -66,26 +69,18 @@ pub(super) fn run(statement: &Statement, run: &mut Run<'_>) -> Outcome {
         ]
         | ["stonith", "fence" | "confirm", ..]
         | ["cluster", "start" | "stop" | "kill" | "destroy", ..] => return acts_on_cluster(span),
-        [
-            "cluster" | "quorum",
-            "status" | "config" | "verify" | "cib" | "corosync",
-            ..,
-        ]
-        | ["stonith", "sbd", "status" | "config", ..] => return Ok(()),
-        // The lint ignores these commands, but they are not read-only.
-        ["node", "unstandby" | "unmaintenance", ..]
-        | ["cluster" | "quorum" | "booth", ..]
-        | ["stonith", "sbd", ..] => {}
+        // Authentication does not change the cluster.
+        ["host", "auth", ..] => return Ok(()),
         _ if is_query => return Ok(()),
         _ => {}
     }
-    if statement
+    if invocation
         .arguments()
         .first()
         .is_some_and(|it| it.text().starts_with('$'))
     {
         return refuse(
-            statement.name_span(),
+            invocation.name_span(),
             "it contains a variable",
             "write the options themselves",
         );
@@ -104,6 +99,7 @@ fn change(mut call: Arguments, words: &[&str], span: Span, run: &mut Run<'_>) ->
             .filter_map(|it| call.value(it))
             .cloned(),
     );
+    check_arguments(&call)?;
     check_options(&call, words, span)?;
     match *words {
         [
@@ -112,9 +108,16 @@ fn change(mut call: Arguments, words: &[&str], span: Span, run: &mut Run<'_>) ->
             ..,
         ] => {
             let command = parse_move(&call).map_or_else(|| unsupported(span), Ok)?;
-            let is_old = command.has_lifetime || call.has("--master") || call.has("-f");
-            run.assumptions
-                .extend((verb == "move" && is_old).then_some(OLD_MOVE));
+            let known = run
+                .environment
+                .tools
+                .and_then(ToolReleases::keeps_move_constraint);
+            let is_old =
+                known.unwrap_or(command.has_lifetime || call.has("--master") || call.has("-f"));
+            if verb == "move" && known.is_none() {
+                run.assumptions
+                    .push(if is_old { OLD_MOVE } else { NEW_MOVE });
+            }
             return if verb == "move" && !is_old {
                 run.move_temporarily(&all, &command)
             } else {
@@ -142,6 +145,14 @@ fn operate(call: &Arguments, words: &[&str], run: &mut Run<'_>) -> Outcome {
     match *words {
         [_, "restart", _] => {
             run.files.change(None, span)?;
+            if (run.locate)(&run.steps, all[2].text()).is_some_and(|places| places.nodes.is_empty())
+            {
+                return refuse(
+                    span,
+                    "the resource does not run, so the tool refuses",
+                    "start the resource instead",
+                );
+            }
             run.stop_first(all, &all[2..])
         }
         ["cluster", ..] if call.has("--all") => {
@@ -168,7 +179,7 @@ fn operate(call: &Arguments, words: &[&str], run: &mut Run<'_>) -> Outcome {
 }
 
 fn check_options(call: &Arguments, words: &[&str], span: Span) -> Outcome {
-    const COMMON: &str = "-f -- --force --wait --debug --agent-validation";
+    const COMMON: &str = "-f -- --force --wait --debug --agent-validation --request-timeout";
     let own = match words {
         ["resource" | "stonith", "create", ..] => {
             "--group --before --after --disabled --no-default-ops --clone --master"
@@ -186,6 +197,7 @@ fn check_options(call: &Arguments, words: &[&str], span: Span) -> Outcome {
     };
     match call
         .options()
+        .map(SpannedText::text)
         .find(|it| !is_listed(COMMON, it) && !is_listed(own, it))
     {
         Some(option) => refuse(

@@ -177,7 +177,7 @@ fn reports_commands_that_cannot_be_applied() {
         ),
         ("f() {\n crm configure <<E\ndelete b\nE\n}", "function"),
         ("#!/bin/sh\n$PCS node unstandby n1", "plain call"),
-        ("#!/bin/sh\nx=$(pcs resource delete b)", "plain call"),
+        ("#!/bin/sh\nx=$(./other.sh)", "plain call"),
         (
             "cibadmin --delete --xml-text '<a/>'",
             "single, known element",
@@ -189,7 +189,7 @@ fn reports_commands_that_cannot_be_applied() {
             "pcs cluster cib f\ncp x f\npcs cluster cib-push f",
             "unknown or outdated",
         ),
-        ("echo delete b | crm configure", "input of crm"),
+        ("cat commands | crm configure", "input of crm"),
         ("crm configure load update f", "not supported"),
         ("crm configure modgroup g remove g1", "empty"),
         ("crm resource stop g", "crm asks"),

@@ -4,23 +4,13 @@
 
 use std::ops::Range;
 
-use super::{assigned_name, quoting};
+use super::quoting;
+use super::variables::Variables;
 use crate::facts;
 use crate::input::draft::{SpannedText, values};
-use crate::text::hash::HashMap;
 
-/// Longer values stay unknown, which bounds the growth of the text.
-const MAX_VALUE_LENGTH: usize = 256;
 /// The number of bytes in which the end of a substitution is searched.
 const MAX_SUBSTITUTION_LENGTH: usize = 2000;
-
-/// The variables of a script whose values are known.
-#[derive(Debug, Default)]
-pub(super) struct Variables<'t> {
-    /// How often each name occurs without a `$`. An assignment, `read`, `for` or `unset` adds one.
-    occurrences: HashMap<&'t str, usize>,
-    values: HashMap<&'t str, String>,
-}
 
 /// The kind of text that is expanded.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -30,39 +20,7 @@ pub(super) enum Context {
     Document,
 }
 
-impl<'t> Variables<'t> {
-    pub(super) fn of(script: &'t str) -> Self {
-        let mut variables = Self::default();
-        if !script.contains('$') {
-            return variables;
-        }
-        let mut at = 0;
-        while let Some(c) = script[at..].chars().next() {
-            let (before, rest) = script.split_at(at);
-            let length = name_length(rest);
-            if length > 0 && !before.ends_with('$') && !before.ends_with("${") {
-                *variables.occurrences.entry(&rest[..length]).or_default() += 1;
-            }
-            at += length.max(c.len_utf8());
-        }
-        variables
-    }
-
-    /// Records a word of the form `NAME=VALUE`, if nothing else can set the variable.
-    pub(super) fn assign(&mut self, word: &str) {
-        let Some((&name, &1)) =
-            assigned_name(word).and_then(|it| self.occurrences.get_key_value(it))
-        else {
-            return;
-        };
-        let value = &word[name.len() + 1..];
-        let is_literal =
-            !value.is_empty() && !value.contains(['"', '\'', '\\', '(', '$', '`', '\n']);
-        if is_literal && value.len() <= MAX_VALUE_LENGTH && !may_be_secret(word) {
-            self.values.insert(name, value.to_owned());
-        }
-    }
-
+impl Variables {
     /// Expands a range of a script, and joins its continuation lines. Quotes remain. Adds the commands in `$(...)` and
     /// backticks to `substitutions`.
     pub(super) fn expand(
@@ -100,6 +58,12 @@ impl<'t> Variables<'t> {
                         let start = at + if c == '$' { "$(".len() } else { 1 };
                         substitutions.push(script.slice(start..at + length - 1));
                     }
+                    // A default value can run a command too: `${NODE:-$(hostname)}`.
+                    if rest.starts_with("${")
+                        && let Some(inner) = rest[..length].find("$(")
+                    {
+                        substitutions.push(script.slice(at + inner + "$(".len()..at + length - 1));
+                    }
                     (length, self.replacement(&text[..at], &rest[..length]))
                 }
                 _ => (c.len_utf8(), None),
@@ -120,7 +84,7 @@ impl<'t> Variables<'t> {
         let name = expansion
             .trim_start_matches(['$', '{'])
             .trim_end_matches('}');
-        match self.values.get(name) {
+        match self.value(name) {
             Some(value) if !may_be_secret(last_words(before)) => Some(value.clone()),
             _ => Some(one_word(expansion)).filter(|it| it != expansion),
         }

@@ -32,6 +32,8 @@ struct Function {
     name: Span,
     body: Vec<Command>,
     is_called: bool,
+    /// Whether a command of the body is `"$@"`.
+    runs_arguments: bool,
 }
 
 impl CallOrder {
@@ -96,6 +98,9 @@ impl CallOrder {
             self.exits_on_error = errexit_setting(&command).unwrap_or(self.exits_on_error);
             let called = self.by_name.get(command.name()).copied();
             let is_checked = called.is_some() && self.is_checked(&command, commands.as_slice());
+            command.calls_function = called.is_some() && depth < MAX_DEPTH;
+            command.runs_arguments =
+                called.is_some_and(|index| self.functions[index].runs_arguments);
             command.branches.extend(outer);
             command.branches.truncate(MAX_BRANCHES);
             let branches = command.branches.clone();
@@ -136,8 +141,16 @@ impl CallOrder {
 
     /// Adds a command to the body of its function.
     fn define(&mut self, name: &SpannedText, command: Command) {
+        let runs_arguments = command
+            .words
+            .iter()
+            .find(|it| !matches!(it.text(), "eval" | "sudo"))
+            .is_some_and(|it| matches!(it.text(), "$@" | "$*" | "${@}"));
         match self.functions.last_mut() {
-            Some(function) if function.name == name.span() => function.body.push(command),
+            Some(function) if function.name == name.span() => {
+                function.runs_arguments |= runs_arguments;
+                function.body.push(command);
+            }
             _ => {
                 self.by_name
                     .insert(name.text().to_owned(), self.functions.len());
@@ -145,6 +158,7 @@ impl CallOrder {
                     name: name.span(),
                     body: vec![command],
                     is_called: false,
+                    runs_arguments,
                 });
             }
         }

@@ -13,6 +13,8 @@ pub(super) struct Nesting {
     guard: Option<u32>,
     /// The offsets of the loops whose test is being read, and may fail at once.
     loop_tests: Vec<u32>,
+    /// Whether the scanner reads the body of the next loop once for each item.
+    pub(super) unrolls_next_loop: bool,
 }
 
 /// A construct that is open.
@@ -21,6 +23,8 @@ struct Level {
     start: u32,
     /// The current branch of this or an outer construct, unless the commands always run.
     branch: Option<u32>,
+    /// Whether this or an outer construct is a loop that is not unrolled.
+    may_repeat: bool,
 }
 
 impl Nesting {
@@ -33,6 +37,7 @@ impl Nesting {
             self.end_function();
         }
         command.function = self.function.as_ref().map(|(name, _)| name.clone());
+        command.may_repeat = self.may_repeat() || self.function.is_some();
         let inner = || self.levels.iter().rev().take(MAX_BRANCHES);
         command.is_nested =
             inner().any(|it| it.construct != Construct::Subshell || it.branch.is_some());
@@ -66,12 +71,34 @@ impl Nesting {
         self.guard.is_some()
     }
 
+    pub(super) fn depth(&self) -> usize {
+        self.levels.len()
+    }
+
+    /// Returns whether the next command is still in a branch.
+    pub(super) fn is_in(&self, branch: u32) -> bool {
+        self.guard == Some(branch)
+            || self
+                .levels
+                .iter()
+                .rev()
+                .take(MAX_BRANCHES)
+                .any(|level| level.branch == Some(branch))
+    }
+
+    fn may_repeat(&self) -> bool {
+        self.levels.last().is_some_and(|level| level.may_repeat)
+    }
+
     fn open(&mut self, construct: Construct, start: u32) {
         let branch = self.guard.take().or_else(|| self.levels.last()?.branch);
+        let may_repeat = self.may_repeat()
+            || (construct == Construct::Loop && !std::mem::take(&mut self.unrolls_next_loop));
         self.levels.push(Level {
             construct,
             start,
             branch,
+            may_repeat,
         });
     }
 

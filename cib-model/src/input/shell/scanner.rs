@@ -2,9 +2,11 @@
 
 use std::ops::Range;
 
-use super::expansion::{Context, Variables};
+use super::expansion::Context;
+use super::loops::{self, Loops, MAX_REPEATED_KIB};
 use super::nesting::Nesting;
-use super::{Command, Line, Separator, Syntax, assigned_name, line_end, quoting, words};
+use super::variables::{Assignments, Variables};
+use super::{Command, Line, Separator, Syntax, line_end, quoting, words};
 use crate::input::draft::{SpannedText, values};
 use crate::text::{Span, SyntaxError};
 
@@ -25,7 +27,10 @@ pub(in crate::input) struct Scanner<'t> {
     text: &'t str,
     syntax: Syntax,
     at: usize,
-    variables: Variables<'t>,
+    variables: Variables,
+    /// The assignments so far, during the first of two passes.
+    assignments: Option<Assignments>,
+    loops: Loops,
     nesting: Nesting,
     /// The number of bytes that searches for closing quotes and delimiters may still read in vain.
     lookahead: usize,
@@ -48,6 +53,8 @@ impl<'t> Scanner<'t> {
             syntax,
             at: 0,
             variables: Variables::default(),
+            assignments: None,
+            loops: Loops::default(),
             nesting: Nesting::default(),
             lookahead: script.text().len().saturating_mul(MAX_FAILED_SEARCHES),
         }
@@ -55,8 +62,27 @@ impl<'t> Scanner<'t> {
 
     /// Enables the expansion of variables that have one literal value.
     pub(in crate::input) fn with_variables(mut self) -> Self {
-        self.variables = Variables::of(self.text);
+        let mut first_pass = Self::new(self.script, self.syntax);
+        first_pass.assignments = Some(Assignments::default());
+        let mut at = if self.text.contains('$') {
+            0
+        } else {
+            self.text.len()
+        };
+        while at < self.text.len() {
+            at = first_pass.read_line(at).end;
+        }
+        self.variables = Variables::new(first_pass.assignments.unwrap_or_default());
         self
+    }
+
+    /// Returns an error if the loops were too long to be unrolled completely.
+    pub(in crate::input) fn limit_error(&self) -> Option<SyntaxError> {
+        self.loops.is_exhausted().then(|| SyntaxError {
+message: format!("the loops expand to more than {MAX_REPEATED_KIB} KiB: the remaining items are not checked"),
+help: "run the script on a test cluster, then check the output of `cibadmin --query`".to_owned(),
+span: self.span(0..0),
+})
     }
 
     /// Reads the line that starts at this offset.
@@ -106,16 +132,22 @@ impl<'t> Scanner<'t> {
             self.at += length;
             command.separator = separator;
             self.finish(std::mem::take(&mut command), offset, &mut line);
+            if line.repeats {
+                return line;
+            }
             self.nesting.pass_operator(rest, offset);
+            self.variables.leave_branches(&self.nesting);
         }
         let end = command.span.map_or(0, Span::end);
         self.finish(command, end, &mut line);
+        if line.repeats {
+            return line;
+        }
         self.at = self.text.len().min(self.at + 1);
         for document in documents {
             self.read_document(&document, &mut line);
         }
-        line.commands
-            .retain(|it| !it.words.is_empty() || it.error.is_some());
+        line.commands.retain(|it| !it.is_empty());
         line.end = self.at;
         line
     }
@@ -334,14 +366,29 @@ impl<'t> Scanner<'t> {
     }
 
     fn finish(&mut self, mut command: Command, end: u32, line: &mut Line) {
-        self.nesting.place(&mut command, end);
-        let is_declaration = matches!(command.name(), "export" | "local" | "readonly" | "declare");
-        let words = &command.words[usize::from(is_declaration)..];
-        if let [word] = words
-            && assigned_name(word.text()).is_some()
+        if command.name() == "done"
+            && let Some(body) =
+                self.loops
+                    .repeat(self.at, self.nesting.depth(), &mut self.variables)
         {
-            self.variables.assign(word.text());
+            line.commands.retain(|it| !it.is_empty());
+            (line.end, line.repeats) = (body, true);
+            return;
         }
+        let mut items = None;
+        if let Some(assignments) = &mut self.assignments {
+            assignments.add(&command.words);
+        } else if self.syntax == Syntax::Script {
+            items = loops::literal_items(&command.words);
+        }
+        self.nesting.unrolls_next_loop = items.is_some();
+        self.nesting.place(&mut command, end);
+        if let Some(items) = items {
+            self.loops
+                .enter(items, self.at, self.nesting.depth(), &mut self.variables);
+        }
+        self.variables.assign(&command);
+        self.variables.leave_branches(&self.nesting);
         line.commands.push(command);
     }
 }

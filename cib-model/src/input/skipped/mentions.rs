@@ -188,7 +188,7 @@ fn effect(program: Program, arguments: &str) -> Effect {
     match at_prompt {
         Some((_, typed)) => match Effect::classify(program, &typed.replacen(['#', '>'], " ", 1)) {
             // The crm reader handles the commands of the level `configure`.
-            Effect::Changes | Effect::Unknown { .. } => Effect::Nothing,
+            Effect::Changes | Effect::Unknown { .. } => Effect::Reads,
             effect => effect,
         },
         None => Effect::classify(program, arguments),
@@ -198,21 +198,10 @@ fn effect(program: Program, arguments: &str) -> Effect {
 /// Classifies a call through a possible alias of crm or pcs (`$PCS`, `run_crm`), or a call of a Pacemaker tool such as
 /// `cibadmin`.
 fn effect_of_alias(name: &str, arguments: &str) -> Option<(Program, Effect)> {
-    const WRITE_OPTIONS: [(&str, &str); 3] = [
-        ("crm_attribute", "-v --update --attr-value -D --delete"),
-        (
-            "crm_resource",
-            "-p --set-parameter -d --delete-parameter -D --delete -B --ban -M --move",
-        ),
-        (
-            "cibadmin",
-            "-C --create -M --modify -R --replace -D --delete -P --patch -E --erase",
-        ),
-    ];
-    if let Some((_, options)) = WRITE_OPTIONS.iter().find(|(tool, _)| name.ends_with(tool)) {
-        let mut words = arguments.split([' ', '=']);
-        let writes = words.any(|word| options.split(' ').any(|option| option == word));
-        return writes.then_some((Program::Pcs, Effect::Unsupported));
+    if let Some(effect) =
+        calls::tools::effect(name.rsplit('/').next().unwrap_or_default(), arguments)
+    {
+        return Some((Program::Pcs, effect));
     }
     let changes =
         |program, arguments: &str| Effect::classify(program, arguments) == Effect::Changes;

@@ -23,11 +23,13 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
     let (mut drafts, mut blocks, mut branches) = (Vec::new(), Vec::new(), Vec::new());
     let (mut corosync, mut secrets) = (Vec::new(), Vec::new());
     let is_template = variants.len() > 1;
-    let mut has_commands = false;
+    let (mut call_texts, mut operations, mut has_commands) = (Vec::new(), Vec::new(), false);
     for mut contents in variants {
         drafts.extend(read(&mut contents, &mut notes));
         secrets.extend(secret_values(&contents));
         has_commands |= contents.has_calls || contents.is_structured;
+        call_texts.append(&mut contents.call_texts);
+        operations.append(&mut contents.operations);
         branches.append(&mut contents.branches);
         blocks.append(&mut contents.blocks);
         corosync.append(&mut contents.corosync);
@@ -66,6 +68,8 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
         branches,
         corosync,
         secrets,
+        call_texts,
+        operations,
         has_commands,
         ..notes
     }

@@ -21,7 +21,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     since: "0.1.0",
     summary: "corosync.conf does not work after the upgrade to corosync 3",
-    why: "Pacemaker 3 and all platforms of `--target` come with corosync 3. It needs a `nodelist`, uses \
+    why: "Pacemaker 3 and all platforms but SLES 15 come with corosync 3. It needs a `nodelist`, uses \
           the transport `knet` by default, and supports encryption and several links only with `knet`. \
           Unlike corosync 2, it does not encrypt by default. The two versions cannot form one cluster.",
     remedy: "Prepare a corosync.conf with `transport: knet` and a `nodelist` with `name`, `nodeid` and \
@@ -74,7 +74,11 @@ nodelist {
 
 fn check(cx: &mut Context<'_>) {
     let upgrade = cx.upgrade;
-    if !upgrade.is_some_and(|it| it.platform.is_some() || it.reaches(PACEMAKER_3)) {
+    if !upgrade.is_some_and(|it| {
+        it.platform
+            .is_some_and(|platform| !platform.has_corosync_2())
+            || it.reaches(PACEMAKER_3)
+    }) {
         return;
     }
     for conf in corosync_confs(cx) {

@@ -78,15 +78,12 @@ fn check(cx: &mut Context<'_>) {
         let message = format!(
             "the fence device {id} {verb} start: {distribution} does not ship its agent {name}"
         );
-        let mut finding = Finding::for_device(device, agent.span(), message)
-            .related(
-                missing.build.value.span(),
-                format!("a release for {distribution}"),
-            )
-            .help(help);
-        if missing.is_fatal {
-            finding =
-                finding.corrected_by(missing.build.value.span(), cx.cluster.version.to_string());
+        let mut finding = Finding::for_device(device, agent.span(), message).help(help);
+        if let Some(build) = missing.build {
+            finding = finding.related(build.value.span(), format!("a release for {distribution}"));
+            if missing.is_fatal {
+                finding = finding.corrected_by(build.value.span(), cx.cluster.version.to_string());
+            }
         }
         cx.report(finding);
     }

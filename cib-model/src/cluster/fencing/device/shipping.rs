@@ -3,21 +3,21 @@
 use crate::cib::Setting;
 use crate::cluster::Cluster;
 use crate::cluster::fencing::FenceDevice;
-use crate::cluster::platform::{enterprise_linux_release, is_sles_16};
-use crate::facts::{self, Platform};
+use crate::cluster::platform::enterprise_linux_release;
+use crate::facts;
 
 /// The evidence that a distribution does not ship an agent.
 #[derive(Debug, Clone, Copy)]
 pub struct MissingAgent<'c> {
     /// The name of the distribution.
     pub distribution: &'static str,
-    /// The option `dc-version`, which shows the distribution.
-    pub build: Setting<'c>,
+    /// The option `dc-version`, if that shows the distribution.
+    pub build: Option<Setting<'c>>,
     /// Whether Pacemaker could not run the agent even if it were installed by hand.
     pub is_fatal: bool,
 }
 
-/// Returns the evidence that the distribution in `dc-version` lacks the agent of a device.
+/// Returns the evidence that the distribution lacks the agent of a device.
 pub fn missing_agent<'c>(
     cluster: &Cluster<'c>,
     device: &FenceDevice<'c>,
@@ -29,8 +29,7 @@ pub fn missing_agent<'c>(
     if device.known.is_some_and(|agent| agent.testing) {
         return None;
     }
-    let build = cluster.option("dc-version")?;
-    let platform = distribution(build.value.as_str())?.1?;
+    let (platform, build) = (cluster.platform()?, evidence(cluster));
     let agent = facts::former_agent(&format!("stonith:{}", device.agent()))?;
     agent.is_gone_from(platform).then_some(MissingAgent {
         distribution: platform.title,
@@ -39,12 +38,19 @@ pub fn missing_agent<'c>(
     })
 }
 
-/// Returns the evidence that the distribution in `dc-version` lacks cluster-glue.
+/// Returns the evidence that the distribution lacks cluster-glue.
 pub fn missing_cluster_glue<'c>(cluster: &Cluster<'c>) -> Option<MissingAgent<'c>> {
-    let build = cluster.option("dc-version")?;
-    let (distribution, platform) = distribution(build.value.as_str())?;
-    // For releases before 8, third parties built Pacemaker with cluster-glue.
-    let is_fatal = platform.is_some_and(|platform| !platform.runs_cluster_glue);
+    let build = evidence(cluster);
+    let (distribution, is_fatal) = if let Some(platform) = cluster.platform() {
+        (
+            (!platform.runs_cluster_glue).then_some(platform.title)?,
+            true,
+        )
+    } else {
+        // For releases before 8, third parties built Pacemaker with cluster-glue.
+        enterprise_linux_release(build?.value.as_str())?;
+        ("Enterprise Linux", false)
+    };
     Some(MissingAgent {
         distribution,
         build,
@@ -52,14 +58,8 @@ pub fn missing_cluster_glue<'c>(cluster: &Cluster<'c>) -> Option<MissingAgent<'c
     })
 }
 
-/// Returns the name and the facts of the distribution that made a build, if it ships only some of the agents.
-fn distribution(build: &str) -> Option<(&'static str, Option<&'static Platform>)> {
-    match enterprise_linux_release(build) {
-        Some(release) => Some((
-            "Enterprise Linux",
-            facts::platform(&format!("el-{release}")),
-        )),
-        None if is_sles_16(build) => Some(("SLES 16", facts::platform("sles-16"))),
-        None => None,
-    }
+fn evidence<'c>(cluster: &Cluster<'c>) -> Option<Setting<'c>> {
+    cluster
+        .option("dc-version")
+        .filter(|_| cluster.node_files.platform.is_none())
 }

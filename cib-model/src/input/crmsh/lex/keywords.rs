@@ -140,7 +140,7 @@ impl LineKind {
 pub(crate) fn subcommand_effect(command: &str) -> Effect {
     match LineKind::classify(command) {
         LineKind::Defining | LineKind::Removing => Effect::Changes,
-        LineKind::Acting => Effect::Nothing,
+        LineKind::Acting => Effect::Reads,
         LineKind::Continuing | LineKind::Unknown => Effect::Unknown {
             has_known_subcommand: true,
             suggestion: suggest(command, DEFINING.into_iter()),

@@ -1,24 +1,17 @@
 //! Splits the arguments of a pcs call into positional words and options, which can appear anywhere.
 
+use crate::input::calls::Program;
 use crate::input::draft::SpannedText;
 
 #[derive(Debug, Default)]
 pub(in crate::input) struct Arguments {
     /// The positional arguments.
     pub(in crate::input) words: Vec<SpannedText>,
-    options: Vec<(String, Option<SpannedText>)>,
+    options: Vec<(SpannedText, Option<SpannedText>)>,
 }
 
 impl Arguments {
     pub(in crate::input) fn new(words: &[SpannedText]) -> Self {
-        const WITH_VALUE: [&str; 6] = [
-            "-f",
-            "--after",
-            "--before",
-            "--corosync_conf",
-            "--group",
-            "--name",
-        ];
         let mut call = Self::default();
         let mut words = words.iter();
         while let Some(word) = words.next() {
@@ -41,26 +34,31 @@ impl Arguments {
             } else if !is_option {
                 call.words.push(word.clone());
             } else if let Some((name, value)) = word.split_once('=') {
-                call.options.push((name.text().to_owned(), Some(value)));
+                call.options.push((name, Some(value)));
             } else {
-                let value = WITH_VALUE.contains(&text).then(|| words.next().cloned());
-                call.options.push((text.to_owned(), value.flatten()));
+                let value = Program::Pcs
+                    .takes_value(text)
+                    .then(|| words.next().cloned());
+                call.options.push((word.clone(), value.flatten()));
             }
         }
         call
     }
 
     /// Returns the names of the options.
-    pub(in crate::input) fn options(&self) -> impl Iterator<Item = &str> {
-        self.options.iter().map(|(name, _)| name.as_str())
+    pub(in crate::input) fn options(&self) -> impl Iterator<Item = &SpannedText> {
+        self.options.iter().map(|(name, _)| name)
     }
 
     pub(in crate::input) fn has(&self, option: &str) -> bool {
-        self.options.iter().any(|(known, _)| known == option)
+        self.options.iter().any(|(known, _)| known.text() == option)
     }
 
     pub(in crate::input) fn value(&self, option: &str) -> Option<&SpannedText> {
-        let known = self.options.iter().find(|(known, _)| known == option);
+        let known = self
+            .options
+            .iter()
+            .find(|(known, _)| known.text() == option);
         known.and_then(|(_, value)| value.as_ref())
     }
 }

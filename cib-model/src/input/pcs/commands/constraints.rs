@@ -244,7 +244,19 @@ fn add_order(
     words: &[SpannedText],
     state: &mut DraftBuilder,
 ) {
-    let (words, options) = split_options(words);
+    let normalized = words.iter().map(|word| match word.text() {
+        "symmetrical" => implied("symmetrical=true", word.span()),
+        "nonsymmetrical" => implied("symmetrical=false", word.span()),
+        text if text.starts_with("symmetrical=")
+            && text.contains(['T', 'F'])
+            && !values::is_unknown(text) =>
+        {
+            implied(&text.to_ascii_lowercase(), word.span())
+        }
+        _ => word.clone(),
+    });
+    let words: Vec<_> = normalized.collect();
+    let (words, options) = split_options(&words);
     let Some((first, then)) = Operand::parse_pair(words, "then") else {
         return report_unreadable(kind, words, "`ID then ID`", state);
     };

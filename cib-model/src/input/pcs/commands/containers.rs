@@ -127,6 +127,8 @@ fn fill_bundle(mut bundle: Element, rest: &[SpannedText], state: &mut DraftBuild
                 let container = known.into_iter().next();
                 let mut container = container.unwrap_or_else(|| Element::new(tag, keyword.span()));
                 state.set_attributes(&mut container, options);
+                // An empty value removes the option.
+                container.attributes.retain(|it| !it.value.is_empty());
                 bundle.push(container);
             }
             "network" => {
@@ -136,6 +138,7 @@ fn fill_bundle(mut bundle: Element, rest: &[SpannedText], state: &mut DraftBuild
                     .next();
                 let mut network = known.unwrap_or_else(|| Element::new("network", keyword.span()));
                 state.set_attributes(&mut network, words);
+                network.attributes.retain(|it| !it.value.is_empty());
                 bundle.push(network);
             }
             "port-map" => update_mappings(

@@ -10,7 +10,7 @@ use crate::input::pcs::pairs::Pair;
 use crate::input::store::GroupPosition;
 use crate::input::store::nvsets;
 
-const KEYWORDS: [&str; 9] = [
+pub(super) const KEYWORDS: [&str; 9] = [
     "op",
     "meta",
     "clone",
@@ -226,7 +226,13 @@ pub(super) fn update(id: &SpannedText, rest: &[SpannedText], state: &mut DraftBu
         Some("clone" | "master") => "meta_attributes",
         _ => return,
     };
-    state.update_nvset(id, set, id, values);
+    // pcs skips a word without `=`, such as the agent that was copied from `create`.
+    let values: Vec<_> = values
+        .iter()
+        .filter(|word| word.text().contains('='))
+        .cloned()
+        .collect();
+    state.update_nvset(id, set, id, &values);
     for (keyword, words) in parts {
         match keyword.text() {
             "meta" => state.update_nvset(id, "meta_attributes", keyword, words),

@@ -6,6 +6,7 @@
 use std::ops::Range;
 
 use super::call::Arguments;
+use super::validation::check_arguments;
 use super::{apply_command, not_created_error, roles};
 use crate::input::calls::Call;
 use crate::input::draft::{SpannedText, values};
@@ -93,6 +94,7 @@ impl Replay {
         let is_known = apply_command(&arguments, state);
         // Further errors in a command follow from the first.
         let error = state.unread.drain(known_errors..).next();
+        let error = error.or_else(|| check_arguments(&arguments).err().filter(|_| open.is_none()));
         let error = error.or_else(|| {
             (!is_known).then(|| misspelt_keyword(call).unwrap_or_else(|| call.unknown_form_error()))
         });

@@ -1,7 +1,7 @@
 //! Checks what the pcs reader takes for granted: that the objects exist, and that it understands every argument.
 
 use crate::input::draft::{Element, SpannedText};
-use crate::input::pcs::{Arguments, OPERATION_ATTRIBUTES};
+use crate::input::pcs::Arguments;
 use crate::input::store::Store;
 use crate::input::store::refusal::{Outcome, USE_A_COPY, missing, refuse, unsupported};
 use crate::input::store::tree;
@@ -47,7 +47,6 @@ fn check_resource(store: &Store, call: &Arguments, words: &[&str], span: Span) -
     let resources = |ids: &[SpannedText]| ids.iter().try_for_each(|id| store.find(id).map(drop));
     match *words {
         ["create", _, _, ..] => {
-            check_operations(&all[3..], false)?;
             let after = |keyword: &str| {
                 let at = words[3..].iter().position(|it| *it == keyword);
                 call.value(&format!("--{keyword}"))
@@ -78,7 +77,7 @@ fn check_resource(store: &Store, call: &Arguments, words: &[&str], span: Span) -
                 return missing("primitive", &all[1]);
             }
             check_role_names(resource, &all[2..])?;
-            return check_operations(&all[2..], false).map(|()| false);
+            return Ok(false);
         }
         ["meta" | "utilization" | "clear", _, ..] => return resources(&all[1..2]).map(|()| false),
         ["enable" | "disable" | "manage" | "unmanage", ..] => {
@@ -117,9 +116,6 @@ fn check_resource(store: &Store, call: &Arguments, words: &[&str], span: Span) -
         ["ungroup", _, ..] => check_members(store, &all[1], &all[2..])?,
         ["bundle", "update", _, ..] => {
             of_kind(store, &all[2], "bundle")?;
-            if words.iter().any(|it| it.ends_with('=')) {
-                return unsupported(span);
-            }
         }
         ["level", "add", _, target, ..] if target.starts_with("node%") => return unsupported(span),
         ["level", "delete" | "remove", _, _, ..] | ["level", "clear", _, ..]
@@ -144,7 +140,6 @@ fn check_operation_change(store: &Store, call: &Arguments, words: &[&str]) -> Ou
     let all = &call.words[1..];
     match *words {
         ["op", "add", _, name, ref options @ ..] => {
-            check_operations(&all[3..], true)?;
             let role = options.iter().find_map(|it| it.strip_prefix("role="));
             let has_level = options.iter().any(|it| it.starts_with("OCF_CHECK_LEVEL="));
             let mut known = tree::section(of_kind(store, &all[2], "primitive")?, "operations");
@@ -226,29 +221,6 @@ fn check_members(store: &Store, group: &SpannedText, ids: &[SpannedText]) -> Out
         .iter()
         .find(|id| tree::members(group).all(|it| it.effective_id() != id.text()));
     stranger.map_or(Ok(()), |id| missing("group member", id))
-}
-
-/// Refuses the operation options that the reader would drop.
-fn check_operations(words: &[SpannedText], mut is_operation: bool) -> Outcome {
-    for word in words {
-        match word.text().split_once('=') {
-            Some(("id" | "OCF_CHECK_LEVEL", _)) => {}
-            Some((name, _)) if is_operation && !OPERATION_ATTRIBUTES.contains(&name) => {
-                let problem = format!("operations have no option {}", quote_value(name));
-                return refuse(
-                    word.span(),
-                    &problem,
-                    "write parameters before `op`, and meta-attributes after `meta`",
-                );
-            }
-            None if word.text() == "op" => is_operation = true,
-            None if matches!(word.text(), "meta" | "clone" | "promotable" | "master") => {
-                is_operation = false;
-            }
-            _ => {}
-        }
-    }
-    Ok(())
 }
 
 /// Refuses a role that the resource spells differently: pcs treats both names as equal, and the reader does not.

@@ -153,6 +153,13 @@ impl SetParser<'_> {
             self.push_resource(&word.slice(start..end))?;
         }
         if end < text.len() {
+            if self.bracket.is_none() {
+                return Err(SyntaxError {
+                    message: "the opening bracket is missing".to_owned(),
+                    help: "add it before the first resource of the set".to_owned(),
+                    span: word.span(),
+                });
+            }
             self.close_set();
             self.bracket = None;
         }

@@ -1,7 +1,8 @@
-//! Rewrites a call of Pacemaker's own tools as the crm or pcs command that has the same effect.
+//! Classifies a call of Pacemaker's own tools, and rewrites it as the crm or pcs command that has the same effect.
 
-use crate::input::calls::is_listed;
+use super::{Effect, Program, is_listed};
 use crate::input::draft::SpannedText;
+use crate::input::shell::base_name;
 
 /// A program, its options, and the command for each combination of them.
 struct Tool {
@@ -18,8 +19,8 @@ const IGNORED: &str = "-Q -q --quiet -V --verbose";
 
 const ATTRIBUTE_OPTIONS: &[(char, &str)] = &[
     ('N', "-N --node -U ="),
-    ('n', "-n --name ="),
-    ('v', "-v --update ="),
+    ('n', "-n --name --attr-name ="),
+    ('v', "-v --update --attr-value ="),
     ('D', "-D --delete"),
     ('t', "-t --type -l --lifetime ="),
 ];
@@ -63,6 +64,11 @@ const TOOLS: [Tool; 6] = [
             ("rpvm", "crm resource meta $r set $p $v"),
             ("rd", "crm resource param $r delete $d"),
             ("rdm", "crm resource meta $r delete $d"),
+            ("rpv", "pcs resource update $r $p=$v"),
+            ("rpvm", "pcs resource meta $r $p=$v"),
+            ("rd", "pcs resource update $r $d="),
+            ("rdm", "pcs resource meta $r $d="),
+            ("Ur", "crm resource clear $r"),
         ],
     },
     Tool {
@@ -79,6 +85,11 @@ const TOOLS: [Tool; 6] = [
             ("RnD", "pcs resource defaults update $n="),
             ("Onv", "pcs resource op defaults update $n=$v"),
             ("OnD", "pcs resource op defaults update $n="),
+            ("nv", "crm configure property $n=$v"),
+            ("Rnv", "crm configure rsc_defaults $n=$v"),
+            ("Onv", "crm configure op_defaults $n=$v"),
+            ("Nnv", "pcs node attribute $N $n=$v"),
+            ("NnD", "pcs node attribute $N $n="),
         ],
     },
     Tool {
@@ -132,17 +143,90 @@ const TOOLS: [Tool; 6] = [
     },
 ];
 
+/// Each tool, its options that only read, and those that act on the running cluster. `*` stands for all other calls.
+const EFFECTS: [(&str, &str, &str); 13] = [
+    ("attrd_updater", "-Q --query", "*"),
+    ("cibadmin", "-Q --query -Ql -a --empty", ""),
+    ("corosync-cfgtool", "-s -n", "*"),
+    ("corosync-quorumtool", "-s -l", "*"),
+    (
+        "crm_attribute",
+        "-G --query --get-value --list-options",
+        "reboot status -p --promotion",
+    ),
+    ("crm_failcount", "-G --query", "*"),
+    (
+        "crm_node",
+        "-n --name -l --list -p --partition -q --quorum -i --cluster-id",
+        "",
+    ),
+    (
+        "crm_resource",
+        "--wait -W --locate -L --list -l --list-raw -g --get-parameter -q --query-xml -a --constraints -A --stack -Y --why -o -O --list-operations --list-agents --list-standards --show-metadata --validate",
+        "-C --cleanup -R --refresh -P --reprobe --restart -F --fail --force-start --force-stop --force-check",
+    ),
+    (
+        "crm_shadow",
+        "-w --which -p --display -d --diff",
+        "-c --create -D --delete",
+    ),
+    ("crm_standby", "-G --query", "reboot"),
+    (
+        "crm_ticket",
+        "-l --info -L --details -q --query-xml -G --get-attr",
+        "*",
+    ),
+    ("crmadmin", "-S --status -D --dc_lookup -N --nodes", "*"),
+    (
+        "stonith_admin",
+        "-H --history -l --list -L --list-registered -I --list-installed -M --metadata",
+        "*",
+    ),
+];
+
+/// Returns the names of the tools that can change a cluster.
+pub(crate) fn names() -> impl Iterator<Item = &'static str> {
+    EFFECTS.iter().map(|(name, ..)| *name)
+}
+
+/// Classifies a call that was not rewritten. Returns `None` for another program.
+pub(crate) fn effect(program: &str, arguments: &str) -> Option<Effect> {
+    let (_, reads, acts) = EFFECTS.iter().find(|(name, ..)| *name == program)?;
+    let has = |options| {
+        arguments
+            .split([' ', '='])
+            .any(|word| is_listed(options, word))
+    };
+    // With two commands, the tools run the last.
+    let is_read_only = has(reads) && !has(acts) && !has("-v --update --move --ban --cleanup");
+    Some(
+        if is_read_only || has("--help --version") || !arguments.contains(['-', '$']) {
+            Effect::Reads
+        } else if *acts == "*" || has(acts) {
+            Effect::Acts
+        } else {
+            Effect::Unsupported
+        },
+    )
+}
+
 /// Returns the words of a call of crm or pcs, or `None` if the call has another program, option or combination of options.
-pub(super) fn rewrite(words: &[SpannedText]) -> Option<Vec<SpannedText>> {
+/// If both have such a command, it is that of `preferred`.
+pub(crate) fn rewrite(
+    words: &[SpannedText],
+    preferred: Option<Program>,
+) -> Option<Vec<SpannedText>> {
     let (program, arguments) = words.split_first()?;
-    let tool = TOOLS.iter().find(|it| it.name == program.text())?;
+    let tool = TOOLS.iter().find(|it| it.name == base_name(program))?;
     let options = parse_options(tool, arguments)?;
     let value = |letter: char| options.iter().find(|it| it.0 == letter).map(|it| &it.1);
-    let (_, command) = tool.commands.iter().find(|(required, command)| {
+    let commands = tool.commands.iter().filter(|(required, command)| {
         let is_used =
             |letter: char| required.contains(letter) || command.contains(&format!("${letter}"));
         required.chars().all(|it| value(it).is_some()) && options.iter().all(|it| is_used(it.0))
-    })?;
+    });
+    let (_, command) = commands
+        .min_by_key(|(_, command)| preferred.is_some_and(|it| !command.starts_with(it.name())))?;
     let expand = |template: &str| {
         let mut parts = template.split('$');
         let mut word = SpannedText::replaced(parts.next()?, program.span());

@@ -1,0 +1,135 @@
+//! The releases of pcs and crmsh, and the forms of commands that they reject, from `facts/command_forms.toml`.
+
+use std::ops::Range;
+use std::sync::LazyLock;
+
+use regex_lite::Regex;
+
+use super::Platform;
+use crate::value::Version;
+
+static FORMS: &[CommandForm] = &include!(concat!(env!("OUT_DIR"), "/command_forms.rs"));
+
+/// The `pattern` and `unless` of each form.
+static PATTERNS: LazyLock<Vec<[Option<Regex>; 2]>> = LazyLock::new(|| {
+    let compile = |pattern: Option<&str>| Regex::new(pattern?).ok();
+    FORMS
+        .iter()
+        .map(|form| [Some(form.pattern), form.unless].map(compile))
+        .collect()
+});
+
+/// A form of a command that only some releases accept.
+pub(crate) struct CommandForm {
+    program: &'static str,
+    removed: Option<Version>,
+    added: Option<Version>,
+    pattern: &'static str,
+    unless: Option<&'static str>,
+    /// Whether the reported word must name a fence device, or another resource.
+    pub(crate) is_device: Option<bool>,
+    pub(crate) instead: &'static str,
+}
+
+impl CommandForm {
+    /// Names the releases that reject the form, such as "pcs 0.12 and later".
+    pub(crate) fn rejecting_releases(&self) -> String {
+        let name = if self.program == "crm" {
+            "crmsh"
+        } else {
+            "pcs"
+        };
+        let releases = self
+            .removed
+            .map(|it| format!("{name} {}.{} and later", it.major, it.minor));
+        releases
+            .or(self
+                .added
+                .map(|it| format!("releases before {name} {}.{}", it.major, it.minor)))
+            .unwrap_or_default()
+    }
+}
+
+/// The oldest and the newest release of pcs and of crmsh that a cluster may have.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct ToolReleases {
+    pcs: [Version; 2],
+    crmsh: [Version; 2],
+}
+
+impl ToolReleases {
+    /// Returns the releases that distributions ship with a release of Pacemaker.
+    pub fn new(pacemaker: Version, platform: Option<&Platform>) -> Self {
+        let (pcs, crmsh) = match (pacemaker.major, pacemaker.minor) {
+            (..2, _) => ([9, 9], [1, 4]),
+            (2, 0) => ([10, 10], [4, 4]),
+            (2, _) => ([10, 11], [4, 4]),
+            _ => ([12, 12], [5, 5]),
+        };
+        let shipped = platform.and_then(Platform::pcs);
+        Self {
+            pcs: pcs.map(|minor| shipped.unwrap_or(Version::new(0, minor, 0))),
+            crmsh: crmsh.map(|major| Version::new(major, 0, 0)),
+        }
+    }
+
+    /// Returns whether `pcs resource move` leaves a constraint, or `None` if the possible releases differ.
+    pub(crate) fn keeps_move_constraint(self) -> Option<bool> {
+        let [oldest, newest] = self.pcs.map(|release| release < Version::new(0, 11, 0));
+        (oldest == newest).then_some(oldest)
+    }
+
+    /// Returns the forms in a command that all possible releases reject, each with the range of the word to report.
+    pub(crate) fn rejected_forms(
+        self,
+        program: &str,
+        command: &str,
+    ) -> impl Iterator<Item = (&'static CommandForm, Range<usize>)> {
+        let [oldest, newest] = if program == "crm" {
+            self.crmsh
+        } else {
+            self.pcs
+        };
+        FORMS
+            .iter()
+            .zip(&*PATTERNS)
+            .filter_map(move |(form, [pattern, unless])| {
+                let is_rejected = form.removed.is_some_and(|it| it <= oldest)
+                    || form.added.is_some_and(|it| it > newest);
+                if form.program != program
+                    || !is_rejected
+                    || unless.as_ref().is_some_and(|it| it.is_match(command))
+                {
+                    return None;
+                }
+                Some((
+                    form,
+                    pattern
+                        .as_ref()?
+                        .captures(command)?
+                        .iter()
+                        .skip(1)
+                        .flatten()
+                        .next()?
+                        .range(),
+                ))
+            })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{FORMS, PATTERNS};
+
+    #[test]
+    fn patterns_compile_and_have_a_group() {
+        for (form, [pattern, unless]) in FORMS.iter().zip(&*PATTERNS) {
+            assert!(
+                pattern.as_ref().is_some_and(|it| it.captures_len() > 1),
+                "{}",
+                form.pattern
+            );
+            assert_eq!(unless.is_some(), form.unless.is_some());
+        }
+    }
+}

@@ -1,0 +1,64 @@
+//! Finds the calls that a release of pcs or crmsh rejects.
+
+use super::Program;
+use crate::facts::command_forms::ToolReleases;
+use crate::input::draft::{SpannedText, values};
+use crate::text::{SyntaxError, quote_value};
+
+/// The arguments of a call in one text: its operands, followed by its options without their values.
+#[derive(Debug, Clone)]
+pub(crate) struct CallText {
+    program: Program,
+    text: SpannedText,
+}
+
+impl CallText {
+    pub(crate) fn new(program: Program, arguments: &[SpannedText]) -> Self {
+        let (mut operands, mut options) = (Vec::new(), Vec::new());
+        let mut words = arguments.iter();
+        while let Some(word) = words.next() {
+            let text = word.text();
+            if text.starts_with("--")
+                || (text.len() == 2 && text.starts_with('-') && text.parse::<i8>().is_err())
+            {
+                options.push(word.clone());
+                if program.takes_value(text) {
+                    words.next();
+                }
+            } else if text.contains('=') || values::is_unknown(text) {
+                // The words inside a value are no keywords.
+                operands.push(word.replace(" ", "_"));
+            } else {
+                operands.push(word.clone());
+            }
+        }
+        Self {
+            program,
+            text: SpannedText::join(operands.iter().chain(&options)),
+        }
+    }
+
+    /// Returns an error for each form that these releases reject. `is_device` is `None` for an unknown resource.
+    pub(crate) fn rejected_by(
+        &self,
+        tools: ToolReleases,
+        is_device: impl Fn(&str) -> Option<bool>,
+    ) -> Vec<SyntaxError> {
+        let mut errors = Vec::new();
+        for (form, range) in tools.rejected_forms(self.program.name(), self.text.text()) {
+            let word = self.text.slice(range);
+            if form.is_device.is_none() || form.is_device == is_device(word.text()) {
+                errors.push(SyntaxError {
+                    message: format!(
+                        "{} reject this use of {}",
+                        form.rejecting_releases(),
+                        quote_value(word.text())
+                    ),
+                    help: form.instead.to_owned(),
+                    span: word.span(),
+                });
+            }
+        }
+        errors
+    }
+}

@@ -1,0 +1,319 @@
+//! Follows each shell command through its wrappers and inner scripts, for the lint and for `diff`.
+
+use super::{Reader, is_prose};
+use crate::input::calls::{self, Call, CallText, Effect, Program, Target, Wrappers, tools};
+use crate::input::crmsh::{self, CrmText, Trust};
+use crate::input::document::{BlockKind, Condition, Invocation, Part};
+use crate::input::draft::{Repair, SpannedText};
+use crate::input::paste;
+use crate::input::shell::{self, Command, Separator};
+use crate::input::skipped::{self, Reason, SkippedCall};
+use crate::text::Span;
+
+/// How a command is reached.
+#[derive(Clone, Copy)]
+struct Position {
+    /// Whether it is in a script or after a prompt, so that it cannot be a sentence.
+    is_executed: bool,
+    is_optional: bool,
+    is_piped: bool,
+}
+
+impl Reader<'_> {
+    pub(super) fn read_commands(&mut self, commands: Vec<Command>, is_executed: bool) {
+        // The text that the previous command writes to a pipe, if it is known.
+        let mut piped: Option<Option<SpannedText>> = None;
+        let mut is_guarded = false;
+        self.contents.record_conditions(&self.conditions);
+        let (outer_conditions, outer) = (self.conditions.len(), self.surroundings.clone());
+        for mut command in commands {
+            self.conditions
+                .extend(command.branches.iter().copied().map(Condition::Branch));
+            self.conditions
+                .extend(command.jumps.iter().copied().map(Condition::NoJump));
+            self.surroundings.is_conditional |=
+                command.may_repeat || !command.branches.is_empty() || command.name() == "trap";
+            self.surroundings.jumps.extend(&command.jumps);
+            let position = Position {
+                is_executed,
+                is_optional: command.is_nested || is_guarded,
+                is_piped: piped.is_some(),
+            };
+            is_guarded = command.separator == Separator::Or;
+            for inner in std::mem::take(&mut command.substitutions) {
+                // `$((...))` is arithmetic.
+                let is_arithmetic =
+                    inner.text().starts_with('(') && !calls::mentions_program(inner.text());
+                if self.is_wanted(&inner) && is_executed && !is_arithmetic {
+                    self.read_nested(&inner, BlockKind::Script, position.is_optional);
+                }
+            }
+            command.input = command.input.take().or(piped.take().flatten());
+            if command.separator == Separator::Pipe {
+                piped = Some(take_printed(&mut command));
+            }
+            self.read_command(command, position);
+            self.contents.record_conditions(&self.conditions);
+            self.conditions.truncate(outer_conditions);
+            self.surroundings.clone_from(&outer);
+        }
+    }
+
+    fn read_command(&mut self, mut command: Command, position: Position) {
+        let wrappers = Wrappers::of(&command.words);
+        self.surroundings.host = wrappers.host.clone().or(self.surroundings.host.take());
+        let tool = self.rewrite_tool(&mut command, wrappers.length);
+        let script = wrappers.script.as_ref().and_then(|script| {
+            if script.is_empty() {
+                command.input.as_ref()
+            } else {
+                Some(script)
+            }
+        });
+        if let Some(script) = script.filter(|_| self.lists_all() && command.error.is_none()) {
+            return self.read_nested(script, BlockKind::Script, true);
+        }
+        let mut invocation = Invocation::new(&command, &wrappers, &self.surroundings);
+        invocation.is_rewritten = tool.is_some();
+        invocation.is_last &= self.depth == 0;
+        self.record(invocation, command.calls_function);
+
+        let target = Target::of(&command, position.is_executed);
+        if let Some(Target::Program(at, _) | Target::Script(at)) = target {
+            let before = &command.words[..at];
+            let wrapper = calls::remote_target(before).or_else(|| calls::unknown_wrapper(before));
+            self.conditions.extend(wrapper.map(Condition::Named));
+        }
+        let scope = command
+            .words
+            .iter()
+            .find_map(|word| word.text().strip_prefix("scope="));
+        for copy in calls::pushed_copies(&command.words) {
+            self.contents.record_push(&copy, scope, &self.conditions);
+        }
+        match target {
+            Some(Target::Program(at, program)) => {
+                let copy = calls::changed_copy(&command.words, at, program);
+                self.conditions.extend(copy.map(Condition::Pushed));
+                let arguments = command.words.split_off(at + 1);
+                if tool.is_none() && (position.is_executed || !is_prose(&arguments)) {
+                    self.contents
+                        .call_texts
+                        .push(CallText::new(program, &arguments));
+                }
+                let name = tool.unwrap_or_else(|| command.words[at].clone());
+                let end = command.span.map_or(0, Span::end).max(name.span().end());
+                let call = Call {
+                    program,
+                    span: Span::new(name.span().start(), end),
+                    name,
+                    arguments,
+                    is_optional: self.is_optional || position.is_optional,
+                    is_in_prose: self.kind == BlockKind::Prose && !position.is_executed,
+                };
+                if position.is_optional && self.kind == BlockKind::Script && !self.is_optional {
+                    self.contents.branches.push(call.span);
+                }
+                self.read_call(call, command, position.is_executed, position.is_piped);
+            }
+            Some(Target::Script(at)) => {
+                let script = wrappers
+                    .script
+                    .filter(|_| wrappers.length == at)
+                    .unwrap_or_else(|| command.words[at].clone());
+                if command.name() == "trap" && !command.is_exit_trap() {
+                    self.conditions
+                        .push(Condition::Quoted(script.span().start()));
+                }
+                self.read_nested(&script, BlockKind::Script, true);
+            }
+            None => self.read_data(command, position.is_optional),
+        }
+    }
+
+    /// Replaces the call of a tool such as `crm_attribute` with its equivalent, and returns the name of that tool.
+    fn rewrite_tool(&self, command: &mut Command, start: usize) -> Option<SpannedText> {
+        // The lint keeps what crm and pcs define apart, so continue with the same program.
+        let words = tools::rewrite(
+            &command.words[start..],
+            self.last_program().filter(|_| !self.lists_all()),
+        )?;
+        command.words.splice(start.., words).next()
+    }
+
+    fn last_program(&self) -> Option<Program> {
+        match self.contents.parts.last()? {
+            Part::Call(call) => Some(call.program),
+            Part::Crm(_) => Some(Program::Crm),
+            Part::PcsOutput(_) => None,
+        }
+    }
+
+    fn record(&mut self, invocation: Invocation, is_function: bool) {
+        if invocation.program().is_none() {
+            let name = invocation.name_span();
+            match invocation.effect() {
+                Some(Effect::Acts) => self.contents.operations.push(name),
+                Some(Effect::Unsupported) => {
+                    self.handled.push(invocation.span);
+                    let (program, reason) = (Program::Pcs, Reason::Unsupported);
+                    let command = Span::new(name.start(), invocation.span.end().max(name.end()));
+                    self.contents.skipped.push(SkippedCall {
+                        program,
+                        reason,
+                        error: reason.error(invocation.name(), program, name),
+                        command,
+                    });
+                }
+                _ => {}
+            }
+        }
+        if let Some(all) = self
+            .contents
+            .invocations
+            .as_mut()
+            .filter(|_| !is_function && !self.surroundings.is_data)
+        {
+            all.push(invocation);
+        }
+        // The invocation stands for the scripts in its arguments and input, too.
+        self.surroundings.is_data = true;
+    }
+
+    fn read_call(&mut self, call: Call, command: Command, is_executed: bool, is_piped: bool) {
+        if !is_executed && is_prose(&call.arguments) {
+            return;
+        }
+        // With nested quotes, the arguments can end up outside the inner script.
+        if self.depth == 0 || !call.arguments.is_empty() || command.input.is_some() {
+            self.handled.push(call.span);
+        }
+        self.contents.has_calls = true;
+        let mut effect = call.program.effect(&call.arguments);
+        // An edit matters only for what earlier commands have defined.
+        let follows_own = self.last_program() == Some(call.program);
+        let is_certain = !call.is_optional && !self.contents.is_guide;
+        if calls::is_reset(call.program, &call.arguments) {
+            effect = if follows_own {
+                Effect::Changes
+            } else {
+                Effect::Acts
+            };
+        } else if effect == Effect::Unsupported
+            && follows_own
+            && is_certain
+            && calls::is_edit(call.program, &call.arguments)
+        {
+            effect = Effect::Changes;
+        }
+        let reads_input =
+            call.program == Program::Crm && matches!(effect, Effect::ReadsInput | Effect::Loads);
+        let reason = match command.input {
+            Some(input) if reads_input => {
+                self.handled.push(input.span());
+                self.contents.blocks.push(input.span());
+                let lines = paste::lines(&input).collect();
+                let text = CrmText {
+                    lines,
+                    trust: Trust::Input,
+                    may_be_wrapped: false,
+                    may_be_truncated: false,
+                };
+                return self.contents.parts.push(Part::Crm(text));
+            }
+            None if reads_input && is_piped => Some(Reason::File),
+            _ => skipped::reason(&call, effect, is_executed),
+        };
+        if let Some(reason) = reason {
+            return self.contents.skipped.push(SkippedCall::new(&call, reason));
+        }
+        if effect != Effect::Changes {
+            self.contents
+                .operations
+                .extend((effect == Effect::Acts).then(|| call.name.span()));
+            return;
+        }
+        if let Some(error) = command.error {
+            // The words after a missing quote are only a guess.
+            if error.message.contains("is missing") {
+                let reason = if call.is_in_prose {
+                    Reason::Ambiguous
+                } else {
+                    Reason::Arguments
+                };
+                let skipped = SkippedCall {
+                    error,
+                    ..SkippedCall::new(&call, reason)
+                };
+                return self.contents.skipped.push(skipped);
+            }
+            if call.is_in_prose {
+                self.contents.repairs.note(Repair::Joined, error.span);
+            } else {
+                self.contents.errors.push(error);
+            }
+        }
+        self.contents.parts.push(Part::Call(call));
+    }
+
+    /// Reads the text that a command other than a call passes on: a here-document, a file that it writes, or a variable.
+    fn read_data(&mut self, mut command: Command, is_optional: bool) {
+        let name = command.name().to_owned();
+        let is_shown = name == "cat" && command.output.is_none();
+        let is_shell = command
+            .words
+            .iter()
+            .any(|it| matches!(shell::base_name(it), "sh" | "bash" | "ssh" | "su"));
+        let text = match &command.output {
+            Some(file) if !file.text().starts_with(['&', '2']) && !file.text().contains("log") => {
+                take_printed(&mut command)
+            }
+            _ => None,
+        };
+        if let Some(text) = text.or(command.input) {
+            let kind = match text.text() {
+                // `: <<END` comments out several lines.
+                _ if name == ":" => return self.handled.push(text.span()),
+                script if is_shell || shell::has_shebang(script) => BlockKind::Script,
+                _ if is_shown => BlockKind::Prose,
+                _ => BlockKind::Data,
+            };
+            let condition = if is_shell {
+                calls::remote_target(&command.words).map(Condition::Named)
+            } else {
+                Some(Condition::Quoted(text.span().start()))
+            };
+            self.conditions.extend(condition);
+            return self.read_nested(&text, kind, is_optional || !is_shell);
+        }
+        let assignment = command
+            .words
+            .last()
+            .filter(|it| shell::assigned_name(it.text()).is_some());
+        if let Some((_, value)) = assignment
+            .and_then(|it| it.split_once('='))
+            .filter(|_| command.words.len() <= 2)
+            && (calls::mentions_program(value.text())
+                || value.text().lines().any(crmsh::is_definition))
+            && !value.text().starts_with("$(")
+        {
+            self.conditions
+                .push(Condition::Quoted(value.span().start()));
+            self.read_nested(&value, BlockKind::Prose, true);
+        }
+    }
+}
+
+/// Takes the text that `cat`, `tee` or `echo` prints.
+fn take_printed(command: &mut Command) -> Option<SpannedText> {
+    match command.name() {
+        "cat" | "tee" => command.input.take(),
+        "echo" | "printf" => {
+            let words = command.words[1..]
+                .iter()
+                .skip_while(|it| it.text().starts_with('-'));
+            Some(SpannedText::join(words).replace("\\n", "\n"))
+        }
+        _ => None,
+    }
+}
