@@ -205,6 +205,7 @@ pub struct PlayedEvent {
 struct Assumed {
     quorum: bool,
     promotion_scores: bool,
+    node_attributes: bool,
 }
 
 /// One bad consequence of an event.

@@ -2,7 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use cib_model::facts::corosync_sections;
 use cib_model::facts::is_secret;
+use cib_model::internal::{hides_node_values, sbd_values};
+use cib_model::resolved::corosync_values;
 use cib_model::resolved::{Model, Object, Origin, Typed, Value, Values};
 use cib_model::secrets::has_secret;
 use serde_json::{Value as Json, json};
@@ -41,6 +44,7 @@ pub(crate) fn json(
             "complete": {
                 "options": cluster.knows_options(),
                 "nodes": cluster.nodes().is_some(),
+                "node_attributes": cluster.nodes().is_some() && !hides_node_values(cluster.parsed()),
                 "resources": cluster.knows_resources(),
                 "constraints": cluster.knows_constraints(),
             },
@@ -50,6 +54,10 @@ pub(crate) fn json(
             "nodes": objects(&model.nodes),
             "resources": objects(&model.resources),
             "constraints": objects(&model.constraints),
+            "alerts": objects(&model.alerts),
+            "levels": objects(&model.levels),
+            "corosync": export.corosync(),
+            "sbd": export.sbd(),
             "fencing": FencingReport::of_project(project).map(|it| export.fencing(&it)),
             "not_checked": not_checked,
         }),
@@ -72,6 +80,51 @@ impl Export<'_, '_> {
         } else {
             shown
         }
+    }
+
+    /// Returns the known settings of each `corosync.conf`, each with one text for each section that has it.
+    fn corosync(&self) -> Vec<BTreeMap<String, Vec<String>>> {
+        let names = corosync_sections().iter().flat_map(|section| {
+            section
+                .keys
+                .iter()
+                .map(|key| format!("{}.{}", section.path, key.name))
+        });
+        let mut files = Vec::new();
+        for conf in &self.project.companions.corosync {
+            let mut settings: BTreeMap<_, Vec<_>> = BTreeMap::new();
+            for name in names.clone() {
+                for (_, values) in corosync_values(conf, &name) {
+                    if let Some(value) = values.get(&name).first().filter(|value| value.is_known) {
+                        let text = if name == "totem.key" {
+                            MASK.to_owned()
+                        } else {
+                            self.text(&value.text)
+                        };
+                        settings.entry(name.clone()).or_default().push(text);
+                    }
+                }
+            }
+            files.push(settings);
+        }
+        files
+    }
+
+    /// Returns the settings of each SBD file.
+    fn sbd(&self) -> Vec<BTreeMap<String, String>> {
+        let settings = |values: Values<'_>| {
+            values
+                .entries()
+                .filter(|(name, _)| !is_secret(name))
+                .map(|(name, all)| (self.text(name), self.text(&all[0].text)))
+                .collect()
+        };
+        self.project
+            .hosts
+            .sbd
+            .iter()
+            .map(|config| settings(sbd_values(config)))
+            .collect()
     }
 
     fn object(&self, object: &Object<'_>) -> Json {
@@ -108,6 +161,10 @@ impl Export<'_, '_> {
         );
         let mut json = match kind {
             "node" => json!({ "type": defined("type"), "params": params }),
+            "alert" => {
+                json!({ "attributes": attributes(), "params": params, "meta": meta, "recipients": parts("recipient") })
+            }
+            "level" | "recipient" => json!({ "attributes": attributes() }),
             "op" => json!({ "name": defined("name"), "params": params, "meta": meta }),
             "set" => json!({ "members": members(), "attributes": attributes() }),
             "rule" => json!({ "expression": defined("expression"), "attributes": attributes() }),

@@ -19,6 +19,7 @@ pub(crate) mod selector;
 pub(crate) mod suppress;
 mod survey;
 pub(crate) mod threads;
+mod trial;
 
 use std::sync::OnceLock;
 
@@ -416,12 +417,13 @@ impl Linter {
         });
         if let Some(links) = &mut survey.links {
             let trials = Trials {
-                source: parsed.source,
+                original: trial::Original {
+                    linter: self,
+                    cluster: &cluster,
+                    related,
+                },
                 rules,
                 found: &found,
-                rerun: |copy: &SourceFile, rules: &[&'static Rule]| {
-                    Some(self.rerun(&parsed.parse_copy(copy).ok()?, related, rules))
-                },
             };
             trials.link(links);
             for (rule, finding) in found.iter().flatten() {
@@ -462,6 +464,7 @@ impl Linter {
                 cluster,
                 model,
                 companions,
+                hosts: &related.hosts,
                 is_written,
             });
             survey.add_undecided(check.rule, &outcome.unknown, cluster, companions);

@@ -23,7 +23,10 @@ struct Requirement {
     when: Conditions,
     #[serde(default)]
     unless: Conditions,
+    #[serde(default)]
     needs: Vec<Demand>,
+    #[serde(default)]
+    types: BTreeMap<String, String>,
     otherwise: Option<String>,
     source: String,
 }
@@ -67,7 +70,21 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
             return Err(format!("requirements.toml: {:?} has no source", row.agents).into());
         }
         for agent in &row.agents {
-            rows.extend(row.needs.iter().map(|demand| (agent, demand, row)));
+            rows.extend(
+                row.needs
+                    .iter()
+                    .map(|demand| (agent, format!("{demand:?}"), row)),
+            );
+            for (name, kind) in &row.types {
+                rows.push((
+                    agent,
+                    format!(
+                        "Type({name:?}, ParameterType::{})",
+                        crate::variant_name(kind)
+                    ),
+                    row,
+                ));
+            }
         }
     }
     rows.sort_by_key(|(agent, ..)| *agent);
@@ -77,7 +94,7 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
         let within = within.map_or("None".to_owned(), |it| format!("Some(Within::{it:?})"));
         writeln!(
             code,
-            "    AgentRequirement {{ agent: {agent:?}, within: {within}, when: &[{}], unless: &[{}], demand: Demand::{demand:?}, otherwise: {:?} }},",
+            "    AgentRequirement {{ agent: {agent:?}, within: {within}, when: &[{}], unless: &[{}], demand: Demand::{demand}, otherwise: {:?} }},",
             conditions_code(&row.when),
             conditions_code(&row.unless),
             row.otherwise

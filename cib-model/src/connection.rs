@@ -18,6 +18,7 @@ mod host;
 mod number;
 pub(crate) mod placeholders;
 mod settings;
+pub(crate) mod types;
 mod uri;
 
 use std::ops::Range;

@@ -162,9 +162,7 @@ impl Diff {
         );
         diff.assumptions.sort_unstable();
         diff.assumptions.dedup();
-        let has_attributes = steps
-            .last()
-            .is_some_and(|it| it.cib.source().text().contains("<node_state"));
+        let has_attributes = steps.last().is_some_and(|it| it.has_attributes);
         let is_stepwise = steps.len() > 1 || !operations.is_empty() || has_attributes && has_status;
         if diff.changes.is_empty() && !comparison.is_reordered && !is_stepwise {
             return Ok(diff);

@@ -83,7 +83,7 @@ pub use profiles::{
     Advice, AdvisedConstraint, AdvisedKind, Advisor, ConstraintKind, Given, Layer, OperationField,
     Profile, Topic, advice, advised_constraints, profile, profiles,
 };
-pub use requirements::{AgentRequirement, Demand, needs_notify};
+pub use requirements::{AgentRequirement, Demand, ParameterType, needs_notify};
 pub(crate) use requirements::{Within, requirements_of};
 pub use secrets::is_secret;
 pub(crate) use secrets::{

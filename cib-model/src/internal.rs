@@ -9,9 +9,12 @@ pub use crate::change::{
     element::{Element, Inexpressible},
     script::{crm_script, pcs_script},
 };
+pub use crate::cib::gap::hides_node_values;
 pub use crate::cluster::host_lists::host_machine_entries;
 pub use crate::cluster::machines::{PlugSource, SwitchedMachine, switched_machines};
 pub use crate::cluster::node_files::{with_files_of, with_votes};
+#[cfg(feature = "readers")]
+pub use crate::cluster::platform::tool_releases;
 pub use crate::cluster::plug_defect::{PlugDefect, plug_defect};
 pub use crate::cluster::recorded_failures::ignored_failures;
 pub use crate::cluster::replication::broken_replication;
@@ -22,15 +25,15 @@ pub use crate::drill::{
     model::setters::attribute_setter,
     simulator::quorum::acts_without,
 };
+pub use crate::facts::agent::catalogue::newest_package_of_agent;
 pub use crate::facts::agent::suggestion::similar_fence_agents;
+#[cfg(feature = "readers")]
+pub use crate::facts::command_forms::ToolReleases;
 pub use crate::facts::fence_values::{ValueCheck, has_machine_list};
 pub use crate::facts::replication::is_drbd_constraint;
 pub use crate::facts::synonyms::parameter_synonyms;
+#[cfg(feature = "readers")]
+pub use crate::input::translation::{lacks_backslash, operations, unsupported_commands};
+pub use crate::resolved::sbd::sbd_values;
 pub use crate::secrets::exit_reasons::{secret_values, without_secrets};
 pub use crate::text::suggest::suggest_name;
-#[cfg(feature = "readers")]
-pub use crate::{
-    cluster::platform::tool_releases,
-    facts::command_forms::ToolReleases,
-    input::translation::{operations, unsupported_commands},
-};

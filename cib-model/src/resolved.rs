@@ -15,11 +15,14 @@
 //! # Ok::<(), cib_model::XmlError>(())
 //! ```
 
+mod alerts;
 mod comparison;
 mod constraints;
 mod corosync;
+mod levels;
 mod options;
 mod resources;
+pub(crate) mod sbd;
 mod values;
 
 pub use comparison::{Expectation, Typed, ValueType};
@@ -27,6 +30,7 @@ pub use corosync::corosync_values;
 use resources::Resolver;
 pub use values::{Origin, Value, Values};
 
+use crate::cib::gap::hides_node_values;
 use crate::cluster::rules::evaluate::Subject;
 use crate::cluster::{Cluster, ClusterNode, NodeKind};
 use crate::text::Span;
@@ -47,13 +51,18 @@ pub struct Model<'c> {
     pub resources: Vec<Object<'c>>,
     /// The constraints, in document order.
     pub constraints: Vec<Object<'c>>,
+    /// The alerts. Their parts are the recipients.
+    pub alerts: Vec<Object<'c>>,
+    /// The fencing levels.
+    pub levels: Vec<Object<'c>>,
 }
 
 /// A node, resource or constraint, or a part of one.
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Object<'c> {
-    /// `node`; `primitive`, `group`, `clone` or `bundle`; `location`, `colocation`, `order` or `ticket`. For a part: `op`,
+    /// `node`; `primitive`, `group`, `clone` or `bundle`; `location`, `colocation`, `order` or `ticket`; `alert` or `level`.
+    /// For a part: `op`, `recipient`,
     /// `set` or `rule`.
     pub kind: &'static str,
     /// The id, or the name of a node.
@@ -108,6 +117,8 @@ impl<'c> Model<'c> {
             nodes: (cluster.known_nodes().iter().map(|it| node(cluster, it))).collect(),
             resources: resources.map(|it| resolver.resource(it)).collect(),
             constraints: constraints::resolve(cluster, is_written),
+            alerts: alerts::resolve(cluster),
+            levels: levels::resolve(cluster),
         }
     }
 }
@@ -148,6 +159,10 @@ fn node<'c>(cluster: &'c Cluster<'c>, node: &'c ClusterNode<'c>) -> Object<'c> {
         NodeKind::Leftover => "leftover",
     };
     object.define("type", kind);
+    if hides_node_values(cluster.parsed()) {
+        object.params.is_partial = true;
+        return object;
+    }
     let sets = cluster.attribute_sets(node).iter().collect();
     object
         .params

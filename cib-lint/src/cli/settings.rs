@@ -98,7 +98,7 @@ pub(super) fn find(args: &SettingsArgs, origin: &Path) -> Option<PathBuf> {
     args.config.clone().or_else(|| find_nearest(origin))
 }
 
-fn find_nearest(start: &Path) -> Option<PathBuf> {
+pub(super) fn find_nearest(start: &Path) -> Option<PathBuf> {
     let start = fs::canonicalize(start).ok()?;
     let folders = start.ancestors();
     let mut files = folders.map(|folder| folder.join(NAME));

@@ -263,6 +263,10 @@ fn notes(report: &DrillReport, rows: &[EventRow<'_>]) -> Vec<String> {
         && report.running.iter().any(|it| it.role == Role::Promoted);
     let assumptions = [
         (
+            report.assumed.node_attributes,
+            "no node is in standby or maintenance (`pcs config` does not show that)",
+        ),
+        (
             has_event(EventKind::NodeFails) && report.assumed.quorum,
             if has(Kind::NoQuorum) {
                 "the cluster keeps quorum in the other events"

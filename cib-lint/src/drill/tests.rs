@@ -124,6 +124,7 @@ fn report(nodes: &str, services: &str, running: &str, events: &[(&str, &str)]) -
         assumed: Assumed {
             quorum: true,
             promotion_scores: true,
+            node_attributes: false,
         },
         doubt: None,
         unsettled: None,

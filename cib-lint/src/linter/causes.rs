@@ -6,13 +6,14 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use cib_model::text::{Edit, apply_edits};
-use cib_model::{SourceFile, Span};
+use cib_model::Span;
+use cib_model::text::Edit;
 use cib_rules::finding::Finding;
 use cib_rules::{Category, Rule, Severity};
 use foldhash::HashSet;
 
 use super::RuleFindings;
+use super::trial::{Original, Trial};
 use crate::report::links::{FindingId, Links};
 
 /// The maximum number of trials for one document.
@@ -23,19 +24,18 @@ const MAX_TRIAL_BYTES: usize = 2 << 20;
 type Found<'f> = &'f (&'static Rule, Finding);
 
 /// A document and its findings.
-pub(super) struct Trials<'f, F> {
-    pub(super) source: &'f SourceFile,
+pub(super) struct Trials<'f, 'c> {
+    pub(super) original: Original<'f, 'c>,
     /// The enabled rules, and the findings of each.
     pub(super) rules: &'f [&'static Rule],
     pub(super) found: &'f [RuleFindings],
-    /// Returns the findings of some rules for another text. `None` if it cannot be parsed.
-    pub(super) rerun: F,
 }
 
-impl<'f, F: Fn(&SourceFile, &[&'static Rule]) -> Option<RuleFindings>> Trials<'f, F> {
+impl<'f> Trials<'f, '_> {
     /// Records the cause of each finding that has one.
     pub(super) fn link(&self, links: &mut Links) {
-        let mut trials_left = MAX_TRIALS.min(MAX_TRIAL_BYTES / self.source.text().len().max(1));
+        let mut trials_left = MAX_TRIALS
+            .min(MAX_TRIAL_BYTES / self.original.cluster.parsed().source.text().len().max(1));
         let mut by_rule: Vec<_> = self.found.iter().filter(|it| !it.is_empty()).collect();
         // If two findings each correct the other, the first is the cause.
         by_rule.sort_by_cached_key(|own| Reverse(own.iter().map(severity).max()));
@@ -74,12 +74,19 @@ impl<'f, F: Fn(&SourceFile, &[&'static Rule]) -> Option<RuleFindings>> Trials<'f
             .collect();
         edits.sort_by_key(|edit| edit.span);
         edits.dedup_by(|next, last| next.span.start() < last.span.end());
-        let copy = self
-            .source
-            .with_text(apply_edits(self.source.text(), &edits));
+        self.original
+            .try_edits(&edits, |trial| self.resolved_in(trial, causes, candidates))
+    }
+
+    fn resolved_in(
+        &self,
+        trial: &Trial<'_, '_>,
+        causes: &[Found<'_>],
+        candidates: &[Found<'f>],
+    ) -> Option<Vec<Found<'f>>> {
         let mut rules: Vec<_> = candidates.iter().map(|(rule, _)| *rule).collect();
         rules.dedup_by_key(|rule| rule.id);
-        let after = (self.rerun)(&copy, &rules)?;
+        let after = trial.findings(&rules);
         let before: HashSet<_> = self.found.iter().flatten().map(key).collect();
         let is_new = |it: &Found<'_>| !before.contains(&key(it));
         // A finding that only moves to another object is not resolved.
@@ -91,12 +98,20 @@ impl<'f, F: Fn(&SourceFile, &[&'static Rule]) -> Option<RuleFindings>> Trials<'f
         if resolved.is_empty() || endangers_data(causes[0]) {
             return Some(resolved);
         }
+        // A harmful correction proves nothing: findings also disappear when their resources stop.
+        if let [cause] = causes
+            && trial
+                .effect()
+                .is_some_and(|effect| trial.harm(&effect, severity(cause)).is_some())
+        {
+            return None;
+        }
         // Correcting the name of `stonith-enabled=false` silences all findings about fencing, but resolves none.
         let safety = self
             .rules
             .iter()
             .filter(|it| it.category == Category::Safety);
-        let dangers = (self.rerun)(&copy, &safety.copied().collect::<Vec<_>>())?;
+        let dangers = trial.findings(&safety.copied().collect::<Vec<_>>());
         (!dangers.iter().filter(is_new).any(endangers_data)).then_some(resolved)
     }
 }

@@ -4,7 +4,7 @@ pub(crate) mod condition;
 pub(crate) mod selection;
 pub(crate) mod setting;
 
-use cib_model::input::{Companions, FileId};
+use cib_model::input::{Companions, FileId, HostFiles};
 use cib_model::resolved::{Model, Object, Origin, Value};
 use cib_model::text::quote_value;
 use cib_model::{Cluster, Span};
@@ -40,6 +40,7 @@ pub(super) struct Input<'c> {
     pub(super) cluster: &'c Cluster<'c>,
     pub(super) model: &'c Model<'c>,
     pub(super) companions: &'c Companions<'c>,
+    pub(super) hosts: &'c HostFiles<'c>,
     /// Tells whether the user wrote a span of the CIB.
     pub(super) is_written: &'c dyn Fn(Span) -> bool,
 }
@@ -85,10 +86,20 @@ impl Check {
                 continue;
             }
             outcome.unknown.extend_from_slice(&selected.undecided);
-            if selection.is_some() && selected.objects.is_empty() {
+            if let Some(selection) = selection
+                && selected.objects.is_empty()
+            {
                 // Then the settings of the cluster do not matter either.
-                outcome.unknown.extend(selected.gap.clone());
+                outcome.unknown.push(
+                    selected
+                        .gap
+                        .clone()
+                        .unwrap_or_else(|| format!("it selects no {}", selection.family)),
+                );
             } else if requirement.setting.is_of_object() {
+                outcome
+                    .unknown
+                    .extend(requirement.foreign_parameter(&selected, input));
                 for object in &selected.objects {
                     self.verify(requirement, Some(object), input, &mut outcome);
                 }
@@ -162,6 +173,24 @@ impl Check {
 }
 
 impl Requirement {
+    /// Describes a parameter that none of the selected agents has, so that a ban of its values could never fail.
+    fn foreign_parameter(&self, selected: &Selected<'_>, input: &Input<'_>) -> Option<String> {
+        let (cluster, name) = (input.cluster, &self.setting.name);
+        let lacks_it = |object: &&Object<'_>| {
+            let primitive = cluster
+                .resource(object.id)
+                .and_then(|resource| cluster.resolved(resource));
+            object.kind == "primitive"
+                && object.params.get(name).is_empty()
+                && primitive.is_some_and(|it| it.reads(name) == Some(false))
+        };
+        let is_foreign = self.setting.section == Section::Params
+            && self.condition.absent.is_none()
+            && !self.condition.names_values()
+            && selected.objects.iter().all(lacks_it);
+        is_foreign.then(|| format!("no selected agent has the parameter {}", quote_value(name)))
+    }
+
     /// Returns whether a filter is met, or the reason why that is unknown.
     fn holds(&self, input: &Input<'_>, object: Option<&Object<'_>>) -> Result<bool, String> {
         let readings = self.setting.read(input, object);
@@ -217,6 +246,7 @@ fn subject_of(object: &Object<'_>) -> Subject {
         "colocation" => "rsc_colocation",
         "order" => "rsc_order",
         "ticket" => "rsc_ticket",
+        "level" => "fencing-level",
         kind => kind,
     };
     Subject::new(kind, object.id)

@@ -1,6 +1,7 @@
 //! Restores the missing backslashes of crm or pcs text, to tell which findings only follow from them.
 
 use cib_model::input::Translation;
+use cib_model::internal::lacks_backslash;
 use cib_model::text::{Edit, SyntaxError, apply_edits};
 use cib_model::{SourceFile, Span};
 
@@ -46,9 +47,4 @@ fn add_backslashes(
     let restored = source.with_text(apply_edits(source.text(), &edits));
     let translation = Translation::of(&restored)?;
     Some((restored, translation))
-}
-
-/// A [`SyntaxError`] has no kind, so only its message identifies it.
-fn lacks_backslash(error: &SyntaxError) -> bool {
-    error.message.contains("does not end in a backslash")
 }

@@ -10,15 +10,15 @@ use std::cmp::Reverse;
 use cib_model::change::{Change, Commands};
 use cib_model::diff::{Diff, DiffOptions};
 use cib_model::secrets::Secrets;
-use cib_model::text::{Edit, Language, apply_edits, quote_value};
+use cib_model::text::{Edit, Language, quote_value};
 use cib_model::{Cluster, Parsed, SourceFile, parse};
 use cib_rules::finding::Finding;
 use cib_rules::{Rule, Safety, Severity};
 
 use super::causes::severity;
 use super::related::RelatedFiles;
+use super::trial::{Original, Trial};
 use super::{Linter, RuleFindings};
-use crate::report::broken_fencing::breaks_fencing;
 use crate::report::effect::Effect;
 use crate::report::help;
 use crate::report::links::{FindingId, Links};
@@ -189,16 +189,10 @@ impl<'p, 'c> Previewer<'p, 'c> {
             return effect;
         };
         self.previews_left = left;
-        let simulated = || {
-            let edits = edits
-                .map(<[_]>::to_vec)
-                .or_else(|| self.commands.edits_for(changes))?;
-            let source = self.cluster.parsed().source;
-            let copy = source.with_text(apply_edits(source.text(), &edits));
-            let copy = self.cluster.parsed().parse_copy(&copy).ok()?;
-            let effect = self.linter.effect_of(self.cluster, &copy);
+        let judge = |trial: &Trial<'_, '_>| {
+            let effect = trial.effect();
             if severity.is_some()
-                && let Some(rule) = self.broken_fencing_enabled_by(&copy)
+                && let Some(rule) = trial.enables_broken_fencing()
             {
                 let mut effect = effect.unwrap_or_else(|| self.implied(changes));
                 effect.withhold(&format!(
@@ -208,57 +202,26 @@ impl<'p, 'c> Previewer<'p, 'c> {
                 return Some(effect);
             }
             let mut effect = effect?;
-            if let Some(harm) = severity.and_then(|it| self.harm(&effect, &copy, it)) {
+            if let Some(harm) = severity.and_then(|it| trial.harm(&effect, it)) {
                 effect.withhold(&harm);
             }
             Some(effect)
         };
-        simulated().unwrap_or_else(|| implied.because("the configuration is not complete"))
+        let original = Original {
+            linter: self.linter,
+            cluster: self.cluster,
+            related: self.related,
+        };
+        let edits = edits
+            .map(<[_]>::to_vec)
+            .or_else(|| self.commands.edits_for(changes));
+        edits
+            .and_then(|edits| original.try_edits(&edits, judge))
+            .unwrap_or_else(|| implied.because("the configuration is not complete"))
     }
 
     fn implied(&self, changes: &[Change]) -> Effect {
         Effect::implied(changes.iter().filter_map(|it| self.commands.impact(it)))
-    }
-
-    /// If a change enables fencing, returns a rule that finds it broken. A device could switch off the wrong machine.
-    fn broken_fencing_enabled_by(&self, copy: &Parsed<'_>) -> Option<&'static Rule> {
-        if self.cluster.fencing_enabled() != Some(false)
-            || Cluster::new(copy, Some(self.cluster.version)).fencing_enabled() == Some(false)
-        {
-            return None;
-        }
-        let mut found = self.linter.rerun(copy, self.related, cib_rules::ALL);
-        found.retain(|(rule, finding)| breaks_fencing(self.cluster, rule, finding));
-        found.first().map(|(rule, _)| *rule)
-    }
-
-    /// Describes how a change does more harm than its finding of severity `own`.
-    fn harm(&self, effect: &Effect, copy: &Parsed<'_>, own: Severity) -> Option<String> {
-        let outage = effect.unintended_outage.clone();
-        if outage.is_some() || own == Severity::Error {
-            return outage;
-        }
-        let worse = |parsed, rules: &[&'static Rule]| {
-            let mut found = self.linter.rerun(parsed, self.related, rules);
-            found.retain(|it| severity(it) > own);
-            found
-        };
-        // A disabled rule reports harm just as well.
-        let after = worse(copy, cib_rules::ALL);
-        let mut rules: Vec<_> = after.iter().map(|(rule, _)| *rule).collect();
-        rules.dedup_by_key(|rule| rule.id);
-        rules.first()?;
-        let before = worse(self.cluster.parsed(), &rules);
-        let count = |found: &RuleFindings, rule: &Rule| {
-            found.iter().filter(|it| it.0.id == rule.id).count()
-        };
-        let rule = rules
-            .into_iter()
-            .find(|rule| count(&after, rule) > count(&before, rule))?;
-        Some(format!(
-            "would cause a more severe finding, {}",
-            quote_value(rule.id)
-        ))
     }
 }
 
@@ -271,7 +234,7 @@ impl Linter {
         Some(effect.redacted(&Secrets::of([old, new])))
     }
 
-    fn effect_of(&self, old: &Cluster<'_>, new: &Parsed<'_>) -> Option<Effect> {
+    pub(super) fn effect_of(&self, old: &Cluster<'_>, new: &Parsed<'_>) -> Option<Effect> {
         let mut options = DiffOptions::default();
         (options.pacemaker, options.now) = (self.config.pacemaker, self.config.now);
         options.agents.clone_from(&self.config.agents);

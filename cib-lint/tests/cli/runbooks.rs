@@ -101,6 +101,7 @@ fn lint_follows_variables_functions_and_other_tools() {
                 1,
                 "fencing-disabled",
             ),
+            ("pcs status; ssh n2 reboot", 0, "on the running cluster"),
             (
                 "enabled=false\npcs property set stonith-enabled=$enabled",
                 1,
@@ -211,6 +212,22 @@ fn diff_follows_constants_and_literal_loops() {
                 "package commands are skipped",
             ),
             ("ssh n1 reboot", 2, "running cluster"),
+            ("dnf -y remove pacemaker", 2, "may change"),
+            (
+                "pcs cluster cib a; cat b >a; pcs cluster cib-push a",
+                2,
+                "unknown or outdated",
+            ),
+            (
+                "pcs cluster cib a; cd b; pcs cluster cib-push a",
+                2,
+                "unknown or outdated",
+            ),
+            (
+                "pcs cluster cib a; ssh n1 pcs cluster cib-push a",
+                2,
+                "unknown or outdated",
+            ),
             ("systemctl stop corosync", 2, "may change"),
             ("echo c >/proc/sysrq-trigger", 2, "may change"),
             (

@@ -180,7 +180,7 @@ fn notes_changes_that_are_not_applied() {
         (PCS, "pcs stonith disable fence1"),
         (PCS, "retry pcs stonith delete fence1"),
         (PCS, "pcs cluster cib-push other.xml"),
-        (PCS, "crm_attribute --name stonith-enabled --update false"),
+        (PCS, "cibadmin --replace --xml-file new.xml"),
         (PCS, "To undo this, run `pcs resource delete vip`."),
         (PCS, "echo pcs property set stonith-enabled=true"),
         (PCS, "pcs \"$@\""),

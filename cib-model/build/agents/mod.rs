@@ -12,6 +12,7 @@ mod reload;
 use std::collections::BTreeMap;
 use std::error::Error;
 use std::fmt::Write as _;
+use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
@@ -32,6 +33,23 @@ pub(super) fn generate_tables() -> Result<String, Box<dyn Error>> {
         .collect();
     reload::write(&mut code, &mut tables, &packages)?;
     tables.write(&mut code, &rows)?;
+    let newest = |name: &str| {
+        let package = packages.iter().find(|package| package.source == name)?;
+        // `1:4.18.0-4` is Debian's version of 4.18.0.
+        let version = package
+            .versions
+            .last()?
+            .rsplit(':')
+            .next()?
+            .split('-')
+            .next()?;
+        Some(format!("{name} {version}"))
+    };
+    let newest = ["resource-agents", "fence-agents", "pacemaker"].map(newest);
+    writeln!(
+        code,
+        "static NEWEST_PACKAGES: [Option<&str>; 3] = {newest:?};"
+    )?;
     any::write(&mut code)?;
     corrections::write(&mut code)?;
     Ok(code)

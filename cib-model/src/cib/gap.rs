@@ -17,6 +17,8 @@ pub(crate) enum Gap {
     Ids,
     /// The schema version is unknown.
     Schema,
+    /// The nodes may have attributes and utilization, and the cluster ACLs. `pcs config` omits all three.
+    NodeValues,
 }
 
 impl Gap {
@@ -27,4 +29,9 @@ impl Gap {
         Self::Resources,
         Self::Constraints,
     ];
+}
+
+/// Returns whether the input lists nodes, but not their attributes and utilization.
+pub fn hides_node_values(parsed: &super::Parsed<'_>) -> bool {
+    parsed.has_gap(Gap::NodeValues)
 }

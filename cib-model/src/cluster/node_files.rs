@@ -51,7 +51,12 @@ fn voter_index(cluster: &Cluster<'_>, votes: &Votes, node: &ClusterNode<'_>) -> 
         .iter()
         .position(|voter| node.is_named(&voter.name))
         .or_else(|| {
-            let element = cluster.nodes.element(&node.name)?;
+            let element = cluster.cib.nodes().find(|element| {
+                element
+                    .uname
+                    .as_ref()
+                    .is_some_and(|name| node.is_named(name.as_str()))
+            })?;
             let id = element.id.as_ref()?.as_str().parse().ok()?;
             votes.members.iter().position(|voter| voter.id == Some(id))
         })

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::objects::{self, Object, ObjectKind, PropertyKind, Renames, Value};
 use super::sections::is_text;
+use crate::cib::gap::hides_node_values;
 use crate::cluster::{Cluster, ClusterResource};
 use crate::text::Span;
 use crate::text::hash::{HashMap, HashSet};
@@ -170,7 +171,9 @@ fn comparable<'v>(
     let lists_nodes =
         |cluster: &Cluster<'_>| cluster.nodes().is_some() && cluster.cib.nodes().next().is_some();
     let has_nodes = lists_nodes(old) && lists_nodes(new);
+    let is_from_pcs = hides_node_values(old.parsed()) || hides_node_values(new.parsed());
     move |object| match object.kind {
+        ObjectKind::Acl | ObjectKind::Template if is_from_pcs => false,
         ObjectKind::Template => !used.contains(&object.id),
         ObjectKind::Node => has_nodes,
         _ => true,
@@ -242,7 +245,14 @@ impl Comparison {
             // A masked secret is known to exist. A masked meta-attribute is one that pcs output may or may not omit.
             let may_be_equal =
                 old_value.is_some() && new_value.is_some() || key.0 == PropertyKind::Meta;
-            if is_masked && may_be_equal {
+            let is_omitted =
+                both().any(|it| it.omitted.contains(&key.0) && !it.properties.contains_key(key));
+            if is_omitted {
+                self.not_compared.push(format!(
+                    "`{}` of `{}`, which pcs does not print",
+                    key.1, object.id
+                ));
+            } else if is_masked && may_be_equal {
                 if old.is_some() && new.is_some() {
                     self.not_compared.push(format!(
                         "`{}` of `{}`, whose value is hidden",

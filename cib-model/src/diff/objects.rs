@@ -8,10 +8,12 @@ mod values;
 
 use std::collections::BTreeMap;
 
+use crate::cib::gap::hides_node_values;
 use crate::cib::{Attr, AttributeSet};
 use crate::cluster::{BOOTSTRAP_OPTIONS, Cluster};
 use crate::text::Span;
 use crate::text::hash::HashMap;
+use crate::value::placeholder::HIDDEN;
 use crate::xml::{Content, Node};
 
 /// The cluster writes these options itself, so they differ between a saved and a live CIB.
@@ -133,6 +135,8 @@ pub(super) struct Object {
     /// The resources, tags and templates that it names.
     pub(super) references: Vec<String>,
     pub(super) properties: BTreeMap<(PropertyKind, String), Value>,
+    /// The kinds of properties that the input may omit.
+    pub(super) omitted: Vec<PropertyKind>,
 }
 
 impl Object {
@@ -144,6 +148,7 @@ impl Object {
             summary: String::new(),
             references: Vec::new(),
             properties: BTreeMap::new(),
+            omitted: Vec::new(),
         }
     }
 
@@ -153,7 +158,7 @@ impl Object {
         if !text.is_empty() {
             let value = Value {
                 is_secret: crate::secrets::has_secret("", &text),
-                is_masked: false,
+                is_masked: text.contains(HIDDEN),
                 text,
                 span,
             };
@@ -253,6 +258,15 @@ impl Builder<'_, '_> {
                 .kind
                 .as_ref()
                 .filter(|it| !matches!(it.as_str(), "member" | "normal"));
+            if hides_node_values(self.cluster.parsed()) {
+                object.omitted = vec![
+                    PropertyKind::Definition,
+                    PropertyKind::Parameter,
+                    PropertyKind::Utilization,
+                ];
+                self.objects.push(object);
+                continue;
+            }
             object.define_attribute("type", kind);
             object.define_attribute("description", node.description.as_ref());
             self.add_sets(

@@ -81,6 +81,7 @@ pub(super) fn apply<'a>(old: &Parsed<'a>, new: &Parsed<'a>) -> Parsed<'a> {
         let name = old_node.uname.as_ref().map(Attr::as_str);
         let position = *positions.entry(name).or_insert(nodes.len());
         match nodes.get_mut(position) {
+            Some(node) if new.has_gap(Gap::NodeValues) => node.clone_from(old_node),
             // The status section refers to the id, which crm and pcs output can omit.
             Some(node) => node.id.clone_from(&old_node.id),
             None if new.has_gap(Gap::Nodes) || new.cib.nodes().next().is_none() => {

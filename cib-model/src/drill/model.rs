@@ -274,6 +274,7 @@ impl<'v> Model<'v> {
         clock: Option<Clock>,
     ) -> Result<Self, NotKnown<'v>> {
         unknown::check_supported(cluster)?;
+        capacity::check_shown(cluster)?;
         let mut model = Self {
             nodes: PerNode::default(),
             node_indexes: BTreeMap::new(),

@@ -1,6 +1,6 @@
 //! Agent metadata: parameters, supported actions, and recommended timeouts and intervals.
 
-pub(super) mod catalogue;
+pub(crate) mod catalogue;
 mod corrections;
 mod metadata;
 mod names;

@@ -62,6 +62,46 @@ pub enum Demand {
     TimeForRetries(&'static str, &'static str),
     /// These two parameters, joined by a colon, have at most this number of characters.
     Label(&'static str, &'static str, usize),
+    /// This parameter has a value of this type.
+    Type(&'static str, ParameterType),
+}
+
+/// A type of value that an agent checks, although its metadata allows any text.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ParameterType {
+    /// An IPv4 or IPv6 address.
+    Address,
+    /// An IPv4 address.
+    Ipv4,
+    /// An IPv6 address.
+    Ipv6,
+    /// A prefix length up to 32, or a dotted netmask.
+    Ipv4Prefix,
+    /// A prefix length up to 128.
+    Ipv6Prefix,
+    /// A TCP or UDP port.
+    Port,
+    /// Digits without a sign or unit.
+    Decimal,
+    /// An absolute path.
+    Path,
+}
+
+impl ParameterType {
+    /// Returns a phrase such as "an IP address".
+    pub fn description(self) -> &'static str {
+        match self {
+            Self::Address => "an IP address",
+            Self::Ipv4 => "an IPv4 address",
+            Self::Ipv6 => "an IPv6 address",
+            Self::Ipv4Prefix => "a prefix length from 1 to 32",
+            Self::Ipv6Prefix => "a prefix length from 1 to 128",
+            Self::Port => "a port from 1 to 65535",
+            Self::Decimal => "a number without a unit",
+            Self::Path => "an absolute path",
+        }
+    }
 }
 
 /// Returns the requirements of an agent (`class:provider:type`).

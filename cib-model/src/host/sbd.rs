@@ -104,6 +104,10 @@ impl<'c> SbdConfig<'c> {
         Some(setting.value).filter(|it| !it.text.is_empty())
     }
 
+    pub(crate) fn keys(&self) -> impl Iterator<Item = &'c str> {
+        self.settings.iter().map(|setting| setting.key.text)
+    }
+
     fn options(&self, letter: char) -> impl DoubleEndedIterator<Item = Word<'c>> {
         self.options
             .iter()

@@ -264,6 +264,11 @@ pub(crate) fn is_printer(name: &str) -> bool {
         && PRINTERS.split(' ').any(|it| name.contains(it))
 }
 
+/// Returns whether a program is known not to run its arguments.
+pub(crate) fn ignores_arguments(name: &str) -> bool {
+    is_printer(name) || is_listed(CONSUMERS, name)
+}
+
 /// Returns whether a list of words, separated by whitespace, has this one.
 pub(crate) fn is_listed(list: &str, name: &str) -> bool {
     list.split_whitespace().any(|it| it == name)

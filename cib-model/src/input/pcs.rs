@@ -88,7 +88,7 @@ fn read_output(outputs: Vec<Vec<Line>>, repairs: &mut Repairs) -> DraftBuilder {
     let first = lines.first().map(|line| line.text.clone());
     let sections = outputs.into_iter().flat_map(split_sections);
     let sections: Vec<_> = sections
-        .map(|(heading, lines)| (heading, lex::outline::build_tree(lines)))
+        .map(|(heading, lines)| (heading, lex::outline::build_tree(indent_parts(lines))))
         .collect();
     let shared = sections
         .iter()
@@ -127,6 +127,23 @@ fn read_output(outputs: Vec<Vec<Line>>, repairs: &mut Repairs) -> DraftBuilder {
         builder.add_gap(Gap::Options);
     }
     builder
+}
+
+/// Indents the parts of a resource that a web page has moved to the margin of its `Resource:` line.
+fn indent_parts(mut lines: Vec<Line>) -> Vec<Line> {
+    let mut margin = None;
+    for line in &mut lines {
+        let text = line.text.text();
+        let is_part = ["Attributes:", "Meta Attrs:", "Operations:"]
+            .iter()
+            .any(|label| text.starts_with(label));
+        if is_part && line.indent == 0 && margin == Some(0) {
+            line.indent = 1;
+        } else {
+            margin = text.starts_with("Resource: ").then_some(line.indent);
+        }
+    }
+    lines
 }
 
 /// Groups lines by section heading. A line belongs to a heading only if it is indented below it.

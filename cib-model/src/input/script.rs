@@ -217,6 +217,10 @@ impl Run<'_> {
 
     fn invoke(&mut self, invocation: &Invocation) -> Outcome {
         invocation.error.clone().map_or(Ok(()), Err)?;
+        invocation
+            .output
+            .iter()
+            .try_for_each(|file| self.files.overwrite(file))?;
         let Some(program) = invocation.program() else {
             return programs::run(invocation, self);
         };

@@ -82,6 +82,8 @@ pub(super) struct Command {
     pub(super) input: Option<SpannedText>,
     /// The texts inside `$(...)` and backticks.
     pub(super) substitutions: Vec<SpannedText>,
+    /// Whether a quote or bracket is not closed.
+    pub(super) is_unclosed: bool,
     /// The first syntax error. The words are a best guess then.
     pub(super) error: Option<SyntaxError>,
 }

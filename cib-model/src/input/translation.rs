@@ -159,6 +159,7 @@ impl Translation {
                 span: step.span,
                 cib: of(&step.cib),
                 operation: step.operation.clone(),
+                has_attributes: step.has_attributes,
             });
             steps.collect::<Vec<_>>()
         };
@@ -358,6 +359,14 @@ pub fn unsupported_commands(
 /// Returns the spans of the calls that act on the running cluster, and are not part of the configuration.
 pub fn operations(translation: &Translation) -> &[Span] {
     &translation.operations
+}
+
+/// The help for a line that should continue the one before.
+pub(super) const ADD_BACKSLASH: &str = "add a space and a backslash to the end of the line before";
+
+/// Returns whether an error is about a line that should continue the one before.
+pub fn lacks_backslash(error: &SyntaxError) -> bool {
+    error.help == ADD_BACKSLASH
 }
 
 /// Returns whether any node name is a placeholder, such as a shell or template variable.

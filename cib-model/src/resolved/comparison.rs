@@ -107,7 +107,14 @@ impl ValueType {
 
     /// Returns whether two texts have the same meaning.
     pub fn equals(self, one: &str, other: &str) -> bool {
+        const ALIASES: [[&str; 2]; 2] = [["fence", "suicide"], ["off", "poweroff"]];
+        let are_aliases = |names: &[&str; 2]| {
+            [one, other]
+                .iter()
+                .all(|word| names.iter().any(|name| name.eq_ignore_ascii_case(word)))
+        };
         one == other
+            || (self == Self::Word && ALIASES.iter().any(are_aliases))
             || self
                 .parse(one)
                 .is_some_and(|one| Some(one) == self.parse(other))

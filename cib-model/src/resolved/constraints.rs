@@ -107,7 +107,7 @@ pub(super) fn resolve<'c>(
     objects
 }
 
-fn new_object<'c>(
+pub(super) fn new_object<'c>(
     kind: &'static str,
     id: Option<&'c Attr<'c, Id>>,
     place: ElementSpans,

@@ -7,11 +7,11 @@ use crate::cib::gap::Gap;
 use crate::cib::{Attr, AttributeSet, Operation, Template};
 use crate::cluster::rules::evaluate::Subject;
 use crate::cluster::{
-    Cluster, ClusterResource, DEFAULT_TIMEOUT, ResolvedPrimitive, ResourceElement,
+    Cluster, ClusterResource, DEFAULT_TIMEOUT, OnFail, ResolvedPrimitive, ResourceElement,
 };
 use crate::facts::{self, MetaKind, ParameterKind};
 use crate::value::placeholder::NOT_SHOWN;
-use crate::value::{Scalar as _, Timeout};
+use crate::value::{Duration, Scalar as _, Timeout};
 
 pub(super) struct Resolver<'c> {
     pub(super) cluster: &'c Cluster<'c>,
@@ -148,6 +148,15 @@ impl<'c> Resolver<'c> {
                 values.join(&parameter.name, new);
             }
         }
+        let is_device = primitive.class() == "stonith";
+        // Older fencers read `2min` as two seconds.
+        values.replace_invalid(|value| {
+            let is_timeout =
+                is_device && value.name.starts_with("pcmk_") && value.name.ends_with("_timeout");
+            self.cluster
+                .device_timeout(&value.text)
+                .filter(|effective| is_timeout && Duration::read(&value.text) != Ok(*effective))
+        });
         values.with_types(|name| {
             match agent
                 .and_then(|it| it.parameter_for(name))
@@ -156,6 +165,9 @@ impl<'c> Resolver<'c> {
                 Some(ParameterKind::Boolean) => Some(ValueType::Boolean),
                 Some(ParameterKind::Seconds) => Some(ValueType::Duration),
                 Some(ParameterKind::Integer) => Some(ValueType::Number),
+                Some(ParameterKind::Values(_)) if is_device && !primitive.is_of_cluster_glue() => {
+                    Some(ValueType::Word)
+                }
                 _ => ValueType::of_fence_parameter(name),
             }
         })
@@ -166,6 +178,7 @@ impl<'c> Resolver<'c> {
         let mut values = self.inherited(chain, ClusterResource::meta_attributes, |element| {
             &element.meta_attributes
         });
+        self.take_clone_options(&mut values, chain);
         if let Some(master) = chain.last().filter(|it| it.tag() == "master") {
             values.by_name.remove("promotable");
             values.add(
@@ -230,6 +243,68 @@ impl<'c> Resolver<'c> {
             values.join(old, new);
         }
         values.with_types(ValueType::of_meta)
+    }
+
+    /// Adds the default of `on-fail`, and replaces a value that Pacemaker refuses.
+    fn add_on_fail(
+        &self,
+        options: &mut Values<'c>,
+        primitive: &ResolvedPrimitive<'c>,
+        operation: &'c Operation<'c>,
+    ) {
+        let default = match operation.action() {
+            "stop" => self
+                .cluster
+                .fencing_enabled()
+                .map(|it| if it { "fence" } else { "block" }),
+            _ => Some("restart"),
+        };
+        let fallback =
+            match self
+                .cluster
+                .on_fail(Some(primitive), Some(operation), operation.action())
+            {
+                Ok(None) => default,
+                Ok(Some(OnFail::Fence)) => Some("fence"),
+                Ok(Some(OnFail::Block)) => Some("block"),
+                Ok(Some(OnFail::Stop)) => Some("stop"),
+                Ok(Some(OnFail::Restart)) => Some("restart"),
+                _ => None,
+            };
+        options.replace_invalid(|value| {
+            fallback.filter(|name| {
+                value.name == "on-fail"
+                    && value.rule.is_none()
+                    && !value.text.eq_ignore_ascii_case(name)
+            })
+        });
+        options.add("on-fail", Value::default("on-fail", default));
+    }
+
+    /// Replaces the options that Pacemaker reads only from a clone, such as `notify`, with those of the clone.
+    fn take_clone_options(&self, values: &mut Values<'c>, chain: &[&'c ClusterResource<'c>]) {
+        let [own, .., clone] = chain else {
+            return;
+        };
+        if !clone.is_clone() {
+            return;
+        }
+        let is_of_clone = |name: &str| {
+            facts::meta_attribute(name).is_some_and(|it| {
+                it.kinds.contains(&MetaKind::Clone) && !it.kinds.contains(&meta_kind(own))
+            })
+        };
+        values.by_name.retain(|name, _| !is_of_clone(name));
+        let mut options = self
+            .cluster
+            .effective_values([clone.meta_attributes().iter().collect()], None);
+        options.retain(|name, _| is_of_clone(name));
+        values.add_alternatives(
+            self.cluster,
+            options,
+            Origin::Parent(clone.id()),
+            Subject::Resource(None),
+        );
     }
 
     fn operation(
@@ -302,13 +377,7 @@ impl<'c> Resolver<'c> {
         meta.add_default("timeout", DEFAULT_TIMEOUT.to_string());
         meta.add_default("start-delay", "0");
         meta.add_default("record-pending", (cluster.version.major >= 2).to_string());
-        let on_fail = match operation.action() {
-            "stop" => cluster
-                .fencing_enabled()
-                .map(|it| if it { "fence" } else { "block" }),
-            _ => Some("restart"),
-        };
-        meta.add("on-fail", Value::default("on-fail", on_fail));
+        self.add_on_fail(meta, primitive, operation);
         object.meta = object.meta.with_types(ValueType::of_operation);
         object
     }

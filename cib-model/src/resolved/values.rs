@@ -80,6 +80,18 @@ impl<'c> Value<'c> {
         }
     }
 
+    /// Returns whether the value is a 0 that switches a limit off, so that it is above any other value.
+    pub fn is_unlimited(&self) -> bool {
+        matches!(
+            self.name,
+            "migration-threshold"
+                | "failure-timeout"
+                | "cluster-recheck-interval"
+                | "shutdown-lock-limit"
+                | "node-pending-timeout"
+        ) && self.kind.equals(&self.text, "0")
+    }
+
     /// Returns whether the configuration sets the value, unlike a built-in default.
     pub fn is_configured(&self) -> bool {
         !matches!(self.origin, Origin::Pacemaker | Origin::Agent)

@@ -16,9 +16,50 @@ pub(super) fn password(value: &str, closed: bool) -> Option<Range<usize>> {
         return None;
     }
     if closed && (!has_any(value, [':', '&', '%']) || is_xpath(value)) {
-        return None;
+        return oracle_password(value);
     }
-    password_before_at(value).or_else(|| password_without_at(value, closed))
+    let in_authority = password_before_at(value)
+        .or_else(|| oracle_password(value))
+        .or_else(|| password_without_at(value, closed));
+    match (in_authority, webhook_token(value)) {
+        (Some(password), Some(token)) => {
+            Some(password.start.min(token.start)..password.end.max(token.end))
+        }
+        (password, token) => password.or(token),
+    }
+}
+
+/// Finds the password in a login such as `system/manager@orcl`.
+fn oracle_password(value: &str) -> Option<Range<usize>> {
+    let (login, database) = value.split_once('@')?;
+    let (user, password) = login.split_once('/')?;
+    // A container image has a digest after the `@`, and a Kerberos principal a realm.
+    let is_other = database.starts_with("sha256:")
+        || (database.contains('.') && database.chars().all(|c| c.is_ascii_uppercase() || c == '.'));
+    let is_user = !user.is_empty()
+        && user
+            .chars()
+            .all(|c| c.is_ascii_alphanumeric() || "_#".contains(c));
+    (is_user && !is_other && !password.is_empty() && !password.contains(['/', ' ', '[']))
+        .then_some(user.len() + 1..login.len())
+}
+
+/// Finds the end of the URL of a chat webhook, which lets anyone post.
+fn webhook_token(value: &str) -> Option<Range<usize>> {
+    const BEFORE_TOKEN: [&str; 5] = [
+        "hooks.slack.com/services/",
+        "api.telegram.org/bot",
+        "/hooks/",
+        "/webhookb2/",
+        "/webhooks/",
+    ];
+    let start = BEFORE_TOKEN
+        .iter()
+        .find_map(|part| Some(value.find(part)? + part.len()))?;
+    let length = value[start..]
+        .find(char::is_whitespace)
+        .unwrap_or(value.len() - start);
+    (length > 0 && value[..start].contains("http")).then_some(start..start + length)
 }
 
 /// Returns whether a value looks like an XML path such as `//cib:primitive[@id='a']`, where `@` starts a name and never

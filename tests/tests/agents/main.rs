@@ -7,3 +7,4 @@ mod fence_agents;
 mod parameters;
 mod platforms;
 mod reload;
+mod validation;

@@ -102,14 +102,14 @@ fn installed_crmsh_output_matches_xml_findings() {
     }
 }
 
-fn crm_configure_show(cib: &Path) -> Invocation {
+pub(super) fn crm_configure_show(cib: &Path) -> Invocation {
     let crm = Invocation::new("crm").env("CIB_file", cib);
     crm.args(["configure", "show"])
 }
 
 /// Returns whether crmsh showed the whole configuration. Release 4.4.1 crashes on some bundles, and rejects schemas
 /// newer than the installed Pacemaker.
-fn showed_whole_configuration(ran: &RunOutput) -> bool {
+pub(super) fn showed_whole_configuration(ran: &RunOutput) -> bool {
     !ran.stderr.contains("Traceback") && !ran.stdout.trim().is_empty()
 }
 

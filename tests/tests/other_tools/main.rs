@@ -11,5 +11,6 @@ mod pcs_text;
 #[expect(dead_code, reason = "the other test program uses the rest")]
 mod random;
 mod rejections;
+mod same_cluster;
 mod scripts;
 mod shown;

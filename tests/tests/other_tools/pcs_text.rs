@@ -168,13 +168,13 @@ struct Comparison {
     less: BTreeMap<&'static str, usize>,
 }
 
-fn pcs_config(cib: &Path) -> Invocation {
+pub(super) fn pcs_config(cib: &Path) -> Invocation {
     Invocation::new("pcs").arg("-f").arg(cib).arg("config")
 }
 
 /// Returns whether pcs showed the whole configuration. Release 0.11.5 crashes on templates, and rejects schemas newer
 /// than the installed Pacemaker.
-fn showed_whole_configuration(ran: &RunOutput) -> bool {
+pub(super) fn showed_whole_configuration(ran: &RunOutput) -> bool {
     ran.code == 0 && ran.stdout.contains("\nCluster Properties:")
 }
 

@@ -10,7 +10,7 @@ use foldhash::HashSet;
 
 use crate::cli::args::{InitArgs, LintArgs};
 use crate::cli::input::{self, InputError, InputFile};
-use crate::cli::settings::NAME;
+use crate::cli::settings::{self, NAME};
 use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, output, select};
 use crate::linter::suppress::review::Review;
 use crate::linter::{Config, Linter};
@@ -28,6 +28,10 @@ enum InitError {
     Unparsable { name: String, rule: &'static str },
     #[error("{0} already exists; edit it, or delete it first")]
     Exists(String),
+    #[error(
+        "a new settings file would hide the checks in {0}; add the `[[allow]]` entries there, or use a baseline"
+    )]
+    HidesChecks(String),
     #[error("cannot write {name}: {reason}")]
     Unwritable { name: String, reason: WriteError },
     #[error(transparent)]
@@ -131,6 +135,13 @@ fn write_all(findings: &BTreeMap<PathBuf, Vec<ReportedFinding>>) -> Result<(), I
     let name = |path: &Path| plain(&path.to_string_lossy()).into_owned();
     if let Some(path) = findings.keys().find(|it| it.symlink_metadata().is_ok()) {
         return Err(InitError::Exists(name(path)));
+    }
+    for folder in findings.keys().filter_map(|path| path.parent()) {
+        if let Some(outer) = settings::find_nearest(&Path::new(".").join(folder))
+            && !settings::own_checks(Some(&outer)).is_ok_and(|checks| checks.is_empty())
+        {
+            return Err(InitError::HidesChecks(name(&outer)));
+        }
     }
     for (path, findings) in findings {
         let entries = entries(findings);

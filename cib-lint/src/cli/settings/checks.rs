@@ -22,7 +22,7 @@ use crate::linter::selector::{OWN, is_own_id};
 use crate::text::sanitize::{TOOL, plain};
 
 /// The keys of a check, apart from the settings.
-const KEYS: [&str; 10] = [
+const KEYS: [&str; 12] = [
     "id",
     "message",
     "severity",
@@ -32,6 +32,8 @@ const KEYS: [&str; 10] = [
     "resource",
     "node",
     "constraint",
+    "alert",
+    "level",
     "where",
 ];
 

@@ -68,7 +68,7 @@ impl Condition {
     }
 
     /// Returns whether the condition says what the value must be, and not only what it must not be.
-    fn names_values(&self) -> bool {
+    pub(super) fn names_values(&self) -> bool {
         let Expectation {
             one_of, min, max, ..
         } = &self.expectation;
@@ -84,10 +84,7 @@ impl Condition {
         if !value.is_configured() && (self.optional || self.absent.is_some()) {
             return Ok(self.optional);
         }
-        let tests_text = self.names_values()
-            || !self.expectation.none_of.is_empty()
-            || !self.not_like.is_empty();
-        if !tests_text
+        if !self.tests_text()
             || text == STORED_SECRET && self.expectation.one_of.iter().any(|it| it == text)
         {
             return Ok(true);
@@ -98,6 +95,16 @@ impl Condition {
             } else {
                 "is not set, and its default is not known"
             });
+        }
+        // "Never" exceeds any maximum. It still fails a minimum, which is usually meant to rule out the 0.
+        if value.is_unlimited()
+            && self
+                .expectation
+                .max
+                .as_ref()
+                .is_some_and(|max| !value.kind.equals(max, "0"))
+        {
+            return Ok(false);
         }
         Ok(
             (self.like.is_empty() || self.like.iter().any(|it| it.matches(text)))
@@ -165,6 +172,11 @@ impl Condition {
                 let is_secret = !self.secrets.is_empty()
                     || !is_corosync_number && has_secret(value.name, &value.text);
                 let text = quote_value(if is_secret { "****" } else { &value.text });
+                let text = if value.is_unlimited() {
+                    text + " (never)"
+                } else {
+                    text
+                };
                 match (value.is_configured(), value.span.is_none()) {
                     (true, _) => text,
                     (false, true) => format!("{text} by default"),
@@ -173,9 +185,14 @@ impl Condition {
             }
             _ => "not set".to_owned(),
         };
-        match self.describe() {
-            expected if !self.secrets.is_empty() || expected == "set" => format!("is {state}"),
-            expected => format!("is {state}, expected {expected}"),
+        if self.secrets.is_empty() && self.tests_text() {
+            format!("is {state}, expected {}", self.describe())
+        } else {
+            format!("is {state}")
         }
+    }
+
+    fn tests_text(&self) -> bool {
+        self.names_values() || !self.expectation.none_of.is_empty() || !self.not_like.is_empty()
     }
 }

@@ -1,4 +1,4 @@
-//! Selects the nodes, resources or constraints that a check applies to.
+//! Selects the objects that a check applies to.
 
 use cib_model::resolved::{Expectation, Object, ValueType};
 use cib_model::text::quote_value;
@@ -7,10 +7,12 @@ use glob::Pattern;
 use super::{Input, Requirement};
 
 /// The kinds of objects that a check can select, by the key that matches their ids.
-pub(crate) const FAMILIES: [(&str, &[&str]); 3] = [
+pub(crate) const FAMILIES: [(&str, &[&str]); 5] = [
     ("resource", &["primitive", "group", "clone", "bundle"]),
     ("node", &["node"]),
     ("constraint", &["location", "colocation", "order", "ticket"]),
+    ("alert", &["alert"]),
+    ("level", &["level"]),
 ];
 
 /// The keys of a check that select objects. An empty list of patterns matches all.
@@ -59,9 +61,12 @@ impl Selection {
     /// Returns the matching objects that meet the filters about objects.
     pub(super) fn select<'c>(&self, filters: &[Requirement], input: &Input<'c>) -> Selected<'c> {
         let Input { cluster, model, .. } = *input;
+        let is_whole = cluster.knows_resources() && cluster.knows_options();
         let (all, is_complete) = match self.family {
             "node" => (&model.nodes, cluster.nodes().is_some()),
             "constraint" => (&model.constraints, cluster.knows_constraints()),
+            "alert" => (&model.alerts, is_whole),
+            "level" => (&model.levels, is_whole),
             _ => (&model.resources, cluster.knows_resources()),
         };
         let mut selected = Selected::default();

@@ -4,6 +4,7 @@ mod operations;
 
 use cib_model::Span;
 use cib_model::input::{FileId, RoleVariables};
+use cib_model::internal::sbd_values;
 use cib_model::resolved::{Object, Value, Values, corosync_values};
 use cib_model::text::quote_value;
 use cib_model::value::Role;
@@ -22,6 +23,7 @@ pub(crate) enum Section {
     ResourceDefaults,
     OperationDefaults,
     Corosync,
+    Sbd,
     Count,
 }
 
@@ -92,7 +94,7 @@ impl Setting {
         let kind = match self.section {
             Section::ResourceDefaults => "rsc_defaults",
             Section::OperationDefaults => "op_defaults",
-            Section::Corosync => "setting",
+            Section::Corosync | Section::Sbd => "setting",
             Section::Count => return Subject::new("cluster", "count"),
             _ => "option",
         };
@@ -109,6 +111,7 @@ impl Setting {
         let Some(object) = object else {
             let (values, place) = match self.section {
                 Section::Corosync => return self.read_corosync(input),
+                Section::Sbd => return self.read_sbd(input),
                 Section::ResourceDefaults => (&model.resource_defaults, " in `rsc_defaults`"),
                 Section::OperationDefaults => (&model.operation_defaults, " in `op_defaults`"),
                 _ => (&model.options, ""),
@@ -142,6 +145,26 @@ impl Setting {
                 }
             }
         }
+    }
+
+    fn read_sbd<'c>(&self, input: &Input<'c>) -> Vec<Reading<'c>> {
+        let label = quote_value(&self.name);
+        if input.hosts.sbd.is_empty() {
+            let gap = Some("is in `/etc/sysconfig/sbd`, which is not among the files");
+            return vec![Reading {
+                gap,
+                ..Reading::new(label, Vec::new(), Span::NONE)
+            }];
+        }
+        input
+            .hosts
+            .sbd
+            .iter()
+            .map(|config| Reading {
+                file: config.file,
+                ..Reading::of(label.clone(), &sbd_values(config), &self.name, config.start)
+            })
+            .collect()
     }
 
     fn read_corosync<'c>(&'c self, input: &Input<'c>) -> Vec<Reading<'c>> {

@@ -103,7 +103,7 @@ fn monitoring_names_what_prevents_a_takeover() {
         (state("promoted-twice"), 2, "promoted on n1 and n2"),
         (state("no-recovery"), 2, "ban"),
         (state("ping-disabled"), 2, "is disabled"),
-        (state("unprobed"), 3, "not probed"),
+        (state("unprobed"), 3, "is not known"),
     ] {
         assert_says(&run(&cib, &["--format", "nagios"]), code, text);
     }

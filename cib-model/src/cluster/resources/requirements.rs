@@ -7,6 +7,7 @@ use regex_lite::Regex;
 use crate::cib::Setting;
 use crate::cib::gap::Gap;
 use crate::cluster::{Cluster, ClusterResource, ResolvedPrimitive, ResourceElement};
+use crate::connection::types::has_type;
 use crate::facts::{self, AgentRequirement, Demand, Within};
 use crate::text::hash::HashMap;
 use crate::value::{Boolean, Duration, Scalar as _};
@@ -62,6 +63,7 @@ impl<'c> Cluster<'c> {
                     Demand::LocationRule => self
                         .is_attribute_used(primitive, &in_rules)
                         .map(|it| Verdict::unmet_if(!it, None)),
+                    Demand::Type(name, kind) => check_type(primitive, name, kind),
                     Demand::Format(name, pattern, _) => literal_parameter(primitive, name)
                         .and_then(|setting| {
                             let regex = formats
@@ -109,7 +111,9 @@ impl<'c> Cluster<'c> {
             let matches = |wanted: &&str| match *wanted {
                 "*" => !value.is_empty(),
                 "true" => TRUE_WORDS.contains(&value),
-                wanted => wanted == value,
+                wanted => wanted.strip_prefix('~').map_or(wanted == value, |part| {
+                    value.to_ascii_lowercase().contains(part)
+                }),
             };
             (!setting.conditional).then(|| values.iter().any(matches))
         };
@@ -239,4 +243,23 @@ fn literal_parameter<'c>(of: &ResolvedPrimitive<'c>, name: &str) -> Option<Setti
     let value = setting.value.as_str();
     let is_literal = !value.is_empty() && !value.contains(['$', '{', '<', '%']);
     (is_literal && !setting.conditional && !setting.is_hidden()).then_some(setting)
+}
+
+fn check_type<'c>(
+    primitive: &ResolvedPrimitive<'c>,
+    name: &str,
+    kind: facts::ParameterType,
+) -> Option<Verdict<'c>> {
+    let setting = literal_parameter(primitive, name)?;
+    let value = setting.value.as_str();
+    // What already violates the metadata has a finding of its own.
+    let is_reported = primitive.checked_agent().is_some_and(|agent| {
+        agent
+            .parameter(name)
+            .is_some_and(|it| agent.unfit(it, value).is_some())
+    });
+    Some(Verdict::unmet_if(
+        !is_reported && !has_type(value, kind)?,
+        Some(setting),
+    ))
 }

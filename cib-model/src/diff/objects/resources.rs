@@ -7,6 +7,7 @@ use super::{Builder, Object, ObjectKind, PropertyKind, Value, text};
 use crate::cib::{Attr, Bundle, Operation};
 use crate::cluster::{ClusterResource, ResolvedPrimitive, ResourceElement};
 use crate::text::hash::HashSet;
+use crate::value::placeholder::NOT_SHOWN;
 
 impl<'c> Builder<'_, 'c> {
     pub(super) fn add_resources(&mut self) {
@@ -146,6 +147,10 @@ impl<'c> Builder<'_, 'c> {
     ) {
         let mut by_name: BTreeMap<String, Vec<Value>> = BTreeMap::new();
         for operation in operations {
+            if operation.id().starts_with(NOT_SHOWN) {
+                object.omitted.push(PropertyKind::Operation);
+                continue;
+            }
             let name = match operation
                 .role
                 .as_ref()

@@ -3,7 +3,9 @@
 use super::resources::UnitMap;
 use super::{Model, PlacementStrategy};
 use crate::cib::Setting;
+use crate::cib::gap::hides_node_values;
 use crate::cluster::Cluster;
+use crate::drill::outcome::NotKnown;
 use crate::value::{Amount, Scalar as _};
 
 /// Reads `placement-strategy` and, if that uses utilization, the node capacities and resource requirements.
@@ -63,4 +65,23 @@ pub(super) fn add_utilization<'v>(
     for unit in model.units.iter_mut() {
         unit.utilization.resize(kinds, 0);
     }
+}
+
+/// Fails if the placement depends on capacities that the input omits.
+pub(super) fn check_shown<'v>(cluster: &Cluster<'_>) -> Result<(), NotKnown<'v>> {
+    let uses_capacities = cluster
+        .option("placement-strategy")
+        .is_some_and(|strategy| strategy.value.as_str() != "default");
+    if uses_capacities
+        && hides_node_values(cluster.parsed())
+        && cluster
+            .primitives()
+            .iter()
+            .any(|it| !cluster.demands(it).is_empty())
+    {
+        return Err(NotKnown::new(
+            "the input does not show the utilization of the nodes",
+        ));
+    }
+    Ok(())
 }

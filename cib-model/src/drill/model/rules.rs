@@ -157,6 +157,11 @@ impl<'v, 'c> RuleEvaluator<'v, 'c> {
             let reason = format!("a rule asks for `{name}`, which an agent sets while it runs");
             return Err(NotKnown::new(reason));
         }
+        if value.is_some_and(|it| it.is_hidden()) {
+            return Err(NotKnown::new(format!(
+                "the input does not show the node attribute `{name}`"
+            )));
+        }
         Ok(value.map(|it| it.value.as_str()))
     }
 

@@ -122,7 +122,7 @@ impl Effect {
     /// Classifies a call by the arguments after the program name.
     pub(crate) fn classify(program: Program, arguments: &str) -> Self {
         let mut options = arguments.split_whitespace();
-        if options.any(|word| matches!(word, "-h" | "--help" | "--version")) {
+        if options.any(|word| matches!(word, "-h" | "--help" | "--simulate" | "--version")) {
             return Self::Reads;
         }
         let words: Vec<_> = operands(program, arguments).take(8).collect();

@@ -191,6 +191,17 @@ pub(crate) fn names() -> impl Iterator<Item = &'static str> {
 
 /// Classifies a call that was not rewritten. Returns `None` for another program.
 pub(crate) fn effect(program: &str, arguments: &str) -> Option<Effect> {
+    let names = |parts: &[&str]| parts.iter().any(|part| arguments.contains(part));
+    match program {
+        "reboot" | "poweroff" | "shutdown" => return Some(Effect::Acts),
+        "sbd" if names(&["message", "create"]) => return Some(Effect::Acts),
+        "systemctl" | "service" | "pkill" | "killall"
+            if names(&["corosync", "pacemaker", "sbd", "reboot"]) && !names(&["status", "is-"]) =>
+        {
+            return Some(Effect::Acts);
+        }
+        _ => {}
+    }
     let (_, reads, acts) = EFFECTS.iter().find(|(name, ..)| *name == program)?;
     let has = |options| {
         arguments

@@ -10,6 +10,7 @@ use crate::input::calls::{Call, Program, is_configure, is_reset};
 use crate::input::document::{Contents, Part};
 use crate::input::draft::{Draft, Element, Repair, Repairs, SpannedText, values};
 use crate::input::shell::words;
+use crate::input::translation::lacks_backslash;
 use crate::text::{Span, SyntaxError, quote_value};
 use crate::value::placeholder::is_leftover;
 
@@ -112,7 +113,7 @@ impl Reader<'_> {
                 .unread
                 .partition_point(|it| it.span < command.span());
             let is_cut = commands.unread.get(next).is_some_and(|error| {
-                error.message.contains("backslash")
+                lacks_backslash(error)
                     && commands
                         .all
                         .get(at + 1)

@@ -4,6 +4,7 @@ use super::BlockKind;
 use crate::input::calls::{Effect, Program, Target, find_target};
 use crate::input::draft::{Repair, Repairs, SpannedText};
 use crate::input::shell::{Line, Scanner, Separator, line_end};
+use crate::input::translation::ADD_BACKSLASH;
 use crate::text::SyntaxError;
 
 /// Appends the following lines to the last command of `line`, as long as they look like its arguments. `start` is the
@@ -52,7 +53,7 @@ pub(super) fn join_arguments(
                     "the line before does not end in a backslash: {} does not get these arguments",
                     program.name()
                 ),
-                help: "add a space and a backslash to the end of the line before".to_owned(),
+                help: ADD_BACKSLASH.to_owned(),
                 span,
             });
         }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::task_conditions::{TaskConditions, has_salt_test};
 use super::{Block, BlockKind, Condition, modules};
-use crate::input::calls::{Effect, Program, mentions_program};
+use crate::input::calls::{Effect, Program, mentions_program, tools};
 use crate::input::draft::{SpannedText, values};
 use crate::input::shell::may_be_secret;
 use crate::input::skipped::{SkippedCall, find_mentions};
@@ -245,10 +245,17 @@ fn argument_list(items: &[Rc<Node>], usage: Usage) -> Option<SpannedText> {
     let program =
         |it: &Node| Program::from_name(it.as_str()).filter(|_| !it.as_str().contains(' '));
     let mut numbered = items.iter().enumerate();
-    let (at, program) = numbered.find_map(|(at, it)| Some((at, program(it)?)))?;
+    let found = numbered.find_map(|(at, it)| Some((at, program(it)?)));
+    let has_tool = items
+        .iter()
+        .any(|it| tools::names().any(|name| it.as_str().ends_with(name)));
+    if found.is_none() && !has_tool {
+        return None;
+    }
     let words: Option<Vec<_>> = items.iter().map(|it| it.literal().cloned()).collect();
     let words = words?;
-    let is_call = usage != Usage::Other || program.effect(&words[at + 1..]) == Effect::Changes;
+    let is_call = usage != Usage::Other
+        || found.is_some_and(|(at, program)| program.effect(&words[at + 1..]) == Effect::Changes);
     is_call.then(|| SpannedText::join(&words.iter().map(modules::quoted).collect::<Vec<_>>()))
 }
 

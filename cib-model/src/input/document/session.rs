@@ -94,7 +94,7 @@ pub(super) fn emphasized(line: &SpannedText) -> Option<SpannedText> {
 
 /// Returns whether a line in mixed text can be a call, or can affect one.
 pub(super) fn may_be_shell(line: &str, kind: BlockKind, order: &CallOrder) -> bool {
-    const KEYWORDS: &str = "export set if elif else fi for while until done case esac function break continue return exit exec";
+    const KEYWORDS: &str = "export set if elif else fi for while until done case esac function break continue return exit exec trap";
     const OPERATORS: [&str; 7] = ["<<", "&&", "||", ";;", "()", "; then", "; do"];
     let first = line.split([' ', ';', '\n']).next().unwrap_or_default();
     calls::mentions_program(line)

@@ -159,6 +159,9 @@ impl DraftBuilder {
     }
 
     pub(super) fn finish(mut self) -> Draft {
+        if self.is_output && !self.nodes.has_values() {
+            self.add_gap(Gap::NodeValues);
+        }
         for node in std::mem::take(&mut self.nodes).finish() {
             self.store.add_to_section("nodes", node);
         }

@@ -17,6 +17,8 @@ pub(super) struct Files {
     edited: Option<SpannedText>,
     /// Whether the script has read or changed the cluster. If not, the edited file is taken to be the configuration.
     uses_cluster: bool,
+    /// The node with the files. Empty if that is not known.
+    node: String,
 }
 
 impl Files {
@@ -49,6 +51,44 @@ impl Files {
         }
         self.current.retain(|it| it != to.text());
         Ok(())
+    }
+
+    /// Records that another program writes a file.
+    pub(super) fn overwrite(&mut self, file: &SpannedText) -> Outcome {
+        if self
+            .edited
+            .as_ref()
+            .is_some_and(|it| it.text() == file.text())
+        {
+            return refuse(
+                file.span(),
+                "it overwrites changes that are not pushed",
+                HELP,
+            );
+        }
+        self.current.retain(|it| it != file.text());
+        Ok(())
+    }
+
+    /// Records that the names of the files may now mean other files, after `cd` or on another node.
+    pub(super) fn forget(&mut self) -> Outcome {
+        self.current.clear();
+        self.edited.as_ref().map_or(Ok(()), |file| {
+            refuse(
+                file.span(),
+                "the script leaves the folder or node of this file before it pushes it",
+                HELP,
+            )
+        })
+    }
+
+    /// Records the node on which a command uses a file.
+    pub(super) fn use_on(&mut self, node: &str) -> Outcome {
+        if self.node == node {
+            return Ok(());
+        }
+        node.clone_into(&mut self.node);
+        self.forget()
     }
 
     /// Records a change to a file, or to the cluster if there is no file.

@@ -29,6 +29,10 @@ pub(super) fn run(invocation: &Invocation, run: &mut Run<'_>) -> Outcome {
     };
     let all = call.words.clone();
     let words: Vec<_> = all.iter().map(SpannedText::text).collect();
+    if call.has("-f") || matches!(words[..], ["cluster", "cib" | "cib-push", ..]) {
+        run.files
+            .use_on(run.host.as_ref().map_or("", SpannedText::text))?;
+    }
     let is_query = Program::Pcs.effect(invocation.arguments()) == Effect::Reads;
     match words[..] {
         ["cluster", "cib", ..] if !call.has("-f") => {

@@ -53,6 +53,12 @@ pub(super) fn is_harmless(invocation: &Invocation) -> bool {
     }
     is_listed(READ_ONLY, name)
         || is_listed(FILE_TOOLS, name)
+        || (name == "awk"
+            && !arguments.iter().any(|word| {
+                ["system", "|", ">", "-f"]
+                    .iter()
+                    .any(|it| word.text().contains(it))
+            }))
         || invocation.effect() == Some(Effect::Reads)
         || (name == "systemctl"
             && arguments
@@ -72,8 +78,19 @@ pub(super) fn run(invocation: &Invocation, run: &mut Run<'_>) -> Outcome {
         ("cp" | "mv", [.., from, to]) if is_harmless(invocation) => {
             return run.files.copy(from, to);
         }
+        ("tee", files) if is_harmless(invocation) => {
+            return files.iter().try_for_each(|file| run.files.overwrite(file));
+        }
+        ("cd", _) => return run.files.forget(),
         _ if is_harmless(invocation) => {}
-        (name, _) if is_listed(PACKAGE_TOOLS, name) => run.assumptions.push(PACKAGES),
+        (name, words)
+            if is_listed(PACKAGE_TOOLS, name)
+                && !words
+                    .iter()
+                    .any(|word| is_listed("remove rm erase purge -e -r -P", word.text())) =>
+        {
+            run.assumptions.push(PACKAGES)
+        }
         ("reboot", _) => return reboot(invocation, run),
         ("systemctl", [verb]) if verb.text() == "reboot" => return reboot(invocation, run),
         _ => {

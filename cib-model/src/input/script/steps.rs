@@ -18,6 +18,8 @@ pub(crate) struct Step<T> {
     /// An attribute without a value is deleted.
     pub(crate) cib: T,
     pub(crate) operation: Option<Operation>,
+    /// Whether the script has changed a transient attribute so far.
+    pub(crate) has_attributes: bool,
 }
 
 /// What a step does to the running cluster, apart from changing its configuration.
@@ -64,6 +66,7 @@ impl Run<'_> {
                 span,
                 cib,
                 operation,
+                has_attributes: self.status.elements().any(|it| it.tag() == "node_state"),
             });
         }
     }

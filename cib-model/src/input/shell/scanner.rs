@@ -261,6 +261,7 @@ span: self.span(0..0),
         self.lookahead = self
             .lookahead
             .saturating_sub(found.unwrap_or(searched.len()));
+        command.is_unclosed |= command.error.is_none();
         let sign = if rest.starts_with(['"', '\'', '`']) {
             "quote"
         } else {

@@ -16,8 +16,8 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     since: "0.1.0",
     summary: "An alert selects no events, or the changes of all node attributes",
-    why: "With `<select>`, an alert runs only for the events in it, so with an empty `<select>` it never \
-          runs. A `<select_attributes>` without an `<attribute>` selects the changes of all node \
+    why: "With `<select>`, an alert runs only for the events in it. Pacemaker ignores an empty \
+          `<select>`, so that does not switch the alert off. A `<select_attributes>` without an `<attribute>` selects the changes of all node \
           attributes, and there are many: fail counts, scores, transient attributes of agents.",
     remedy: "Name the events and the attributes. Without `<select>`, the alert runs for all events except \
           attribute changes.",
@@ -78,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
             }
         } else if all.iter().all(|it| it.is_none()) {
             let message = format!(
-                "the alert {} selects no events: it never runs",
+                "the alert {} has an empty `<select>`: it still runs for all events but attribute changes",
                 quote_value(id)
             );
             cx.report(

@@ -20,7 +20,7 @@ pub(crate) const RULE: Rule = Rule {
     since: "0.1.0",
     summary: "A constraint uses `<lifetime>`, which was removed in Pacemaker 3.0",
     why: "`<lifetime>` is deprecated since Pacemaker 1.1.2. The upgrade to the schema of Pacemaker 3.0 \
-          moves the `<lifetime>` of a location constraint into its rule. It drops the `<lifetime>` of a \
+          moves the `<lifetime>` of a location constraint into a rule without a score, which Pacemaker ignores. It drops the `<lifetime>` of a \
           colocation or order constraint: the constraint then always applies.",
     remedy: "In a location constraint, put the date into the rule. Colocation and order constraints cannot \
           expire: remove the `<lifetime>`, or the constraint. `cib-lint --fix --unsafe-fixes` removes the \
@@ -82,14 +82,17 @@ fn check(cx: &mut Context<'_>) {
     let gone = upgrade.reaches(Version::new(3, 0, 0));
     for location in cib.locations() {
         if let Some(lifetime) = &location.lifetime {
-            let then = if gone {
-                "the upgrade moves it into the rule"
+            let (severity, then) = if gone {
+                (
+                    Severity::Warning,
+                    "after the upgrade, Pacemaker 3.0 ignores the whole constraint",
+                )
             } else {
-                "this is deprecated since Pacemaker 1.1.2"
+                (Severity::Info, "this is deprecated since Pacemaker 1.1.2")
             };
             let help = "put the date into the rule of the constraint";
             let finding = finding("rsc_location", location.id.as_ref(), lifetime, then);
-            cx.report(finding.severity(Severity::Info).help(help));
+            cx.report(finding.severity(severity).help(help));
         }
     }
     let colocations = cib

@@ -158,6 +158,10 @@ fn describe(unmet: &UnmetRequirement<'_, '_>) -> Option<(String, String)> {
             format!("{}, but needs {expected}", has()?),
             format!("correct `{name}`"),
         ),
+        Demand::Type(name, kind) => (
+            format!("{}, but needs {}", has()?, kind.description()),
+            format!("correct `{name}`"),
+        ),
         Demand::Label(prefix, name, limit) => (
             format!(
                 "{}, which with `{prefix}` and a colon exceeds {limit} characters",

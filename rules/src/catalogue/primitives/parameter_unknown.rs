@@ -8,6 +8,7 @@ use cib_model::change::{Change, ChangeTarget};
 use cib_model::cib::{Attr, Setting};
 use cib_model::cluster::{GivenParameter, ResolvedPrimitive};
 use cib_model::facts::{self, Agent};
+use cib_model::internal::newest_package_of_agent;
 use cib_model::text::quote_value;
 use foldhash::HashSet;
 
@@ -164,7 +165,10 @@ fn check(cx: &mut Context<'_>) {
                     .intended_name()
                     .is_some_and(|it| !is_set(cluster, first, it))
         };
-        if !is_shared && finding.fix.is_none() && !is_needed() {
+        // A name that resembles no known one can belong to a newer version of the agent.
+        let is_explained =
+            unknown.intended_name().is_some() || facts::meta_attribute(name).is_some();
+        if !is_shared && finding.fix.is_none() && !is_needed() && is_explained {
             let changes = remove_or_move_changes(first.id(), &given.setting);
             finding = changes.into_iter().fold(finding, Finding::change);
         }
@@ -231,13 +235,8 @@ fn add_help_and_fix<'v, 'c>(
     let quoted = quote_value(setting.name);
     let help = correction_help(setting.name, &quoted, meant, meant.is_some_and(is_set));
     let help = help.unwrap_or_else(|| {
-        [
-            "remove ",
-            &quoted,
-            ": ",
-            valid_names.help_for(unknown.agent),
-        ]
-        .concat()
+        let known = newest_package_of_agent(&unknown.agent.name).unwrap_or("the known ones");
+format!("remove {quoted}, unless your agent is newer than {known} (`--installed-agents` checks that): {}", valid_names.help_for(unknown.agent))
     });
     let finding = finding.help(help);
     let typo = unknown.typo_of().filter(|typo| !is_set(typo));

@@ -72,6 +72,18 @@ fn check(cx: &mut Context<'_>) {
     if !cx.judgement.is_open() || schema::disables_validation(value) {
         return;
     }
+    if is_from_newer_release(cx, value) {
+        let message = format!(
+            "cib-lint is too old for the schema {}: the structure of the configuration is not checked",
+            quote_value(value)
+        );
+        let finding = Finding::new(Subject::new("document", ""), named.span(), message);
+        return cx.report(
+            finding
+                .severity(Severity::Warning)
+                .help("update cib-lint, or also run `crm_verify`"),
+        );
+    }
     let mut former = facts::former_schemas().iter();
     let former = former.find(|former| former.validate_with == value);
     let is_read = former
@@ -111,4 +123,23 @@ fn check(cx: &mut Context<'_>) {
         None => finding.help("name a schema that every node knows, such as `pacemaker-3.9`"),
     };
     cx.report(finding);
+}
+
+/// Returns whether a schema is newer than all known ones, and so is the Pacemaker that wrote the CIB.
+fn is_from_newer_release(cx: &Context<'_>, schema: &str) -> bool {
+    let read = |text: &str| {
+        text.split(['-', '+'])
+            .next()?
+            .parse::<cib_model::Version>()
+            .ok()
+    };
+    let number = schema.strip_prefix("pacemaker-").and_then(read);
+    let release = cx
+        .cluster
+        .option("dc-version")
+        .and_then(|build| read(build.value.as_str()));
+    facts::schemas()
+        .iter()
+        .all(|known| Some(known.version) < number)
+        && release.max(Some(cx.cluster.version)) > Some(facts::newest_release())
 }

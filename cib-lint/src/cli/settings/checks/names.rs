@@ -10,7 +10,12 @@ use crate::linter::checks::selection::{Selection, matches_agent};
 use crate::linter::checks::setting::{Section, Setting};
 
 /// The keys under `object`, by family.
-const DEFINITIONS: [(&str, &str); 3] = [
+const DEFINITIONS: [(&str, &str); 5] = [
+    ("alert", "id path recipient"),
+    (
+        "level",
+        "id index devices target target-pattern target-attribute target-value",
+    ),
     (
         "resource",
         "id agent template description parent members member-types",
@@ -23,6 +28,9 @@ const DEFINITIONS: [(&str, &str); 3] = [
          members sequential action",
     ),
 ];
+
+const SBD_SETTINGS: &str = "SBD_DELAY_START SBD_DEVICE SBD_MOVE_TO_ROOT_CGROUP SBD_OPTS SBD_PACEMAKER SBD_STARTMODE \
+    SBD_SYNC_RESOURCE_STARTUP SBD_TIMEOUT_ACTION SBD_WATCHDOG_DEV SBD_WATCHDOG_TIMEOUT";
 
 /// The type of a setting, and its keywords if it has any.
 #[derive(Default)]
@@ -69,34 +77,9 @@ pub(super) fn look_up(setting: &Setting, selection: Option<&Selection>) -> Resul
             let reactions = facts::on_fail_values().iter().filter(|_| name == "on-fail");
             (Some(kind), reactions.map(|it| it.name).collect())
         }
-        Section::Corosync => {
-            let (path, key) = name.rsplit_once('.').unwrap_or(("", name));
-            match facts::corosync_section(path)
-                .and_then(|it| it.key(key))
-                .map(|it| it.kind)
-            {
-                Some(CorosyncValue::Number { .. }) => (Some(ValueType::Number), Vec::new()),
-                Some(CorosyncValue::Choice { values, hidden, .. }) => {
-                    (Some(ValueType::Text), [values, hidden].concat())
-                }
-                Some(CorosyncValue::Text) => (None, Vec::new()),
-                None => {
-                    let sections = facts::corosync_sections().iter();
-                    let all = sections.flat_map(|section| {
-                        section
-                            .keys
-                            .iter()
-                            .map(|key| format!("{}.{}", section.path, key.name))
-                    });
-                    let all: Vec<_> = all.collect();
-                    return Err(unknown_name(
-                        "corosync setting",
-                        name,
-                        all.iter().map(String::as_str),
-                    ));
-                }
-            }
-        }
+        Section::Corosync => look_up_corosync(name)?,
+        Section::Sbd if SBD_SETTINGS.split(' ').any(|known| known == name) => (None, Vec::new()),
+        Section::Sbd => return Err(unknown_name("SBD setting", name, SBD_SETTINGS.split(' '))),
         Section::Object => {
             let own = DEFINITIONS
                 .iter()
@@ -167,4 +150,35 @@ pub(super) fn check_agents(entry: Entry<'_>) -> Result<(), Mistake> {
         }
     }
     Ok(())
+}
+
+fn look_up_corosync(name: &str) -> Result<(Option<ValueType>, Vec<&'static str>), String> {
+    let (path, key) = name.rsplit_once('.').unwrap_or(("", name));
+    Ok(
+        match facts::corosync_section(path)
+            .and_then(|it| it.key(key))
+            .map(|it| it.kind)
+        {
+            Some(CorosyncValue::Number { .. }) => (Some(ValueType::Number), Vec::new()),
+            Some(CorosyncValue::Choice { values, hidden, .. }) => {
+                (Some(ValueType::Text), [values, hidden].concat())
+            }
+            Some(CorosyncValue::Text) => (None, Vec::new()),
+            None => {
+                let sections = facts::corosync_sections().iter();
+                let all = sections.flat_map(|section| {
+                    section
+                        .keys
+                        .iter()
+                        .map(|key| format!("{}.{}", section.path, key.name))
+                });
+                let all: Vec<_> = all.collect();
+                return Err(unknown_name(
+                    "corosync setting",
+                    name,
+                    all.iter().map(String::as_str),
+                ));
+            }
+        },
+    )
 }

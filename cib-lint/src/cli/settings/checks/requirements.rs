@@ -10,7 +10,7 @@ use crate::linter::checks::Requirement;
 use crate::linter::checks::selection::Selection;
 use crate::linter::checks::setting::{Section, Setting};
 
-pub(super) const SECTIONS: [(&str, Section); 9] = [
+pub(super) const SECTIONS: [(&str, Section); 10] = [
     ("params", Section::Params),
     ("meta", Section::Meta),
     ("operations", Section::Operations),
@@ -19,6 +19,7 @@ pub(super) const SECTIONS: [(&str, Section); 9] = [
     ("rsc-defaults", Section::ResourceDefaults),
     ("op-defaults", Section::OperationDefaults),
     ("corosync", Section::Corosync),
+    ("sbd", Section::Sbd),
     ("count", Section::Count),
 ];
 
@@ -33,7 +34,7 @@ pub(super) fn read(
             let selection = selection.get_or_insert_with(|| Selection::of("resource"));
             let has_setting = |kind: &&str| match setting.section {
                 Section::Operations => *kind == "primitive",
-                Section::Params => matches!(*kind, "primitive" | "node"),
+                Section::Params => matches!(*kind, "primitive" | "node" | "alert"),
                 Section::Meta => selection.family == "resource",
                 _ => true,
             };

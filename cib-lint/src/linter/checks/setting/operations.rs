@@ -13,7 +13,7 @@ pub(super) fn read<'c>(setting: &Setting, resource: &'c Object<'c>) -> Vec<Readi
     let operations: Vec<_> = resource
         .parts
         .iter()
-        .filter(|it| matches(setting, it))
+        .filter(|it| matches(setting, it) && can_run(it, resource))
         .collect();
     let in_role = setting.role.map(|it| format!(" for the role `{it:?}`"));
     let [action, id] = [&*setting.name, resource.id].map(quote_value);
@@ -73,6 +73,17 @@ fn matches(setting: &Setting, operation: &Object<'_>) -> bool {
     let has_role = setting.role.map_or(role != Role::Stopped, |it| it == role);
     let mut names = operation.definition.get("name").iter();
     names.any(|it| it.text == setting.name) && has_role && !is_off && !is_probe
+}
+
+/// Returns false for an operation of a role that only promotable clones have, on another resource.
+fn can_run(operation: &Object<'_>, resource: &Object<'_>) -> bool {
+    let needs_promotable = matches!(
+        option(operation, "role").map(Role::read),
+        Some(Ok(Role::Promoted | Role::Unpromoted))
+    );
+    !needs_promotable
+        || resource.meta.is_partial()
+        || option(resource, "promotable").is_some_and(|it| ValueType::Boolean.equals(it, "true"))
 }
 
 fn is_more_frequent(one: &Object<'_>, other: &Object<'_>) -> bool {

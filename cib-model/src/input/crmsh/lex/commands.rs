@@ -6,6 +6,7 @@ use crate::input::calls::is_sentence;
 use crate::input::crmsh::{CrmText, Trust, has_crm_syntax, is_prose};
 use crate::input::draft::{Repair, Repairs, SpannedText};
 use crate::input::shell::words;
+use crate::input::translation::ADD_BACKSLASH;
 use crate::text::{Span, SyntaxError, quote_value, suggest};
 
 /// The commands of a crm text, and the errors for lines that are not valid commands.
@@ -198,7 +199,7 @@ impl LineJoiner<'_> {
                 message:
                     "the line before does not end in a backslash: crm rejects this line as an unknown command"
                         .to_owned(),
-                help: "add a space and a backslash to the end of the line before".to_owned(),
+                help: ADD_BACKSLASH.to_owned(),
                 span: line.text.span(),
             });
             return PreviousLine::Unread;

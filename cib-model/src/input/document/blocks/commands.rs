@@ -76,8 +76,27 @@ impl Reader<'_> {
         let mut invocation = Invocation::new(&command, &wrappers, &self.surroundings);
         invocation.is_rewritten = tool.is_some();
         invocation.is_last &= self.depth == 0;
+        // A shell on another node reads a script that is not known.
+        if script.is_none()
+            && wrappers.script.is_some()
+            && wrappers.host.is_some()
+            && self.kind == BlockKind::Script
+        {
+            self.contents.operations.push(invocation.span);
+        }
         self.record(invocation, command.calls_function);
 
+        self.read_target(command, wrappers, tool, position);
+    }
+
+    /// Reads the call, script or data in a command. `tool` is the name that the script has instead of `crm` or `pcs`.
+    fn read_target(
+        &mut self,
+        mut command: Command,
+        wrappers: Wrappers,
+        tool: Option<SpannedText>,
+        position: Position,
+    ) {
         let target = Target::of(&command, position.is_executed);
         if let Some(Target::Program(at, _) | Target::Script(at)) = target {
             let before = &command.words[..at];
@@ -95,7 +114,10 @@ impl Reader<'_> {
             Some(Target::Program(at, program)) => {
                 let copy = calls::changed_copy(&command.words, at, program);
                 self.conditions.extend(copy.map(Condition::Pushed));
-                let arguments = command.words.split_off(at + 1);
+                let mut arguments = command.words.split_off(at + 1);
+                if command.name() == "xargs" {
+                    arguments.push(SpannedText::replaced("$INPUT", command.words[at].span()));
+                }
                 if tool.is_none() && (position.is_executed || !is_prose(&arguments)) {
                     self.contents
                         .call_texts
@@ -127,7 +149,10 @@ impl Reader<'_> {
                 }
                 self.read_nested(&script, BlockKind::Script, true);
             }
-            None => self.read_data(command, position.is_optional),
+            None => {
+                self.note_wrapped_tool(&command, wrappers.length, position);
+                self.read_data(command, position.is_optional);
+            }
         }
     }
 
@@ -149,25 +174,51 @@ impl Reader<'_> {
         }
     }
 
-    fn record(&mut self, invocation: Invocation, is_function: bool) {
-        if invocation.program().is_none() {
-            let name = invocation.name_span();
-            match invocation.effect() {
-                Some(Effect::Acts) => self.contents.operations.push(name),
-                Some(Effect::Unsupported) => {
-                    self.handled.push(invocation.span);
-                    let (program, reason) = (Program::Pcs, Reason::Unsupported);
-                    let command = Span::new(name.start(), invocation.span.end().max(name.end()));
-                    self.contents.skipped.push(SkippedCall {
-                        program,
-                        reason,
-                        error: reason.error(invocation.name(), program, name),
-                        command,
-                    });
-                }
-                _ => {}
-            }
+    /// Notes a tool such as `cibadmin` behind an unknown wrapper.
+    fn note_wrapped_tool(&mut self, command: &Command, start: usize, position: Position) {
+        let Some((wrapper, rest)) = command.words[start..].split_first() else {
+            return;
+        };
+        let may_run =
+            command.runs_arguments || !calls::ignores_arguments(shell::base_name(wrapper));
+        if position.is_executed
+            && may_run
+            && let Some(at) = rest
+                .iter()
+                .position(|word| tools::names().any(|name| name == shell::base_name(word)))
+        {
+            self.note_tool(&rest[at..]);
         }
+    }
+
+    /// Notes the call of another cluster tool than crm and pcs, unless it only reads.
+    fn note_tool(&mut self, words: &[SpannedText]) {
+        let Some((name, arguments)) = words.split_first() else {
+            return;
+        };
+        let arguments = SpannedText::join(arguments);
+        match tools::effect(shell::base_name(name), arguments.text()) {
+            Some(Effect::Acts) => self.contents.operations.push(name.span()),
+            Some(Effect::Unsupported) => {
+                let (program, reason, command) = (
+                    Program::Pcs,
+                    Reason::Unsupported,
+                    name.span().union(arguments.span()),
+                );
+                self.handled.push(command);
+                self.contents.skipped.push(SkippedCall {
+                    program,
+                    reason,
+                    error: reason.error(name.text(), program, name.span()),
+                    command,
+                });
+            }
+            _ => {}
+        }
+    }
+
+    fn record(&mut self, invocation: Invocation, is_function: bool) {
+        self.note_tool(&invocation.words);
         if let Some(all) = self
             .contents
             .invocations
@@ -235,7 +286,7 @@ impl Reader<'_> {
         }
         if let Some(error) = command.error {
             // The words after a missing quote are only a guess.
-            if error.message.contains("is missing") {
+            if command.is_unclosed {
                 let reason = if call.is_in_prose {
                     Reason::Ambiguous
                 } else {

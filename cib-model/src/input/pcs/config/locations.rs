@@ -51,6 +51,9 @@ fn read_by_resource(
             let mut element = Element::new("rsc_location", part.keyword().span())
                 .with("id", id.clone())
                 .with(name, resource.clone());
+            if let Some(discovery) = annotations.get("resource-discovery") {
+                element.set("resource-discovery", discovery.span(), discovery.clone());
+            }
             push_rules(&mut element, part, id.text(), builder);
             builder.store.add_to_section("constraints", element);
         } else if kind.ends_with(" on") && kind.contains("abled") {

@@ -54,6 +54,10 @@ impl Nodes {
         }
     }
 
+    pub(in crate::input::pcs) fn has_values(&self) -> bool {
+        !self.sets.is_empty()
+    }
+
     /// Returns a `<node>` element for each node.
     pub(in crate::input::pcs) fn finish(mut self) -> Vec<Element> {
         let names = std::mem::take(&mut self.names).into_iter();
