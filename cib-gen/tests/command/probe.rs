@@ -17,6 +17,9 @@ use cib_tests::tools::Tool;
 
 use crate::common::{CIB_GEN, cib_gen};
 
+/// The result for a domain that does not run, where no cluster answers.
+const SHUT_OFF: &str = "can be fenced (shut off); not checked whether the node runs elsewhere: its state in the cluster is unknown";
+
 /// Builds a `[[hypervisor]]` table.
 fn hypervisor(uri: &str, guests: &str) -> String {
     format!("[[hypervisor]]\nuri = \"{uri}\"\nguests = [{guests}]\n")
@@ -63,8 +66,8 @@ fn probe_reports_reason_for_each_failure() {
     let ran = probe(&host, &spec.concat());
     assert_eq!(ran.code, 1, "{ran:?}");
     for (node, expected) in [
-        ("a", "can be fenced (shut off)"),
-        ("b", "can be fenced (shut off)"),
+        ("a", SHUT_OFF),
+        ("b", SHUT_OFF),
         (
             "c",
             "CANNOT be fenced: `lxc+tcp://192.0.2.1/` has no domain `VM-B`",
@@ -130,8 +133,8 @@ fn harmless_checklist_commands_print_expected_output() {
     let text = hypervisor("lxc+tcp://192.0.2.1/", r#""A:a", "b:vm-b""#);
     let ran = probe(&host, &text);
     let table = "NODE  DOMAIN  DEVICE   FROM THIS NODE\n\
-                 A     a       fence-A  can be fenced (shut off)\n\
-                 b     vm-b    fence-b  can be fenced (shut off)\n";
+                 A     a       fence-A  can be fenced (shut off); not checked whether the node runs elsewhere: its state in the cluster is unknown\n\
+                 b     vm-b    fence-b  can be fenced (shut off); not checked whether the node runs elsewhere: its state in the cluster is unknown\n";
     assert_eq!((ran.code, &*ran.stdout), (0, table), "{ran:?}");
     let spec = Spec::from_toml(&text, Encryption::Optional).unwrap();
     let list = checklist(&spec, &ClusterContext::default()).unwrap();
@@ -235,7 +238,7 @@ fn probe_uses_ssh_without_prompting() {
             Login::Known,
             "CANNOT be fenced: SSH login without a password is refused",
         ),
-        (Login::Open, "can be fenced (shut off)"),
+        (Login::Open, SHUT_OFF),
     ] {
         let ran = host.login(step).unwrap();
         assert_eq!(ran.code, 0, "{ran:?}");
@@ -283,7 +286,7 @@ fn probe_reports_failing_second_level_without_password() {
     ];
     let ran = probe(&host, &both.concat());
     assert_eq!(ran.code, 1, "{ran:?}");
-    let first_level = "can be fenced (shut off)";
+    let first_level = SHUT_OFF;
     assert_eq!(verdict(&ran, "b"), first_level, "{ran:?}");
     let expected = "can be fenced (shut off); the second level FAILS: ";
     let told = verdict(&ran, "a");

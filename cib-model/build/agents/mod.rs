@@ -12,7 +12,6 @@ mod reload;
 use std::collections::BTreeMap;
 use std::error::Error;
 use std::fmt::Write as _;
-use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
@@ -48,7 +47,7 @@ pub(super) fn generate_tables() -> Result<String, Box<dyn Error>> {
     let newest = ["resource-agents", "fence-agents", "pacemaker"].map(newest);
     writeln!(
         code,
-        "static NEWEST_PACKAGES: [Option<&str>; 3] = {newest:?};"
+        "pub(super) static NEWEST_PACKAGES: [Option<&str>; 3] = {newest:?};"
     )?;
     any::write(&mut code)?;
     corrections::write(&mut code)?;

@@ -78,5 +78,8 @@ fn secrets(source: &SourceFile, translation: &Translation) -> Vec<Range<usize>> 
 }
 
 fn has_tag(line: &str) -> bool {
-    line.contains('<') || line.contains("/>") || line.contains("nvpair ")
+    // `<%` starts an expression of a template.
+    line.split('<').skip(1).any(|rest| !rest.starts_with('%'))
+        || line.contains("/>")
+        || line.contains("nvpair ")
 }

@@ -201,12 +201,17 @@ pub fn packages_of_agent(name: &str) -> impl Iterator<Item = &'static str> {
 
 /// Returns the newest known version of the main package with an agent, such as "resource-agents 4.18.0".
 pub fn newest_package_of_agent(name: &str) -> Option<&'static str> {
-    NEWEST_PACKAGES.into_iter().flatten().find(|newest| {
-        let source = newest.split(' ').next().unwrap_or_default();
-        packages_of_agent(name).any(|package| {
-            package.starts_with(source) && !package.contains("-sap") && !package.ends_with("-paf")
+    tables::NEWEST_PACKAGES
+        .into_iter()
+        .flatten()
+        .find(|newest| {
+            let source = newest.split(' ').next().unwrap_or_default();
+            packages_of_agent(name).any(|package| {
+                package.starts_with(source)
+                    && !package.contains("-sap")
+                    && !package.ends_with("-paf")
+            })
         })
-    })
 }
 
 /// Returns the metadata corrections for an agent.

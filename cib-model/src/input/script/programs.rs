@@ -89,7 +89,7 @@ pub(super) fn run(invocation: &Invocation, run: &mut Run<'_>) -> Outcome {
                     .iter()
                     .any(|word| is_listed("remove rm erase purge -e -r -P", word.text())) =>
         {
-            run.assumptions.push(PACKAGES)
+            run.assumptions.push(PACKAGES);
         }
         ("reboot", _) => return reboot(invocation, run),
         ("systemctl", [verb]) if verb.text() == "reboot" => return reboot(invocation, run),
