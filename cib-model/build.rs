@@ -1,5 +1,7 @@
 //! Compiles the TOML files in `facts/` into static Rust tables, so that nothing is parsed at startup.
 
+#[path = "build/agent_state.rs"]
+mod agent_state;
 #[path = "build/agents/mod.rs"]
 mod agents;
 #[path = "build/command_forms.rs"]
@@ -303,6 +305,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     corosync::write(&mut code)?;
     needs::write(&mut code)?;
     replication::write(&mut code)?;
+    agent_state::write(&mut code)?;
     requirements::write(&mut code)?;
     nodes::write(&mut code)?;
     status::write(&mut code)?;

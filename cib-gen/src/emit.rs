@@ -3,9 +3,10 @@
 //! An emitter only compares the configurations before and after; it does not know how the result was generated.
 
 mod json;
-mod patch;
 
-use cib_model::internal::{Element, ElementPair, Inexpressible, crm_script, pcs_script};
+use cib_model::internal::{
+    Element, ElementPair, Inexpressible, crm_script, pcs_script, render_patch,
+};
 use cib_model::{Parsed, SourceFile};
 
 use crate::base::{read_base, writing_release};
@@ -92,7 +93,7 @@ pub fn emit(
     match format {
         Format::Patch => {
             let release = writing_release(&before.cib).map(|_| generated.plan.version);
-            patch::render_patch(&before.cib, root, release)
+            render_patch(&before.cib, root, release)
         }
         Format::Crmsh => crm_script(root),
         Format::Pcs => pcs_script(root),

@@ -88,6 +88,7 @@ fn dispatch(args: Args) -> u8 {
         Some(Command::Rules(options)) => commands::catalogue::rules(&options, color),
         Some(Command::Init(init)) => commands::init::init(&init),
         Some(Command::Completions { shell }) => commands::packaged::completions(shell),
+        Some(Command::Checksum(options)) => commands::checksum::run(&options),
         Some(Command::Man) => commands::packaged::manual(),
         None => lint(&args.lint, color),
     };

@@ -18,8 +18,10 @@
 
 mod build;
 mod error;
+mod files;
 mod json;
 mod markdown;
+mod plan;
 mod regressions;
 mod rows;
 mod terminal;
@@ -27,6 +29,7 @@ mod terminal;
 pub use error::CompareError;
 pub use json::json;
 pub use markdown::markdown;
+pub use plan::plan;
 use serde::Serialize;
 pub use terminal::text;
 
@@ -48,6 +51,8 @@ pub struct DiffReport {
     pub start: Option<&'static str>,
     /// The objects that differ.
     pub changes: Vec<Change>,
+    /// The differences in what Pacemaker and agents write themselves, and in ignored values. They are no drift.
+    pub state: Vec<Change>,
     /// The actions on resources, direct ones first.
     pub actions: Vec<Action>,
     /// The actions on nodes.
@@ -65,6 +70,9 @@ pub struct DiffReport {
     /// Whether a script may do more than the changes and actions show.
     #[serde(skip)]
     has_assumptions: bool,
+    /// Whether the new side is a script.
+    #[serde(skip)]
+    is_script: bool,
     /// The descriptions of the outages that the change asks for. The others are in `worse`.
     #[serde(skip)]
     requested_outages: Vec<String>,
@@ -217,6 +225,12 @@ impl DiffReport {
             || !self.fencing.is_empty()
             || !self.known
             || self.has_assumptions
+    }
+
+    /// Returns whether anything but [`state`](Self::state) differs, or a script causes an action.
+    pub fn has_changes(&self) -> bool {
+        let has_actions = !self.actions.is_empty() || !self.fencing.is_empty();
+        !self.changes.is_empty() || (self.is_script && has_actions)
     }
 
     /// Returns whether applying the change stops, moves or demotes something that runs, now or through a trap.

@@ -91,6 +91,8 @@ pub struct Config {
     pub(crate) current_platform: Option<&'static Platform>,
     /// The node on which a script runs.
     pub(crate) local_node: Option<String>,
+    /// The patterns of the values that a comparison treats as state.
+    pub(crate) ignored_values: Vec<String>,
     /// The team's own checks. One runs if [`rules`](Self::rules) has its rule.
     pub(crate) checks: Vec<checks::Check>,
     /// The team's replacements for values of the profiles.
@@ -115,6 +117,7 @@ impl Default for Config {
             allows: Vec::new(),
             current_platform: None,
             local_node: None,
+            ignored_values: Vec::new(),
             checks: Vec::new(),
             overrides: Vec::new(),
         }

@@ -28,6 +28,7 @@ mod edited;
 pub(crate) mod element;
 mod impact;
 mod pacemaker;
+pub(crate) mod patch;
 mod pcs;
 pub(crate) mod script;
 

@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `objects` | reduces a configuration to objects with effective values, so that its form does not matter |
 //! | `changes` | compares the objects, and detects renames |
+//! | `state`, `checksum` | separate what agents write; sum up the rest |
 //! | `effects` | runs the [drill's](crate::drill) scheduler, and links each action to the changes that cause it |
 //! | `script` | does that for each step of a script |
 //! | `outages` | finds the services that no longer work afterwards |
@@ -27,13 +28,15 @@
 //! ```
 
 mod causes;
-mod changes;
+pub(crate) mod changes;
+mod checksum;
 mod effects;
-mod objects;
+pub(crate) mod objects;
 mod outages;
 mod resilience;
 mod script;
-mod sections;
+pub(crate) mod sections;
+pub(crate) mod state;
 mod status;
 mod traps;
 
@@ -41,12 +44,14 @@ pub use causes::Cause;
 use causes::relations::Relations;
 pub(crate) use causes::{is_in_digest, is_placement_setting};
 pub use changes::{Change, ChangeKind, PropertyChange};
+pub use checksum::checksum;
 pub use effects::{Action, Effects, NotPredicted, Unfencing};
 pub use objects::{ObjectKind, PropertyKind};
 pub use outages::Outage;
 pub use resilience::{EventChange, Harm, Scenario};
 pub use script::apply_script;
 pub use sections::Fragment;
+use state::StateFilter;
 pub use traps::{Trap, TrapKind};
 
 use crate::cib::Parsed;
@@ -72,8 +77,11 @@ pub struct DiffOptions {
     pub skips_failures: bool,
     /// The node on which a script runs, for commands that name none.
     pub local_node: Option<String>,
+    /// Further values that [count as state](Change::is_state): `NAME`, `ID/NAME`, or the id of a constraint, with the
+    /// wildcards of a shell. An invalid pattern matches nothing.
+    pub ignored: Vec<String>,
     /// What the files of the nodes add to the old and the new configuration.
-    node_files: [NodeFiles; 2],
+    pub(crate) node_files: [NodeFiles; 2],
 }
 
 impl DiffOptions {
@@ -90,7 +98,7 @@ impl DiffOptions {
 #[derive(Debug, Clone)]
 #[non_exhaustive]
 pub struct Diff {
-    /// The objects that differ: options and nodes, then resources, then constraints and the rest.
+    /// The objects that differ: options and nodes, then resources, then constraints and the rest. State comes last.
     pub changes: Vec<Change>,
     /// The actions that the cluster takes when the new configuration is applied.
     pub effects: Result<Effects, NotPredicted>,
@@ -106,7 +114,7 @@ pub struct Diff {
 
 /// Returns the objects that differ between two configurations. Unlike [`Diff::new`], this predicts nothing.
 pub fn changes_between(old: &Cluster<'_>, new: &Cluster<'_>) -> Vec<Change> {
-    changes::compare(old, new).changes
+    StateFilter::new(old, &[]).separate(changes::compare(old, new).changes)
 }
 
 impl Diff {
@@ -139,7 +147,12 @@ impl Diff {
         old_cluster.node_files = options.node_files[0].clone();
         let version = Some(old_cluster.version);
         let new_cluster = Cluster::with_agents(new, version, &options.agents);
-        let comparison = changes::compare(&old_cluster, &new_cluster);
+        let mut comparison = changes::compare(&old_cluster, &new_cluster);
+        // A script changes state on purpose.
+        if !new.is_script {
+            comparison.changes =
+                StateFilter::new(&old_cluster, &options.ignored).separate(comparison.changes);
+        }
         sections::check(&old_cluster, &new_cluster, &comparison.changes)?;
         let mut diff = Self {
             changes: comparison.changes,
@@ -174,7 +187,8 @@ impl Diff {
             .and_then(|mut it| it.apply(&applied, None).map(|()| it));
         // The order of resources breaks ties in the scheduler. It is worth showing only if it might move something.
         if comparison.is_reordered && at_once.as_ref().is_ok_and(Reconfiguration::has_moves) {
-            diff.changes.push(Change::resource_order());
+            let end = diff.changes.partition_point(|change| !change.is_state);
+            diff.changes.insert(end, Change::resource_order());
         }
         let result = at_once.map_err(NotPredicted::from).map(|plan| {
             let effects = Effects::new(&plan, [&old_cluster, &applied], &diff.changes);

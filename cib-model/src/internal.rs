@@ -7,6 +7,7 @@ pub use crate::change::{
     definition::definitions,
     difference::ElementPair,
     element::{Element, Inexpressible},
+    patch::render_patch,
     script::{crm_script, pcs_script},
 };
 pub use crate::cib::gap::hides_node_values;
@@ -33,7 +34,10 @@ pub use crate::facts::fence_values::{ValueCheck, has_machine_list};
 pub use crate::facts::replication::is_drbd_constraint;
 pub use crate::facts::synonyms::parameter_synonyms;
 #[cfg(feature = "readers")]
-pub use crate::input::translation::{lacks_backslash, operations, unsupported_commands};
+pub use crate::input::translation::{
+    acts_on_cluster, lacks_backslash, operations, unsupported_commands,
+};
 pub use crate::resolved::sbd::sbd_values;
 pub use crate::secrets::exit_reasons::{secret_values, without_secrets};
 pub use crate::text::suggest::suggest_name;
+pub use crate::xml::recovery::without_surrounding_text;

@@ -112,6 +112,8 @@ pub mod input;
 #[doc(hidden)]
 pub mod internal;
 pub mod libvirt;
+#[cfg(feature = "simulation")]
+pub mod plan;
 pub mod resolved;
 pub mod schema;
 pub mod secrets;

@@ -52,7 +52,7 @@ const OLD: &str = r#"<cib crm_feature_set="3.0.14" validate-with="pacemaker-1.2"
   <configuration>
     <crm_config>
       <cluster_property_set id="cib-bootstrap-options">
-        <nvpair id="o1" name="dc-version" value="1.1.18-11.el7-2b07d5c5a9"/>
+        <nvpair id="o1" name="dc-version" value="1.1.18-2b07d5c5a9"/>
         <nvpair id="o2" name="cluster-infrastructure" value="corosync"/>
         <nvpair id="o3" name="is-managed-default" value="true"/>
         <nvpair id="o4" name="stonith-enabled" value="false"/>

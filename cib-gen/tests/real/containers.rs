@@ -12,6 +12,7 @@ mod drill;
 mod four_guests;
 mod moves;
 mod page;
+mod plans;
 mod two_guests;
 mod user;
 mod verdicts;

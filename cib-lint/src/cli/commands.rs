@@ -2,6 +2,7 @@
 
 pub(super) mod catalogue;
 pub(super) mod check;
+pub(super) mod checksum;
 mod coverage;
 pub(super) mod diff;
 pub(super) mod drill;

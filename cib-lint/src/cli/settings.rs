@@ -60,6 +60,7 @@ struct File {
     agents: Vec<PathBuf>,
     baseline: Option<PathBuf>,
     drill: drill::DrillTable,
+    diff: DiffTable,
     allow: Vec<AllowTable>,
     checks: Vec<Spanned<PathBuf>>,
     // `Standard` reads these two, with the span of each key.
@@ -73,6 +74,12 @@ struct AllowTable {
     rule: Spanned<String>,
     subject: Spanned<String>,
     reason: Spanned<String>,
+}
+
+#[derive(Debug, Default, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+struct DiffTable {
+    ignore: Vec<Spanned<String>>,
 }
 
 /// An error in reading or validating a settings file.
@@ -134,6 +141,16 @@ impl Settings {
             file,
             source,
         })
+    }
+
+    /// Validates the patterns of `diff.ignore`.
+    fn ignored_values(&self) -> Result<Vec<String>, SettingsError> {
+        self.file
+            .diff
+            .ignore
+            .iter()
+            .map(|text| Ok(self.value(text, pattern)?.to_string()))
+            .collect()
     }
 
     /// Parses a setting with `read`, and adds its location to any error.
@@ -239,12 +256,8 @@ impl AllowTable {
                 ));
             }
         };
-        let subject = Pattern::new(self.subject.get_ref()).map_err(|error| {
-            invalid_setting(
-                &self.subject,
-                &format!("the pattern is invalid: {}", error.msg),
-            )
-        })?;
+        let subject = pattern(self.subject.get_ref())
+            .map_err(|error| invalid_setting(&self.subject, &error))?;
         let reason = self.reason.get_ref().trim();
         if reason.is_empty() {
             let message = format!("add the reason for accepting `{}` for `{subject}`", rule.id);
@@ -310,4 +323,8 @@ fn tool(name: &str) -> Result<Tool, String> {
 
 fn fail_on(name: &str) -> Result<FailOn, String> {
     severity(name).map(FailOn::from)
+}
+
+fn pattern(text: &str) -> Result<Pattern, String> {
+    Pattern::new(text).map_err(|error| format!("the pattern is invalid: {}", error.msg))
 }

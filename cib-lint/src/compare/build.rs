@@ -1,12 +1,11 @@
 //! Builds the report from the model's comparison: adds line numbers, and redacts secrets.
 
-use std::collections::BTreeSet;
-
 use cib_model::diff::{self, ActionKind, Diff, DiffOptions, PropertyKind, apply_script};
 use cib_model::input::Translation;
 use cib_model::{SourceFile, Span};
 
 use super::CompareError;
+use super::files::changed_files;
 use super::regressions::Side;
 use super::{
     Action, Cause, Change, ChangeKind, Consequence, DiffReport, NodeAction, Property, Trap,
@@ -26,27 +25,7 @@ impl DiffReport {
         new: &[SourceFile],
         linter: &Linter,
     ) -> Result<Self, CompareError> {
-        let loader = |sources, others| {
-            let mut loader = Loader::new(sources, linter.config());
-            loader.others = others;
-            loader
-        };
-        let report = loader(old, new).load(Translation::of, |old_project| {
-            let is_script = std::cell::Cell::new(false);
-            let translate = |source: &SourceFile| {
-                let mut options = options(linter);
-                options.use_files_of(old_project.cluster, old_project.cluster);
-                let applied = apply_script(source, old_project.cluster.parsed(), &options);
-                is_script.set(applied.is_some());
-                applied.or_else(|| Translation::of(source))
-            };
-            let report = loader(new, old).load(translate, |new_project| {
-                let old = Side::new(old_project, old, false);
-                Self::between(&old, &Side::new(new_project, new, is_script.get()), linter)
-            });
-            report.map_err(|error| CompareError::of_side("new", &error))?
-        });
-        report.map_err(|error| CompareError::of_side("old", &error))?
+        load(old, new, linter, |old, new| Self::between(old, new, linter))
     }
 
     fn between(
@@ -65,12 +44,18 @@ impl DiffReport {
         let (mut worse, mut better) = regressions::find(old, new, &diff, linter);
         let files = changed_files(old, new);
         let mut notes = notes(&diff);
-        notes
-            .extend((!files.is_empty()).then(|| {
-                "for other files than the CIB, only the findings are compared".to_owned()
-            }));
+        notes.extend((!files.is_empty()).then(|| {
+            "the actions do not include the effects of other files than the CIB".to_owned()
+        }));
         let (old, new) = (old.project, new.project);
-        let builder = Builder { old, new };
+        let (changes, state) = diff
+            .changes
+            .split_at(diff.changes.partition_point(|it| !it.is_state));
+        let builder = Builder {
+            old,
+            new,
+            changes: changes.len(),
+        };
         let effects = diff.effects.as_ref().ok();
         let fenced = effects.iter().flat_map(|it| &it.fenced);
         worse.splice(
@@ -85,12 +70,16 @@ impl DiffReport {
         for consequence in worse.iter_mut().chain(&mut better) {
             new.secrets.hide_in_message(&mut consequence.message);
         }
-        let traps = diff.traps.iter().map(|trap| Trap {
-            kind: trap.kind.name(),
-            change: trap.change,
-            message: builder.redact(&trap.message),
-            help: builder.redact(&trap.help),
-        });
+        let traps = diff
+            .traps
+            .iter()
+            .filter(|trap| trap.change < changes.len())
+            .map(|trap| Trap {
+                kind: trap.kind.name(),
+                change: trap.change,
+                message: builder.redact(&trap.message),
+                help: builder.redact(&trap.help),
+            });
         Ok(Self {
             old: old.source.name().to_owned(),
             new: new.source.name().to_owned(),
@@ -107,8 +96,9 @@ impl DiffReport {
                     "cold-start"
                 }
             }),
-            changes: diff
-                .changes
+            state: state.iter().map(|it| builder.change(it)).collect(),
+            is_script: new.cluster.parsed().is_script,
+            changes: changes
                 .iter()
                 .map(|it| builder.change(it))
                 .chain(files)
@@ -135,29 +125,34 @@ impl DiffReport {
     }
 }
 
-/// Returns the related files that differ. A side without any keeps those of the other.
-fn changed_files(old: &Side<'_, '_>, new: &Side<'_, '_>) -> Vec<Change> {
-    let (old, new) = (old.related_lines(), new.related_lines());
-    let names: BTreeSet<_> = old.keys().chain(new.keys()).collect();
-    let names = names
-        .into_iter()
-        .filter(|_| !old.is_empty() && !new.is_empty());
-    let changes = names
-        .filter(|name| old.get(*name) != new.get(*name))
-        .map(|name| Change {
-            change: match (old.get(name), new.get(name)) {
-                (None, _) => ChangeKind::Added,
-                (_, None) => ChangeKind::Removed,
-                _ => ChangeKind::Modified,
-            },
-            object: "file",
-            id: (*name).to_owned(),
-            old_id: None,
-            summary: String::new(),
-            line: None,
-            properties: Vec::new(),
+/// Loads both sides. If `new` is a script, it is applied to `old`.
+pub(super) fn load<T>(
+    old: &[SourceFile],
+    new: &[SourceFile],
+    linter: &Linter,
+    read: impl FnOnce(&Side<'_, '_>, &Side<'_, '_>) -> Result<T, CompareError>,
+) -> Result<T, CompareError> {
+    let loader = |sources, others| {
+        let mut loader = Loader::new(sources, linter.config());
+        loader.others = others;
+        loader
+    };
+    let report = loader(old, new).load(Translation::of, |old_project| {
+        let is_script = std::cell::Cell::new(false);
+        let translate = |source: &SourceFile| {
+            let mut options = options(linter);
+            options.use_files_of(old_project.cluster, old_project.cluster);
+            let applied = apply_script(source, old_project.cluster.parsed(), &options);
+            is_script.set(applied.is_some());
+            applied.or_else(|| Translation::of(source))
+        };
+        let report = loader(new, old).load(translate, |new_project| {
+            let old = Side::new(old_project, old, false);
+            read(&old, &Side::new(new_project, new, is_script.get()))
         });
-    changes.collect()
+        report.map_err(|error| CompareError::of_side("new", &error))?
+    });
+    report.map_err(|error| CompareError::of_side("old", &error))?
 }
 
 fn notes(diff: &Diff) -> Vec<String> {
@@ -185,6 +180,9 @@ fn notes(diff: &Diff) -> Vec<String> {
             notes.push("the agent ranks the instances for promotion, so it can choose another node than the one shown".to_owned());
         }
     }
+    if diff.changes.iter().any(|it| it.is_state) {
+        notes.push("replacing the whole CIB overwrites the state; a plan (--format pcs, crm or patch) keeps it".to_owned());
+    }
     match &diff.not_compared[..] {
         [] => {}
         [only] => notes.push(format!("not compared: {only}")),
@@ -199,6 +197,8 @@ fn notes(diff: &Diff) -> Vec<String> {
 struct Builder<'b, 'o, 'n> {
     old: &'b Project<'o>,
     new: &'b Project<'n>,
+    /// The number of changes that are not state.
+    changes: usize,
 }
 
 impl Builder<'_, '_, '_> {
@@ -274,10 +274,14 @@ impl Builder<'_, '_, '_> {
     }
 
     fn action(&self, action: &diff::Action) -> Action {
-        let causes = action.causes.iter().map(|cause| Cause {
-            change: cause.change,
-            property: cause.property,
-        });
+        let causes = action
+            .causes
+            .iter()
+            .filter(|cause| cause.change < self.changes)
+            .map(|cause| Cause {
+                change: cause.change,
+                property: cause.property,
+            });
         Action {
             resource: self.redact(&action.resource),
             instance: action.instance,
@@ -307,10 +311,11 @@ fn change_kind(kind: diff::ChangeKind) -> ChangeKind {
     }
 }
 
-fn options(linter: &Linter) -> DiffOptions {
+pub(super) fn options(linter: &Linter) -> DiffOptions {
     let mut options = DiffOptions::default();
     options.pacemaker = linter.config().pacemaker;
     options.local_node.clone_from(&linter.config().local_node);
+    options.ignored.clone_from(&linter.config().ignored_values);
     options.now = linter.config().now;
     options.agents.clone_from(&linter.config().agents);
     options

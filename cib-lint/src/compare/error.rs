@@ -1,6 +1,7 @@
 //! The errors of a comparison.
 
 use cib_model::diff::Fragment;
+use cib_model::plan::PlanError;
 
 use crate::linter::project::LoadError;
 use crate::text::sanitize::plain;
@@ -26,6 +27,9 @@ pub enum CompareError {
         "{0}; compare complete configurations (`cibadmin --query`), or write the change as crm or pcs commands"
     )]
     Fragment(String),
+    /// The configurations can be compared, but there is no plan.
+    #[error("no plan: {}", plain(&.0.to_string()))]
+    Plan(#[from] PlanError),
 }
 
 impl From<Fragment> for CompareError {

@@ -45,14 +45,14 @@ impl<'s, 'p> Side<'s, 'p> {
         }
     }
 
-    /// Returns the lines of each related file, by its path from the folder of the CIB.
-    pub(super) fn related_lines(&self) -> BTreeMap<&'s str, Vec<&'s str>> {
+    /// Returns each related file, by its path from the folder of the CIB.
+    pub(super) fn related_files(&self) -> BTreeMap<&'s str, &'s SourceFile> {
         // `!` follows the name of an archive, or of a folder in git.
         let name = self.project.source.name();
         let folder = name.trim_end_matches(|c| c != '!' && !std::path::is_separator(c));
         let files = self.related.iter().map(|file| {
             let path = file.name().strip_prefix(folder).unwrap_or(file.name());
-            (path, file.content().lines().collect())
+            (path, *file)
         });
         files.collect()
     }

@@ -305,9 +305,26 @@ pub(super) fn lists(
     let lists = [
         ("Worse than before", Style::Bad, worse),
         ("Better than before", Style::Good, better),
+        (
+            "State, which is no change",
+            Style::Strong,
+            report.state.iter().map(describe_state).collect(),
+        ),
         ("Notes", Style::Strong, report.notes.clone()),
     ];
     lists.into_iter().filter(|(.., items)| !items.is_empty())
+}
+
+fn describe_state(change: &Change) -> String {
+    let details = match change.change {
+        ChangeKind::Added => "only in the new configuration".to_owned(),
+        ChangeKind::Removed => "only in the old configuration".to_owned(),
+        _ => short_comma_list(
+            &change.properties.iter().map(label).collect::<Vec<_>>(),
+            MAX_NAMES,
+        ),
+    };
+    format!("{}: {details}", title(change))
 }
 
 fn describe_consequences(consequences: &[Consequence], state: &str) -> Vec<String> {
@@ -370,6 +387,7 @@ pub(super) fn summary(report: &DiffReport) -> String {
         parts.push("no actions".to_owned());
     }
     let changes = match report.changes.len() {
+        0 if !report.state.is_empty() => "No changes, but overwriting the state causes".to_owned(),
         0 if report.has_effect() => "No lasting change".to_owned(),
         changes => count(changes, "change"),
     };

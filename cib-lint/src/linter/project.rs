@@ -2,13 +2,13 @@
 
 use cib_model::facts::Platform;
 use cib_model::input::{Companions, FileKind, HostFiles, Translation};
-use cib_model::internal::with_votes;
+use cib_model::internal::{with_votes, without_surrounding_text};
 use cib_model::secrets::Secrets;
 use cib_model::{Cluster, Parsed, SourceFile, Span, parse};
 
 use super::Config;
 use super::related::RelatedFiles;
-use crate::report::not_checked::{NotChecked, lines, syntax, unjudged};
+use crate::report::not_checked::{Cause, NotChecked, lines, syntax, unjudged};
 
 /// A cluster with its related files, interpreted as a [`Config`] specifies. See [`Project::load`].
 #[derive(Debug)]
@@ -24,7 +24,7 @@ pub struct Project<'p> {
     pub secrets: Secrets<'p>,
     /// The settings.
     pub config: &'p Config,
-    /// The parts of the input that could not be read. A check with such an entry must not count as passed.
+    /// The parts of the input that could not be read. A check must not count as passed if one [is unread](Cause::is_unread).
     pub unread: Vec<NotChecked>,
     /// The file with the CIB, as the user wrote it.
     pub source: &'p SourceFile,
@@ -131,6 +131,12 @@ impl<'l> Loader<'l> {
         let (translation, related) = (translate(source), RelatedFiles::read(sources));
         let translation = translation.as_ref();
         let parsed = translation.map_or_else(|| parse(source), Translation::parse);
+        let trimmed = if parsed.is_err() {
+            without_surrounding_text(source)
+        } else {
+            None
+        };
+        let parsed = trimmed.as_ref().map_or(parsed, parse);
         let parsed = parsed.map_err(|it| self.malformed(source, it.span, &it.message))?;
         let completed = translation.and_then(|it| related.with_role(it));
         let RelatedFiles {
@@ -147,6 +153,10 @@ impl<'l> Loader<'l> {
             return Err(LoadError::Unreadable(unread));
         }
         unread.extend(syntax::host_entries(sources, hosts, &secrets));
+        if trimmed.is_some() {
+            let message = format!("skipped the text around the XML in {}", source.name());
+            unread.push(NotChecked::new(Cause::Skipped, source.name(), message));
+        }
         Ok(read(&Project {
             cluster: &cluster,
             companions,

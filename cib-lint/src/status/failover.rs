@@ -37,8 +37,19 @@ impl Failover {
         blocking: &[&str],
     ) -> Self {
         let snapshot = investigator.snapshot;
+        let mut failover = Self::default();
+        let loses_quorum = |node| acts_without(investigator.drill, &[node]) == Some(false);
+        for &node in nodes {
+            if loses_quorum(node) && !snapshot.lacks_quorum() {
+                failover.messages.push(format!(
+                    "if {} fails, the cluster loses quorum",
+                    quote_value(node)
+                ));
+            }
+        }
         let unknown = |reason: &str| Self {
             unknown: Some(reason.to_owned()),
+            messages: failover.messages.clone(),
             ..Self::default()
         };
         if nodes
@@ -53,15 +64,7 @@ impl Failover {
             Ok(judgement) => judgement,
             Err(why) => return unknown(&why.reason),
         };
-        let mut failover = Self::default();
         for &node in nodes {
-            let loses_quorum = acts_without(investigator.drill, &[node]) == Some(false);
-            if loses_quorum && !snapshot.lacks_quorum() {
-                failover.messages.push(format!(
-                    "if {} fails, the cluster loses quorum",
-                    quote_value(node)
-                ));
-            }
             if blocking.contains(&node) {
                 failover.lost.extend(served_only_by(investigator, node));
                 continue;
@@ -82,7 +85,7 @@ impl Failover {
                     snapshot.service_of(loss.service),
                 )
             });
-            if losses.is_empty() || loses_quorum {
+            if losses.is_empty() || loses_quorum(node) {
                 continue;
             }
             let consequence = format!("if {} fails, {}", quote_value(node), describe(&losses));

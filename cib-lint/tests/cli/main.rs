@@ -42,6 +42,7 @@ mod output;
 mod own_checks;
 mod packaged;
 mod parsed_output;
+mod plans;
 mod previews;
 mod quiet;
 mod real_cluster;
@@ -55,3 +56,4 @@ mod status;
 
 const CLEAN: &str = "<resources/>\n";
 const BROKEN: &str = "<resources>\n  <primitive>\n</resources>\n";
+mod unknown_values;

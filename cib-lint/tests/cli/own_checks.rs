@@ -136,7 +136,10 @@ fn checks_see_effective_values() {
         ("agent = 'Dummy'\ncount = 0", "night"),
         ("agent = 'stonith:*'\ncount = { max = 2 }", "f3"),
         ("agent = 'fence_sbd'\ncount = { min = 1 }", "count"),
-        ("agent = 'fence_sbd'\noptions.no-quorum-policy = 'stop'", ""),
+        (
+            "agent = 'fence_sbd'\noptions.no-quorum-policy = 'stop'",
+            "?",
+        ),
         ("where.meta.priority = 1\ncount = 0", "?"),
         ("node = '*'\nparams.site = ['a', 'b']", "n2"),
         (

@@ -592,7 +592,14 @@ Cluster Properties:
                 "`vip-db` (line 5)",
                 &format!("`vip-db` (line {colocation})"),
             );
-        assert_eq!(stdout(&output), wanted, "{}", stderr(&output));
+        let shown = stdout(&output);
+        assert_eq!(
+            shown.split("Assumed").next(),
+            wanted.split("Assumed").next(),
+            "{}",
+            stderr(&output)
+        );
+        assert_eq!(shown.contains("no node is in standby"), text == pcs);
     }
 }
 

@@ -9,7 +9,8 @@ use std::{env, fs};
 use agents_importer::{self as agents, ImportError, collect};
 
 const USAGE: &str = "usage: agents-importer collect FOLDER    asks the agents that are installed; FOLDER is to be empty or new
-       agents-importer import FOLDER... writes what stands there into cib-model/facts/agents/packages";
+       agents-importer import FOLDER... writes what stands there into cib-model/facts/agents/packages
+       agents-importer refresh FOLDER   does both";
 
 fn main() -> ExitCode {
     let arguments: Vec<_> = env::args_os().skip(1).map(PathBuf::from).collect();
@@ -18,6 +19,9 @@ fn main() -> ExitCode {
             collect::collect(folder).map(|asked| {
                 eprintln!("asked {asked} agents");
             })
+        }
+        [command, folder] if command == Path::new("refresh") => {
+            collect::collect(folder).and_then(|_| import(folder))
         }
         [command, folders @ ..] if command == Path::new("import") && !folders.is_empty() => {
             folders.iter().try_for_each(|folder| import(folder))

@@ -104,7 +104,7 @@ pub(super) fn command(commands: &Commands<'_, '_>, change: &Change) -> Option<Co
 
 /// Quotes a word for the shell. Returns `None` if crmsh would reject or alter it: crmsh splits its arguments again,
 /// which removes quotes and backslashes, and crmsh 4.4 fails to set some non-ASCII values.
-fn quote_word(text: &str) -> Option<String> {
+pub(super) fn quote_word(text: &str) -> Option<String> {
     let is_kept = text.is_ascii() && !text.contains(['"', '\'', '\\']);
     commands::quote_word(text).filter(|_| is_kept)
 }

@@ -4,7 +4,7 @@
 
 pub(super) mod crm;
 pub(super) mod pcs;
-pub(super) mod words;
+pub(crate) mod words;
 
 use super::{Element, Inexpressible};
 use crate::text::Language;
@@ -62,7 +62,7 @@ fn objects(section: Element<'_>) -> impl Iterator<Item = Element<'_>> {
 }
 
 /// Returns the resources directly inside a group or clone.
-fn members(resource: Element<'_>) -> impl Iterator<Item = Element<'_>> {
+pub(super) fn members(resource: Element<'_>) -> impl Iterator<Item = Element<'_>> {
     let children = resource.children();
     children.filter(|child| matches!(child.tag(), "primitive" | "group"))
 }

@@ -14,8 +14,7 @@ pub(super) fn command(commands: &Commands<'_, '_>, change: &Change) -> Option<St
         Change::RemoveConstraint { id } => {
             let mut locations = commands.cluster.cib.locations();
             locations.find(|it| it.id.as_ref().map(Attr::as_str) == Some(id))?;
-            let element = quote_element("rsc_location", id, &[])?;
-            Some(format!("cibadmin --delete --xml-text {element}"))
+            cibadmin_delete("rsc_location", id)
         }
         _ => None,
     }
@@ -57,6 +56,13 @@ pub(super) fn cibadmin_modify(
 ) -> Option<String> {
     let element = quote_element(tag, id, attributes)?;
     Some(format!("cibadmin --modify --xml-text {element}"))
+}
+
+pub(super) fn cibadmin_delete(tag: &str, id: &str) -> Option<String> {
+    Some(format!(
+        "cibadmin --delete --xml-text {}",
+        quote_element(tag, id, &[])?
+    ))
 }
 
 /// Returns an empty element as one shell word, or `None` if it would need XML escapes.

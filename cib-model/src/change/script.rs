@@ -1,9 +1,13 @@
 //! Writes the crm definitions or pcs commands that turn one configuration into another. They contain its secrets.
 //!
-//! They cover what fencing needs: fence devices, their location constraints, levels and cluster options.
+//! [`crm_script`] and [`pcs_script`] cover fencing, and act on the cluster itself. A plan covers all objects, and acts on a copy:
+//! `edits` orders its changes, and `crm_edits` and `pcs_edits` write each of them.
 
 mod crm;
-mod pcs;
+pub(crate) mod crm_edits;
+pub(crate) mod edits;
+pub(crate) mod pcs;
+pub(crate) mod pcs_edits;
 
 pub use crm::crm_script;
 pub use pcs::pcs_script;

@@ -46,6 +46,8 @@ pub struct Change {
     pub span: Span,
     /// The resources that the object names, before or after the change.
     pub(crate) references: Vec<String>,
+    /// Whether Pacemaker or an agent writes this itself, or [`DiffOptions::ignored`](super::DiffOptions::ignored) names it.
+    pub is_state: bool,
 }
 
 /// A property of an object that differs.
@@ -64,6 +66,8 @@ pub struct PropertyChange {
     pub new: Option<String>,
     /// Whether the values are secret, and therefore replaced by `******`.
     pub is_secret: bool,
+    /// Whether a value depends on a rule.
+    pub(crate) is_conditional: bool,
     /// The value's span in the new configuration; in the old one if it was removed.
     pub span: Span,
 }
@@ -80,11 +84,12 @@ impl Change {
             properties: Vec::new(),
             span: Span::NONE,
             references: Vec::new(),
+            is_state: false,
         }
     }
 
     /// Returns whether one of the properties with these names differs.
-    pub(super) fn touches(&self, names: &[&str]) -> bool {
+    pub(crate) fn touches(&self, names: &[&str]) -> bool {
         self.properties
             .iter()
             .any(|it| names.contains(&it.name.as_str()))
@@ -92,15 +97,27 @@ impl Change {
 }
 
 #[derive(Default)]
-pub(super) struct Comparison {
-    pub(super) changes: Vec<Change>,
-    pub(super) not_compared: Vec<String>,
+pub(crate) struct Comparison {
+    pub(crate) changes: Vec<Change>,
+    pub(crate) not_compared: Vec<String>,
     /// Whether the resources that both have are in a different order.
     pub(super) is_reordered: bool,
 }
 
-pub(super) fn compare(old: &Cluster<'_>, new: &Cluster<'_>) -> Comparison {
-    let is_compared = comparable(old, new);
+pub(crate) fn compare(old: &Cluster<'_>, new: &Cluster<'_>) -> Comparison {
+    compare_objects(old, new, comparable(old, new))
+}
+
+/// Compares all templates, whereas [`compare`] shows the values of a used one at its primitives.
+pub(crate) fn compare_templates(old: &Cluster<'_>, new: &Cluster<'_>) -> Vec<Change> {
+    compare_objects(old, new, |object| object.kind == ObjectKind::Template).changes
+}
+
+fn compare_objects(
+    old: &Cluster<'_>,
+    new: &Cluster<'_>,
+    is_compared: impl Fn(&Object) -> bool,
+) -> Comparison {
     let collect = |cluster: &Cluster<'_>, renames: &Renames| {
         let mut objects = objects::collect(cluster, renames);
         objects.retain(&is_compared);
@@ -247,6 +264,16 @@ impl Comparison {
                 old_value.is_some() && new_value.is_some() || key.0 == PropertyKind::Meta;
             let is_omitted =
                 both().any(|it| it.omitted.contains(&key.0) && !it.properties.contains_key(key));
+            let is_default = old.is_some()
+                && new.is_some()
+                && old_value
+                    .into_iter()
+                    .chain(new_value)
+                    .all(|it| it.is_default)
+                && both().all(|it| !it.inherited.contains(&key.1.as_str()));
+            if is_default {
+                continue;
+            }
             if is_omitted {
                 self.not_compared.push(format!(
                     "`{}` of `{}`, which pcs does not print",
@@ -279,6 +306,7 @@ impl Comparison {
             summary: object.summary.clone(),
             properties,
             span: object.span,
+            is_state: false,
             references: both().flat_map(|it| it.references.clone()).collect(),
         });
     }
@@ -308,6 +336,10 @@ impl PropertyChange {
             name: name.clone(),
             old: old.map(text),
             new: new.map(text),
+            is_conditional: old
+                .into_iter()
+                .chain(new)
+                .any(|it| it.text.contains(" if ")),
             is_secret,
             span: new.or(old).map_or(Span::NONE, |it| it.span),
         }

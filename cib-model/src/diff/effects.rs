@@ -103,7 +103,7 @@ impl Effects {
         }
     }
 
-    pub(super) fn new(
+    pub(crate) fn new(
         reconfiguration: &Reconfiguration<'_, '_>,
         clusters: [&Cluster<'_>; 2],
         changes: &[Change],

@@ -3,8 +3,9 @@
 //! Properties have effective values in one spelling. The ids and the order of sets and pairs, `id-ref` and templates are gone.
 
 mod constraints;
+mod defaults;
 mod resources;
-mod values;
+pub(crate) mod values;
 
 use std::collections::BTreeMap;
 
@@ -85,7 +86,7 @@ impl ObjectKind {
         )
     }
 
-    pub(super) fn is_resource(self) -> bool {
+    pub(crate) fn is_resource(self) -> bool {
         matches!(
             self,
             Self::Primitive | Self::Group | Self::Clone | Self::Bundle
@@ -123,6 +124,8 @@ pub(super) struct Value {
     pub(super) is_secret: bool,
     /// Whether the input has `******` or the like in place of the value.
     pub(super) is_masked: bool,
+    /// Whether the value means the same as none.
+    pub(super) is_default: bool,
 }
 
 #[derive(Debug, Clone)]
@@ -137,6 +140,8 @@ pub(super) struct Object {
     pub(super) properties: BTreeMap<(PropertyKind, String), Value>,
     /// The kinds of properties that the input may omit.
     pub(super) omitted: Vec<PropertyKind>,
+    /// The meta-attributes for which a parent or the resource defaults override Pacemaker's default.
+    pub(super) inherited: Vec<&'static str>,
 }
 
 impl Object {
@@ -149,6 +154,7 @@ impl Object {
             references: Vec::new(),
             properties: BTreeMap::new(),
             omitted: Vec::new(),
+            inherited: Vec::new(),
         }
     }
 
@@ -158,6 +164,7 @@ impl Object {
         if !text.is_empty() {
             let value = Value {
                 is_secret: crate::secrets::has_secret("", &text),
+                is_default: false,
                 is_masked: text.contains(HIDDEN),
                 text,
                 span,
@@ -199,6 +206,7 @@ pub(super) fn collect(cluster: &Cluster<'_>, renames: &Renames) -> Vec<Object> {
     builder.add_tags();
     builder.add_alerts();
     builder.add_acls();
+    builder.mark_defaults();
     builder.objects
 }
 

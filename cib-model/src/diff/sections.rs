@@ -21,7 +21,7 @@ pub struct Fragment {
 }
 
 /// Rejects a comparison that would report an object as removed or added only because a file does not include its section.
-pub(super) fn check(
+pub(crate) fn check(
     old: &Cluster<'_>,
     new: &Cluster<'_>,
     changes: &[Change],
@@ -34,6 +34,7 @@ pub(super) fn check(
             let mut properties = change.properties.iter();
             let lacks_option = change.object.is_options() && properties.any(|it| it.kind == kind);
             (change.kind == kind || lacks_option)
+                && !change.is_state
                 && !has_all(cluster, change.object)
                 && has_all(other, change.object)
         };
@@ -66,7 +67,7 @@ fn has_all(cluster: &Cluster<'_>, object: ObjectKind) -> bool {
 /// Returns the CIB right after `new` is applied: its configuration, with the status and the nodes of `old`.
 ///
 /// The controller adds a member again if the new configuration lacks it.
-pub(super) fn apply<'a>(old: &Parsed<'a>, new: &Parsed<'a>) -> Parsed<'a> {
+pub(crate) fn apply<'a>(old: &Parsed<'a>, new: &Parsed<'a>) -> Parsed<'a> {
     let mut cib = new.cib.clone();
     cib.status.clone_from(&old.cib.status);
     cib.dc_uuid.clone_from(&old.cib.dc_uuid);

@@ -66,6 +66,7 @@ pub(super) fn find(
             ObjectKind::Primitive => of_primitive(old, new, change, effects),
             _ => None,
         };
+        let found = found.or_else(|| postponed_stop(old, new, change));
         let freezes = new.lacks_fencing() && !old.lacks_fencing() && leaves_no_device(change, old);
         let is_reported = traps
             .iter()
@@ -138,6 +139,27 @@ fn leaves_no_device(change: &Change, old: &Cluster<'_>) -> bool {
     let is_device = || primitive(old, &change.id).is_some_and(|it| it.class() == "stonith");
     change.touches(&["stonith-enabled", "fencing-enabled"])
         || change.kind == ChangeKind::Removed && is_device()
+}
+
+/// Returns the trap for a resource that is disabled while Pacemaker does not manage it.
+fn postponed_stop(
+    old: &Cluster<'_>,
+    new: &Cluster<'_>,
+    change: &Change,
+) -> Option<(TrapKind, String, String)> {
+    if !change.touches(&["target-role"]) {
+        return None;
+    }
+    let id = &change.id;
+    let after = primitive(new, new.first_primitive(new.resource(id)?)?.id())?;
+    let is_disabled =
+        old.is_stopped(primitive(old, after.id())?).is_none() && new.is_stopped(after).is_some();
+    let is_frozen = new.switched_on("maintenance-mode").is_some() || is_unmanaged(new, after);
+    (is_disabled && is_frozen).then(|| (
+        TrapKind::DuringMaintenance,
+        format!("`{id}` is not managed, so it keeps running: Pacemaker stops it as soon as it is managed again"),
+        format!("disable `{id}` before the maintenance starts, or after it ends"),
+    ))
 }
 
 fn of_primitive(

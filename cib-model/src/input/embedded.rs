@@ -5,7 +5,7 @@ use super::crmsh::Section;
 use super::draft::{Draft, Element, SpannedText, values};
 use crate::text::{SourceFile, Span, SyntaxError};
 use crate::value::placeholder::has_control_tags;
-use crate::xml::{Document, root};
+use crate::xml::{Content, Document, root};
 
 /// A `corosync.conf` inside another file.
 #[derive(Debug)]
@@ -102,4 +102,28 @@ pub(super) fn cib_fragment(xml: &SpannedText, notes: &mut Draft) -> Option<Draft
         _ => draft.configuration.push_xml(content),
     }
     Some(draft)
+}
+
+/// Returns the configuration of a text that consists of several objects without a common root, such as two constraints.
+pub(super) fn sibling_objects(source: &SourceFile) -> Option<Draft> {
+    const START: &str = "<a>";
+    let text = source.text().trim_start_matches('\u{feff}');
+    let section_of = |tag| Section::for_element(tag, "").filter(|(_, is_section)| !is_section);
+    section_of(root::root_tag(text)?)?;
+    let wrapped = SourceFile::new("", format!("{START}{text}</a>"));
+    let document = Document::parse(&wrapped).ok()?;
+    let mut draft = Draft::empty();
+    for content in document.root().content() {
+        let Content::Element(object) = content else {
+            return None;
+        };
+        let start = source.text().len() - text.len() + object.span().start() as usize - START.len();
+        let xml = SpannedText::verbatim(wrapped.slice(object.span()), start);
+        draft.output.push(xml.span());
+        draft
+            .configuration
+            .child_or_new(section_of(object.tag())?.0.tag(), Span::NONE)?
+            .push_xml(xml);
+    }
+    (draft.output.len() > 1).then_some(draft)
 }

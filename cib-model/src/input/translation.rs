@@ -25,7 +25,7 @@ pub(super) mod role;
 use super::calls::CallText;
 use super::draft::writer::SourceMap;
 use super::draft::{Draft, Element, Repairs, SpannedText};
-use super::embedded::EmbeddedCorosync;
+use super::embedded::{EmbeddedCorosync, sibling_objects};
 use crate::cib::gap::Gap;
 use crate::cib::{Parsed, parse};
 use crate::facts::command_forms::ToolReleases;
@@ -98,6 +98,9 @@ impl Translation {
         }
         if pcs::is_json(source.content()) {
             return Some(pcs::translate_json(source));
+        }
+        if let Some(draft) = sibling_objects(source) {
+            return Some(Self::new(source, Language::Xml, draft));
         }
         Some(assembly::translate(source, document::contents(source)?))
     }
@@ -186,6 +189,7 @@ impl Translation {
         *source.is_translated.get_or_init(|| {
             ansible::is_role_file(source)
                 || pcs::is_json(source.content())
+                || sibling_objects(source).is_some()
                 || document::contents(source).is_some()
         })
     }
@@ -359,6 +363,14 @@ pub fn unsupported_commands(
 /// Returns the spans of the calls that act on the running cluster, and are not part of the configuration.
 pub fn operations(translation: &Translation) -> &[Span] {
     &translation.operations
+}
+
+/// Returns whether an applied script does more than change the configuration, such as a cleanup.
+pub fn acts_on_cluster(translation: &Translation) -> bool {
+    translation
+        .steps
+        .iter()
+        .any(|step| step.operation.is_some())
 }
 
 /// The help for a line that should continue the one before.

@@ -17,11 +17,12 @@ mod unescape;
 mod words;
 mod wrapped;
 
+use cause::Cause;
 use copy::EditedCopy;
 use repair::Repair;
 
 use crate::text::{SourceFile, Span, SyntaxError};
-use crate::xml::root::{Root, is_page};
+use crate::xml::root::{Root, is_page, start_of_root};
 use crate::xml::{Document, RawXmlError, XmlError};
 
 /// The XML syntax errors of a text, and the configuration that could be recovered from it.
@@ -114,4 +115,23 @@ pub(crate) fn cause(source: &SourceFile, error: &RawXmlError) -> XmlError {
             span: flaw.span,
         },
     )
+}
+
+/// Returns a copy with spaces in place of the text around a complete document, such as the messages of `ssh` and `sudo`.
+/// All spans stay the same. Returns `None` if there is no such text, or another mistake.
+pub fn without_surrounding_text(source: &SourceFile) -> Option<SourceFile> {
+    let text = source.text();
+    let found = document::read(text);
+    let is_around = |(cause, _): &(Cause, _)| matches!(cause, Cause::TextBefore | Cause::TextAfter);
+    if found.causes.is_empty() || !found.causes.iter().all(is_around) {
+        return None;
+    }
+    let start = start_of_root(text)?;
+    let mut starts = found.edits.iter().map(|edit| edit.span.start() as usize);
+    let end = starts.find(|at| *at > start).unwrap_or(text.len());
+    let spaces: String = text[..start]
+        .bytes()
+        .map(|byte| if byte == b'\n' { '\n' } else { ' ' })
+        .collect();
+    Some(source.with_text(spaces + &text[start..end]))
 }

@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 const LAYERS: [(&str, &str); 5] = [
     (
         "cib-model/src",
-        "text value xml facts cib schema corosync libvirt host connection input secrets cluster analysis resolved drill diff change internal compat",
+        "text value xml facts cib schema corosync libvirt host connection input secrets cluster analysis resolved drill diff change plan internal compat",
     ),
     (
         "cib-model/src/drill",

@@ -12,6 +12,7 @@
 
 mod known;
 mod mutations;
+mod plans;
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};

@@ -80,6 +80,8 @@ Exit status:
 Examples:
   cib-lint diff cib.xml new.xml
   cib-lint diff --live change.sh
+  cib-lint diff --live --fail-on change desired.crm
+  cib-lint diff --live --format pcs desired.crm >plan.sh
   cib-lint diff --format markdown origin/main:cib.xml cib.xml"
     )]
     Diff(super::diff::DiffArgs),
@@ -119,6 +121,9 @@ Examples:
         /// The shell
         shell: Shell,
     },
+    /// Print the checksum with which a plan recognizes a configuration
+    #[command(hide = true)]
+    Checksum(super::diff::ChecksumArgs),
     /// Print the manual page, for packages
     #[command(hide = true)]
     Man,

@@ -20,14 +20,13 @@ pub(in crate::cli) struct DiffArgs {
     #[arg(long, default_value = "text")]
     pub(in crate::cli) format: DiffFormat,
 
-    /// Results that cause exit status 1, separated by commas
-    #[arg(
-        long,
-        value_name = "RESULTS",
-        value_delimiter = ',',
-        default_value = "disruption,regression,unknown"
-    )]
+    /// Results that cause exit status 1, separated by commas [default: `disruption,regression,unknown`; none for a plan]
+    #[arg(long, value_name = "RESULTS", value_delimiter = ',')]
     pub(in crate::cli) fail_on: Vec<DiffResult>,
+
+    /// Let a plan delete the resources that NEW lacks
+    #[arg(long)]
+    pub(in crate::cli) prune: bool,
 
     #[command(flatten)]
     pub(in crate::cli) settings: SettingsArgs,
@@ -41,11 +40,18 @@ pub(in crate::cli) enum DiffFormat {
     Markdown,
     /// For programs
     Json,
+    /// A plan: a script of pcs commands that makes the change
+    Pcs,
+    /// A plan: a script of crm commands
+    #[value(alias = "crmsh")]
+    Crm,
+    /// A plan: XML for `cibadmin --patch`
+    Patch,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum DiffResult {
-    /// Any change
+    /// Any change, apart from the state that agents write
     Change,
     /// A running resource stops, restarts, moves or is demoted, or the change has a trap
     Disruption,
@@ -55,4 +61,13 @@ pub(in crate::cli) enum DiffResult {
     Unknown,
     /// None
     Never,
+}
+
+#[derive(Debug, clap::Args)]
+pub(in crate::cli) struct ChecksumArgs {
+    /// A CIB as XML; `-` reads standard input
+    pub(in crate::cli) path: PathBuf,
+    /// Leave out these values too, as `diff.ignore` in cib-lint.toml does; can be repeated
+    #[arg(long, value_name = "PATTERN")]
+    pub(in crate::cli) ignore: Vec<String>,
 }

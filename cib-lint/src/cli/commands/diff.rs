@@ -4,6 +4,7 @@ use std::path::Path;
 
 use cib_model::SourceFile;
 use cib_model::input::Translation;
+use cib_model::plan::{Plan, PlanFormat};
 
 use super::report;
 use crate::cli::args::Color;
@@ -40,25 +41,72 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
     let scope = SettingsScope::for_report(&args.settings, path.as_deref(), old.iter().chain(&new))?;
     let mut config = scope.with_rules()?.linter.config().clone();
     config.local_node = args.live.then(input::this_node::name).flatten();
-    let mut report = DiffReport::new(&old, &new, &Linter::new(config))?;
+    let linter = Linter::new(config);
+    let format = match args.format {
+        DiffFormat::Pcs => Some(PlanFormat::Pcs),
+        DiffFormat::Crm => Some(PlanFormat::Crm),
+        DiffFormat::Patch => Some(PlanFormat::Patch),
+        DiffFormat::Text | DiffFormat::Markdown | DiffFormat::Json => None,
+    };
+    if let Some(format) = format {
+        let plan = compare::plan(&old, &new, &linter, format, args.prune)?;
+        return print_plan(args, plan, &old, &linter);
+    }
+    let mut report = DiffReport::new(&old, &new, &linter)?;
     report.not_checked.splice(..0, not_checked);
 
     let terminal = output::terminal_options(Stream::Stdout, color);
     output::print(Stream::Stdout, |out| match args.format {
-        DiffFormat::Text => compare::text(&report, terminal.color, terminal.width, out),
         DiffFormat::Markdown => compare::markdown(&report, out),
         DiffFormat::Json => compare::json(&report, out),
+        _ => compare::text(&report, terminal.color, terminal.width, out),
     })?;
-    let fails = args.fail_on.iter().any(|result| match result {
-        DiffResult::Change => {
-            !(report.changes.is_empty() && report.actions.is_empty() && report.fencing.is_empty())
-        }
+    let defaults = [
+        DiffResult::Disruption,
+        DiffResult::Regression,
+        DiffResult::Unknown,
+    ];
+    let results = if args.fail_on.is_empty() {
+        &defaults[..]
+    } else {
+        &args.fail_on
+    };
+    Ok(report::exit_status(
+        has_any(&report, results),
+        &report.not_checked,
+    ))
+}
+
+/// Prints a plan, and on stderr its notes and what it makes worse.
+fn print_plan(args: &DiffArgs, plan: Plan, old: &[SourceFile], linter: &Linter) -> CommandResult {
+    let report = DiffReport::new(old, &[plan.result], linter)?;
+    for note in &plan.notes {
+        output::print_message(&plain(note));
+    }
+    for consequence in report.worse.iter().filter(|it| it.severity != Some("info")) {
+        output::print_message(&format_args!(
+            "worse afterwards: {}",
+            plain(&consequence.message)
+        ));
+    }
+    if !report.has_changes() {
+        output::print_message(&"nothing to change");
+    }
+    output::print(Stream::Stdout, |out| out.write_all(plan.text.as_bytes()))?;
+    Ok(report::exit_status(
+        has_any(&report, &args.fail_on),
+        &report.not_checked,
+    ))
+}
+
+fn has_any(report: &DiffReport, results: &[DiffResult]) -> bool {
+    results.iter().any(|result| match result {
+        DiffResult::Change => report.has_changes(),
         DiffResult::Disruption => report.is_disruptive(),
         DiffResult::Regression => report.is_regression(),
         DiffResult::Unknown => !report.known,
         DiffResult::Never => false,
-    });
-    Ok(report::exit_status(fails, &report.not_checked))
+    })
 }
 
 /// Reads the new side. Unlike the lint, this accepts a script that only changes objects, such as `pcs node standby a`.

@@ -47,6 +47,13 @@ pub(super) fn load<T>(
     let scope = SettingsScope::for_report(&args.settings, path.as_deref(), sources.iter())?;
     Project::load(&sources, scope.linter.config(), |project| {
         not_checked.extend_from_slice(&project.unread);
+        for entry in project
+            .unread
+            .iter()
+            .filter(|entry| entry.cause == Cause::Skipped)
+        {
+            output::print_message(entry);
+        }
         read(project, not_checked, &scope)
     })?
 }

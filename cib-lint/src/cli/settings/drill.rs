@@ -3,7 +3,7 @@
 use serde::Deserialize;
 use toml::Spanned;
 
-use super::{Settings, SettingsError};
+use super::{Settings, SettingsError, pattern};
 use crate::drill::gate::KnownCase;
 
 #[derive(Debug, Default, Deserialize)]
@@ -23,10 +23,6 @@ struct AllowTable {
 impl Settings {
     /// Validates the `[[drill.allow]]` entries.
     pub(super) fn known_cases(&self) -> Result<Vec<KnownCase>, SettingsError> {
-        let pattern = |text: &str| {
-            glob::Pattern::new(text)
-                .map_err(|error| format!("the pattern is invalid: {}", error.msg))
-        };
         let cases = self.file.drill.allow.iter().map(|table| {
             self.value(&table.reason, |reason| match reason.trim() {
                 "" => Err("add the reason for accepting this result".to_owned()),

@@ -155,12 +155,15 @@ impl SettingsScope {
         }
         let standard = settings.as_mut().map(|it| std::mem::take(&mut it.standard));
         let allows = settings.as_mut().map(|it| std::mem::take(&mut it.allows));
-        let config = config(
+        let mut config = config(
             &args,
             allows.unwrap_or_default(),
             standard.unwrap_or_default(),
             files,
         )?;
+        if let Some(settings) = &settings {
+            config.ignored_values = settings.ignored_values()?;
+        }
         Ok(Self {
             known_cases: settings
                 .as_ref()

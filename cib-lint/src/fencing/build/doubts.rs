@@ -9,8 +9,8 @@ use cib_model::cluster::{FencingVerdict, NodeFencing, StepDevice};
 use cib_model::input::FileId;
 use cib_model::internal::switched_machines;
 use cib_model::{Cluster, Span};
-use cib_rules::Rule;
 use cib_rules::finding::{Finding, Label};
+use cib_rules::{Rule, Severity};
 use foldhash::{HashMap, HashSet};
 
 /// The way in which a device may not fence a node, from the mildest to the worst.
@@ -26,7 +26,9 @@ impl Doubt {
     fn of(rule: &Rule, finding: &Finding) -> Option<Self> {
         match rule.id {
             // An agent that only may wait too long usually finishes in time.
-            "fence-timeout-too-short" if !finding.message.contains("may wait") => {
+            "fence-timeout-too-short"
+                if finding.severity.unwrap_or(rule.severity) == Severity::Error =>
+            {
                 Some(Self::Failure)
             }
             "fence-board-shared"

@@ -7,14 +7,14 @@ pub(in crate::change) type Result<T> = std::result::Result<T, Inexpressible>;
 
 /// The tool for which words are quoted.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(in crate::change) enum Tool {
+pub(crate) enum Tool {
     Crm,
     Pcs,
 }
 
 impl Tool {
     /// Quotes a text of `element` as one word.
-    pub(super) fn quote(self, element: Element<'_>, text: &str) -> Result<String> {
+    pub(in crate::change) fn quote(self, element: Element<'_>, text: &str) -> Result<String> {
         let has_control = text.contains(char::is_control);
         let what = match self {
             // crmsh would store `é` literally as `&#233;`.
@@ -51,13 +51,13 @@ impl Tool {
     }
 
     /// Returns the pairs of an nvset. Fails if it has a rule, score or reference.
-    pub(super) fn nvpairs(self, set: Element<'_>) -> Result<Vec<String>> {
+    pub(in crate::change) fn nvpairs(self, set: Element<'_>) -> Result<Vec<String>> {
         set.allow_only(&[], &["nvpair"])?;
         set.children().map(|pair| self.nvpair(set, pair)).collect()
     }
 
     /// Returns the pairs of the only child with this tag, or none without such a child.
-    pub(super) fn only_set(self, parent: Element<'_>, tag: &str) -> Result<Vec<String>> {
+    pub(in crate::change) fn only_set(self, parent: Element<'_>, tag: &str) -> Result<Vec<String>> {
         let mut sets = parent.children_named(tag);
         match (sets.next(), sets.next()) {
             (_, Some(second)) => Err(second.inexpressible("a second set,")),
@@ -66,7 +66,11 @@ impl Tool {
     }
 
     /// Returns the attributes other than `id` and `except`, as `name=value`.
-    pub(super) fn options(self, element: Element<'_>, except: &[&str]) -> Result<Vec<String>> {
+    pub(in crate::change) fn options(
+        self,
+        element: Element<'_>,
+        except: &[&str],
+    ) -> Result<Vec<String>> {
         let options = element.attributes();
         let options = options.filter(|(name, _)| *name != "id" && !except.contains(name));
         options
@@ -76,14 +80,24 @@ impl Tool {
 
     /// Returns the name and options of an operation, such as `monitor interval=10s`.
     pub(in crate::change) fn operation(self, op: Element<'_>) -> Result<String> {
-        op.allow_children(&[])?;
+        op.allow_children(&["instance_attributes"])?;
         let mut words = self.options(op, &["name"])?;
+        for set in op.children() {
+            // Both tools store this one option as a parameter of the operation.
+            if set
+                .children()
+                .any(|pair| pair.attribute("name") != Some("OCF_CHECK_LEVEL"))
+            {
+                return Err(op.unsupported(set));
+            }
+            words.extend(self.nvpairs(set)?);
+        }
         words.insert(0, plain_name(op, op.required("name")?)?.to_owned());
         Ok(words.join(" "))
     }
 
     /// Returns the agent of a primitive, such as `ocf:heartbeat:IPaddr2`.
-    pub(super) fn agent(self, primitive: Element<'_>) -> Result<String> {
+    pub(in crate::change) fn agent(self, primitive: Element<'_>) -> Result<String> {
         let (class, kind) = (primitive.required("class")?, primitive.required("type")?);
         let parts = [Some(class), primitive.attribute("provider"), Some(kind)];
         let parts: Vec<_> = parts.into_iter().flatten().collect();
@@ -91,7 +105,7 @@ impl Tool {
     }
 
     /// Returns the condition of a rule that only tests node attributes, such as `#uname eq node1`.
-    pub(super) fn condition(self, rule: Element<'_>) -> Result<String> {
+    pub(in crate::change) fn condition(self, rule: Element<'_>) -> Result<String> {
         rule.allow_children(&["expression"])?;
         let test = |test: Element<'_>| {
             test.allow_only(&["attribute", "operation", "value"], &[])?;
@@ -116,7 +130,7 @@ impl Tool {
     }
 
     /// Returns a resource of a constraint with its role or action: `db:promote` for crm, `promote db` for pcs.
-    pub(super) fn qualified(
+    pub(in crate::change) fn qualified(
         self,
         constraint: Element<'_>,
         name: &str,
@@ -159,8 +173,17 @@ impl Tool {
         self.quote(level, &target)
     }
 
+    /// Returns the members of a tag or resource set, separated by spaces.
+    pub(in crate::change) fn child_ids(self, parent: Element<'_>) -> Result<String> {
+        let ids: Result<Vec<_>> = parent
+            .children()
+            .map(|child| self.word(child, "id"))
+            .collect();
+        Ok(ids?.join(" "))
+    }
+
     /// Returns the devices of a fencing level.
-    pub(super) fn level_devices(self, level: Element<'_>) -> Result<Vec<String>> {
+    pub(in crate::change) fn level_devices(self, level: Element<'_>) -> Result<Vec<String>> {
         let devices = level.required("devices")?.split(',').map(str::trim);
         let devices = devices.filter(|device| !device.is_empty());
         devices.map(|device| self.quote(level, device)).collect()

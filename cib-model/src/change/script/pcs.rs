@@ -18,6 +18,10 @@ const HEADER: &str = "\
 # Run `sh FILE` on a node of the cluster, or `sh FILE -f CIB` to change a configuration in a file.
 # The script passes its arguments to pcs.
 set -eu
+";
+
+/// The shell code that defines the variables in the commands.
+pub(crate) const RELEASE_WORDS: &str = "\
 # These words depend on the release of pcs.
 operation='stonith op' target=target score=
 case $(pcs --version) in
@@ -41,19 +45,15 @@ pub fn pcs_script(configuration: ElementPair<'_>) -> Result<String> {
     for &(section, pair) in &objects {
         match (section, pair.tag(), pair.before, pair.after) {
             ("resources", "primitive", None, Some(after)) => devices.extend(create_device(after)?),
-            ("resources", "primitive", Some(before), Some(after)) => {
-                devices.extend(update_device(before, after)?);
+            ("resources", "primitive", Some(before), Some(after)) if is_device(before) => {
+                devices.extend(update_primitive(before, after)?);
             }
             ("resources", "primitive", Some(before), None) if is_device(before) => {
                 removals.push(format!("stonith delete {}", Pcs.word(before, "id")?));
             }
-            // Unlike `prefers` and `avoids`, `add` sets the id and replaces a constraint that has it.
             ("constraints", "rsc_location", _, Some(after)) => {
                 pair.allow_only(&PLAIN_LOCATION, &[])?;
-                let [id, rsc, node, score] =
-                    ["id", "rsc", "node", "score"].map(|it| Pcs.word(after, it));
-                let words = format!("{} {} {} \"$score\"{}", id?, rsc?, node?, score?);
-                locations.push(format!("constraint location add -- {words}"));
+                locations.push(add_location(after)?);
             }
             ("constraints", "rsc_location", Some(before), None) => {
                 // pcs removes constraints with their device.
@@ -63,8 +63,7 @@ pub fn pcs_script(configuration: ElementPair<'_>) -> Result<String> {
             }
             ("fencing-topology", "fencing-level", before, after) => {
                 if let Some(before) = before {
-                    let (index, target) = (Pcs.word(before, "index")?, Pcs.level_target(before)?);
-                    old_levels.push(format!("stonith level delete {index} $target {target}"));
+                    old_levels.push(delete_level(before)?);
                 }
                 if let Some(after) = after {
                     levels.extend(definition(after)?.iter().map(line));
@@ -79,14 +78,33 @@ pub fn pcs_script(configuration: ElementPair<'_>) -> Result<String> {
     }
     let commands = [devices, locations, old_levels, levels, options, removals].concat();
     let lines = commands.iter().map(|it| format!("pcs \"$@\" {it}\n"));
-    Ok(lines.fold(HEADER.to_owned(), |text, line| text + &line))
+    Ok(lines.fold([HEADER, RELEASE_WORDS].concat(), |text, line| text + &line))
 }
 
-fn line(statement: &Statement) -> String {
+/// Unlike `prefers` and `avoids`, `add` sets the id and replaces a constraint that has it.
+pub(super) fn add_location(location: Element<'_>) -> Result<String> {
+    let [id, rsc, node, score] = ["id", "rsc", "node", "score"].map(|it| Pcs.word(location, it));
+    let mut words = vec![format!(
+        "constraint location add -- {} {} {} \"$score\"{}",
+        id?, rsc?, node?, score?
+    )];
+    words.extend(Pcs.options(location, &PLAIN_LOCATION)?);
+    Ok(words.join(" "))
+}
+
+pub(super) fn delete_level(level: Element<'_>) -> Result<String> {
+    Ok(format!(
+        "stonith level delete {} $target {}",
+        Pcs.word(level, "index")?,
+        Pcs.level_target(level)?
+    ))
+}
+
+pub(super) fn line(statement: &Statement) -> String {
     statement.concat().join(" ")
 }
 
-fn is_device(primitive: Element<'_>) -> bool {
+pub(super) fn is_device(primitive: Element<'_>) -> bool {
     primitive.attribute("class") == Some("stonith")
 }
 
@@ -114,13 +132,19 @@ fn create_device(device: Element<'_>) -> Result<Vec<String>> {
     Ok(commands.iter().map(line).collect())
 }
 
-/// Returns the commands that change a device. pcs changes only the first set with a tag, and the first operation with
+/// Returns the commands that change a primitive. pcs changes only the first set with a tag, and the first operation with
 /// a name.
-fn update_device(before: Element<'_>, after: Element<'_>) -> Result<Vec<String>> {
-    if !before.has_the_same_attributes(after) || !is_device(before) {
+pub(super) fn update_primitive(before: Element<'_>, after: Element<'_>) -> Result<Vec<String>> {
+    if !before.has_the_same_attributes(after) {
         return Err(before.inexpressible("attributes"));
     }
     let id = Pcs.word(after, "id")?;
+    let (noun, operation) = if is_device(before) {
+        ("stonith", "$operation")
+    } else {
+        ("resource", "resource op")
+    };
+    let (mut changed, mut commands) = (Vec::new(), Vec::new());
     let (mut parameters, mut meta, mut ops) = (Vec::new(), Vec::new(), Vec::new());
     for pair in ElementPair::new(Some(before), Some(after)).changed_children() {
         let first = before.children_named(pair.tag()).next();
@@ -128,6 +152,10 @@ fn update_device(before: Element<'_>, after: Element<'_>) -> Result<Vec<String>>
         match pair.tag() {
             "instance_attributes" if is_first => parameters.extend(changed_values(pair)?),
             "meta_attributes" if is_first => meta.extend(changed_values(pair)?),
+            "utilization" if is_first => commands.push(format!(
+                "resource utilization {id} {}",
+                changed_values(pair)?.join(" ")
+            )),
             "operations" => {
                 pair.allow_only(&[], &["op"])?;
                 ops.extend(pair.changed_children());
@@ -135,33 +163,46 @@ fn update_device(before: Element<'_>, after: Element<'_>) -> Result<Vec<String>>
             _ => return Err(pair.inexpressible()),
         }
     }
-    let (mut changed, mut commands) = (Vec::new(), Vec::new());
+    let mut additions = Vec::new();
     for op in ops {
-        match (op.before, op.after) {
-            (None, Some(new)) => {
-                commands.push(format!("$operation add {id} {}", Pcs.operation(new)?));
-            }
-            (Some(old), None) => {
-                commands.push(format!("$operation delete {}", Pcs.word(old, "id")?));
-            }
-            (Some(old), Some(new))
-                if first_operation(before, new.attribute("name"))? == Some(old.span()) =>
-            {
-                old.allow_children(&[])?;
-                changed.push(new);
-            }
-            _ => return Err(op.inexpressible()),
+        if let (Some(old), Some(new)) = (op.before, op.after)
+            && first_operation(before, new.attribute("name"))? == Some(old.span())
+            && old.children().next().is_none()
+        {
+            changed.push(new);
+            continue;
+        }
+        if let Some(old) = op.before {
+            commands.push(format!("{operation} delete {}", Pcs.word(old, "id")?));
+        }
+        if let Some(new) = op.after {
+            // pcs refuses a second operation with the same name and role.
+            let is_alike = |other: &Element<'_>| {
+                ["name", "role"]
+                    .iter()
+                    .all(|key| other.attribute(key) == new.attribute(key))
+            };
+            let force = if operations(after)?.into_iter().filter(is_alike).count() > 1 {
+                " --force"
+            } else {
+                ""
+            };
+            additions.push(format!(
+                "{operation} add {id} {}{force}",
+                Pcs.operation(new)?
+            ));
         }
     }
+    commands.append(&mut additions);
     if parameters.len() + changed.len() + meta.len() > 0 {
-        let update = with_settings(format!("stonith update {id}"), parameters, &changed, meta)?;
+        let update = with_settings(format!("{noun} update {id}"), parameters, &changed, meta)?;
         commands.insert(0, line(&update));
     }
     Ok(commands)
 }
 
 /// Returns the span of a device's first operation with this name.
-fn first_operation(device: Element<'_>, name: Option<&str>) -> Result<Option<Span>> {
+pub(super) fn first_operation(device: Element<'_>, name: Option<&str>) -> Result<Option<Span>> {
     let mut all = operations(device)?.into_iter();
     Ok(all
         .find(|op| op.attribute("name") == name)
@@ -169,7 +210,7 @@ fn first_operation(device: Element<'_>, name: Option<&str>) -> Result<Option<Spa
 }
 
 /// Returns the new and changed pairs of an nvset as `name=value`, and the removed ones as `name=`.
-fn changed_values(sets: ElementPair<'_>) -> Result<Vec<String>> {
+pub(super) fn changed_values(sets: ElementPair<'_>) -> Result<Vec<String>> {
     sets.allow_only(&[], &["nvpair"])?;
     let pairs = sets.changed_children();
     let new = pairs.clone().filter_map(|pair| sets.after.zip(pair.after));

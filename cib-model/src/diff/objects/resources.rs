@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::values::{normalize, normalize_role};
+use super::values::{normalize, operation_key};
 use super::{Builder, Object, ObjectKind, PropertyKind, Value, text};
 use crate::cib::{Attr, Bundle, Operation};
 use crate::cluster::{ClusterResource, ResolvedPrimitive, ResourceElement};
@@ -35,6 +35,7 @@ impl<'c> Builder<'_, 'c> {
                             text: "true".to_owned(),
                             span: object.span,
                             is_secret: false,
+                            is_default: false,
                             is_masked: false,
                         };
                         object
@@ -151,14 +152,10 @@ impl<'c> Builder<'_, 'c> {
                 object.omitted.push(PropertyKind::Operation);
                 continue;
             }
-            let name = match operation
-                .role
-                .as_ref()
-                .map(|it| normalize_role(it.as_str()))
-            {
-                Some(role) if role != "Started" => format!("{} role={role}", operation.action()),
-                _ => operation.action().to_owned(),
-            };
+            let name = operation_key(
+                operation.action(),
+                operation.role.as_ref().map(Attr::as_str),
+            );
             by_name
                 .entry(name)
                 .or_default()
@@ -169,6 +166,7 @@ impl<'c> Builder<'_, 'c> {
             let joined = values.into_iter().reduce(|one, other| Value {
                 text: format!("{}; {}", one.text, other.text),
                 is_secret: one.is_secret || other.is_secret,
+                is_default: false,
                 is_masked: one.is_masked || other.is_masked,
                 span: one.span,
             });
@@ -216,6 +214,7 @@ impl<'c> Builder<'_, 'c> {
             text: words.join(" "),
             span: operation.place.tag,
             is_secret: sets.properties.values().any(|it| it.is_secret),
+            is_default: false,
             is_masked: sets.properties.values().any(|it| it.is_masked),
         }
     }

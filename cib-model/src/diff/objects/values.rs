@@ -52,6 +52,7 @@ impl<'c> Builder<'_, 'c> {
                 is_secret: settings
                     .clone()
                     .any(|it| has_secret(name, it.value.as_str()) || it.is_hidden()),
+                is_default: false,
                 is_masked: settings.any(|it| it.is_hidden() && it.value.as_str() != "lrm://"),
                 text,
             };
@@ -61,7 +62,7 @@ impl<'c> Builder<'_, 'c> {
 }
 
 /// Returns the name that replaced an old meta-attribute with the same meaning.
-fn current_name(name: &str) -> &str {
+pub(crate) fn current_name(name: &str) -> &str {
     match name {
         "master-max" => "promoted-max",
         "master-node-max" => "promoted-node-max",
@@ -91,6 +92,14 @@ pub(super) fn normalize(object: ObjectKind, name: &str, value: &str) -> String {
 
 pub(super) fn normalize_score(value: &str) -> String {
     Score::read(value).map_or_else(|_| value.to_owned(), |score| score.to_string())
+}
+
+/// Returns the name of the property for an operation, such as `monitor role=Promoted`.
+pub(crate) fn operation_key(action: &str, role: Option<&str>) -> String {
+    match role.map(normalize_role) {
+        Some(role) if role != "Started" => format!("{action} role={role}"),
+        _ => action.to_owned(),
+    }
 }
 
 pub(super) fn normalize_role(value: &str) -> String {

@@ -4,6 +4,7 @@ mod configure;
 mod node;
 mod resource;
 
+pub(in crate::input) use configure::load;
 pub(in crate::input) use node::parse as parse_node_change;
 pub(in crate::input) use resource::parse_move;
 

@@ -79,6 +79,19 @@ pub(super) fn run(invocation: &Invocation, run: &mut Run<'_>) -> Outcome {
             _ => return unsupported(option.span()),
         }
     }
+    if let Some(input) = &invocation.input
+        && words
+            .iter()
+            .map(SpannedText::text)
+            .eq(["configure", "load", "update", "-"])
+    {
+        run.files.change(None, invocation.name_span())?;
+        for line in lines(input) {
+            let words = shell::words::split(&line)?;
+            run.change(&words, |store| edit::load(store, &words))?;
+        }
+        return Ok(());
+    }
     if words.len() > 1
         || words
             .first()

@@ -64,20 +64,54 @@ pub(super) fn apply(store: &mut Store, words: &[SpannedText]) -> Outcome {
         }
         // Without arguments, a keyword such as `property` defines nothing.
         [_, _, ..] if keyword.text() != "resource" => {
-            let nodes = store.node_names(keyword);
-            let context = Context {
-                syntax: AclSyntax::New,
-                nodes: nodes.iter().map(|it| it.text().to_owned()).collect(),
-            };
-            match crmsh::parse_definition(keyword.text(), &mut cursor, keyword.span(), &context) {
-                Some(definition) => {
-                    let definition = definition?;
-                    cursor.finish()?;
-                    define(store, definition, span)
-                }
-                None => unsupported(span),
-            }
+            let definition = parse(store, words)?;
+            define(store, definition, span)
         }
+        _ => unsupported(span),
+    }
+}
+
+fn parse(store: &Store, words: &[SpannedText]) -> Outcome<Definition> {
+    let span = command_span(words);
+    let [keyword, rest @ ..] = words else {
+        return unsupported(span);
+    };
+    let mut cursor = Cursor::new(rest);
+    let context = Context {
+        syntax: AclSyntax::New,
+        nodes: store
+            .node_names(keyword)
+            .iter()
+            .map(|it| it.text().to_owned())
+            .collect(),
+    };
+    let definition = crmsh::parse_definition(keyword.text(), &mut cursor, keyword.span(), &context)
+        .unwrap_or_else(|| unsupported(span))?;
+    cursor.finish()?;
+    Ok(definition)
+}
+
+/// Applies a line of `crm configure load update`, which replaces the object with the same id.
+pub(in crate::input) fn load(store: &mut Store, words: &[SpannedText]) -> Outcome {
+    let span = command_span(words);
+    let mut definition = parse(store, words)?;
+    let is_merged = definition.section.has_nvsets();
+    let members = definition.members.iter().map(SpannedText::text);
+    match store.object(definition.element.effective_id()) {
+        _ if definition.section == Section::Nodes => unsupported(span),
+        Some(known) if !is_merged => {
+            if known.tag() != definition.element.tag()
+                || !tree::members(known).map(Element::effective_id).eq(members)
+            {
+                return unsupported(span);
+            }
+            for member in known.extract_if(tree::is_resource) {
+                definition.element.push(member);
+            }
+            *known = definition.element;
+            Ok(())
+        }
+        _ if definition.members.is_empty() => define(store, definition, span),
         _ => unsupported(span),
     }
 }

@@ -1,15 +1,15 @@
 //! Pacemaker's XML diff, format 2 (`lib/common/patchset.c`): what `cibadmin --patch` applies.
 
-use cib_model::cib::{Attr, RawAttribute, RawElement, RawNode};
-use cib_model::internal::{Element, ElementPair, Inexpressible};
-use cib_model::{Cib, Version};
+use super::{Element, ElementPair, Inexpressible};
+use crate::cib::{Attr, Cib, ElementSpans, RawAttribute, RawElement, RawNode};
+use crate::value::Version;
 
 /// The first release that may refuse a version without `num_updates`. 3.0.2 does (`pcmk__xml_patchset_versions`), and so may
 /// a snapshot on the way there, which still calls itself 3.0.1.
 const FULL_VERSION_SINCE: Version = Version::new(3, 0, 1);
 
 /// Renders the patch between two `configuration` elements. `release` is the target Pacemaker release, if known.
-pub(super) fn render_patch(
+pub fn render_patch(
     cib: &Cib<'_>,
     root: ElementPair<'_>,
     release: Option<Version>,
@@ -201,7 +201,7 @@ fn child_path(
     })
 }
 
-fn raw_node<'v>(
+pub(crate) fn raw_node<'v>(
     depth: u32,
     tag: &str,
     attributes: impl IntoIterator<Item = (&'v str, &'v str)>,
@@ -215,12 +215,15 @@ fn raw_node<'v>(
         tag: tag.to_owned().into(),
         attributes: attributes.collect(),
         text: Vec::new(),
-        place: cib_model::cib::ElementSpans::default(),
+        place: ElementSpans::default(),
     }
 }
 
 /// Copies an element's subtree, with its root at the given depth.
-fn copy_subtree(depth: u32, element: Element<'_>) -> impl Iterator<Item = RawNode<'static>> {
+pub(super) fn copy_subtree(
+    depth: u32,
+    element: Element<'_>,
+) -> impl Iterator<Item = RawNode<'static>> {
     let nodes = element.subtree();
     let own = nodes.first().map_or(0, |node| node.depth);
     nodes.iter().map(move |inner| {

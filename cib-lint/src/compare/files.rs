@@ -1,0 +1,110 @@
+//! Compares the related files of two configurations: `corosync.conf` by value, the others by line.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use cib_model::SourceFile;
+use cib_model::corosync::CorosyncConf;
+use cib_model::secrets::Secrets;
+
+use super::regressions::Side;
+use super::{Change, ChangeKind, Property};
+
+/// Returns the related files that differ. A side without any keeps those of the other.
+pub(super) fn changed_files(old: &Side<'_, '_>, new: &Side<'_, '_>) -> Vec<Change> {
+    let secrets = &new.project.secrets;
+    let (old, new) = (old.related_files(), new.related_files());
+    let mut changes = Vec::new();
+    if old.is_empty() || new.is_empty() {
+        return changes;
+    }
+    for name in old.keys().chain(new.keys()).collect::<BTreeSet<_>>() {
+        let mut properties = Vec::new();
+        if let (Some(old), Some(new)) = (old.get(name), new.get(name)) {
+            let is_corosync = name.ends_with("corosync.conf");
+            if is_corosync {
+                properties = changed_settings(old, new, secrets);
+            }
+            if (is_corosync && properties.is_empty())
+                || old.content().lines().eq(new.content().lines())
+            {
+                continue;
+            }
+        }
+        changes.push(Change {
+            change: kind(old.get(name), new.get(name)),
+            object: "file",
+            id: (*name).to_owned(),
+            old_id: None,
+            summary: String::new(),
+            line: None,
+            properties,
+        });
+    }
+    changes
+}
+
+fn kind<T>(old: Option<&T>, new: Option<&T>) -> ChangeKind {
+    match (old, new) {
+        (None, _) => ChangeKind::Added,
+        (_, None) => ChangeKind::Removed,
+        _ => ChangeKind::Modified,
+    }
+}
+
+fn changed_settings(old: &SourceFile, new: &SourceFile, secrets: &Secrets<'_>) -> Vec<Property> {
+    let (old, new) = (settings(old), settings(new));
+    let mut properties = Vec::new();
+    for name in old.keys().chain(new.keys()).collect::<BTreeSet<_>>() {
+        let (before, after) = (old.get(name), new.get(name));
+        let mut values = [before, after].map(|setting| Some(setting?.0.to_owned()));
+        if values[0] == values[1] {
+            continue;
+        }
+        values
+            .iter_mut()
+            .flatten()
+            .for_each(|value| secrets.hide_in_value(value));
+        let secret = name == "totem.key";
+        let [old, new] = if secret { [None, None] } else { values };
+        properties.push(Property {
+            change: kind(before, after),
+            kind: "parameter",
+            name: name.clone(),
+            old,
+            new,
+            secret,
+            line: after.or(before).map(|(_, line)| *line),
+        });
+    }
+    properties
+}
+
+/// Returns the value and line of each setting, by a name such as `totem.token` or `nodelist.node[1].ring0_addr`.
+fn settings(file: &SourceFile) -> BTreeMap<String, (&str, u32)> {
+    const KEYS_OF_SECTIONS: [&str; 6] = [
+        "nodeid",
+        "name",
+        "ring0_addr",
+        "linknumber",
+        "ringnumber",
+        "subsys",
+    ];
+    let conf = CorosyncConf::parse(file);
+    let mut settings = BTreeMap::new();
+    for entry in conf.entries() {
+        let path = conf.section_of(entry).map_or("", |section| &section.path);
+        let key = KEYS_OF_SECTIONS
+            .iter()
+            .find_map(|key| conf.value_in(entry.section, key));
+        let key = key.map(|it| format!("[{}]", it.value)).unwrap_or_default();
+        let mut name = format!("{path}{key}.{}", entry.key);
+        while settings.contains_key(&name) {
+            name.push('\'');
+        }
+        settings.insert(
+            name,
+            (entry.value, file.position(entry.value_span.start()).line),
+        );
+    }
+    settings
+}

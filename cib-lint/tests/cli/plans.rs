@@ -1,0 +1,173 @@
+//! Drift, and the plans that end it.
+
+use crate::sandbox::{RunResult, Sandbox};
+
+const OLD: &str = "\
+node 1: n1 attributes lpa_prd_lpt=1700000000 standby=off
+node 2: n2 attributes standby=on rack=7
+primitive ipmi stonith:fence_ipmilan params ip=192.0.2.1 username=ha password=Kq81zzp pcmk_host_list=\"n1 n2\"
+primitive vip IPaddr2 params ip=192.0.2.10 meta target-role=Started
+primitive web systemd:nginx
+primitive mail systemd:postfix
+group shop vip web mail
+location drbd-fence-by-handler-r0 shop -inf: n2
+property cib-bootstrap-options: cluster-name=prod maintenance-mode=false
+";
+
+fn diff(edits: &[(&str, &str)], arguments: &str) -> RunResult {
+    let new = edits
+        .iter()
+        .fold(OLD.to_owned(), |text, (from, to)| text.replace(from, to));
+    let sandbox = Sandbox::new(&[
+        ("old.crm", OLD.as_bytes()),
+        ("new.crm", new.as_bytes()),
+        ("cib-lint.toml", b"diff.ignore = ['n?/rack']"),
+    ]);
+    sandbox.run(
+        &["diff", "old.crm", "new.crm"]
+            .into_iter()
+            .chain(arguments.split(' '))
+            .collect::<Vec<_>>(),
+    )
+}
+
+#[test]
+fn state_and_defaults_are_no_drift() {
+    let edits = [
+        ("1700000000", "30"),
+        (" standby=off", ""),
+        (" rack=7", ""),
+        (" meta target-role=Started", ""),
+        ("location", "# location"),
+        (
+            "cluster-name=prod maintenance-mode=false",
+            "stonith-enabled=yes",
+        ),
+    ];
+    let ran = diff(&edits, "--fail-on change");
+    assert!(
+        ran.code == 0 && ran.stdout.contains("node n1: lpa_prd_lpt"),
+        "{ran:?}"
+    );
+    assert_eq!(
+        diff(&edits, "--format pcs").stdout,
+        "#!/bin/sh\n# Nothing to change.\n"
+    );
+    assert_eq!(
+        diff(&[("standby=off", "standby=on")], "--fail-on change").code,
+        1
+    );
+}
+
+#[test]
+fn plan_has_only_the_changes() {
+    for (edits, pcs, crm) in [
+        (
+            &[("2.1 ", "2.9 "), ("Kq81zzp", "******")][..],
+            "stonith update ipmi ip=192.0.2.9\n",
+            "param ipmi set ip 192.0.2.9\n",
+        ),
+        (
+            &[("web mail", "mail web")],
+            "group add shop mail --before web",
+            "modgroup shop add mail before web",
+        ),
+        (
+            &[("vip", "address")],
+            "require_stopped vip",
+            "rename vip address",
+        ),
+        (
+            &[("standby=on", "standby=false")],
+            "node attribute n2 standby=false",
+            "n2 set standby false",
+        ),
+    ] {
+        for (format, command) in [("pcs", pcs), ("crm", crm)] {
+            let ran = diff(edits, &format!("--format {format}"));
+            assert!(ran.code == 0 && ran.stdout.contains(command), "{ran:?}");
+            assert!(
+                !["Kq81zzp", "lpa_", "drbd", "**"]
+                    .iter()
+                    .any(|it| ran.stdout.contains(it)),
+                "{ran:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn plan_notes_secrets_and_what_it_keeps() {
+    let ran = diff(
+        &[("Kq81zzp", "\"a b;c\""), ("standby=on ", "")],
+        "--format pcs --fail-on change",
+    );
+    assert!(
+        ran.code == 1
+            && ran.stdout.contains("password='a b;c'")
+            && !ran.stdout.contains("node attribute"),
+        "{ran:?}"
+    );
+    assert!(
+        ran.stderr.contains("secret `password` of `ipmi`")
+            && ran.stderr.contains("`standby` of the node `n2` stays"),
+        "{ran:?}"
+    );
+}
+
+#[test]
+fn refusal_prints_no_plan() {
+    let without_mail = [("primitive mail", "# "), ("web mail", "web")];
+    assert_eq!(diff(&without_mail, "--format crm --prune").code, 0);
+    for (edits, format, reason) in [
+        (&without_mail[..], "crm", "add --prune"),
+        (
+            &[("vip", "address")],
+            "patch",
+            "use `--format pcs` or `--format crm`",
+        ),
+        (&[("=prod", "=test")], "pcs", "another cluster"),
+    ] {
+        let ran = diff(edits, &format!("--format {format}"));
+        assert!(
+            ran.code == 2 && ran.stdout.is_empty() && ran.stderr.contains(reason),
+            "{ran:?}"
+        );
+    }
+}
+
+#[test]
+fn checksum_follows_settings_but_not_state() {
+    let sum = |from, to| {
+        Sandbox::new(&[])
+            .feed(&["checksum", "-"], OLD.replace(from, to).as_bytes())
+            .stdout
+    };
+    let old = sum("", "");
+    assert_eq!(sum("1700000000", "30"), old);
+    assert!(old.starts_with(sum("Kq81zzp", "******").trim()));
+    for (from, to) in [
+        ("Kq81zzp", "other"),
+        ("web mail", "mail web"),
+        ("=off", "=on"),
+    ] {
+        assert_ne!(sum(from, to), old);
+    }
+}
+
+#[test]
+fn changed_corosync_conf_shows_its_values() {
+    let sandbox = Sandbox::new(&[]);
+    for (folder, token) in [("old", 3000), ("new", 5000)] {
+        sandbox.write(&format!("{folder}/cib.crm"), OLD);
+        sandbox.write(
+            &format!("{folder}/corosync.conf"),
+            format!("totem {{\n version: 2\n token: {token}\n}}\n"),
+        );
+    }
+    let ran = sandbox.run(&["diff", "old", "new"]);
+    assert!(
+        ran.stdout.contains(r#"totem.token: "3000" -> "5000""#),
+        "{ran:?}"
+    );
+}

@@ -1,0 +1,18 @@
+//! Compiles `facts/agent_state.toml`.
+
+use std::collections::BTreeMap;
+use std::error::Error;
+use std::fmt::Write as _;
+
+pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
+    let lists: BTreeMap<String, Vec<String>> = crate::read_table("agent_state.toml")?;
+    for (name, patterns) in lists {
+        writeln!(code, "#[cfg(feature = \"simulation\")]")?;
+        writeln!(
+            code,
+            "pub(crate) const STATE_{}: &[&str] = &{patterns:?};",
+            name.to_uppercase()
+        )?;
+    }
+    Ok(())
+}

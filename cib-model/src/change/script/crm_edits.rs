@@ -1,0 +1,208 @@
+//! Writes the crm commands for the edits of a plan. Where crm has none, such as for removing an option, cibadmin steps in.
+
+use super::edits::{Difference, Edit, changed_settings, has_other_attributes};
+use crate::change::crm::quote_word;
+use crate::change::definition::crm::definition;
+use crate::change::definition::members;
+use crate::change::definition::words::Tool::Crm;
+use crate::change::definition::words::{Result, is_crm_id, operations};
+use crate::change::pacemaker::{cibadmin_delete, cibadmin_modify};
+use crate::change::patch::copy_subtree;
+use crate::change::{Element, ElementPair};
+use crate::cib::RawElement;
+use crate::text::shell_word;
+
+pub(crate) fn commands(edit: &Edit<'_>, difference: &Difference<'_>) -> Result<Vec<String>> {
+    let words = match *edit {
+        Edit::Remove(old) => vec!["delete", old.id().unwrap_or("fencing_topology")],
+        Edit::Create(new) if matches!(new.tag(), "group" | "clone" | "master") => {
+            let keyword = if new.tag() == "master" {
+                "ms"
+            } else {
+                new.tag()
+            };
+            [keyword]
+                .into_iter()
+                .chain(new.id())
+                .chain(members(new).filter_map(Element::id))
+                .collect()
+        }
+        Edit::Create(new) => return Ok(vec![load(&new_definition(new)?)]),
+        Edit::Rename { old, new } => vec!["rename", old, new],
+        Edit::Leave { group, member } => vec!["modgroup", group, "remove", member],
+        Edit::Join {
+            group,
+            member,
+            next: None,
+        } => vec!["modgroup", group, "add", member],
+        Edit::Join {
+            group,
+            member,
+            next: Some(next),
+        } => vec!["modgroup", group, "add", member, "before", next],
+        Edit::Update(pair) => return update(pair, difference),
+    };
+    let words: Vec<_> = words.into_iter().map(shell_word).collect();
+    Ok(vec![format!("crm $force configure {}", words.join(" "))])
+}
+
+fn load(definition: &str) -> String {
+    format!("crm $force configure load update - <<'END'\n{definition}END")
+}
+
+/// Returns the definition of a new object, as XML if the writer has no other syntax for it.
+fn new_definition(new: Element<'_>) -> Result<String> {
+    let written = match new.tag() {
+        "primitive" | "fencing-topology" => return definition(new, false),
+        "tag" => {
+            return Ok(format!(
+                "tag {} {}\n",
+                Crm.word(new, "id")?,
+                Crm.child_ids(new)?
+            ));
+        }
+        "rsc_location" | "rsc_colocation" | "rsc_order" => definition(new, false).ok(),
+        "rsc_ticket" | "alert" => None,
+        _ => return Err(ElementPair::new(None, Some(new)).inexpressible()),
+    };
+    Ok(written.unwrap_or_else(|| {
+        let xml = RawElement {
+            nodes: copy_subtree(0, new).collect(),
+        }
+        .to_xml();
+        format!("xml {}\n", xml.trim_end().replace('\n', " \\\n"))
+    }))
+}
+
+/// Changes single values if possible, because a new definition repeats all others.
+fn update(pair: ElementPair<'_>, difference: &Difference<'_>) -> Result<Vec<String>> {
+    let owner = pair.after.ok_or_else(|| pair.inexpressible())?;
+    let mut commands = Vec::new();
+    for set in changed_settings(pair) {
+        for setting in set.changed_children() {
+            commands.push(match setting.tag() {
+                "op" => operation_command(owner, setting),
+                "nvpair" => {
+                    value_command(owner, set, setting, difference).or_else(|| cibadmin(setting))
+                }
+                _ => None,
+            });
+        }
+    }
+    match commands.into_iter().collect() {
+        Some(commands) if !has_other_attributes(pair) => Ok(commands),
+        _ if matches!(owner.tag(), "primitive" | "group" | "clone" | "master") => {
+            Ok(vec![load(&definition(owner, false)?)])
+        }
+        _ => Err(pair.inexpressible()),
+    }
+}
+
+fn value_command(
+    owner: Element<'_>,
+    set: ElementPair<'_>,
+    pair: ElementPair<'_>,
+    difference: &Difference<'_>,
+) -> Option<String> {
+    set.allow_only(&[], &["nvpair"]).ok()?;
+    let name = pair.new_or_removed_element()?.attribute("name")?;
+    let value = pair.after.and_then(|new| new.attribute("value"));
+    if let section @ ("crm_config" | "rsc_defaults" | "op_defaults") = owner.tag() {
+        let keyword = if section == "crm_config" {
+            "property"
+        } else {
+            section
+        };
+        let id = set.after?.id().filter(|id| is_crm_id(id))?;
+        // Unlike `crm configure property`, this asks no questions about resources in maintenance.
+        return Some(load(&format!(
+            "{keyword} {id}: {}\n",
+            Crm.nvpair(set.after?, pair.after?).ok()?
+        )));
+    }
+    // crm calls Pacemaker's tools, which choose the set themselves, and may change a clone or its member instead.
+    if owner.children_named(set.tag()).count() > 1 {
+        return None;
+    }
+    let (command, subject) = match (owner.tag(), set.tag()) {
+        ("node", "instance_attributes") => ("node attribute", "uname"),
+        ("node", "utilization") => ("node utilization", "uname"),
+        ("primitive", "instance_attributes") => ("resource param", "id"),
+        ("primitive", "utilization") => ("resource utilization", "id"),
+        ("primitive", "meta_attributes") if !difference.new.is_cloned(owner.id()?) => {
+            ("resource meta", "id")
+        }
+        _ => return None,
+    };
+    let (subject, name) = (quote_word(owner.attribute(subject)?)?, quote_word(name)?);
+    match value {
+        Some("") => None,
+        Some(value) => Some(format!(
+            "crm {command} {subject} set {name} {}",
+            quote_word(value)?
+        )),
+        None => Some(format!("crm {command} {subject} delete {name}")),
+    }
+}
+
+fn operation_command(owner: Element<'_>, pair: ElementPair<'_>) -> Option<String> {
+    let Some(new) = pair.after else {
+        return cibadmin(pair);
+    };
+    let (resource, action) = (owner.id()?, new.attribute("name")?);
+    if pair.before.is_none() {
+        new.allow_only(&["name", "interval", "timeout"], &[]).ok()?;
+        let times: Vec<_> = ["interval", "timeout"]
+            .iter()
+            .filter_map(|name| new.attribute(name))
+            .collect();
+        let command = format!(
+            "crm $force configure monitor {} {}",
+            quote_word(resource)?,
+            quote_word(&times.join(":"))?
+        );
+        return (action == "monitor").then_some(command);
+    }
+    let is_unique = operations(owner)
+        .ok()?
+        .iter()
+        .filter(|op| op.attribute("name") == Some(action))
+        .count()
+        == 1;
+    match &new_attributes(pair)?[..] {
+        [(name, value)] if is_unique && !resource.contains('.') => Some(format!(
+            "crm $force configure set {} {}",
+            quote_word(&format!("{resource}.{action}.{name}"))?,
+            quote_word(value)?
+        )),
+        _ => cibadmin(pair),
+    }
+}
+
+fn cibadmin(pair: ElementPair<'_>) -> Option<String> {
+    let old = pair.before?;
+    match pair.after {
+        Some(_) => cibadmin_modify(old.tag(), old.id()?, &new_attributes(pair)?),
+        None => cibadmin_delete(old.tag(), old.id()?),
+    }
+}
+
+/// Returns the attributes that are added or changed, or `None` if anything else differs.
+fn new_attributes(pair: ElementPair<'_>) -> Option<Vec<(&str, String)>> {
+    let (old, new) = pair.before.zip(pair.after)?;
+    if pair.changed_children().next().is_some()
+        || old
+            .attributes()
+            .any(|(name, _)| new.attribute(name).is_none())
+    {
+        return None;
+    }
+    let changed = new
+        .attributes()
+        .filter(|(name, value)| old.attribute(name) != Some(value));
+    Some(
+        changed
+            .map(|(name, value)| (name, value.to_owned()))
+            .collect(),
+    )
+}
