@@ -38,7 +38,7 @@ script=$(cat "$report/report.js" page/src/page.js)
 # element.
 hash() { printf "'sha256-%s'" "$(openssl dgst -sha256 -binary | base64)"; }
 policy="default-src 'none'; connect-src 'none'; base-uri 'none'; form-action 'none'; worker-src blob:"
-policy+="; style-src $(printf %s "$style" | hash) $(hash <cib-lint/src/fencing/svg/style.css)"
+policy+="; style-src $(printf %s "$style" | hash) $(hash <cib-lint/src/picture/style.css)"
 policy+="; script-src 'wasm-unsafe-eval' $(printf %s "$script" | hash)"
 
 mkdir -p "$(dirname -- "$out")"

@@ -35,8 +35,7 @@ pub use json::{json, json_with_record, json_with_timeouts};
 pub(crate) use labels::summary;
 pub use mermaid::mermaid;
 use serde::Serialize;
-#[cfg(feature = "html")]
-pub(crate) use svg::STYLE;
+
 pub use svg::svg;
 pub use table::{table, table_with_timeouts};
 pub use timeouts::{Failover, Requirement, Timeout, Timeouts};

@@ -52,6 +52,8 @@ pub mod fencing;
 pub mod input;
 mod linter;
 pub mod needs;
+#[cfg(feature = "reports")]
+mod picture;
 pub mod render;
 mod report;
 #[cfg(feature = "reports")]

@@ -12,7 +12,8 @@
 //! | `failover`, `risks` | find what the cluster could not survive in its present state |
 //! | `build` | groups the consequences under their root causes |
 //! | `health`, `monitoring` | reduce the report to numbers and a verdict, and write them for Nagios and Prometheus |
-//! | `history` | compares a series of scheduler inputs |
+//! | `logs` | selects the log lines to quote |
+//! | `history` | explains the incidents in a series of scheduler inputs |
 //!
 //! ```
 //! use cib_lint::status::{StatusOptions, StatusReport};
@@ -42,10 +43,15 @@ mod failover;
 mod fencing;
 mod forecast;
 mod health;
-mod history;
+pub(crate) mod history;
 #[cfg(feature = "html")]
 mod html;
 mod json;
+#[cfg_attr(
+    not(feature = "cli"),
+    allow(dead_code, reason = "only the command reads logs")
+)]
+pub(crate) mod logs;
 mod monitoring;
 mod remedy;
 mod risks;
@@ -58,10 +64,12 @@ pub use build::of_files;
 use cib_model::cluster::FencingHistory;
 use cib_model::text::Language;
 use cib_model::value::DateTime;
-pub use history::{Event, EventKind};
+pub use history::event::{Certainty, Event, EventKind};
+pub use history::incident::Incident;
 #[cfg(feature = "html")]
 pub(crate) use html::section;
 pub use json::json;
+pub use logs::LogLine;
 pub use monitoring::{Verdict, nagios, prometheus};
 use serde::Serialize;
 pub use terminal::text;
@@ -87,6 +95,12 @@ pub struct StatusOptions {
     pub fencing_history: Option<FencingHistory>,
     /// Has no effect: the failure of each node is always simulated, because the [`Verdict`] depends on it.
     pub counts_failover: bool,
+    /// The start of the period that a history shows.
+    pub since: Option<DateTime>,
+    /// The end of that period.
+    pub until: Option<DateTime>,
+    /// Whether the text of a history lists every event.
+    pub is_verbose: bool,
 }
 
 impl StatusOptions {
@@ -99,6 +113,9 @@ impl StatusOptions {
             is_current: false,
             fencing_history: None,
             counts_failover: false,
+            since: None,
+            until: None,
+            is_verbose: false,
         }
     }
 }
@@ -145,10 +162,21 @@ pub struct StatusReport {
     /// The events that led to this state, oldest first. `None` unless a history was requested.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub history: Option<Vec<Event>>,
+    /// The events of a history, grouped by their trigger. Only these include planned events.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub incidents: Vec<Incident>,
     /// The parts of the input that were skipped.
     pub not_checked: Vec<NotChecked>,
     #[serde(skip)]
     health: health::Health,
+    #[serde(skip)]
+    #[cfg_attr(
+        not(feature = "html"),
+        allow(dead_code, reason = "only the page draws it")
+    )]
+    timeline: history::timeline::Timeline,
+    #[serde(skip)]
+    is_verbose: bool,
 }
 
 /// What Pacemaker does until the cluster settles, if every operation succeeds.
@@ -187,6 +215,9 @@ pub struct Problem {
     pub line: Option<u32>,
     /// The failed operations that the message refers to.
     pub failures: Vec<FailedOperation>,
+    /// The lines of logs about the cause.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub log: Vec<LogLine>,
     /// What the administrator can do.
     pub step: Option<Step>,
     /// The other resources that the cause affects, each after the one that it depends on.
@@ -223,6 +254,8 @@ pub struct FailedOperation {
     pub result: String,
     /// The message of the agent.
     pub exit_reason: Option<String>,
+    #[serde(skip)]
+    period: Option<(i64, i64)>,
 }
 
 /// The next step for the administrator.

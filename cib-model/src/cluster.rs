@@ -100,13 +100,13 @@ pub use rules::constant::DecidingConditions;
 pub use rules::dates::{SpecPart, TimeSpan};
 use settings::{LayeredSets, SettingsByName};
 pub use start_order::StartOrder;
-pub(crate) use status::recorded_failures;
 pub use status::{
     ActiveInstance, FailCount, Failure, FailureBan, FencingAttempt, FencingHistory, History,
     Membership, MissingTicket, NodeCondition, NodeStatus, OnFail, RecordedFailure, SlowOperation,
     UncleanReason,
 };
 pub(crate) use status::{Migration, Replay};
+pub(crate) use status::{durations, recorded_failures};
 
 #[doc(hidden)]
 pub use crate::compat::analysis::types::*;

@@ -11,6 +11,7 @@ pub use crate::change::{
     script::{crm_script, pcs_script},
 };
 pub use crate::cib::gap::hides_node_values;
+pub use crate::cluster::durations::exceeded_timeout;
 pub use crate::cluster::host_lists::host_machine_entries;
 pub use crate::cluster::machines::{PlugSource, SwitchedMachine, switched_machines};
 pub use crate::cluster::node_files::{with_files_of, with_votes};
@@ -38,6 +39,6 @@ pub use crate::input::translation::{
     acts_on_cluster, lacks_backslash, operations, unsupported_commands,
 };
 pub use crate::resolved::sbd::sbd_values;
-pub use crate::secrets::exit_reasons::{secret_values, without_secrets};
+pub use crate::secrets::exit_reasons::{mask_log_message, secret_values, without_secrets};
 pub use crate::text::suggest::suggest_name;
 pub use crate::xml::recovery::without_surrounding_text;

@@ -23,7 +23,12 @@ fn merge_into_real_configurations_is_idempotent() {
         let nodes = nodes.filter(|node| node.kind != NodeKind::Guest);
         let nodes: Vec<_> = nodes.map(|node| node.name.to_string()).collect();
         let nodes = nodes.iter().map(String::as_str);
-        let Ok(spec) = Spec::new("lxc+ssh://root@h/", nodes, Encryption::Required) else {
+        // On Enterprise Linux, the agent is `fence_virsh`, which needs the key.
+        let Ok(spec) = Spec::new(
+            "lxc+ssh://root@h/?keyfile=/root/.ssh/id",
+            nodes,
+            Encryption::Required,
+        ) else {
             continue;
         };
         let once = match generate(&spec, &ClusterContext::of(&source)) {

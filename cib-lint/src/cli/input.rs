@@ -6,6 +6,7 @@ mod copies;
 pub(super) mod fencing_history;
 mod folder;
 mod found;
+pub(super) mod logs;
 mod named;
 mod node_folders;
 mod search;

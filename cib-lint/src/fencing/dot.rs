@@ -5,6 +5,7 @@ use std::fmt::Write as _;
 use super::FencingReport;
 use super::graph::Graph;
 use super::labels::{self, NOT_FENCED};
+use crate::picture::quoting::dot_label as label;
 
 /// Returns the report in Graphviz's DOT language: `cib-lint fencing --format dot cib.xml | dot -Tsvg`.
 pub fn dot(report: &FencingReport) -> String {
@@ -76,14 +77,4 @@ pub fn dot(report: &FencingReport) -> String {
     }
     text.push_str("}\n");
     text
-}
-
-/// Quotes lines of text as a DOT label. Escapes `\`, which starts a Graphviz escape, and `&`, which starts an entity.
-fn label(lines: &[&str]) -> String {
-    let escaped = lines.iter().map(|line| {
-        let line = line.replace('&', "&amp;").replace('\\', "\\\\");
-        line.replace('"', "\\\"")
-    });
-    let escaped: Vec<String> = escaped.collect();
-    format!("\"{}\"", escaped.join("\\n"))
 }

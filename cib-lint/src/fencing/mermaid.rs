@@ -5,6 +5,7 @@ use std::fmt::Write as _;
 use super::FencingReport;
 use super::graph::Graph;
 use super::labels::{self, NOT_FENCED};
+use crate::picture::quoting::mermaid_label as label;
 
 /// Returns the report as a Mermaid flowchart.
 pub fn mermaid(report: &FencingReport) -> String {
@@ -55,25 +56,5 @@ pub fn mermaid(report: &FencingReport) -> String {
     }
     text.push_str("  classDef gap fill:#c4202b,stroke:#7d0f17,stroke-width:4px,color:#ffffff\n");
     text.push_str("  classDef fault stroke:#c4202b,stroke-dasharray:5 4\n");
-    text
-}
-
-/// Quotes lines of text as a Mermaid label. Mermaid escapes only with `#` entities, and may read quoted text as
-/// Markdown or HTML.
-fn label(lines: &[&str]) -> String {
-    let mut text = String::from("\"");
-    for (at, line) in lines.iter().enumerate() {
-        text.push_str(if at > 0 { "<br/>" } else { "" });
-        for c in line.chars() {
-            match c {
-                '"' | '#' | '&' | '<' | '>' | '`' | '\\' | '*' | '_' | '[' | ']' | '{' | '}'
-                | '(' | ')' | '|' | ';' => {
-                    let _ = write!(text, "#{};", u32::from(c));
-                }
-                c => text.push(c),
-            }
-        }
-    }
-    text.push('"');
     text
 }

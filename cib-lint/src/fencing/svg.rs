@@ -1,21 +1,16 @@
 //! The fencing report as an SVG picture: nodes on the left, fence devices in the middle, and endpoints on the right.
 //! The file is self-contained, and follows the reader's light or dark theme.
 
-mod canvas;
 mod footer;
 mod layout;
-mod text;
 
-use canvas::{Canvas, TextStyle};
 use footer::Footer;
 use layout::{Layout, Span};
 
 use super::graph::{DeviceBox, Edge, EndpointBox, Graph};
 use super::labels::{self, NOT_FENCED};
 use super::{Coverage, FencedNode, FencingReport, Way};
-
-/// The style sheet embedded in every picture.
-pub(crate) const STYLE: &str = include_str!("svg/style.css");
+use crate::picture::{Canvas, STYLE, TextStyle};
 
 const WIDTH: i64 = 1100;
 const MARGIN: i64 = 36;
@@ -50,10 +45,6 @@ pub fn svg(report: &FencingReport) -> String {
     let mut text = canvas.finish();
     text.push('\n');
     text
-}
-
-fn to_i64(count: usize) -> i64 {
-    i64::try_from(count).unwrap_or(i64::MAX)
 }
 
 /// Draws the title, the verdict and the column captions.

@@ -21,6 +21,8 @@ pub(crate) use contents::{Budget, Contents, Omission};
 use foldhash::HashSet;
 pub(crate) use member::{Member, Role};
 use packed::decompress;
+#[cfg(feature = "cli")]
+pub(crate) use packed::logs::{scan_archive, scan_log};
 use texts::DecodedFiles;
 
 use super::Note;
@@ -111,6 +113,7 @@ pub(crate) fn contents(
         path: String::new(),
         role: Role::Supportconfig,
         bytes,
+        changed: 0,
     });
     Ok(contents)
 }

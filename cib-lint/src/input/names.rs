@@ -115,12 +115,38 @@ pub(crate) fn is_scheduler_input(path: &Path) -> bool {
     ["pe-input-", "pe-warn-", "pe-error-"]
         .iter()
         .any(|start| name.starts_with(start))
+// crmsh adds the graph of each transition.
+&& !words(&name).iter().any(|word| matches!(*word, "dot" | "png" | "svg"))
 }
 
 /// Returns whether the name of `path` starts with the name of `other`.
 #[cfg(feature = "cli")]
 pub(crate) fn is_named_after(path: &Path, other: &Path) -> bool {
     name(path).starts_with(&name(other))
+}
+
+/// Returns whether a file is named like a log with messages of the cluster, also a rotated one such as `messages-20260701.xz`.
+pub(crate) fn is_log(path: &Path) -> bool {
+    const STARTS: [&str; 9] = [
+        "pacemaker.log",
+        "corosync.log",
+        "cluster-log",
+        "ha-log",
+        "ha.txt",
+        "daemon.log",
+        "syslog",
+        "messages",
+        "journal",
+    ];
+    let name = name(path);
+    STARTS.iter().any(|start| name.starts_with(start))
+        && !words(&name).iter().any(|word| {
+            matches!(
+                *word,
+                "info" | "conf" | "service" | "socket" | "xml" | "crm"
+            )
+        })
+        && !is_archive(path)
 }
 
 fn name(path: &Path) -> String {

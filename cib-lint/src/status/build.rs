@@ -14,6 +14,7 @@ use super::causes::{Investigator, Subject};
 use super::diagnosis::Diagnosis;
 use super::forecast::Forecast;
 use super::health::Health;
+use super::history::timeline::Timeline;
 use super::risks::Risks;
 use super::snapshot::Snapshot;
 use super::{
@@ -105,6 +106,9 @@ impl StatusReport {
             risks: builder.messages(&risks.messages),
             placement: builder.messages(&placement.unwrap_or_default()),
             history: None,
+            incidents: Vec::new(),
+            timeline: Timeline::default(),
+            is_verbose: options.is_verbose,
             not_checked: Vec::new(),
             health: builder.health(Health::new(&investigator, &groups, risks)),
         })
@@ -290,6 +294,7 @@ impl Builder<'_, '_> {
                 .iter()
                 .map(|it| self.failure(it))
                 .collect(),
+            log: Vec::new(),
             step: self.step(root, is_simulated),
             consequences: consequences.collect(),
         }
@@ -304,6 +309,7 @@ impl Builder<'_, '_> {
             time: time.map(|it| DateTime::from_epoch_seconds(it).to_string()),
             result: failure.failure.words(),
             exit_reason: failure.exit_reason.clone(),
+            period: self.snapshot.period_of(failure),
         }
     }
 

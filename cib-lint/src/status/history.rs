@@ -1,249 +1,270 @@
-//! Lists what happened to a cluster, by comparing the inputs that its scheduler has saved.
+//! Explains what happened to a cluster, from the inputs that its scheduler has saved.
+//!
+//! | module | step |
+//! |---|---|
+//! | `series` | sorts the files, and follows one side of a split |
+//! | `moment`, `reaction` | read one input, and run the scheduler on it |
+//! | `step` | compares two: `events`, `actions`, `fencing` and `changes` |
+//! | `timeline`, `picture` | follow each service over time |
+//! | `grouping`, `incident`, `findings` | group the events by trigger, and describe each group |
 
+mod actions;
 mod changes;
+pub(super) mod event;
 mod events;
+mod fencing;
+mod findings;
+mod grouping;
+pub(super) mod incident;
 mod moment;
+#[cfg(feature = "html")]
+pub(super) mod picture;
+mod reaction;
+pub(crate) mod series;
+mod step;
+pub(super) mod timeline;
 
-use std::collections::BTreeSet;
-
-use cib_model::input::Companions;
-use cib_model::internal::{secret_values, without_secrets};
 use cib_model::value::DateTime;
-use cib_model::{Cluster, SourceFile, Version, parse};
-use moment::Moment;
-use serde::Serialize;
+use cib_model::{Cluster, Version};
+use event::{Certainty, Event, EventKind};
+use incident::Incident;
+use series::{SavedCib, Series};
+use step::Step;
+use timeline::Timeline;
 
-use super::{StatusError, StatusOptions, StatusReport};
+use super::logs::{LogScanner, Logs};
+use super::{State, StatusError, StatusOptions, StatusReport};
 use crate::linter::Config;
-use crate::report::not_checked::{Cause, NotChecked};
-use crate::text::sanitize::plain;
 
-/// Something that happened between two scheduler inputs.
-#[derive(Debug, Clone, Serialize)]
-#[non_exhaustive]
-pub struct Event {
-    /// The time, such as `2026-07-01T02:41:07Z`: that of the operation, or else that of the input.
-    pub time: Option<String>,
-    /// The kind of the event.
-    pub kind: EventKind,
-    /// The resource that it concerns.
-    pub resource: Option<String>,
-    /// The node that it concerns. For a move, this is the new node.
-    pub node: Option<String>,
-    /// The description.
-    pub message: String,
-    /// The first file that shows the event.
-    pub file: String,
-}
-
-/// The kind of an [`Event`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
-pub enum EventKind {
-    /// An operation failed.
-    Failure,
-    /// A resource started.
-    Start,
-    /// A resource stopped.
-    Stop,
-    /// A resource stopped and started on the same node.
-    Restart,
-    /// A resource stopped on one node, and started on another.
-    Move,
-    /// An instance was promoted.
-    Promote,
-    /// An instance was demoted.
-    Demote,
-    /// The failures of a resource were cleaned up, or have expired.
-    Cleanup,
-    /// A node left unexpectedly.
-    Lost,
-    /// A node was fenced.
-    Fenced,
-    /// A node joined or left in an orderly way.
-    Node,
-    /// The cluster lost or gained quorum.
-    Quorum,
-    /// A ticket was granted or revoked.
-    Ticket,
-    /// The configuration changed.
-    Configuration,
-}
-
-impl EventKind {
-    pub(super) fn label(self) -> &'static str {
-        match self {
-            Self::Failure => "FAILURE",
-            Self::Start => "start",
-            Self::Stop => "stop",
-            Self::Restart => "restart",
-            Self::Move => "move",
-            Self::Promote => "promote",
-            Self::Demote => "demote",
-            Self::Cleanup => "cleanup",
-            Self::Lost => "LOST",
-            Self::Fenced => "FENCED",
-            Self::Node => "node",
-            Self::Quorum => "QUORUM",
-            Self::Ticket => "ticket",
-            Self::Configuration => "config",
-        }
-    }
-}
-
-impl Event {
-    fn new(kind: EventKind, time: Option<i64>, message: String) -> Self {
-        Self {
-            time: time.map(|it| DateTime::from_epoch_seconds(it).to_string()),
-            kind,
-            resource: None,
-            node: None,
-            message,
-            file: String::new(),
-        }
-    }
-}
-
-/// The files of a history, which stay compressed: a cluster keeps thousands.
-struct Series<'f> {
-    files: &'f [(String, Vec<u8>)],
-    config: &'f Config,
-    /// The secrets of the files, if they have changed. An exit reason can repeat an earlier one.
-    secrets: BTreeSet<String>,
-}
-
-impl Series<'_> {
-    /// Parses a file, and calls `read` on its cluster. The error is the reason why it cannot be parsed.
-    fn with_cluster<T>(
-        &self,
-        index: usize,
-        read: impl FnOnce(&Cluster<'_>) -> T,
-    ) -> Result<T, String> {
-        let (name, bytes) = &self.files[index];
-        let source = SourceFile::from_bytes(&**name, bytes.clone()).map_err(|it| it.to_string())?;
-        let source = if self.secrets.is_empty() {
-            source
-        } else {
-            without_secrets(&source, &self.secrets)
-        };
-        let parsed = parse(&source).map_err(|it| it.message)?;
-        Ok(read(&self.config.cluster(&parsed, &Companions::default())))
-    }
-
-    /// Returns the moments in chronological order, and an entry for each file that cannot be read.
-    fn moments(&mut self, now: DateTime) -> (Vec<Moment>, Vec<NotChecked>) {
-        let (mut moments, mut unread) = (Vec::new(), Vec::new());
-        let mut secrets = BTreeSet::<BTreeSet<_>>::new();
-        for (index, (name, _)) in self.files.iter().enumerate() {
-            let read = |cluster: &Cluster<'_>| {
-                secrets.insert(
-                    secret_values(cluster.parsed().source)
-                        .map(str::to_owned)
-                        .collect(),
-                );
-                Moment::new(index, cluster, now)
-            };
-            match self.with_cluster(index, read) {
-                Ok(moment) => moments.extend(moment),
-                Err(reason) => {
-                    let message = format!("the history skips {}: {}", plain(name), plain(&reason));
-                    unread.push(NotChecked::new(Cause::Input, name, message));
-                }
-            }
-        }
-        if secrets.len() > 1 && self.secrets.is_empty() {
-            self.secrets = secrets.into_iter().flatten().collect();
-            return self.moments(now);
-        }
-        moments.sort_by_key(|it| (it.time.is_none(), it.time, it.version));
-        // A CIB without a time, such as that of the running cluster, can only continue the series.
-        let last_input = moments
-            .iter()
-            .rfind(|it| it.time.is_some())
-            .map(|it| it.version);
-        moments.retain(|it| it.time.is_some() || last_input.is_none_or(|last| it.version > last));
-        moments.dedup_by_key(|it| (it.time, it.version));
-        (moments, unread)
-    }
-}
+/// The number of the latest incidents that are shown in detail, and compared with the lint.
+pub(super) const MAX_DETAILED: usize = 40;
 
 impl StatusReport {
-    /// Reports on the last of a series of scheduler inputs, and lists the events that led to it. `files` are names and
+    /// Reports on the last of a series of scheduler inputs, and explains the incidents that led to it. `files` are names and
     /// contents, compressed or not, in any order. They may include the CIB of the running cluster.
     pub fn with_history(
         files: &[(String, Vec<u8>)],
         pacemaker: Option<Version>,
         options: &StatusOptions,
     ) -> Result<Self, StatusError> {
-        Self::from_history(files, &Config::for_release(pacemaker), options)
+        let files: Vec<_> = files
+            .iter()
+            .cloned()
+            .map(|(name, bytes)| SavedCib {
+                name,
+                bytes,
+                modified: None,
+            })
+            .collect();
+        Self::from_history(&files, &Config::for_release(pacemaker), options, |_| {})
     }
 
-    /// Like [`with_history`](Self::with_history), with all settings.
+    /// Like [`with_history`](Self::with_history), with all settings and with logs.
     pub(crate) fn from_history(
-        files: &[(String, Vec<u8>)],
+        files: &[SavedCib],
         config: &Config,
         options: &StatusOptions,
+        read_logs: impl FnOnce(&mut LogScanner),
     ) -> Result<Self, StatusError> {
-        let mut series = Series {
-            files,
-            config,
-            secrets: BTreeSet::new(),
-        };
-        let (moments, not_checked) = series.moments(options.now);
-        let [first, .., last] = &moments[..] else {
-            let unread = not_checked.first().map(|it| format!(" ({})", it.message));
-            return Err(StatusError::NoHistory(format!(
-                "a history needs at least two scheduler inputs{}; name the folder /var/lib/pacemaker/pengine, or an archive from `crm_report`",
-                unread.unwrap_or_default()
-            )));
-        };
-        if let Some(other) = moments
-            .iter()
-            .find(|it| it.identity.differs_from(&first.identity))
-        {
-            let [first, other] = [first, other].map(|it| plain(&files[it.file].0));
-            return Err(StatusError::NoHistory(format!(
-                "{first} and {other} belong to different clusters; name the files of one cluster"
-            )));
-        }
-        let mut events = events::failures(None, first);
-        for event in &mut events {
-            event.file.clone_from(&files[first.file].0);
-        }
-        for (old, new) in moments.iter().zip(&moments[1..]) {
-            let mut step = events::between(old, new);
-            if old.version[..2] != new.version[..2] {
-                let changes = series.with_cluster(old.file, |old_cluster| {
-                    series.with_cluster(new.file, |it| changes::between(old_cluster, it, new.time))
-                });
-                step.extend(changes.into_iter().flatten().flatten());
+        let mut series = Series::new(files, config);
+        let headers = series.sort()?;
+        let mut steps = step::steps(&series, &headers, options.now);
+        let last = headers.last().map_or(0, |header| header.file);
+        let report = series.with_cluster(last, |cluster| {
+            let mut report = Self::new(cluster, options)?;
+            let mut scanner = scanner(cluster, &series, &steps, options.now);
+            read_logs(&mut scanner);
+            let (logs, notes) = scanner.finish();
+            report.not_checked = [series.unread.clone(), notes].concat();
+            fencing::reconcile(&mut steps, &logs);
+            prepare(&mut steps, files, cluster);
+            if let Some(unrecorded) = steps.last() {
+                report.leave_open(&unrecorded.events);
             }
-            for event in &mut step {
-                event.file.clone_from(&files[new.file].0);
-            }
-            events.append(&mut step);
-        }
-        let report = series.with_cluster(last.file, |cluster| {
-            let selected = options
-                .resource
-                .as_deref()
-                .and_then(|it| cluster.resource(it));
-            if let Some(selected) = selected {
-                let mut ids: Vec<_> = cluster
-                    .primitives_within(selected)
-                    .iter()
-                    .map(|it| it.id())
-                    .collect();
-                ids.push(selected.id());
-                events.retain(|event| event.resource.as_deref().is_none_or(|it| ids.contains(&it)));
-            }
-            Self::new(cluster, options)
+            report.timeline = Timeline::new(&steps);
+            report.add_incidents(steps, &series, &logs, &Filter::new(cluster, options));
+            Ok(report)
         });
-        Ok(Self {
-            history: Some(events),
-            not_checked,
-            ..report.map_err(StatusError::NoHistory)??
-        })
+        report.map_err(StatusError::NoHistory)?
+    }
+
+    fn add_incidents(
+        &mut self,
+        steps: Vec<Step>,
+        series: &Series<'_>,
+        logs: &Logs,
+        filter: &Filter<'_>,
+    ) {
+        let is_listed = |event: &&Event| event.certainty != Certainty::Planned;
+        self.history = Some(
+            steps
+                .iter()
+                .flat_map(|step| &step.events)
+                .filter(is_listed)
+                .filter(|event| filter.accepts(event))
+                .cloned()
+                .collect(),
+        );
+        self.timeline.lanes.retain(|(id, _)| filter.has(id));
+        let (mut outages, mut next) = (self.timeline.outages(), None);
+        // An outage belongs to the latest incident that concerns its service.
+        for group in grouping::group(steps).into_iter().rev() {
+            let start = group.events[0].seconds;
+            let concerns = |id: &String| {
+                group.events.iter().any(|event| {
+                    event.resource.as_ref() == Some(id)
+                        || matches!(event.kind, EventKind::Lost | EventKind::Fenced)
+                })
+            };
+            let own: Vec<_> = outages
+                .extract_if(.., |outage| {
+                    start.is_some_and(|start| start <= outage.start) && concerns(outage.service)
+                })
+                .collect();
+            if group.events.iter().any(|event| filter.accepts(event)) {
+                let findings = if self.incidents.len() < MAX_DETAILED {
+                    findings::of(&group, series)
+                } else {
+                    Vec::new()
+                };
+                self.incidents.push(Incident {
+                    findings,
+                    ..Incident::new(group, &own, logs, next)
+                });
+            }
+            next = start;
+        }
+        self.incidents.reverse();
+    }
+
+    /// Withdraws the problems that the last transition was about to solve. A successful one saves no further input.
+    fn leave_open(&mut self, unrecorded: &[Event]) {
+        if unrecorded.is_empty() {
+            return;
+        }
+        let is_waiting = unrecorded
+            .iter()
+            .any(|event| (event.kind, event.certainty) == (EventKind::Fenced, Certainty::Planned));
+        let is_recovered = |name: &str| {
+            unrecorded.iter().any(|event| {
+                event.subject().is_some_and(|it| it == name)
+                    && !matches!(event.kind, EventKind::Stop | EventKind::Demote)
+            })
+        };
+        self.problems.retain(|problem| {
+            is_waiting || problem.state == State::Recovered || !is_recovered(problem.subject())
+        });
+        let open = "The result of the last transition is in no file; add a later CIB, or --live";
+        self.summary = if self.has_alarm() {
+            format!("{}. {open}", self.summary)
+        } else {
+            open.to_owned()
+        };
+        self.health.is_outage &= self.has_alarm();
+        (self.health.is_known, self.health.caveat) = (false, None);
+        self.next.messages.clear();
+        self.risks.clear();
+    }
+}
+
+fn scanner(
+    cluster: &Cluster<'_>,
+    series: &Series<'_>,
+    steps: &[Step],
+    now: DateTime,
+) -> LogScanner {
+    let mut scanner = LogScanner::new(
+        cluster,
+        steps
+            .iter()
+            .rev()
+            .find_map(|step| step.time)
+            .unwrap_or(now.epoch_seconds()),
+    );
+    scanner.secrets.clone_from(&series.secrets);
+    for step in steps {
+        if let Some(time) = step.time {
+            scanner.add_input(&series.files[step.file].name, time);
+        }
+        for event in &step.events {
+            if let (Some(resource), Some(period)) =
+                (&event.resource, event.failure.and_then(|it| it.period))
+            {
+                scanner.add_failure(resource, period);
+            }
+        }
+    }
+    scanner
+}
+
+/// Sorts the events of each step, names their file, and masks the secrets that were entered as names or values by mistake.
+fn prepare(steps: &mut [Step], files: &[SavedCib], cluster: &Cluster<'_>) {
+    let secrets = cluster.secrets();
+    for step in steps {
+        if step.time.is_some()
+            || step
+                .events
+                .iter()
+                .all(|event| event.certainty != Certainty::Planned)
+        {
+            step.events
+                .sort_by_key(|event| (event.seconds.is_none(), event.seconds));
+        }
+        for event in &mut step.events {
+            event.file.clone_from(&files[step.file].name);
+            event
+                .resource
+                .iter_mut()
+                .chain(&mut event.node)
+                .for_each(|name| secrets.hide_in_value(name));
+            secrets.hide_in_message(&mut event.message);
+            secrets.hide_in_message(&mut event.predicate);
+        }
+        for reason in &mut step.reasons {
+            secrets.hide_in_message(&mut reason.text);
+        }
+        for (id, nodes) in &mut step.serving {
+            nodes
+                .iter_mut()
+                .flatten()
+                .chain([id])
+                .for_each(|name| secrets.hide_in_value(name));
+        }
+    }
+}
+
+/// The period and the resources that the user has asked for.
+struct Filter<'f> {
+    options: &'f StatusOptions,
+    /// Empty for all.
+    ids: Vec<String>,
+}
+
+impl<'f> Filter<'f> {
+    fn new(cluster: &Cluster<'_>, options: &'f StatusOptions) -> Self {
+        let selected = options
+            .resource
+            .as_deref()
+            .and_then(|id| cluster.resource(id));
+        let inner = selected
+            .into_iter()
+            .flat_map(|it| cluster.primitives_within(it))
+            .map(|it| it.id().to_owned());
+        Self {
+            options,
+            ids: inner.chain(options.resource.clone()).collect(),
+        }
+    }
+
+    fn has(&self, id: &String) -> bool {
+        self.ids.is_empty() || self.ids.contains(id)
+    }
+
+    fn accepts(&self, event: &Event) -> bool {
+        let StatusOptions { since, until, .. } = self.options;
+        let time = event.seconds.map(DateTime::from_epoch_seconds);
+        time.is_none_or(|time| {
+            since.is_none_or(|it| it <= time) && until.is_none_or(|it| time <= it)
+        }) && event.resource.as_ref().is_none_or(|id| self.has(id))
     }
 }

@@ -1,7 +1,8 @@
 //! The status report as a part of an HTML page.
 
-use maud::{Markup, html};
+use maud::{Markup, PreEscaped, html};
 
+use super::history::{MAX_DETAILED, picture};
 use super::wording::readable_time;
 use super::{State, StatusReport, Step};
 use crate::text::html::inline_markup;
@@ -11,28 +12,23 @@ use crate::text::sanitize::plain;
 pub(crate) fn section(report: &StatusReport) -> (Markup, Markup) {
     let summary = html! { span class=[report.has_alarm().then_some("error")] { (inline_markup(&report.headline())) } };
     let details = html! {
-        @for problem in &report.problems {
-            table {
-                (row(problem.subject(), (problem.state, problem.alarm), &problem.message, problem.step.as_ref()))
-                @for (names, first) in problem.consequence_rows() { (row(&names.join(", "), (first.state, problem.alarm), &first.message, None)) }
-            }
-        }
+    @if report.history.is_some() {
+        (history(report))
+    }
+    @for problem in &report.problems {
         table {
-            @for (heading, lines) in report.lists() {
-                tr { th scope="row" { (heading) } td { @for line in lines { p { (inline_markup(line)) } } } }
+            (row(problem.subject(), (problem.state, problem.alarm), &problem.message, problem.step.as_ref()))
+            @for line in &problem.log {
+                tr { th scope="row" { "log" } td { (plain(&line.describe())) } }
             }
+            @for (names, first) in problem.consequence_rows() { (row(&names.join(", "), (first.state, problem.alarm), &first.message, None)) }
         }
-        @if let Some(events) = &report.history {
-            table {
-                caption { "History (UTC)" }
-                @for event in events {
-                    tr {
-                        th scope="row" { (event.time.as_deref().map(readable_time).unwrap_or_default()) }
-                        td { b { (event.kind.label()) } " " (inline_markup(&event.message)) }
-                    }
-                }
-            }
+    }
+    table {
+        @for (heading, lines) in report.lists() {
+            tr { th scope="row" { (heading) } td { @for line in lines { p { (inline_markup(line)) } } } }
         }
+    }
     };
     (summary, details)
 }
@@ -55,5 +51,24 @@ fn row(
                 }
             }
         }
+    }
+}
+
+fn history(report: &StatusReport) -> Markup {
+    let latest = &report.incidents[report.incidents.len().saturating_sub(MAX_DETAILED)..];
+    html! {
+        h2 { "History (UTC)" }
+        @if let Some(svg) = picture::svg(&report.timeline, latest) {
+            div.fencing { (PreEscaped(svg)) }
+        }
+        @for incident in &report.incidents {
+            table.incident {
+                caption { (incident.time.as_deref().map(readable_time).unwrap_or_default()) " " (inline_markup(&incident.summary)) }
+                @for (label, text) in incident.rows() {
+                    tr { th scope="row" { (label) } td { (inline_markup(&text)) } }
+                }
+            }
+        }
+        h2 { "At the end of this history" }
     }
 }

@@ -7,6 +7,7 @@ use cib_model::cluster::{
     ActiveInstance, ClusterNode, ClusterResource, FailureBan, FencingHistory, NoQuorumPolicy,
     NodeCondition, NodeKind, RecordedFailure, Replica, ResolvedPrimitive, UncleanReason,
 };
+use cib_model::internal::exceeded_timeout;
 use cib_model::value::{DateTime, Role, Score};
 use cib_model::{Cluster, Span};
 use foldhash::HashMap;
@@ -337,6 +338,25 @@ impl<'v> Snapshot<'v> {
         let policy = self.cluster.no_quorum_policy_at(Some(self.now));
         quorum.is_some_and(|it| it.get() == Ok(false))
             && !matches!(policy, Some((NoQuorumPolicy::Ignore, _)))
+    }
+
+    /// Returns the seconds in which an agent may have logged about a failure.
+    pub(super) fn period_of(&self, failure: &RecordedFailure<'v>) -> Option<(i64, i64)> {
+        let operation = failure.failure.operation;
+        let recorded = operation
+            .exec_time
+            .as_ref()
+            .and_then(|it| it.as_str().parse::<u64>().ok());
+        let limit = exceeded_timeout(self.cluster, failure).map(|(limit, _)| limit.milliseconds());
+        let length = i64::from(u32::try_from(limit.or(recorded).unwrap_or_default() / 1000).ok()?);
+        // The recorded time is the start of an action, but can be the end of a monitor.
+        let before = if failure.failure.task == "monitor" {
+            length + 10
+        } else {
+            0
+        };
+        let time = i64::from(u32::try_from(operation.time()?).ok()?);
+        Some((time - before, time + length + 2))
     }
 
     pub(super) fn line(&self, span: Span) -> Option<u32> {

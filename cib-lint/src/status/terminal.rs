@@ -2,8 +2,9 @@
 
 use std::io::{self, Write};
 
+use super::history::MAX_DETAILED;
 use super::wording::readable_time;
-use super::{Event, EventKind, Problem, State, StatusReport, Step, Verdict};
+use super::{Certainty, Incident, Problem, State, StatusReport, Step, Verdict};
 use crate::text::phrases::{name, short_comma_list};
 use crate::text::sanitize::plain;
 use crate::text::terminal::{Page, Style, pad, visible_width, words_and_code, wrap_unbroken};
@@ -23,8 +24,8 @@ pub fn text(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let mut page = Page::new(color, width);
-    if let Some(events) = &report.history {
-        add_history(&mut page, events);
+    if report.history.is_some() {
+        add_history(&mut page, report);
     }
     let style = if report.has_alarm() {
         Style::Bad
@@ -108,6 +109,9 @@ fn add_problem(page: &mut Page, problem: &Problem, (names, states): (usize, usiz
         problem.state,
         &problem.message,
     );
+    for line in &problem.log {
+        add_row(page, "", column, &format!("log: {}", line.describe()));
+    }
     if let Some(step) = &problem.step {
         add_step(page, step, column);
     }
@@ -137,27 +141,69 @@ fn add_step(page: &mut Page, step: &Step, column: usize) {
     }
 }
 
-fn add_history(page: &mut Page, events: &[Event]) {
+fn add_history(page: &mut Page, report: &StatusReport) {
+    const COLUMN: usize = 21;
+    let time = |time: &Option<String>| {
+        time.as_deref()
+            .map_or_else(|| "time not known".to_owned(), readable_time)
+    };
+    let add_summary = |page: &mut Page, incident: &Incident| {
+        add_row(
+            page,
+            &page.paint(&time(&incident.time), Style::Strong),
+            COLUMN,
+            &incident.summary,
+        )
+    };
+    let incidents = &report.incidents;
     page.line(0, "History (UTC)", Style::Strong);
-    if events.is_empty() {
-        let remark = "nothing has changed between the scheduler inputs";
-        page.line(0, remark, Style::Normal);
+    if incidents.is_empty() {
+        page.line(0, "the scheduler inputs show no incident", Style::Normal);
     }
-    let mut last = String::new();
-    for event in events {
-        let time = event.time.as_deref().map(readable_time);
-        let time = time.unwrap_or_else(|| "time not known".to_owned());
-        let shown = if time == last { "" } else { &time };
-        let style = match event.kind {
-            EventKind::Failure | EventKind::Lost | EventKind::Fenced | EventKind::Quorum => {
-                Style::Bad
-            }
-            EventKind::Configuration => Style::Doubtful,
-            _ => Style::Normal,
-        };
-        let kind = page.paint(&pad(event.kind.label(), 8), style);
-        add_row(page, &format!("{shown:19}  {kind}  "), 31, &event.message);
-        last = time;
+    let has_overview = incidents.len() > 2;
+    if has_overview {
+        for incident in incidents {
+            add_summary(page, incident);
+        }
+    }
+    let skipped = if report.is_verbose {
+        0
+    } else {
+        incidents.len().saturating_sub(MAX_DETAILED)
+    };
+    if skipped > 0 {
+        page.blank_line();
+        page.paragraph(
+            &format!("The last {MAX_DETAILED} in detail; for others, add --until or --verbose."),
+            Style::Faint,
+        );
+    }
+    for incident in &incidents[skipped..] {
+        let rows = incident.rows();
+        if rows.is_empty() && has_overview && !report.is_verbose {
+            continue;
+        }
+        page.blank_line();
+        add_summary(page, incident);
+        for (label, text) in rows {
+            add_row(page, &format!("  {label}"), 11, &text);
+        }
+        if !report.is_verbose {
+            continue;
+        }
+        for event in &incident.events {
+            let evidence = match event.certainty {
+                Certainty::Confirmed => "",
+                Certainty::Inferred => " (inferred)",
+                Certainty::Planned => " (planned)",
+            };
+            add_row(
+                page,
+                &format!("  {:19}  {}", time(&event.time), event.kind.label()),
+                COLUMN + 13,
+                &format!("{}{evidence}", event.message),
+            );
+        }
     }
     page.blank_line();
     page.line(0, "At the end of this history", Style::Strong);

@@ -1,7 +1,7 @@
 //! Interprets the status section: the state of the nodes when the document was saved.
 
 mod activity;
-mod durations;
+pub(crate) mod durations;
 mod failures;
 mod fencing_history;
 mod history;

@@ -5,7 +5,8 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 copy=$work/copy.xml
 fail() { echo "$0: $1" >&2; exit 1; }
-configuration() { echo '<cib>'; CIB_file=$copy cibadmin --query --scope configuration; echo '</cib>'; }
+# The feature set selects the current format of crm_diff.
+configuration() { echo '<cib crm_feature_set="3.0.14">'; CIB_file=$copy cibadmin --query --scope configuration; echo '</cib>'; }
 # Copies the configuration of the cluster, which must have the checksum $1.
 begin() {
   before=$1

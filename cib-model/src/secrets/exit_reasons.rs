@@ -76,6 +76,27 @@ pub fn without_secrets(source: &SourceFile, secrets: &BTreeSet<String>) -> Sourc
     source.with_text(text)
 }
 
+/// Masks these secrets of a CIB in a line of a log, and whatever else looks like a password.
+pub fn mask_log_message(message: &str, secrets: &BTreeSet<String>) -> String {
+    let mut ranges = Vec::from_iter(super::password_in_value(message, true));
+    for written in secrets
+        .iter()
+        .filter(|it| !it.trim_matches(['*', ' ']).is_empty())
+    {
+        ranges.extend(occurrences(message, written));
+        ranges.extend(
+            super::tag::decode_entities(written)
+                .iter()
+                .flat_map(|secret| occurrences(message, secret)),
+        );
+    }
+    let mut masked = message.to_owned();
+    for range in super::merge_ranges(ranges).into_iter().rev() {
+        masked.replace_range(range, "****");
+    }
+    masked
+}
+
 /// Returns the ranges of an attribute's values that are not empty.
 fn attribute_values(text: &str, attribute: &str) -> Vec<Range<usize>> {
     let values = text.match_indices(attribute).filter_map(|(at, _)| {

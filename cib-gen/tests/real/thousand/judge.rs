@@ -150,7 +150,10 @@ impl Case<'_> {
         for primitive in parsed.cib.primitives() {
             let id = primitive.id.as_ref().map_or("", |id| id.as_str());
             if !own(id) {
-                others.push(primitive.to_xml("primitive"));
+                // A guest that has moved leaves the host list of its earlier device. `existing/sequences.rs` tests that.
+                let xml = primitive.to_xml("primitive");
+                let list = format!("id=\"{id}-hostlist\"");
+                others.push(xml.lines().filter(|line| !line.contains(&list)).collect());
             }
         }
         for location in parsed.cib.locations() {

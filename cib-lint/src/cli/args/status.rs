@@ -2,10 +2,11 @@
 
 use std::path::PathBuf;
 
+use cib_model::value::DateTime;
 use clap::ValueEnum;
 
 use super::ClusterArgs;
-use super::values::Tool;
+use super::values::{Tool, now};
 
 const PATHS: &str = "A CIB with its status section, a pe-input file, a folder or a support archive; `-` reads standard \
                      input. To report on one resource, add its id";
@@ -16,9 +17,21 @@ pub(in crate::cli) struct StatusArgs {
     #[command(flatten)]
     pub(in crate::cli) cluster: ClusterArgs,
 
-    /// First list what failed, moved, was fenced and was changed, from the pe-input files of a folder or archive
-    #[arg(long, conflicts_with_all = ["live", "installed_agents"])]
+    /// First explain past incidents, from the pe-input files and logs of a folder, an archive or this node
+    #[arg(long, conflicts_with = "installed_agents")]
     pub(in crate::cli) history: bool,
+
+    /// Show only the incidents from this time on, such as `2026-07-01` or `2026-07-01T20:00+02:00`
+    #[arg(long, value_name = "DATE", value_parser = now, requires = "history")]
+    pub(in crate::cli) since: Option<DateTime>,
+
+    /// Show only the incidents up to this time
+    #[arg(long, value_name = "DATE", value_parser = now, requires = "history")]
+    pub(in crate::cli) until: Option<DateTime>,
+
+    /// List every event of each incident
+    #[arg(long, short, requires = "history")]
+    pub(in crate::cli) verbose: bool,
 
     /// Read the fencing history from this output of `crm_mon --output-as=xml` [default: that of --live or of an archive]
     #[arg(long, value_name = "FILE")]

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use super::report;
 use crate::cli::args::status::{StatusArgs, StatusFormat};
 use crate::cli::args::{ClusterArgs, Color};
-use crate::cli::input::{self, fencing_history, series};
+use crate::cli::input::{self, fencing_history, logs, series, this_node};
 use crate::cli::output::{self, Stream, overwrite};
 use crate::cli::settings::{self, scope::SettingsScope};
 use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, system_time};
@@ -18,7 +18,7 @@ use crate::status::{self, StatusOptions, StatusReport, Verdict};
 /// Runs `cib-lint status`. Anything that should run, but does not, gives exit status 1, except in the formats for
 /// monitoring.
 pub(in crate::cli) fn run(mut args: StatusArgs, color: Color) -> CommandResult {
-    let resource = take_resource(&mut args.cluster);
+    let resource = take_resource(&mut args.cluster, args.history);
     let diagnosis = diagnose(&args, resource);
     let reason = match &diagnosis {
         Ok(Err(unread)) => unread.clone(),
@@ -55,8 +55,27 @@ fn diagnose(
         settings,
         live,
     } = &args.cluster;
+    let read_logs = |scanner: &mut _| {
+        let local = if *live && !this_node::has_other_cib() {
+            logs::local()
+        } else {
+            Vec::new()
+        };
+        if !args.format.is_for_monitoring() {
+            logs::read(
+                &[paths.clone(), local].concat(),
+                settings.archive.unpack_limit,
+                scanner,
+            );
+        }
+    };
+    let paths: &Vec<_> = &paths
+        .iter()
+        .filter(|path| !logs::is_log_file(path))
+        .cloned()
+        .collect();
     let (series, mut inputs) = if args.history {
-        series::read(paths, settings.archive.unpack_limit)
+        series::read(paths, *live, settings.archive.unpack_limit)
     } else {
         (
             Vec::new(),
@@ -80,6 +99,9 @@ fn diagnose(
             commands: args.commands.map_or(defaults.commands, Into::into),
             resource,
             is_current: *live,
+            since: args.since,
+            until: args.until,
+            is_verbose: args.verbose,
             fencing_history,
 
             ..defaults
@@ -89,14 +111,17 @@ fn diagnose(
         let path = settings_path(&args.cluster);
         let scope = SettingsScope::for_report(settings, path.as_deref(), std::iter::empty())?;
         let config = scope.linter.config();
-        let mut report = StatusReport::from_history(&series, config, &options(config))?;
+        let mut report = StatusReport::from_history(&series, config, &options(config), read_logs)?;
         output::print_messages(&report.not_checked);
         report.not_checked.extend(inputs.not_checked());
         report
     } else {
         report::load(&args.cluster, inputs, |project, not_checked, _| {
-            let mut report = StatusReport::of_project(project, &options(project.config))?;
-            report.not_checked = not_checked;
+            let options = options(project.config);
+            let mut report = StatusReport::of_project(project, &options)?;
+            report.quote_logs(project.cluster, options.now, read_logs);
+            output::print_messages(&report.not_checked);
+            report.not_checked.extend(not_checked);
             Ok(report)
         })?
     };
@@ -154,11 +179,16 @@ pub(super) fn options(config: &Config) -> StatusOptions {
     options
 }
 
-/// Removes the id of a resource from the paths. It is a word that is not a file; with `--live`, there is no path.
-fn take_resource(args: &mut ClusterArgs) -> Option<String> {
+/// Removes the id of a resource from the paths. It is a word that is not a file; with `--live`, only a history has paths.
+pub(super) fn take_resource(args: &mut ClusterArgs, has_history: bool) -> Option<String> {
     let at = args.paths.iter().position(|word| {
         let is_name = word.file_name() == Some(word.as_os_str()) && word != Path::new("-");
-        is_name && (args.live || args.paths.len() > 1 && !word.exists())
+        is_name
+            && if word.exists() {
+                args.live && !has_history
+            } else {
+                args.live || args.paths.len() > 1
+            }
     })?;
     Some(args.paths.remove(at).to_string_lossy().into_owned())
 }

@@ -12,6 +12,7 @@ use std::path::{Path, PathBuf};
 use super::{Input, InputFile};
 use crate::input::Note;
 use crate::input::archive::{self, ArchiveKind, Budget, Contents, DecodedFile, Role, Unpacked};
+use crate::status::history::series::SavedCib;
 
 /// A support archive to read.
 #[derive(Debug)]
@@ -63,11 +64,7 @@ impl Archive {
     }
 
     /// Returns the name and content of each scheduler input and CIB. Adds a note for each part that cannot be read.
-    pub(super) fn read_series(
-        &self,
-        limit_gib: u64,
-        notes: &mut Vec<Note>,
-    ) -> Vec<(String, Vec<u8>)> {
+    pub(super) fn read_series(&self, limit_gib: u64, notes: &mut Vec<Note>) -> Vec<SavedCib> {
         let mut budget = Budget::from_gib(limit_gib);
         budget.keeps_series = true;
         let (members, omissions) = match self.contents(&mut budget) {
@@ -86,7 +83,16 @@ impl Archive {
             )
         };
         let cibs = members.into_iter().filter(|it| is_cib(it.role));
-        cibs.map(|it| (self.name(&it.path), it.bytes)).collect()
+        cibs.map(|member| SavedCib {
+            name: self.name(&member.path),
+            bytes: member.bytes,
+            // The times of a zip archive have no zone, and are larger numbers.
+            modified: u32::try_from(member.changed)
+                .ok()
+                .filter(|time| *time > 0 && member.role == Role::SchedulerInput)
+                .map(i64::from),
+        })
+        .collect()
     }
 
     /// Converts files of this archive to inputs that record their origin.

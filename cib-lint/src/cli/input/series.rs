@@ -3,13 +3,31 @@
 use std::path::PathBuf;
 
 use super::archive::Archive;
-use super::{Input, Inputs};
+use super::{Input, Inputs, this_node};
 use crate::input::Note;
+use crate::status::history::series::SavedCib;
 
 /// Returns the name and content of each scheduler input and CIB, and the notes on what could not be read.
-pub(in crate::cli) fn read(paths: &[PathBuf], limit_gib: u64) -> (Vec<(String, Vec<u8>)>, Inputs) {
+pub(in crate::cli) fn read(
+    paths: &[PathBuf],
+    is_live: bool,
+    limit_gib: u64,
+) -> (Vec<SavedCib>, Inputs) {
     let (mut files, mut inputs) = (Vec::new(), Inputs::default());
-    for path in paths {
+    let local = (is_live && !this_node::has_other_cib())
+        .then(|| PathBuf::from("/var/lib/pacemaker/pengine"));
+    match is_live.then(|| Input::Live.bytes()) {
+        Some(Ok(bytes)) => files.push(SavedCib {
+            name: Input::Live.name(),
+            bytes,
+            modified: None,
+        }),
+        Some(Err(error)) => inputs
+            .notes
+            .push(Note::unreadable(&Input::Live.name(), error)),
+        None => {}
+    }
+    for path in paths.iter().chain(&local) {
         let input = Input::from_path(path);
         let archive = if path.is_dir() {
             Ok(Archive::Folder(path.clone()))
@@ -26,7 +44,11 @@ pub(in crate::cli) fn read(paths: &[PathBuf], limit_gib: u64) -> (Vec<(String, V
         };
         match archive {
             Ok(archive) => files.extend(archive.read_series(limit_gib, &mut inputs.notes)),
-            Err(bytes) => files.push((input.name(), bytes)),
+            Err(bytes) => files.push(SavedCib {
+                name: input.name(),
+                bytes,
+                modified: None,
+            }),
         }
     }
     (files, inputs)

@@ -34,7 +34,7 @@ pub(super) struct NodeFiles {
 }
 
 /// Returns whether the environment makes cibadmin read another CIB than that of this machine's cluster.
-pub(super) fn has_other_cib() -> bool {
+pub(in crate::cli) fn has_other_cib() -> bool {
     OTHER_CIB.iter().any(|it| env::var_os(it).is_some())
 }
 

@@ -1,9 +1,8 @@
 //! The footer of the picture: weak points, the result of a split, and the legend.
 
-use super::canvas::{Canvas, TextStyle};
-use super::to_i64;
 use crate::fencing::graph::Graph;
 use crate::fencing::{FencingReport, labels};
+use crate::picture::{Canvas, TextStyle, to_i64};
 
 /// The distance between two lines of text.
 const LINE_HEIGHT: i64 = 20;

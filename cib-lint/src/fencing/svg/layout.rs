@@ -2,8 +2,8 @@
 
 use std::cmp::Ordering;
 
-use super::to_i64;
 use crate::fencing::graph::Graph;
+use crate::picture::to_i64;
 
 /// The height of a box with two lines of text.
 pub(super) const BOX_HEIGHT: i64 = 46;

@@ -15,8 +15,8 @@ const MAX_OMISSIONS: usize = 5;
 pub(crate) struct Contents {
     pub(crate) members: Vec<Member>,
     omissions: Vec<Omission>,
-    /// The newest scheduler input and its modification time. An archive may have thousands.
-    input: Option<(u64, Member)>,
+    /// The newest scheduler input. An archive may have thousands.
+    input: Option<Member>,
 }
 
 /// The reason why a part of an archive was not read.
@@ -126,7 +126,15 @@ impl Contents {
         if bytes.len() as u64 != size {
             return Err(io::ErrorKind::UnexpectedEof.into());
         }
-        self.add(Member { path, role, bytes }, changed, budget);
+        self.add(
+            Member {
+                path,
+                role,
+                bytes,
+                changed,
+            },
+            budget,
+        );
         Ok(())
     }
 
@@ -142,14 +150,16 @@ impl Contents {
     }
 
     /// Adds a file. Only the newest scheduler input is kept, and the budget of the others is released.
-    fn add(&mut self, member: Member, changed: u64, budget: &mut Budget) {
+    fn add(&mut self, member: Member, budget: &mut Budget) {
         if member.role != Role::SchedulerInput || budget.keeps_series {
             return self.members.push(member);
         }
-        let is_newer = self.input.as_ref().is_none_or(|(last, _)| *last < changed);
+        let is_newer = self
+            .input
+            .as_ref()
+            .is_none_or(|last| last.changed < member.changed);
         let dropped = if is_newer {
-            let last = self.input.replace((changed, member));
-            last.map(|(_, last)| last)
+            self.input.replace(member)
         } else {
             Some(member)
         };
@@ -179,7 +189,7 @@ impl Contents {
 
     /// Removes the common root folder from all paths.
     pub(crate) fn strip(&mut self, root: &str) {
-        let input = self.input.iter_mut().map(|(_, member)| member);
+        let input = self.input.iter_mut();
         let paths = self.members.iter_mut().chain(input).map(|it| &mut it.path);
         let omissions = self.omissions.iter_mut().filter_map(Omission::path_mut);
         for path in paths.chain(omissions) {
@@ -192,7 +202,7 @@ impl Contents {
     /// Returns all files, sorted by path, and the omissions.
     pub(crate) fn into_members(self) -> (Vec<Member>, Vec<Omission>) {
         let mut members = self.members;
-        members.extend(self.input.map(|(_, member)| member));
+        members.extend(self.input);
         members.sort_by(|one, other| one.path.cmp(&other.path));
         (members, self.omissions)
     }

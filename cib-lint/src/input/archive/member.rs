@@ -12,6 +12,8 @@ pub(crate) struct Member {
     pub(crate) path: String,
     pub(crate) role: Role,
     pub(crate) bytes: Vec<u8>,
+    /// The time of the last change, comparable within one archive. 0 if it is not known.
+    pub(crate) changed: u64,
 }
 
 /// The role of a file in an archive, derived from its name.

@@ -1,6 +1,8 @@
 //! Reads a tar or zip archive, including nested archives. Only the files that describe a cluster stay in memory.
 
 mod listing;
+#[cfg(feature = "cli")]
+pub(super) mod logs;
 mod meter;
 mod tar_entries;
 mod zip_entries;

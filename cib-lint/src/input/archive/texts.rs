@@ -73,7 +73,9 @@ impl DecodedFiles {
     /// Decodes a file that contains one configuration.
     fn add_member(
         &mut self,
-        Member { path, role, bytes }: Member,
+        Member {
+            path, role, bytes, ..
+        }: Member,
         name: &str,
         budget: &mut Budget,
     ) {

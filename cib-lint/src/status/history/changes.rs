@@ -1,11 +1,11 @@
 //! Describes the configuration changes between two scheduler inputs.
 
 use cib_model::Cluster;
-use cib_model::diff::{Change, ChangeKind, PropertyChange, changes_between};
+use cib_model::diff::{Change, ChangeKind, ObjectKind, PropertyChange, changes_between};
 use cib_model::secrets::Secrets;
 use cib_model::text::{quote_value, truncated_list};
 
-use super::{Event, EventKind};
+use super::event::{Event, EventKind};
 
 /// The maximum number of properties that are listed for one object.
 const MAX_PROPERTIES: usize = 4;
@@ -18,15 +18,40 @@ const BOOKKEEPING: [&str; 5] = [
     "last-lrm-refresh",
 ];
 
-/// Returns an event at `time` for each object that differs.
-pub(super) fn between(old: &Cluster<'_>, new: &Cluster<'_>, time: Option<i64>) -> Vec<Event> {
+/// Returns an event at `time` for each object that differs. The CIB names the author of only its last change, so it matters
+/// whether there was a single one.
+pub(super) fn between(
+    old: &Cluster<'_>,
+    new: &Cluster<'_>,
+    time: Option<i64>,
+    is_single: bool,
+) -> Vec<Event> {
     let secrets = Secrets::of([old.parsed().source, new.parsed().source]);
-    let changes = changes_between(old, new);
-    let events = changes.iter().filter_map(describe).map(|mut message| {
-        secrets.hide_in_value(&mut message);
-        Event::new(EventKind::Configuration, time, message)
-    });
-    events.collect()
+    let author = [
+        ("by", &new.cib.update_user),
+        ("with", &new.cib.update_client),
+        ("on", &new.cib.update_origin),
+    ];
+    let author: Vec<_> = author
+        .iter()
+        .filter_map(|(word, name)| Some(format!("{word} {}", quote_value(name.as_ref()?.as_str()))))
+        .collect();
+    let author = match author.join(" ") {
+        author if author.is_empty() => author,
+        author if is_single => format!(" ({author})"),
+        author => format!(" (the last of several changes was made {author})"),
+    };
+    let mut changes = changes_between(old, new);
+    // Agents change their attributes all the time, but DRBD's constraint explains a lot.
+    changes.retain(|change| !change.is_state || change.object == ObjectKind::Location);
+    changes
+        .iter()
+        .filter_map(describe)
+        .map(|mut message| {
+            secrets.hide_in_value(&mut message);
+            Event::new(EventKind::Configuration, time, message + &author)
+        })
+        .collect()
 }
 
 fn describe(change: &Change) -> Option<String> {

@@ -5,139 +5,261 @@ use std::mem::discriminant;
 
 use cib_model::text::quote_value;
 
-use super::moment::{Moment, Place, Presence};
-use super::{Event, EventKind};
-use crate::status::wording::names;
+use super::event::{Certainty, Event, EventKind};
+use super::moment::{Moment, Presence};
+use super::{actions, fencing};
+use crate::status::wording::{self, names};
 
-/// An event with the call id of its operation, which orders the events of one second.
-type Numbered = (i64, Event);
-
-/// Returns the events between two moments, in order.
-pub(super) fn between(old: &Moment, new: &Moment) -> Vec<Event> {
-    let nodes = || new.nodes.keys();
-    let mut events: Vec<_> = nodes().filter_map(|it| fencing(it, old, new)).collect();
-    let others = nodes().filter_map(|it| presence(it, old, new));
-    let mut numbered: Vec<_> = others.map(|it| (i64::MAX, it)).collect();
-    numbered.extend(failures(Some(old), new).into_iter().map(|it| (0, it)));
-    let places = old.instances.keys().chain(new.instances.keys());
-    let resources: BTreeSet<_> = places.map(|(resource, _)| resource).collect();
-    for resource in resources {
-        numbered.extend(Transition { old, new, resource }.events());
+/// Returns the events between two moments. Those of the same second are in order.
+pub(super) fn between(old: &Moment<'_>, new: &Moment<'_>) -> Vec<Event> {
+    let mut events = failures(Some(old), new);
+    if let Some(sign) = gap(old, new) {
+        let end = new
+            .time
+            .map(|time| format!(" until {}", wording::time(time)))
+            .unwrap_or_default();
+        let message = format!("inputs are missing{end}: {sign}; add those of all nodes");
+        events.insert(
+            0,
+            Event::new(EventKind::Gap, old.time, message).with_certainty(Certainty::Inferred),
+        );
+        return events;
     }
-    numbered.sort_by_key(|(call, event)| (event.time.is_none(), event.time.clone(), *call));
-    // A node is fenced before its resources are recovered, but the exact time is not recorded.
-    if let Some((_, first)) = numbered.first() {
-        for fenced in &mut events {
-            fenced.time.clone_from(&first.time);
-        }
+    let actions = actions::between(old, new);
+    let fenced: Vec<_> = new
+        .nodes
+        .keys()
+        .filter_map(|node| fencing::between(node, old, new, &actions))
+        .collect();
+    let is_fenced = |node: &str| {
+        fenced
+            .iter()
+            .any(|event| event.node.as_deref() == Some(node))
+    };
+    let presences: Vec<_> = new
+        .nodes
+        .keys()
+        .filter_map(|node| presence(node, old, new, is_fenced(node)))
+        .collect();
+    events.extend(expiries(old, new));
+    events.extend(fenced);
+    events.extend(actions);
+    if let Some(rival) = &new.header.rival {
+        let dc = quote_value(&new.header.dc);
+        let message = format!(
+            "the cluster split: {dc} and {} both ran, and each had lost the other; this history follows {dc}",
+            quote_value(rival)
+        );
+        events.push(Event::new(EventKind::Split, new.time, message));
     }
-    events.extend(numbered.into_iter().map(|(_, event)| event));
+    events.extend(presences);
     events.extend(cleanups(old, new));
     events.extend(cluster_events(old, new));
     events
 }
 
-fn at(place: &Place, event: Event) -> Event {
-    Event {
-        resource: Some(place.0.clone()),
-        node: Some(place.1.clone()),
-        ..event
+/// Returns the sign that inputs are missing. Without a gap, the new results are from the transition of `old`.
+fn gap(old: &Moment<'_>, new: &Moment<'_>) -> Option<&'static str> {
+    let transitions = |moment: &Moment<'_>| -> BTreeSet<_> {
+        moment
+            .actions
+            .values()
+            .filter_map(|it| it.transition.clone())
+            .collect()
+    };
+    let unseen = &transitions(new) - &transitions(old);
+    // Each retry of a failed fencing is a transition without an input.
+    let is_fencing = old.nodes.values().any(|node| node.fencing.is_some());
+    let has_several = unseen
+        .first()
+        .zip(unseen.last())
+        .is_some_and(|(first, last)| first.0 != last.0 || (last.1 - first.1 > 2 && !is_fencing));
+    let has_dc_restarted = old.actions.iter().any(|(place, before)| {
+        place.1 == old.header.dc
+            && old.is_settled(&place.1)
+            && new
+                .actions
+                .get(place)
+                .is_some_and(|after| (0..before.call).contains(&after.call))
+    });
+    let is_late = old
+        .time
+        .zip(new.time)
+        .is_none_or(|(old, new)| new - old > 600);
+    if new.header.skips_a_number {
+        Some("the numbers of the files jump")
+    } else if has_several {
+        Some("the next file has results of other transitions")
+    } else if has_dc_restarted {
+        Some("the node that saved them has restarted")
+    } else if is_late && new.header.version[1].saturating_sub(old.header.version[1]) > 4 {
+        Some("the version of the configuration jumps")
+    } else {
+        None
     }
 }
 
-/// Returns the failures that are new, oldest first.
-pub(super) fn failures(old: Option<&Moment>, new: &Moment) -> Vec<Event> {
+/// Returns the failures that are new.
+pub(super) fn failures(old: Option<&Moment<'_>>, new: &Moment<'_>) -> Vec<Event> {
     let added = new
         .failures
         .iter()
         .filter(|(key, _)| old.is_none_or(|old| !old.failures.contains_key(key)));
-    let events = added.map(|((place, time, _), message)| {
-        at(
-            place,
-            Event::new(EventKind::Failure, time.or(new.time), message.clone()),
-        )
-    });
-    let mut events: Vec<_> = events.collect();
-    events.sort_by(|one, other| one.time.cmp(&other.time));
-    events
+    added
+        .map(|((place, time, _), failure)| Event {
+            message: failure.message.clone(),
+            failure: Some(failure.details),
+            ..Event::of_resource(EventKind::Failure, place, time.or(new.time), String::new())
+        })
+        .collect()
 }
 
-/// Returns an event for each resource whose failures have disappeared from a node that stayed online.
-fn cleanups(old: &Moment, new: &Moment) -> Vec<Event> {
-    let is_online = |moment: &Moment, name| {
-        let node = moment.nodes.get(name);
-        node.is_none_or(|it| it.presence == Presence::Online)
-    };
+/// Returns the failures and rules that have ended. Time alone may cause no input, so they have their own time.
+fn expiries(old: &Moment<'_>, new: &Moment<'_>) -> Vec<Event> {
+    let mut events = Vec::new();
+    for (key @ (place @ (resource, node), failed, _), failure) in &old.failures {
+        let Some(expiry) = failure.expiry.filter(|_| !failure.is_expired) else {
+            continue;
+        };
+        let has_expired = match new.failures.get(key) {
+            Some(later) => later.is_expired,
+            None => {
+                new.time.is_none_or(|time| time >= expiry)
+                    && new.is_settled(node)
+                    && !new.failures.keys().any(|it| it.0 == *place)
+            }
+        };
+        if has_expired {
+            let seconds = expiry.saturating_sub(failed.unwrap_or(expiry));
+            let message = format!(
+                "the failure of {} on {} expired (`failure-timeout={seconds}s`)",
+                quote_value(resource),
+                quote_value(node)
+            );
+            events.push(Event {
+                resource: Some(resource.clone()),
+                ..Event::new(EventKind::Cleanup, Some(expiry), message)
+            });
+        }
+    }
+    for (id, end) in &old.rule_ends {
+        if old
+            .time
+            .zip(new.time)
+            .is_some_and(|(old, new)| (old..new).contains(end))
+        {
+            events.push(Event::new(
+                EventKind::Expiry,
+                Some(*end),
+                format!("the constraint {} expired", quote_value(id)),
+            ));
+        }
+    }
+    events
+        .into_iter()
+        .map(|event| event.with_certainty(Certainty::Inferred))
+        .collect()
+}
+
+/// Returns an event for each resource whose failures have disappeared early from a node that stayed online.
+fn cleanups(old: &Moment<'_>, new: &Moment<'_>) -> Vec<Event> {
     let remaining: BTreeSet<_> = new.failures.keys().map(|(place, ..)| place).collect();
     let mut cleared: BTreeMap<_, Vec<_>> = BTreeMap::new();
-    for (place @ (resource, node), ..) in old.failures.keys() {
-        let is_fenced = old.nodes.get(node).is_some_and(|it| it.fencing.is_some());
-        if !remaining.contains(place) && is_online(old, node) && is_online(new, node) && !is_fenced
-        {
+    for ((place @ (resource, node), ..), failure) in &old.failures {
+        let is_early = failure
+            .expiry
+            .is_none_or(|expiry| new.time.is_some_and(|time| time < expiry));
+        if is_early && !remaining.contains(place) && old.is_settled(node) && new.is_settled(node) {
             cleared.entry(resource).or_default().push(node);
         }
     }
-    let events = cleared.into_iter().map(|(resource, nodes)| {
-        let message = format!(
-            "the failures of {} on {} were cleared",
-            quote_value(resource),
-            names(nodes)
-        );
-        Event {
-            resource: Some(resource.clone()),
-            ..Event::new(EventKind::Cleanup, new.time, message)
-        }
-    });
-    events.collect()
-}
-
-fn node_event(kind: EventKind, name: &str, time: Option<i64>, words: &str) -> Event {
-    Event {
-        node: Some(name.to_owned()),
-        ..Event::new(kind, time, format!("{} {words}", quote_value(name)))
-    }
-}
-
-/// Returns an event if a node was fenced between two moments. A lost node can also return before fencing succeeds.
-fn fencing(name: &str, old: &Moment, new: &Moment) -> Option<Event> {
-    let (before, after) = (old.nodes.get(name)?, new.nodes.get(name)?);
-    // If the node is back already, only the recovery of its resources shows that it was fenced.
-    let mut places = old.instances.keys().filter(|(_, node)| node == name);
-    let is_recovered = places.any(|place| {
-        let last = new.actions.get(place);
-        let mut others = new.instances.keys();
-        last.is_none_or(|it| it.task == "monitor")
-            && others.any(|it| it.0 == place.0 && !old.instances.contains_key(it))
-    });
-    let has_left = after.presence == Presence::Offline && before.presence != Presence::Offline;
-    let words = match &before.fencing {
-        Some(reason) if after.fencing.is_none() && (has_left || is_recovered) => {
-            format!("was fenced, because {reason}")
-        }
-        None if has_left && after.is_just_fenced => "was fenced".to_owned(),
-        _ => return None,
-    };
-    Some(node_event(EventKind::Fenced, name, new.time, &words))
+    cleared
+        .into_iter()
+        .map(|(resource, nodes)| {
+            let message = format!(
+                "the failures of {} on {} were cleared",
+                quote_value(resource),
+                names(nodes)
+            );
+            Event {
+                resource: Some(resource.clone()),
+                ..Event::new(EventKind::Cleanup, new.time, message)
+            }
+        })
+        .collect()
 }
 
 /// Returns an event if a node has joined or left between two moments.
-fn presence(name: &str, old: &Moment, new: &Moment) -> Option<Event> {
+fn presence(name: &str, old: &Moment<'_>, new: &Moment<'_>, is_fenced: bool) -> Option<Event> {
     let (kind, words) = match (old.nodes.get(name)?.presence, new.nodes.get(name)?.presence) {
         (before, after) if discriminant(&before) == discriminant(&after) => return None,
         (_, Presence::Lost(reason)) => (EventKind::Lost, reason),
-        (_, Presence::Offline) if fencing(name, old, new).is_some() => return None,
+        (_, Presence::Offline) if is_fenced => return None,
+        (Presence::Lost(_), Presence::Offline) => {
+            (EventKind::Node, "counts as offline without being fenced")
+        }
         (Presence::ShuttingDown, Presence::Offline) => (EventKind::Node, "has shut down"),
         (_, Presence::Offline) => (EventKind::Node, "went offline"),
         (_, Presence::ShuttingDown) => (EventKind::Node, "began to shut down"),
         (_, Presence::Online) => (EventKind::Node, "joined the cluster"),
     };
-    Some(node_event(kind, name, new.time, words))
+    Some(Event::of_node(kind, name, new.time, words))
 }
 
-fn cluster_events(old: &Moment, new: &Moment) -> Vec<Event> {
+/// Returns the changed attributes of the nodes that stayed online.
+pub(super) fn attributes(old: &Moment<'_>, new: &Moment<'_>) -> Vec<Event> {
     let mut events = Vec::new();
-    if old.has_quorum != new.has_quorum {
-        let verb = if new.has_quorum { "gained" } else { "lost" };
+    for (node, after) in new
+        .nodes
+        .iter()
+        .filter(|(node, _)| old.is_settled(node) && new.is_settled(node))
+    {
+        let Some(before) = old.nodes.get(node) else {
+            continue;
+        };
+        for name in before
+            .attributes
+            .keys()
+            .chain(after.attributes.keys())
+            .collect::<BTreeSet<_>>()
+        {
+            let change = match [before, after]
+                .map(|it| it.attributes.get(name).map(|value| quote_value(value)))
+            {
+                [from, to] if from == to => continue,
+                [Some(from), Some(to)] => format!("changed from {from} to {to}"),
+                [None, Some(to)] => format!("was set to {to}"),
+                [_, None] => "was removed".to_owned(),
+            };
+            let resource = name.strip_prefix("master-");
+            let what = if resource.is_some() {
+                "promotion score of"
+            } else {
+                "attribute"
+            };
+            let message = format!(
+                "the {what} {} on {} {change}",
+                quote_value(resource.unwrap_or(name)),
+                quote_value(node)
+            );
+            events.push(Event {
+                node: Some(node.clone()),
+                resource: resource.map(str::to_owned),
+                ..Event::new(EventKind::Attribute, new.time, message)
+            });
+        }
+    }
+    events
+}
+
+fn cluster_events(old: &Moment<'_>, new: &Moment<'_>) -> Vec<Event> {
+    let mut events = Vec::new();
+    if old.header.has_quorum != new.header.has_quorum {
+        let verb = if new.header.has_quorum {
+            "gained"
+        } else {
+            "lost"
+        };
         events.push(Event::new(
             EventKind::Quorum,
             new.time,
@@ -154,111 +276,4 @@ fn cluster_events(old: &Moment, new: &Moment) -> Vec<Event> {
         events.push(Event::new(EventKind::Ticket, new.time, message));
     }
     events
-}
-
-/// One resource in two consecutive moments.
-struct Transition<'m> {
-    old: &'m Moment,
-    new: &'m Moment,
-    resource: &'m str,
-}
-
-impl<'m> Transition<'m> {
-    /// Returns the places at which the resource has started successfully.
-    fn places(&self, moment: &'m Moment) -> Vec<&'m Place> {
-        let from = moment
-            .instances
-            .range((self.resource.to_owned(), String::new())..);
-        let own = from.take_while(|((resource, _), _)| resource == self.resource);
-        own.filter(|(_, it)| !it.is_failed_start)
-            .map(|(place, _)| place)
-            .collect()
-    }
-
-    /// Returns the name of the last operation at a place, if it is new.
-    fn new_task(&self, place: &Place) -> Option<&'m str> {
-        let action = self.new.actions.get(place)?;
-        (self.old.actions.get(place) != Some(action)).then_some(&*action.task)
-    }
-
-    fn event(&self, kind: EventKind, place: &Place, words: &str) -> Numbered {
-        let action = self
-            .new
-            .actions
-            .get(place)
-            .filter(|_| self.new_task(place).is_some());
-        let time = action.and_then(|it| it.time).or(self.new.time);
-        let message = format!(
-            "{} {words} {}",
-            quote_value(self.resource),
-            quote_value(&place.1)
-        );
-        (
-            action.map_or(0, |it| it.call),
-            at(place, Event::new(kind, time, message)),
-        )
-    }
-
-    fn events(&self) -> Vec<Numbered> {
-        let (before, after) = (self.places(self.old), self.places(self.new));
-        let is_new_probe = |place| self.new_task(place) == Some("monitor");
-        // A cleanup erases the history, so the resource seems to stop until it is probed again.
-        let is_erased = |place: &Place| {
-            let mut nodes = [self.old, self.new]
-                .into_iter()
-                .filter_map(|it| it.nodes.get(&place.1));
-            !self.new.actions.contains_key(place)
-                && nodes.all(|it| it.presence == Presence::Online && it.fencing.is_none())
-        };
-        let left = before
-            .iter()
-            .copied()
-            .filter(|it| !after.contains(it) && !is_erased(it));
-        let came = after.iter().copied().filter(|it| !before.contains(it));
-        let (left, came): (Vec<_>, Vec<_>) = (left.collect(), came.collect());
-        let mut events = Vec::new();
-        if let ([from], [to], 1) = (&left[..], &came[..], after.len()) {
-            events.push(self.event(
-                EventKind::Move,
-                to,
-                &format!("moved from {} to", quote_value(&from.1)),
-            ));
-        } else {
-            for place in left {
-                let is_stopped = self.new.actions.contains_key(place) && !is_new_probe(place);
-                let words = if is_stopped {
-                    "stopped on"
-                } else {
-                    "no longer runs on"
-                };
-                events.push(self.event(EventKind::Stop, place, words));
-            }
-            for place in came {
-                if !is_new_probe(place) {
-                    events.push(self.event(EventKind::Start, place, "started on"));
-                } else if after.len() > 1
-                    && !before.is_empty()
-                    && !self.new.instances[place].is_promoted
-                {
-                    events.push(self.event(EventKind::Start, place, "was found active on"));
-                }
-            }
-        }
-        for place in after {
-            let was_promoted = self
-                .old
-                .instances
-                .get(place)
-                .is_some_and(|it| it.is_promoted);
-            let is_promoted = self.new.instances[place].is_promoted;
-            let change = match self.new_task(place) {
-                Some("promote") if is_promoted => (EventKind::Promote, "was promoted on"),
-                Some("start") if before.contains(&place) => (EventKind::Restart, "restarted on"),
-                _ if was_promoted && !is_promoted => (EventKind::Demote, "was demoted on"),
-                _ => continue,
-            };
-            events.push(self.event(change.0, place, change.1));
-        }
-        events
-    }
 }

@@ -1,8 +1,10 @@
 //! Finds the operations whose recorded run time is close to their timeout.
 
+use super::RecordedFailure;
 use super::history::History;
 use crate::cib::{LrmOperation, Operation};
 use crate::cluster::{Cluster, ResolvedPrimitive};
+use crate::text::Span;
 use crate::text::hash::HashMap;
 use crate::value::{Duration, Scalar as _, Timeout};
 
@@ -61,6 +63,33 @@ impl<'c> Cluster<'c> {
         slow
     }
 
+    /// Returns the timeout of a recorded operation, its configuration, and the span of the value unless that is the default.
+    fn timeout_of_result(
+        &self,
+        primitive: &ResolvedPrimitive<'c>,
+        result: &LrmOperation<'c>,
+    ) -> Option<(Duration, Option<&'c Operation<'c>>, Option<Span>)> {
+        let operations = self.operations(primitive).into_iter();
+        let named = operations.filter(|it| it.action() == result.task() && !it.is_off());
+        let period = |operation: &&Operation<'_>| operation.period().milliseconds();
+        let mut same = named.clone();
+        let configured = match same.find(|it| period(it) == result.interval_ms()) {
+            // A probe inherits the timeout of the most frequent monitor.
+            None if result.is_probe() => named.min_by_key(period),
+            None if result.interval_ms() > 0 => return None,
+            configured => configured,
+        };
+        let (timeout, span) = match configured.and_then(|it| self.operation_value(it, "timeout")) {
+            Some(value) if value.conditional => return None,
+            Some(value) => (Timeout::read(value.text).ok()?, Some(value.span)),
+            None => {
+                let (timeout, setting) = self.default_timeout()?;
+                (timeout, setting.map(|it| it.value.span()))
+            }
+        };
+        Some((timeout, configured, span))
+    }
+
     fn slow_operation(
         &self,
         history: &History<'_, 'c>,
@@ -72,21 +101,7 @@ impl<'c> Cluster<'c> {
         if milliseconds < 500 || result.is_pending() || result.severity().is_some() {
             return None;
         }
-        let operations = self.operations(primitive).into_iter();
-        let named = operations.filter(|it| it.action() == result.task() && !it.is_off());
-        let period = |operation: &&Operation<'_>| operation.period().milliseconds();
-        let mut same = named.clone();
-        let configured = match same.find(|it| period(it) == result.interval_ms()) {
-            // A probe inherits the timeout of the most frequent monitor.
-            None if result.is_probe() => named.min_by_key(period),
-            None if result.interval_ms() > 0 => return None,
-            configured => configured,
-        };
-        let timeout = match configured.and_then(|it| self.operation_value(it, "timeout")) {
-            Some(value) if value.conditional => return None,
-            Some(value) => Timeout::read(value.text).ok()?,
-            None => self.default_timeout()?.0,
-        };
+        let (timeout, configured, _) = self.timeout_of_result(primitive, result)?;
         let is_slow = milliseconds * 100 >= timeout.milliseconds().saturating_mul(SLOW_PERCENT);
         (is_slow && timeout > Duration::ZERO).then(|| SlowOperation {
             resource: primitive.id(),
@@ -97,4 +112,18 @@ impl<'c> Cluster<'c> {
             timeout,
         })
     }
+}
+
+/// Returns the limit that a failed operation has exceeded, and its span unless it is Pacemaker's default.
+pub fn exceeded_timeout<'c>(
+    cluster: &Cluster<'c>,
+    failure: &RecordedFailure<'c>,
+) -> Option<(Duration, Option<Span>)> {
+    const TIMED_OUT: i64 = 2;
+    let primitive = cluster.resolved(cluster.resource(failure.resource)?)?;
+    if failure.failure.operation.execution() != TIMED_OUT || primitive.class() == "stonith" {
+        return None;
+    }
+    let (timeout, _, span) = cluster.timeout_of_result(primitive, failure.failure.operation)?;
+    Some((timeout, span))
 }

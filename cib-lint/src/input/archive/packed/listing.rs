@@ -35,7 +35,12 @@ impl Listing {
                 // A link is resolved by copying its target, which counts against the budget.
                 (Some(target), _) if budget.reserve(target.bytes.len() as u64) => {
                     let bytes = target.bytes.clone();
-                    self.contents.members.push(Member { path, role, bytes });
+                    self.contents.members.push(Member {
+                        path,
+                        role,
+                        bytes,
+                        changed: 0,
+                    });
                 }
                 (Some(_), _) => self.contents.add_omission(Omission::TooLarge(path)),
             }

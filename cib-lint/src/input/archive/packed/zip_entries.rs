@@ -8,6 +8,7 @@ use rawzip::{CompressionMethod, RECOMMENDED_BUFFER_SIZE, ZipArchive, ZipFileHead
 use super::meter::{ByteCounter, LimitedReader};
 use super::{Entry, Kind, Visit};
 use crate::input::archive::Role;
+use crate::input::names::is_log;
 
 /// The first bytes of a zip archive.
 pub(in crate::input::archive) const MAGIC: &[u8] = b"PK\x03\x04";
@@ -63,7 +64,7 @@ fn convert_entry(record: &ZipFileHeaderRecord<'_>) -> Entry {
     let methods = [CompressionMethod::STORE, CompressionMethod::DEFLATE];
     let kind = if path.ends_with('/') {
         Kind::Folder
-    } else if Role::from_path(&path).is_none() {
+    } else if Role::from_path(&path).is_none() && !is_log(path.as_ref()) {
         Kind::Other
     } else if methods.contains(&record.compression_method()) && !record.flags().is_encrypted() {
         Kind::File

@@ -9,7 +9,7 @@ use crate::text::xml::escaped;
 
 /// The CSS class, size, weight and alignment of a text.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct TextStyle {
+pub(crate) struct TextStyle {
     class: &'static str,
     size: i64,
     bold: bool,
@@ -17,16 +17,16 @@ pub(super) struct TextStyle {
 }
 
 impl TextStyle {
-    pub(super) const TITLE: Self = Self::new("title", 21, true);
-    pub(super) const CAPTION: Self = Self::new("caption", 12, true);
-    pub(super) const NAME: Self = Self::new("name", 13, true);
-    pub(super) const PLAIN: Self = Self::new("", 12, false);
-    pub(super) const FAINT: Self = Self::new("faint", 12, false);
-    pub(super) const GOOD: Self = Self::new("good", 12, true);
-    pub(super) const RISK: Self = Self::new("risk", 12, true);
-    pub(super) const WRONG: Self = Self::new("wrong", 12, true);
-    pub(super) const GAP_NAME: Self = Self::new("name on-gap", 13, true);
-    pub(super) const GAP: Self = Self::new("on-gap", 12, true);
+    pub(crate) const TITLE: Self = Self::new("title", 21, true);
+    pub(crate) const CAPTION: Self = Self::new("caption", 12, true);
+    pub(crate) const NAME: Self = Self::new("name", 13, true);
+    pub(crate) const PLAIN: Self = Self::new("", 12, false);
+    pub(crate) const FAINT: Self = Self::new("faint", 12, false);
+    pub(crate) const GOOD: Self = Self::new("good", 12, true);
+    pub(crate) const RISK: Self = Self::new("risk", 12, true);
+    pub(crate) const WRONG: Self = Self::new("wrong", 12, true);
+    pub(crate) const GAP_NAME: Self = Self::new("name on-gap", 13, true);
+    pub(crate) const GAP: Self = Self::new("on-gap", 12, true);
 
     const fn new(class: &'static str, size: i64, bold: bool) -> Self {
         Self {
@@ -38,32 +38,32 @@ impl TextStyle {
     }
 
     /// Returns this style, right-aligned at the given position.
-    pub(super) const fn right_aligned(mut self) -> Self {
+    pub(crate) const fn right_aligned(mut self) -> Self {
         self.anchor = "end";
         self
     }
 
     /// Returns this style, centred on the given position.
-    pub(super) const fn centred(mut self) -> Self {
+    pub(crate) const fn centred(mut self) -> Self {
         self.anchor = "middle";
         self
     }
 
-    pub(super) fn width(self, text: &str) -> i64 {
+    pub(crate) fn width(self, text: &str) -> i64 {
         text::width(text, self.size, self.bold)
     }
 
-    pub(super) fn wrap(self, text: &str, max_width: i64) -> Vec<String> {
+    pub(crate) fn wrap(self, text: &str, max_width: i64) -> Vec<String> {
         text::wrap(text, self.size, max_width)
     }
 }
 
 /// An SVG document under construction.
-pub(super) struct Canvas(XmlWriter);
+pub(crate) struct Canvas(XmlWriter);
 
 impl Canvas {
     /// Starts an empty picture. `title` is also its label for screen readers.
-    pub(super) fn new(width: i64, height: i64, title: &str, style: &str) -> Self {
+    pub(crate) fn new(width: i64, height: i64, title: &str, style: &str) -> Self {
         let mut canvas = Self(XmlWriter::new(Options {
             indent: Indent::Spaces(1),
             ..Options::default()
@@ -82,7 +82,7 @@ impl Canvas {
     }
 
     /// Draws a group of elements with a tooltip.
-    pub(super) fn group(&mut self, title: &str, draw: impl FnOnce(&mut Self)) {
+    pub(crate) fn group(&mut self, title: &str, draw: impl FnOnce(&mut Self)) {
         self.0.start_element("g");
         self.text_element("title", title);
         draw(self);
@@ -90,7 +90,7 @@ impl Canvas {
     }
 
     /// Draws a rectangle with the corner radius `round`.
-    pub(super) fn rectangle(&mut self, class: &str, [x, y, width, height]: [i64; 4], round: i64) {
+    pub(crate) fn rectangle(&mut self, class: &str, [x, y, width, height]: [i64; 4], round: i64) {
         self.0.start_element("rect");
         self.attribute("class", class);
         self.attribute("x", x);
@@ -103,7 +103,7 @@ impl Canvas {
         self.0.end_element();
     }
 
-    pub(super) fn path(&mut self, class: &str, way: impl Display) {
+    pub(crate) fn path(&mut self, class: &str, way: impl Display) {
         self.0.start_element("path");
         self.attribute("class", class);
         self.attribute("d", way);
@@ -111,7 +111,7 @@ impl Canvas {
     }
 
     /// Draws a text on the baseline `y`, truncated to `max_width`.
-    pub(super) fn text(&mut self, style: TextStyle, [x, y]: [i64; 2], max_width: i64, words: &str) {
+    pub(crate) fn text(&mut self, style: TextStyle, [x, y]: [i64; 2], max_width: i64, words: &str) {
         let words = text::fit(words, style.size, style.bold, max_width);
         self.0.start_element("text");
         if !style.class.is_empty() {
@@ -125,7 +125,7 @@ impl Canvas {
         self.finish_with_text(&words);
     }
 
-    pub(super) fn finish(self) -> String {
+    pub(crate) fn finish(self) -> String {
         self.0.end_document()
     }
 

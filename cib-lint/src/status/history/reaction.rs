@@ -1,0 +1,181 @@
+//! What the scheduler decides for one input, and why.
+
+use cib_model::diff::ActionKind;
+use cib_model::drill::{self, Drill, PlanAction};
+use cib_model::text::quote_value;
+
+use super::event::{Certainty, Event, EventKind};
+use crate::status::forecast::Forecast;
+use crate::status::snapshot::Snapshot;
+
+/// The maximum number of actions of one input whose scores are examined.
+const MAX_EXPLAINED: usize = 4;
+
+/// The reason for an action on a resource or node.
+#[derive(Clone)]
+pub(super) struct Reason {
+    pub(super) subject: String,
+    pub(super) text: String,
+    /// The line of the responsible setting.
+    pub(super) line: Option<u32>,
+}
+
+#[derive(Clone, Default)]
+pub(super) struct Reaction {
+    pub(super) planned: Vec<Event>,
+    pub(super) reasons: Vec<Reason>,
+}
+
+impl Reaction {
+    pub(super) fn new<'v>(
+        snapshot: &Snapshot<'v>,
+        drill: &Drill<'v, 'v>,
+        forecast: &Forecast<'v>,
+        time: Option<i64>,
+    ) -> Self {
+        let mut reaction = Self::default();
+        for fencing in forecast.fenced.iter().filter(|it| !it.is_guest) {
+            let obstacle = if snapshot.cluster.lacks_fencing() {
+                ", but there was no fence device"
+            } else {
+                ""
+            };
+            reaction.planned.push(Event::of_node(
+                EventKind::Fenced,
+                fencing.node,
+                time,
+                "was to be fenced",
+            ));
+            let text = format!(
+                "{} had to be fenced, as {}{obstacle}",
+                quote_value(fencing.node),
+                fencing.reason
+            );
+            reaction.reasons.push(Reason {
+                subject: fencing.node.to_owned(),
+                text,
+                line: None,
+            });
+        }
+        let mut actions = forecast.lasting_actions(snapshot);
+        // The others usually follow a resource that has failed or is demoted.
+        actions.sort_by_key(|action| {
+            (
+                !snapshot
+                    .failures
+                    .iter()
+                    .any(|it| it.resource == action.resource),
+                action.kind != ActionKind::Demote,
+            )
+        });
+        reaction
+            .planned
+            .extend(actions.iter().filter_map(|action| planned(action, time)));
+        let leaving = actions.iter().filter(|action| {
+            matches!(
+                action.kind,
+                ActionKind::Move | ActionKind::Migrate | ActionKind::Stop | ActionKind::Demote
+            )
+        });
+        let mut reasons: Vec<_> = leaving
+            .take(MAX_EXPLAINED)
+            .flat_map(|action| explain(snapshot, drill, action))
+            .collect();
+        // The reason of a resource itself is closer to the cause than one that it inherits.
+        reasons.sort_by_key(|(is_inherited, ..)| *is_inherited);
+        let mut seen = foldhash::HashSet::default();
+        let has_own = reasons
+            .first()
+            .is_some_and(|(is_inherited, ..)| !is_inherited);
+        reasons.retain(|(is_inherited, words, _)| {
+            !(*is_inherited && has_own) && seen.insert(words.clone())
+        });
+        reaction
+            .reasons
+            .extend(reasons.into_iter().map(|(.., reason)| reason).take(2));
+        for event in &mut reaction.planned {
+            event.certainty = Certainty::Planned;
+        }
+        reaction
+    }
+
+    pub(super) fn concerns(&self, subject: &str) -> bool {
+        self.planned
+            .iter()
+            .any(|event| event.subject().is_some_and(|own| own == subject))
+    }
+}
+
+fn planned(action: &PlanAction<'_>, time: Option<i64>) -> Option<Event> {
+    let (kind, words) = match action.kind {
+        ActionKind::Start => (EventKind::Start, "start on"),
+        ActionKind::Stop => (EventKind::Stop, "stop on"),
+        ActionKind::Restart => (EventKind::Restart, "restart on"),
+        ActionKind::Move | ActionKind::Migrate => (EventKind::Move, "move to"),
+        ActionKind::Promote => (EventKind::Promote, "be promoted on"),
+        ActionKind::Demote => (EventKind::Demote, "be demoted on"),
+        _ => return None,
+    };
+    let node = action.to.or(action.from)?;
+    Some(Event::of_resource(
+        kind,
+        &(action.resource.to_owned(), node.to_owned()),
+        time,
+        format!("was to {words} {}", quote_value(node)),
+    ))
+}
+
+/// Returns the scores that drive a resource from its node: whether each is inherited, its words, and the reason.
+fn explain<'v>(
+    snapshot: &Snapshot<'v>,
+    drill: &Drill<'v, 'v>,
+    action: &PlanAction<'v>,
+) -> Vec<(bool, String, Reason)> {
+    let is_stop = action.kind == ActionKind::Stop;
+    let mut scores = drill
+        .why(&drill::Event::Now, action.resource)
+        .unwrap_or_default();
+    scores.sort_by_key(|score| (Some(score.node) != action.from, -score.score));
+    let mut reasons = Vec::new();
+    for score in &scores {
+        // What repels it from its node, or else what attracts it to another. After a stop, all nodes repel it.
+        let (verb, part) = if Some(score.node) == action.from || is_stop {
+            (
+                if score.score < 0 {
+                    "could not be on"
+                } else {
+                    "avoided"
+                },
+                score.parts.iter().find(|part| part.score < 0),
+            )
+        } else if reasons.is_empty() {
+            ("preferred", score.parts.iter().find(|part| part.score > 0))
+        } else {
+            break;
+        };
+        let Some(part) = part else { continue };
+        let line = part.span.and_then(|span| snapshot.line(span));
+        let role = if action.kind == ActionKind::Demote {
+            "the promoted "
+        } else {
+            ""
+        };
+        let text = format!(
+            "{role}{} {verb} {}: {}",
+            quote_value(action.resource),
+            quote_value(score.node),
+            part.words
+        );
+        let is_inherited = part.through.is_some() || part.follows.is_some();
+        reasons.push((
+            is_inherited,
+            part.words.clone(),
+            Reason {
+                subject: action.resource.to_owned(),
+                text,
+                line,
+            },
+        ));
+    }
+    reasons
+}

@@ -1,0 +1,140 @@
+//! Where each service ran over time.
+
+use super::event::{Certainty, Event, EventKind};
+use super::step::Step;
+
+/// The nodes of a service from a time on. Empty while it is down, and `None` if that is not known or it does not exist.
+pub(super) type Phase = (i64, Option<Vec<String>>);
+
+#[derive(Debug, Clone, Default)]
+pub(in crate::status) struct Timeline {
+    pub(super) lanes: Vec<(String, Vec<Phase>)>,
+}
+
+/// A time in which a service that had been running was down.
+pub(super) struct Outage<'t> {
+    pub(super) service: &'t String,
+    pub(super) start: i64,
+    /// `None` if no file shows it running again.
+    pub(super) end: Option<i64>,
+}
+
+impl Timeline {
+    pub(super) fn new(steps: &[Step]) -> Self {
+        let (mut timeline, mut previous) = (Self::default(), None);
+        for step in steps {
+            let latest = step.events.iter().filter_map(|event| event.seconds).max();
+            let Some(now) = step.time.or(latest.max(previous)) else {
+                continue;
+            };
+            let before = previous.replace(now).unwrap_or(now);
+            for (id, phases) in &mut timeline.lanes {
+                let is_planned = |event: &Event| {
+                    event.certainty == Certainty::Planned && event.resource.as_ref() == Some(id)
+                };
+                if step.has_gap() || step.events.iter().any(is_planned) {
+                    push(phases, before, None);
+                }
+            }
+            for (id, nodes) in &step.serving {
+                match (timeline.lanes.iter_mut().find(|(own, _)| own == id), nodes) {
+                    (Some((_, phases)), Some(nodes)) => {
+                        update(phases, id, nodes, step, (before, now))
+                    }
+                    (Some((_, phases)), None) => push(phases, now, None),
+                    (None, _) => timeline
+                        .lanes
+                        .push((id.clone(), vec![(now, nodes.clone())])),
+                }
+            }
+        }
+        timeline
+    }
+
+    pub(super) fn outages(&self) -> Vec<Outage<'_>> {
+        let mut outages = Vec::new();
+        for (service, phases) in &self.lanes {
+            for (at, (start, nodes)) in phases.iter().enumerate().skip(1) {
+                if nodes.as_ref().is_some_and(Vec::is_empty) && phases[at - 1].1.is_some() {
+                    let end = phases
+                        .get(at + 1)
+                        .filter(|(_, nodes)| nodes.is_some())
+                        .map(|(time, _)| *time);
+                    outages.push(Outage {
+                        service,
+                        start: *start,
+                        end,
+                    });
+                }
+            }
+        }
+        outages
+    }
+}
+
+fn push(phases: &mut Vec<Phase>, time: i64, nodes: Option<Vec<String>>) {
+    match phases.last() {
+        Some((_, last)) if *last == nodes => {}
+        last => phases.push((last.map_or(time, |(last, _)| time.max(*last)), nodes)),
+    }
+}
+
+/// Adds what a step did to a service, between the times of two inputs.
+fn update(
+    phases: &mut Vec<Phase>,
+    id: &String,
+    nodes: &[String],
+    step: &Step,
+    (before, now): (i64, i64),
+) {
+    use EventKind::{Demote, Failure, Fenced, Lost, Move, Node, Promote, Restart, Start, Stop};
+    let old = phases
+        .last()
+        .and_then(|(_, nodes)| nodes.clone())
+        .unwrap_or_default();
+    let times = |kinds: &[EventKind], nodes: &[String]| -> Vec<i64> {
+        let own = step.events.iter().filter(|event| {
+            kinds.contains(&event.kind) && event.resource.as_ref().is_none_or(|it| it == id)
+        });
+        own.filter(|event| event.node.as_ref().is_some_and(|node| nodes.contains(node)))
+            .map(|event| event.seconds.unwrap_or(now))
+            .collect()
+    };
+    let went_down = times(&[Failure, Stop, Demote, Lost, Fenced, Node], &old)
+        .into_iter()
+        .min();
+    let came_up = times(&[Start, Restart, Move, Promote], nodes)
+        .into_iter()
+        .max();
+    // A cleanup erases the history, so a service seems to be down until it is probed.
+    if nodes.is_empty() && !old.is_empty() && went_down.is_none() {
+        return;
+    }
+    let has_stayed = old.iter().any(|node| {
+        nodes.contains(node) && times(&[Restart, Promote], std::slice::from_ref(node)).is_empty()
+    });
+    if !old.is_empty() && !has_stayed && !step.migrated.contains(id) {
+        // The start of a restart overwrites its stop, which came after the trigger.
+        let expiries = step
+            .events
+            .iter()
+            .filter(|event| matches!(event.kind, EventKind::Expiry | EventKind::Cleanup));
+        let trigger = expiries
+            .filter_map(|event| event.seconds)
+            .filter(|time| Some(*time) <= came_up)
+            .max();
+        push(
+            phases,
+            went_down
+                .filter(|time| came_up.is_none_or(|up| *time <= up))
+                .or(trigger)
+                .unwrap_or(before),
+            Some(Vec::new()),
+        );
+    }
+    push(
+        phases,
+        came_up.or(went_down).unwrap_or(now),
+        Some(nodes.to_vec()),
+    );
+}
