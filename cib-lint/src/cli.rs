@@ -81,6 +81,7 @@ fn dispatch(args: Args) -> u8 {
         Some(Command::Fencing(options)) => commands::fencing::run(&options, color),
         Some(Command::Diff(options)) => commands::diff::run(&options, color),
         Some(Command::Status(options)) => commands::status::run(options, color),
+        Some(Command::Show(options)) => commands::show::run(options, color),
         Some(Command::Needs(options)) => commands::needs::run(&options, color),
         Some(Command::Drill(options)) => commands::drill::run(&options, color),
         Some(Command::Export(options)) => commands::export::run(&options),

@@ -217,6 +217,17 @@ pub struct Weakness {
     pub endpoint: Option<Endpoint>,
 }
 
+impl Weakness {
+    /// Returns the text, completed if it is only a condition.
+    fn sentence(&self) -> String {
+        if self.kind == "condition" {
+            format!("can be fenced only {}", self.text)
+        } else {
+            self.text.clone()
+        }
+    }
+}
+
 /// The analysis of a cluster split into two partitions of equal size.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Split {

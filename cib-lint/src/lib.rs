@@ -32,7 +32,7 @@
 //!
 //! | feature | adds |
 //! |---|---|
-//! | `reports` | the modules `fencing`, `status` and `compare` |
+//! | `reports` | the modules `fencing`, `show`, `status` and `compare` |
 //! | `html` | the HTML report |
 //! | `archives` | the module `input`, which sorts files and support archives into clusters |
 //! | `cli` (default) | the command, and all other features |
@@ -57,11 +57,14 @@ mod picture;
 pub mod render;
 mod report;
 #[cfg(feature = "reports")]
+pub mod show;
+#[cfg(feature = "reports")]
 pub mod status;
 #[doc(hidden)]
 pub mod system;
 mod text;
 
+pub use cib_model::SourceFile;
 pub use cib_rules::{Area, Rule, Safety, Severity};
 pub use compat::*;
 pub use linter::fix::{Attempt, FixRejection, Fixed};

@@ -301,6 +301,7 @@ impl Linter {
         {
             origin.main_file = cib;
             origin.identity = survey.identity.redacted(secrets);
+            origin.profile_note = survey.profile_note;
             origin.language = survey.language;
             origin.last_written = survey.last_written;
             if let Some(time) = &mut origin.last_written {

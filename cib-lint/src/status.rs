@@ -60,6 +60,8 @@ mod summary;
 mod terminal;
 mod wording;
 
+#[cfg(feature = "cli")]
+pub(crate) use build::find_resource;
 pub use build::of_files;
 use cib_model::cluster::FencingHistory;
 use cib_model::text::Language;

@@ -22,6 +22,8 @@ pub use crate::cluster::recorded_failures::ignored_failures;
 pub use crate::cluster::replication::broken_replication;
 pub use crate::cluster::shipping::{MissingAgent, missing_agent, missing_cluster_glue};
 #[cfg(feature = "simulation")]
+pub use crate::diff::objects::placement_summaries;
+#[cfg(feature = "simulation")]
 pub use crate::drill::{
     judgement::{Judgement, Loss, Shortfall},
     model::setters::attribute_setter,

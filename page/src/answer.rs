@@ -5,6 +5,7 @@ use std::io;
 use cib_lint::compare::{self, DiffReport};
 use cib_lint::status::{self, StatusOptions};
 use cib_lint::{Area, Config, Linter, drill, fencing, input, render};
+use cib_lint::{Project, show::Overview};
 use cib_model::SourceFile;
 use cib_model::value::DateTime;
 use serde::Serialize;
@@ -76,11 +77,18 @@ pub(crate) fn about(files: Vec<(String, Vec<u8>)>, now: DateTime) -> (Vec<Source
         config.now = Some(now);
         // Skip the status rules, as the command does without `--live`: a saved status is out of date.
         config.rules.retain(|rule| rule.area != Area::Status);
-        let mut review = Linter::new(config).review(&sources);
+        let mut review = Linter::new(config.clone()).review(&sources);
         review.not_checked.splice(..0, not_checked);
         let fencing = fencing::of_files(&sources, None);
         let statuses = status::of_files(&sources, None, &StatusOptions::at(now));
+        let overviews =
+            Project::load_each(&sources, &config, |project| Some(Overview::of(project)));
+        let timeouts = Project::load_each(&sources, &config, |it| {
+            Some(fencing::Timeouts::new(it.cluster, it.companions, it.hosts))
+        });
         let mut options = render::HtmlOptions::default();
+        options.overviews = &overviews;
+        options.timeouts = &timeouts;
         options.fencing = &fencing;
         options.statuses = &statuses;
         options.is_body_only = true;

@@ -10,9 +10,12 @@ use cib_rules::{Category, Safety, Severity};
 use clap::{Arg, ArgAction, ArgGroup, Parser, value_parser};
 pub(super) use commands::{
     ClusterArgs, Command, DrillArgs, ExplainArgs, FencingArgs, InitArgs, NeedsArgs, RulesArgs,
+    ShowArgs,
 };
 pub(super) use values::platform;
-pub(super) use values::{Color, FailOn, FencingFormat, Format, TableFormat, Target, Tool, schema};
+pub(super) use values::{
+    Color, FailOn, FencingFormat, Format, ShowFormat, TableFormat, Target, Tool, schema,
+};
 use values::{category, now, output, parse_severity_override, profile, selector, target};
 
 use super::output::{Stream, default_format};

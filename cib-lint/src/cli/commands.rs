@@ -13,4 +13,5 @@ pub(super) mod init;
 pub(super) mod needs;
 pub(super) mod packaged;
 mod report;
+pub(super) mod show;
 pub(super) mod status;

@@ -1,5 +1,6 @@
 //! Writes reports and error messages.
 
+pub(super) mod cluster_reports;
 pub(super) mod overwrite;
 
 use std::env;
@@ -10,11 +11,8 @@ use std::path::Path;
 use cib_model::SourceFile;
 
 use super::args::{Color, Format, LintArgs};
-use crate::drill::DrillReport;
-use crate::fencing::FencingReport;
 use crate::linter::suppress::review::Review;
 use crate::render::{self, TerminalOptions, TerminalView};
-use crate::status::StatusReport;
 use crate::system::atomic_write::{self, WriteError};
 use crate::text::sanitize::plain;
 
@@ -60,12 +58,8 @@ pub(super) struct ReportData {
     pub(super) review: Review,
     /// The sources of the report's files, in their order.
     pub(super) sources: Vec<SourceFile>,
-    /// The fencing report for each source. Empty unless a format shows it.
-    pub(super) fencing: Vec<Option<FencingReport>>,
-    /// The drill for each source, if it is quick. Empty unless a format shows it.
-    pub(super) drills: Vec<Option<DrillReport>>,
-    /// The status report for each source. Empty unless a format shows it.
-    pub(super) statuses: Vec<Option<StatusReport>>,
+    /// Empty unless a format shows them.
+    pub(super) clusters: cluster_reports::ClusterReports,
 }
 
 /// Writes the report to a stream.
@@ -149,12 +143,7 @@ fn write_as(
         Format::Checkstyle => render::checkstyle_review(review, out),
         Format::Markdown => render::markdown_review(review, out),
         Format::Html => {
-            let options = render::HtmlOptions {
-                fencing: &reported.fencing,
-                drills: &reported.drills,
-                statuses: &reported.statuses,
-                is_body_only: false,
-            };
+            let options = reported.clusters.html_options();
             render::html_review(review, sources, &options, out)
         }
     }

@@ -47,7 +47,22 @@ fn render_part(part: &Part) -> Markup {
                 }
             }
             Part::Commands(_) => {},
-            Part::Link(link) => p { a href=(link) { (link) } },
+            Part::Link(link) => p { a href=(link) { (link_title(link)) } },
         }
+    }
+}
+
+/// Names a link by its last part and its host, such as "fencing.html at clusterlabs.org".
+fn link_title(link: &str) -> String {
+    let parts: Vec<_> = link
+        .split('#')
+        .next()
+        .unwrap_or(link)
+        .split('/')
+        .filter(|part| !part.is_empty())
+        .collect();
+    match parts[..] {
+        [_, host, .., page] => format!("{page} at {host}"),
+        _ => link.to_owned(),
     }
 }

@@ -1,8 +1,10 @@
 //! The fencing report as HTML: the picture, and a list for screens that are too narrow for it.
 
+use cib_model::text::prose_list;
 use maud::{Markup, PreEscaped, html};
 
 use super::labels::{self, NOT_FENCED};
+use super::timeouts::{Timeouts, time};
 use super::{Coverage, Device, FencedNode, FencingReport, svg};
 use crate::text::html::inline_markup;
 
@@ -45,7 +47,7 @@ fn entry(node: &FencedNode) -> Markup {
             }
         }
         @for weakness in node.weaknesses.iter().filter(|_| !node.coverage.is_gap()) {
-            dd { span.warning { (inline_markup(&labels::line(&weakness.text))) } }
+            dd { span.warning { (inline_markup(&labels::line(&weakness.sentence()))) } }
         }
     }
 }
@@ -57,6 +59,40 @@ fn describe(device: &Device) -> Markup {
         } @else {
             "fenced by " (labels::name(&device.name))
             @if let Some(endpoint) = &device.endpoint { " through " (endpoint.describe()) }
+        }
+    }
+}
+
+impl Timeouts {
+    pub(crate) fn html(&self) -> Markup {
+        html! {
+            div.drill {
+                @if !self.chain.is_empty() {
+                    table.labelled {
+                        caption { "Timeouts" }
+                        @for timeout in &self.chain {
+                            tr {
+                                th scope="row" { (time(timeout.value_ms)) }
+                                td {
+                                    (inline_markup(&timeout.name)) @if timeout.is_default { " (default)" }
+                                    @for requirement in &timeout.requirements {
+                                        p.place { span class=[(!requirement.holds).then_some("warning")] { (inline_markup(&requirement.describe().0)) } }
+                                    }
+                                }
+                            }
+                        }
+                    }
+                }
+                table.labelled {
+                    caption { "Failover at worst" }
+                    @for (value, phase) in self.failover.phases() {
+                        tr { th scope="row" { (value.map_or("unknown".to_owned(), time)) } td { (phase) } }
+                    }
+                }
+                @if !self.missing.is_empty() {
+                    p.place { "The whole chain also needs " (inline_markup(&prose_list(&self.missing, "and"))) "." }
+                }
+            }
         }
     }
 }

@@ -34,7 +34,7 @@ pub fn svg(report: &FencingReport) -> String {
     let height = layout.bottom + foot.height() + MARGIN;
     let label = format!("{}. {}", labels::title(report), labels::summary(report));
     let mut canvas = Canvas::new(WIDTH, height, &label, STYLE);
-    draw_header(&mut canvas, report);
+    draw_header(&mut canvas, report, &graph);
     let picture = Picture {
         graph: &graph,
         layout: &layout,
@@ -48,7 +48,7 @@ pub fn svg(report: &FencingReport) -> String {
 }
 
 /// Draws the title, the verdict and the column captions.
-fn draw_header(canvas: &mut Canvas, report: &FencingReport) {
+fn draw_header(canvas: &mut Canvas, report: &FencingReport, graph: &Graph<'_>) {
     let tally = report.tally();
     let release = format!("for Pacemaker {}", report.pacemaker);
     let max_width = WIDTH - 2 * MARGIN;
@@ -86,7 +86,9 @@ fn draw_header(canvas: &mut Canvas, report: &FencingReport) {
         (DEVICES, "FENCED BY"),
         (ENDPOINTS, "THROUGH"),
     ] {
-        canvas.text(TextStyle::CAPTION, [x, TOP - 18], width, caption);
+        if x != ENDPOINTS.0 || !graph.endpoints.is_empty() {
+            canvas.text(TextStyle::CAPTION, [x, TOP - 18], width, caption);
+        }
     }
 }
 

@@ -150,12 +150,7 @@ impl Timeouts {
             let text = format!("{}{default}", timeout.name);
             row(&value, VALUE_WIDTH + 2, &text, Style::Normal);
             for requirement in &timeout.requirements {
-                let (verdict, style) = match (requirement.holds, requirement.is_tolerable) {
-                    (true, _) => ("ok:", Style::Faint),
-                    (false, true) => ("short: should be", Style::Doubtful),
-                    (false, false) => ("TOO SHORT: should be", Style::Bad),
-                };
-                let text = format!("{verdict} {}", requirement.text);
+                let (text, style) = requirement.describe();
                 row("", VALUE_WIDTH + 4, &text, style);
             }
         }
@@ -179,6 +174,15 @@ impl Timeouts {
 }
 
 impl Requirement {
+    pub(super) fn describe(&self) -> (String, Style) {
+        let (verdict, style) = match (self.holds, self.is_tolerable) {
+            (true, _) => ("ok:", Style::Faint),
+            (false, true) => ("short: should be", Style::Doubtful),
+            (false, false) => ("TOO SHORT: should be", Style::Bad),
+        };
+        (format!("{verdict} {}", self.text), style)
+    }
+
     fn new(link: &TimeoutLink<'_>, redacted: &impl Fn(String) -> String) -> Self {
         Self {
             id: link.inequality.id,
@@ -193,7 +197,7 @@ impl Requirement {
 
 impl Failover {
     /// Returns the rows of the table. The total is left out if it is unknown.
-    fn phases(self) -> impl Iterator<Item = (Option<u64>, &'static str)> {
+    pub(super) fn phases(self) -> impl Iterator<Item = (Option<u64>, &'static str)> {
         let phases = [
             (self.detection_ms, "to detect the loss of a node"),
             (self.fencing_ms, "to fence it"),
@@ -206,7 +210,7 @@ impl Failover {
 }
 
 /// Formats milliseconds as seconds: `90s`, `3.6s`.
-fn time(milliseconds: u64) -> String {
+pub(super) fn time(milliseconds: u64) -> String {
     let fraction = format!(".{:03}", milliseconds % 1000);
     format!(
         "{}{}s",

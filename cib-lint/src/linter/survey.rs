@@ -3,12 +3,13 @@
 use cib_model::input::Companions;
 use cib_model::internal::RollingUpgrade;
 use cib_model::secrets::Secrets;
-use cib_model::text::{Language, SyntaxError};
+use cib_model::text::{Language, SyntaxError, prose_list};
 use cib_model::{Cluster, SourceFile, Span};
 use cib_rules::Rule;
 use foldhash::HashSet;
 
 use super::{Config, Linter};
+use crate::report::hints;
 use crate::report::identity::Identity;
 use crate::report::links::Links;
 use crate::report::not_checked::{Cause, NotChecked, syntax, unjudged};
@@ -17,6 +18,7 @@ use crate::report::not_checked::{Cause, NotChecked, syntax, unjudged};
 #[derive(Default)]
 pub(super) struct CibInfo {
     pub(super) identity: Identity,
+    pub(super) profile_note: Option<String>,
     /// The tool whose syntax the CIB uses. `None` for XML.
     pub(super) language: Option<Language>,
     /// The value of `cib-last-written`.
@@ -81,6 +83,18 @@ impl CibInfo {
         linter: &Linter,
     ) {
         self.identity = Identity::from_cib(cluster.cib);
+        let profiles = linter
+            .config
+            .profiles
+            .iter()
+            .map(|profile| format!("`{}`", profile.name));
+        self.profile_note = match profiles.len() {
+            0 => hints::profile(cluster),
+            _ => Some(format!(
+                "checked with the recommendations of {}",
+                prose_list(profiles, "and")
+            )),
+        };
         let written = cluster.cib.cib_last_written.as_ref();
         self.last_written = written.map(|time| time.as_str().to_owned());
         self.upgrade = describe_upgrade(cluster, &linter.config);

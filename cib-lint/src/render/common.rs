@@ -1,6 +1,8 @@
 //! Code that several output formats use.
 
+mod consequence;
 pub(super) mod fingerprint;
+pub(super) mod fleet;
 pub(super) mod group;
 mod line_hash;
 pub(super) mod problems;

@@ -1,4 +1,4 @@
-//! The terminal format: errors and warnings with their source lines, the worst first, and then one line for each info.
+//! The terminal format: errors and warnings with their source lines, the worst first, and then the infos in brief.
 
 mod excerpt;
 
@@ -8,9 +8,9 @@ use cib_model::SourceFile;
 use cib_rules::Severity;
 use excerpt::Excerpts;
 
-use super::common::group::first_clause;
+use super::common::fleet;
 use super::common::problems::{MAX_LISTED, Problem, by_urgency, entries, merge_similar, problems};
-use super::common::summary::{Totals, suppressed_note};
+use super::common::summary::{Totals, profile_notes, suppressed_note};
 use crate::linter::suppress::review::{Origin, Review};
 use crate::report::not_checked::lines;
 use crate::report::{Report, ReportedFix, help, hints};
@@ -99,10 +99,12 @@ impl<'r> TerminalView<'r> {
         sources: &[SourceFile],
         out: &mut dyn Write,
     ) -> io::Result<()> {
+        self.write_clusters(review, out)?;
         self.write_findings(sources, out)?;
         let mut notes = lines::unread_lines(review.unreported());
         notes.extend(lines::unchecked_lines(&review.not_checked));
         notes.extend(suppressed_note(review));
+        notes.extend(profile_notes(review));
         self.write_summary(&self.totals.verdict(review), notes, out)
     }
 
@@ -124,7 +126,7 @@ impl<'r> TerminalView<'r> {
             }
             infos
                 .iter()
-                .try_for_each(|it| self.write_in_one_line(it, out))?;
+                .try_for_each(|it| self.write_briefly(it, out))?;
             writeln!(out)?;
         }
         Ok(())
@@ -184,24 +186,44 @@ impl<'r> TerminalView<'r> {
         writeln!(out)
     }
 
-    /// Writes as much as fits into one line: the message and the rule, the message, or its start.
-    fn write_in_one_line(&self, problem: &Problem<'_>, out: &mut dyn Write) -> io::Result<()> {
+    /// Writes the line number, the message and the rule.
+    fn write_briefly(&self, problem: &Problem<'_>, out: &mut dyn Write) -> io::Result<()> {
         let (finding, label) = (problem.first.finding, problem.severity.name());
-        let place = format!(": line {}: ", finding.primary.start.line);
-        let (message, more) = (problem.message(), problem.remainder());
-        let message = plain(&message);
-        let room = self.look.width - label.len() - place.len();
-        let start = || {
-            wrap_unbroken(message.split(' '), room.saturating_sub(more.len() + 1)).swap_remove(0)
-        };
-        let texts = [
-            format!("{message}{more} [{}]", finding.rule.id),
-            format!("{message}{more}"),
-            format!("{}{more}", first_clause(&message)),
-        ];
-        let text = texts.into_iter().find(|it| it.chars().count() <= room);
-        let text = text.unwrap_or_else(|| format!("{}…{more}", start()));
-        writeln!(out, "{}{place}{text}", self.paint(problem.severity, label))
+        let text = format!(
+            "{label}: line {}: {}{} [{}]",
+            finding.primary.start.line,
+            problem.message(),
+            problem.remainder(),
+            finding.rule.id
+        );
+        writeln!(
+            out,
+            "{}",
+            self.wrap(0, &text)
+                .replacen(label, &self.paint(problem.severity, label), 1)
+        )
+    }
+
+    fn write_clusters(&self, review: &Review, out: &mut dyn Write) -> io::Result<()> {
+        let rows = fleet::rows(review);
+        if rows.is_empty() {
+            return Ok(());
+        }
+        writeln!(out, "{} clusters, worst first", rows.len())?;
+        for [name, file, release, fencing, findings, first] in rows {
+            writeln!(
+                out,
+                "{}",
+                self.wrap(
+                    2,
+                    &format!("{name} ({file}): {findings}; release {release}; fencing: {fencing}")
+                )
+            )?;
+            if !first.is_empty() {
+                writeln!(out, "{}", self.wrap(6, &first))?;
+            }
+        }
+        writeln!(out)
     }
 
     fn write_summary(

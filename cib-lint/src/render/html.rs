@@ -19,8 +19,9 @@ use super::common::problems::{Problem, by_urgency, problems};
 use super::common::summary::Totals;
 use crate::drill::DrillReport;
 use crate::explain;
-use crate::fencing::FencingReport;
+use crate::fencing::{FencingReport, Timeouts};
 use crate::linter::suppress::review::Review;
+use crate::show::Overview;
 use crate::status::{self, StatusReport};
 use crate::text::phrases::name;
 use crate::text::sanitize::TOOL;
@@ -39,6 +40,10 @@ pub struct HtmlOptions<'r> {
     pub drills: &'r [Option<DrillReport>],
     /// The result of [`status::of_files`].
     pub statuses: &'r [Option<StatusReport>],
+    /// The results of [`Overview::of`].
+    pub overviews: &'r [Option<Overview>],
+    /// The results of [`Timeouts::new`].
+    pub timeouts: &'r [Option<Timeouts>],
     /// Whether to write only the body, for a page that already has the styles and the script.
     pub is_body_only: bool,
 }
@@ -51,7 +56,7 @@ pub fn html_review(
     options: &HtmlOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let clusters = overview::clusters(options.fencing, options.drills, options.statuses);
+    let clusters = overview::clusters(options);
     let problems = by_urgency(problems(&review.report, &review.origins));
     let body = body(review, &problems, sources, options.fencing, &clusters);
     if options.is_body_only {
@@ -111,7 +116,8 @@ fn body(
     markup! {
         (overview::head(review, &Totals::of(problems), clusters))
         main {
-            (overview::priorities(problems))
+            (overview::fleet(review))
+            (overview::priorities(problems, report.files.len() > 1))
             (overview::sections(report, clusters))
             h2 #findings { "Findings" }
             div.columns {
@@ -122,6 +128,7 @@ fn body(
                     (rules(problems))
                 }
             }
+            (overview::coverage(review))
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use std::io::{self, Write};
 
+use super::common::fleet;
 use super::common::problems::{Problem, by_urgency, problems};
 use super::common::summary::Totals;
 use crate::linter::suppress::review::Review;
@@ -11,13 +12,18 @@ use crate::text::markdown::inline;
 /// Writes a heading with the numbers, and a table with the findings, the worst first.
 pub fn markdown(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     let problems = problems(report, &[]);
-    write(&Totals::of(&problems).in_report(report), problems, out)
+    write(&Totals::of(&problems).in_report(report), &[], problems, out)
 }
 
 /// Writes the open findings like [`markdown`], each cause with its consequences, and a list of what was not checked.
 pub fn markdown_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     let problems = problems(&review.report, &review.origins);
-    write(&Totals::of(&problems).verdict(review), problems, out)?;
+    write(
+        &Totals::of(&problems).verdict(review),
+        &fleet::rows(review),
+        problems,
+        out,
+    )?;
     let entries = review.unreported();
     if !entries.is_empty() {
         writeln!(out)?;
@@ -28,8 +34,28 @@ pub fn markdown_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-fn write(heading: &str, problems: Vec<Problem<'_>>, out: &mut dyn Write) -> io::Result<()> {
+fn write(
+    heading: &str,
+    clusters: &[[String; 6]],
+    problems: Vec<Problem<'_>>,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     writeln!(out, "### cib-lint: {}", inline(heading))?;
+    if !clusters.is_empty() {
+        writeln!(
+            out,
+            "\n| {} |\n|{}",
+            fleet::HEADINGS.join(" | "),
+            "---|".repeat(6)
+        )?;
+    }
+    for row in clusters {
+        writeln!(
+            out,
+            "| {} |",
+            row.each_ref().map(|cell| inline(cell)).join(" | ")
+        )?;
+    }
     if problems.is_empty() {
         return Ok(());
     }

@@ -26,6 +26,14 @@ impl Identity {
         }
     }
 
+    /// Returns the name of the cluster, or else that of its first node.
+    pub(crate) fn label(&self) -> Option<&str> {
+        self.name
+            .as_ref()
+            .or(self.nodes.first())
+            .map(String::as_str)
+    }
+
     /// Returns whether the clusters are certainly different: they have different names, or no node in common.
     pub(crate) fn differs_from(&self, other: &Self) -> bool {
         let names = self.name.as_ref().zip(other.name.as_ref());

@@ -131,7 +131,7 @@ pub(super) fn check_complete(cluster: &Cluster<'_>) -> Result<(), StatusError> {
     }
 }
 
-fn find_resource<'v>(
+pub(crate) fn find_resource<'v>(
     cluster: &'v Cluster<'v>,
     id: &str,
 ) -> Result<&'v ClusterResource<'v>, StatusError> {

@@ -62,7 +62,7 @@ fn history(report: &StatusReport) -> Markup {
             div.fencing { (PreEscaped(svg)) }
         }
         @for incident in &report.incidents {
-            table.incident {
+            table.labelled {
                 caption { (incident.time.as_deref().map(readable_time).unwrap_or_default()) " " (inline_markup(&incident.summary)) }
                 @for (label, text) in incident.rows() {
                     tr { th scope="row" { (label) } td { (inline_markup(&text)) } }

@@ -184,9 +184,10 @@ impl Logs {
         let about = self
             .during(period)
             .filter(|entry| entry.topic == Topic::Fencer && entry.names(node));
-        let output = self
+        let later = self
             .during(period)
-            .filter(|entry| entry.topic == Topic::FenceAgent);
+            .skip_while(|entry| entry.topic != Topic::Fencer || !entry.names(node));
+        let output = later.filter(|entry| entry.topic == Topic::FenceAgent);
         let errors = quote(about.clone().filter(|entry| entry.is_problem), 1);
         let output = quote(output, 2 * errors.len());
         [

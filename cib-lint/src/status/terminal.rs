@@ -153,7 +153,7 @@ fn add_history(page: &mut Page, report: &StatusReport) {
             &page.paint(&time(&incident.time), Style::Strong),
             COLUMN,
             &incident.summary,
-        )
+        );
     };
     let incidents = &report.incidents;
     page.line(0, "History (UTC)", Style::Strong);

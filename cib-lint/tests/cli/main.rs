@@ -52,6 +52,7 @@ mod sample;
 mod sandbox;
 mod selection;
 mod settings;
+mod show;
 mod status;
 
 const CLEAN: &str = "<resources/>\n";

@@ -2,6 +2,7 @@
 
 mod fencing;
 mod history;
+mod incidents;
 mod monitoring;
 mod variants;
 mod verdicts;

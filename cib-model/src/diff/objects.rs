@@ -423,3 +423,18 @@ fn describe_element(node: Node<'_, '_>) -> String {
         attributes.join(" ")
     )
 }
+
+/// Describes each location and ticket constraint in one line, with the ids of the resources and tags that it names.
+pub fn placement_summaries(cluster: &Cluster<'_>) -> Vec<(Vec<String>, String)> {
+    let mut builder = Builder {
+        cluster,
+        renames: &Renames::default(),
+        objects: Vec::new(),
+    };
+    builder.add_constraints();
+    let placements = builder
+        .objects
+        .into_iter()
+        .filter(|it| matches!(it.kind, ObjectKind::Location | ObjectKind::Ticket));
+    placements.map(|it| (it.references, it.summary)).collect()
+}

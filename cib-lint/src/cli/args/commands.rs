@@ -6,11 +6,25 @@ use cib_rules::{Area, Category};
 use clap::Subcommand;
 use clap_complete::Shell;
 
-use super::values::{FailOn, FencingFormat, TableFormat, Tool, area, category};
+use super::values::{FailOn, FencingFormat, ShowFormat, TableFormat, Tool, area, category};
 use super::{ArchiveArgs, SettingsArgs};
 
 #[derive(Debug, Subcommand)]
 pub(in crate::cli) enum Command {
+    /// Show the nodes and resources, and what depends on what
+    #[command(
+        override_usage = "cib-lint show [OPTIONS] [RESOURCE] PATH...\n       cib-lint show [OPTIONS] [RESOURCE] --live",
+        after_help = "\
+Exit status:
+  0  the cluster was shown
+  2  usage error, or a file cannot be read
+
+Examples:
+  cib-lint show cib.xml                 the whole cluster
+  cib-lint show vip cib.xml             what vip needs, and what stops with it
+  cib-lint show --format svg cib.xml    as a picture"
+    )]
+    Show(ShowArgs),
     /// Show what is down, why, and what to do
     #[command(
         override_usage = "cib-lint status [OPTIONS] [RESOURCE] PATH...\n       cib-lint status [OPTIONS] [RESOURCE] --live",
@@ -223,4 +237,13 @@ pub(in crate::cli) struct DrillArgs {
     /// Output format
     #[arg(long, default_value = "text")]
     pub(in crate::cli) format: TableFormat,
+}
+
+#[derive(Debug, clap::Args)]
+pub(in crate::cli) struct ShowArgs {
+    #[command(flatten)]
+    pub(in crate::cli) cluster: ClusterArgs,
+    /// Output format
+    #[arg(long, default_value = "text")]
+    pub(in crate::cli) format: ShowFormat,
 }

@@ -243,3 +243,15 @@ impl From<FailOn> for Severity {
         }
     }
 }
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+pub(in crate::cli) enum ShowFormat {
+    /// For a terminal
+    Text,
+    /// A standalone picture, for light and dark themes
+    Svg,
+    /// A Graphviz graph
+    Dot,
+    /// A Mermaid diagram, for Markdown on GitHub or GitLab
+    Mermaid,
+}

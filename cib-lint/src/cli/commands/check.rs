@@ -7,16 +7,14 @@ use super::coverage::Coverage;
 use super::fix::{self, WriteBackError};
 use crate::cli::args::{Color, FailOn, Format, LintArgs};
 use crate::cli::input::{self, Input, InputError, InputFile};
+use crate::cli::output::cluster_reports::{ClusterReports, releases_and_fencing};
 use crate::cli::output::{self, ReportData, Stream};
 use crate::cli::settings::scope::{self, ClusterJob, SettingsScope};
 use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS, baseline, parallel};
-use crate::drill::DrillReport;
-use crate::fencing::FencingReport;
 use crate::input::{Note, multiple_cibs_note};
-use crate::linter::project::{self, Project};
+use crate::linter::project;
 use crate::linter::suppress::review::Review;
 use crate::report::not_checked::{Cause, NotChecked, lines};
-use crate::status::StatusReport;
 use crate::text::phrases::count;
 
 /// The findings of all clusters.
@@ -63,28 +61,25 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     for note in notes.filter(|_| !args.quiet) {
         output::print_message(&note);
     }
-    let (mut fencing, mut drills, mut statuses) = (Vec::new(), Vec::new(), Vec::new());
-    if args.formats(stream).any(|format| format == Format::Html) {
-        for job in &jobs {
-            let config = scopes[job.scope].linter.config();
-            let clusters = jobs.len() * project::cibs(&job.files).count();
-            let options = super::status::options(config);
-            for reports in Project::load_each(&job.files, config, |project| {
-                Some((
-                    FencingReport::of_project_for_display(project),
-                    DrillReport::quick(project.cluster, clusters)
-                        .map(|drill| drill.with_lines(project)),
-                    StatusReport::of_project(project, &options).ok(),
-                ))
-            }) {
-                let (picture, drill, status) = reports.unwrap_or_default();
-                fencing.push(picture);
-                drills.push(drill);
-                statuses.push(status);
-            }
+    let (mut clusters, mut summaries) = (ClusterReports::default(), Vec::new());
+    let count = jobs
+        .iter()
+        .flat_map(|job| project::cibs(&job.files))
+        .count();
+    let is_written_as = |formats: &[Format]| args.formats(stream).any(|it| formats.contains(&it));
+    for job in &jobs {
+        let config = scopes[job.scope].linter.config();
+        if is_written_as(&[Format::Html]) {
+            clusters.add(&job.files, config, &super::status::options(config), count);
+        }
+        if count > 1 && is_written_as(&[Format::Fancy, Format::Markdown, Format::Html]) {
+            summaries.extend(releases_and_fencing(&job.files, config));
         }
     }
     let mut checked = lint_all(&scopes, jobs);
+    for (origin, summary) in checked.review.origins.iter_mut().zip(summaries) {
+        origin.release_and_fencing = summary;
+    }
     checked.review.not_checked.splice(..0, not_checked);
     baseline::apply_all(&scopes, &mut checked)?;
     coverage.pass_partial_files(&scopes, &mut checked);
@@ -94,9 +89,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     let reported = ReportData {
         review: checked.review,
         sources: checked.sources,
-        fencing,
-        drills,
-        statuses,
+        clusters,
     };
     if let Some(worst) = reported
         .review

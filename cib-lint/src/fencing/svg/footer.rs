@@ -85,10 +85,10 @@ impl Footer {
 
 /// Returns each distinct weakness, after the nodes that have it.
 fn weaknesses(report: &FencingReport) -> Vec<(String, String)> {
-    let mut found: Vec<(&str, Vec<String>)> = Vec::new();
+    let mut found: Vec<(String, Vec<String>)> = Vec::new();
     for node in report.nodes.iter().filter(|node| !node.coverage.is_gap()) {
         for weakness in &node.weaknesses {
-            let text = weakness.text.as_str();
+            let text = weakness.sentence();
             match found.iter_mut().find(|(known, _)| *known == text) {
                 Some((_, nodes)) => nodes.push(node.name.clone()),
                 None => found.push((text, vec![node.name.clone()])),

@@ -5,9 +5,10 @@ use std::cmp::Reverse;
 use std::iter;
 
 use cib_model::text::truncated_list;
-use cib_rules::{Category, Severity};
+use cib_rules::Severity;
 use foldhash::HashMap;
 
+use super::consequence::Consequence;
 use super::group::{first_clause, merge_by_key, names, wording};
 use crate::linter::suppress::review::Origin;
 use crate::report::effect::Effect;
@@ -135,28 +136,27 @@ pub(crate) fn merge_similar(problems: Vec<Problem<'_>>) -> Vec<Problem<'_>> {
             .map(|_| (kind(problem), wording(&finding.message, finding, |_| true)))
     };
     let problems = merge_by_key(problems, MIN_LOOSE_GROUP, loose, Problem::merge);
-    // An info is cut to one line, which often ends before the difference.
+    // Infos are brief, so one for each rule is enough.
     let infos = |it: &Problem<'_>| (it.severity == Severity::Info).then(|| kind(it));
     merge_by_key(problems, 2, infos, Problem::merge)
 }
 
-/// Sorts errors before warnings before infos. Within a severity, schema errors come first, because Pacemaker may reject the
-/// whole document; then risks to data, and to services. Broken fence devices come before the advice to enable fencing.
+/// Sorts the problems by [urgency](Problem::urgency), and keeps those about the same value together. Broken fence devices come
+/// before the advice to enable fencing.
 pub(crate) fn by_urgency(mut problems: Vec<Problem<'_>>) -> Vec<Problem<'_>> {
-    let order = [Category::Schema, Category::Safety, Category::Availability];
-    problems.sort_by_cached_key(|problem| {
-        let all = problem.members().chain(&problem.consequences);
-        let worst = all.filter(|it| it.finding.severity == problem.severity);
-        let ranks = worst.filter_map(|member| {
-            order
-                .iter()
-                .position(|category| *category == member.finding.rule.category)
-        });
+    problems.sort_by_cached_key(Problem::urgency);
+    let value = |problem: &Problem<'_>| {
         (
-            Reverse(problem.severity),
-            ranks.min().unwrap_or(order.len()),
+            problem.first.file,
+            problem.first.finding.primary.span,
+            problem.severity == Severity::Info,
         )
-    });
+    };
+    let mut first = HashMap::default();
+    for (at, problem) in problems.iter().enumerate() {
+        first.entry(value(problem)).or_insert(at);
+    }
+    problems.sort_by_cached_key(|problem| first[&value(problem)]);
     if let Some(at) = problems
         .iter()
         .position(|problem| problem.first.finding.rule.id == "fencing-disabled")
@@ -174,6 +174,19 @@ impl<'r> Problem<'r> {
             consequences: Vec::new(),
             severity: first.finding.severity,
         }
+    }
+
+    /// Returns the sort key: the severity, then the consequence. A deviation from a profile comes after other warnings.
+    pub(crate) fn urgency(&self) -> (Reverse<Severity>, Consequence) {
+        let worst = self
+            .members()
+            .chain(&self.consequences)
+            .filter(|it| it.finding.severity == self.severity);
+        let consequence = worst.map(|it| Consequence::of(it.finding.rule)).min();
+        (
+            Reverse(self.severity),
+            consequence.unwrap_or(Consequence::Other),
+        )
     }
 
     fn breaks_fencing(&self) -> bool {

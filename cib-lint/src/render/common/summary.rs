@@ -57,16 +57,25 @@ impl Totals {
         }
     }
 
-    fn in_place(&self, place: &str) -> String {
+    /// Returns a text such as "2 errors, 1 warning".
+    pub(crate) fn describe(&self) -> String {
         let counted: Vec<_> = self
             .0
             .iter()
             .map(|(it, number)| count(*number, it.name()))
             .collect();
         if counted.is_empty() {
+            "no findings".to_owned()
+        } else {
+            counted.join(", ")
+        }
+    }
+
+    fn in_place(&self, place: &str) -> String {
+        if self.0.is_empty() {
             format!("No problems found in {place}.")
         } else {
-            format!("{} in {place}", counted.join(", "))
+            format!("{} in {place}", self.describe())
         }
     }
 }
@@ -101,4 +110,14 @@ pub(crate) fn suppressed_note(review: &Review) -> Option<String> {
         .map(|(count, what)| format!("{count} {what}"))
         .collect();
     (!counted.is_empty()).then(|| format!("not shown: {}", counted.join(", ")))
+}
+
+/// Returns the different notes on profiles.
+#[cfg(feature = "html")]
+pub(crate) fn profile_notes(review: &Review) -> std::collections::BTreeSet<String> {
+    review
+        .origins
+        .iter()
+        .filter_map(|origin| origin.profile_note.clone())
+        .collect()
 }

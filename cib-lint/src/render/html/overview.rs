@@ -4,13 +4,15 @@ use cib_rules::Severity;
 use foldhash::HashSet;
 use maud::{Markup, html};
 
-use super::counts;
-use crate::drill::{self, DrillReport};
-use crate::fencing::{self, FencingReport};
+use super::{HtmlOptions, counts};
+use crate::drill;
+use crate::fencing::{self, Timeouts};
 use crate::linter::suppress::review::Review;
+use crate::render::common::fleet;
 use crate::render::common::problems::Problem;
-use crate::render::common::summary::{Totals, scope, suppressed_note};
+use crate::render::common::summary::{Totals, profile_notes, scope, suppressed_note};
 use crate::report::{Report, help, hints};
+use crate::show;
 use crate::status::{self, StatusReport};
 use crate::text::html::inline_markup;
 use crate::text::phrases::name;
@@ -27,6 +29,8 @@ pub(super) struct ClusterView<'r> {
     file: usize,
     pub(super) name: Option<&'r str>,
     nodes: usize,
+    overview: Option<Markup>,
+    timeouts: Option<Markup>,
     /// The summary and the details, and whether there is an alarm. `None` without a status section.
     status: Option<((Markup, Markup), bool)>,
     /// The verdict and the picture.
@@ -38,11 +42,15 @@ pub(super) struct ClusterView<'r> {
 }
 
 /// Returns a view for each file with a fencing report.
-pub(super) fn clusters<'r>(
-    fencing: &'r [Option<FencingReport>],
-    drills: &[Option<DrillReport>],
-    statuses: &[Option<StatusReport>],
-) -> Vec<ClusterView<'r>> {
+pub(super) fn clusters<'r>(options: &HtmlOptions<'r>) -> Vec<ClusterView<'r>> {
+    let HtmlOptions {
+        fencing,
+        drills,
+        statuses,
+        overviews,
+        timeouts,
+        ..
+    } = *options;
     let clusters = fencing.iter().enumerate().filter_map(|(file, fencing)| {
         let fencing = fencing.as_ref()?;
         let status = statuses.get(file).and_then(Option::as_ref);
@@ -51,6 +59,8 @@ pub(super) fn clusters<'r>(
                 || fencing.gaps().next().is_some()
                 || drills.get(file).and_then(Option::as_ref).is_some_and(drill::predicts_outage),
             file,
+            overview: overviews.get(file).and_then(Option::as_ref).map(show::html::section),
+            timeouts: timeouts.get(file).and_then(Option::as_ref).map(Timeouts::html),
             name: fencing.cluster.as_deref(),
             nodes: fencing.nodes.len(),
             status: status.map(|it| (status::section(it), it.has_alarm())),
@@ -80,11 +90,10 @@ pub(super) fn verdict(review: &Review, totals: &Totals, clusters: &[ClusterView<
 pub(super) fn head(review: &Review, totals: &Totals, clusters: &[ClusterView<'_>]) -> Markup {
     let report = &review.report;
     let only = clusters.first().filter(|_| clusters.len() == 1);
-    let notes = hints::fixable(report).into_iter();
     let advice = match report.worst() {
         Some(Severity::Error) => Some("Fix the errors before you rely on this configuration."),
         Some(_) if clusters.iter().any(|it| it.has_outage) => {
-            Some("Services are at risk: review the outages below, and the findings.")
+            Some("Services are at risk: review the status, fencing and failures below.")
         }
         Some(Severity::Warning) => Some("No errors were found. Review the warnings."),
         Some(Severity::Info) => Some("No errors or warnings were found."),
@@ -117,16 +126,13 @@ pub(super) fn head(review: &Review, totals: &Totals, clusters: &[ClusterView<'_>
                     p { a href={ "#drill-" (cluster.file) } { "Fire drill" } ": " (verdict) }
                 }
             }
-            @for note in notes.chain(suppressed_note(review)) { p.place { (inline_markup(&note)) } }
-            @for entry in review.unreported() { p.place { (inline_markup(&entry.to_string())) } }
-            @for (file, origin) in report.files.iter().zip(&review.origins) { @if let Some(time) = &origin.last_written { p.place { (plain(&file.name)) " was last written on " (name(time)) } } }
-            p.place { (TOOL.0) " " (TOOL.1) }
+            p.place { a href="#coverage" { "What was checked, and what was not" } }
         }
     }
 }
 
 /// Renders the most urgent errors and warnings, at most one for each rule. `problems` are sorted by urgency.
-pub(super) fn priorities(problems: &[Problem<'_>]) -> Markup {
+pub(super) fn priorities(problems: &[Problem<'_>], names_files: bool) -> Markup {
     let mut rules = HashSet::default();
     let urgent = problems
         .iter()
@@ -143,6 +149,7 @@ pub(super) fn priorities(problems: &[Problem<'_>]) -> Markup {
                         li {
                             span class=(severity) { (severity) } " "
                             a href={ "#finding-" (rank) } { (inline_markup(&problem.message())) }
+                            @if names_files { " (" (plain(problem.first.file_name)) ")" }
                             @if let Some(help) = &problem.first.finding.help {
                                 p.place { (inline_markup(help::split(help).advice)) }
                             }
@@ -166,6 +173,12 @@ pub(super) fn sections(report: &Report, clusters: &[ClusterView<'_>]) -> Markup 
                         (plain(&file.name))
                     }
                 }
+                @if let Some(overview) = &cluster.overview {
+                    details.drill open[is_only] {
+                        summary { b { "The cluster" } }
+                        (overview)
+                    }
+                }
                 @if let Some(((summary, details), has_alarm)) = &cluster.status {
                     details.drill id={ "status-" (cluster.file) } open[is_only && *has_alarm] {
                         summary { b { "Status" } " " (summary) }
@@ -175,6 +188,7 @@ pub(super) fn sections(report: &Report, clusters: &[ClusterView<'_>]) -> Markup 
                 details id={ "fencing-" (cluster.file) } open[is_only && cluster.nodes <= MAX_UNFOLDED_NODES] {
                     summary { b { "Fencing" } " " (cluster.fencing.0) }
                     (cluster.fencing.1)
+                    @if let Some(timeouts) = &cluster.timeouts { (timeouts) }
                 }
                 @if let Some((verdict, table)) = &cluster.drill {
                     details.drill id={ "drill-" (cluster.file) } open[is_only] {
@@ -183,6 +197,42 @@ pub(super) fn sections(report: &Report, clusters: &[ClusterView<'_>]) -> Markup 
                     }
                 }
             }
+        }
+    }
+}
+
+/// Renders the table of several clusters.
+pub(super) fn fleet(review: &Review) -> Markup {
+    let rows = fleet::rows(review);
+    html! {
+        @if !rows.is_empty() {
+            section.drill {
+                h2 { (rows.len()) " clusters, worst first" }
+                table.fleet {
+                    tr { @for heading in fleet::HEADINGS { th scope="col" { (heading) } } }
+                    @for row in &rows {
+                        tr { @for cell in row { td { (inline_markup(cell)) } } }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// Renders what was checked, and what was not.
+pub(super) fn coverage(review: &Review) -> Markup {
+    let report = &review.report;
+    let notes = profile_notes(review)
+        .into_iter()
+        .chain(hints::fixable(report));
+    html! {
+        section #coverage {
+            h2 { "What was checked" }
+            p { (report.rules.len()) " rules ran on " (scope(review)) ". No node, fence device or service was contacted." }
+            @for note in notes.chain(suppressed_note(review)) { p.place { (inline_markup(&note)) } }
+            @for entry in review.unreported() { p.place { (inline_markup(&entry.to_string())) } }
+            @for (file, origin) in report.files.iter().zip(&review.origins) { @if let Some(time) = &origin.last_written { p.place { (plain(&file.name)) " was last written on " (name(time)) } } }
+            p.place { (TOOL.0) " " (TOOL.1) }
         }
     }
 }

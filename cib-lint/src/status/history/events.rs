@@ -41,7 +41,7 @@ pub(super) fn between(old: &Moment<'_>, new: &Moment<'_>) -> Vec<Event> {
         .keys()
         .filter_map(|node| presence(node, old, new, is_fenced(node)))
         .collect();
-    events.extend(expiries(old, new));
+    events.extend(expiries(Some(old), new));
     events.extend(fenced);
     events.extend(actions);
     if let Some(rival) = &new.header.rival {
@@ -86,21 +86,38 @@ fn gap(old: &Moment<'_>, new: &Moment<'_>) -> Option<&'static str> {
         .time
         .zip(new.time)
         .is_none_or(|(old, new)| new - old > 600);
+    let changes = new.header.version[1].saturating_sub(old.header.version[1]);
+    let is_unplanned = old.reaction.is_idle
+        && actions::between(old, new)
+            .iter()
+            .any(|event| event.kind != EventKind::Start);
     if new.header.skips_a_number {
         Some("the numbers of the files jump")
-    } else if has_several {
+    } else if has_several || (is_unplanned && changes > 1) {
         Some("the next file has results of other transitions")
     } else if has_dc_restarted {
         Some("the node that saved them has restarted")
-    } else if is_late && new.header.version[1].saturating_sub(old.header.version[1]) > 4 {
+    } else if is_late && changes > 4 {
         Some("the version of the configuration jumps")
     } else {
         None
     }
 }
 
+/// Returns the failures and lost nodes in the first input.
+pub(super) fn initial(first: &Moment<'_>) -> Vec<Event> {
+    let mut events = failures(None, first);
+    events.extend(expiries(None, first));
+    for (name, node) in &first.nodes {
+        if let Presence::Lost(reason) = node.presence {
+            events.push(Event::of_node(EventKind::Lost, name, first.time, reason));
+        }
+    }
+    events
+}
+
 /// Returns the failures that are new.
-pub(super) fn failures(old: Option<&Moment<'_>>, new: &Moment<'_>) -> Vec<Event> {
+fn failures(old: Option<&Moment<'_>>, new: &Moment<'_>) -> Vec<Event> {
     let added = new
         .failures
         .iter()
@@ -115,12 +132,16 @@ pub(super) fn failures(old: Option<&Moment<'_>>, new: &Moment<'_>) -> Vec<Event>
 }
 
 /// Returns the failures and rules that have ended. Time alone may cause no input, so they have their own time.
-fn expiries(old: &Moment<'_>, new: &Moment<'_>) -> Vec<Event> {
+fn expiries(old: Option<&Moment<'_>>, new: &Moment<'_>) -> Vec<Event> {
+    let (is_first, old) = (old.is_none(), old.unwrap_or(new));
     let mut events = Vec::new();
     for (key @ (place @ (resource, node), failed, _), failure) in &old.failures {
-        let Some(expiry) = failure.expiry.filter(|_| !failure.is_expired) else {
+        let Some(expiry) = failure.expiry else {
             continue;
         };
+        if failure.is_expired && !is_first {
+            continue;
+        }
         let has_expired = match new.failures.get(key) {
             Some(later) => later.is_expired,
             None => {

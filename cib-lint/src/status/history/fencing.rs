@@ -92,7 +92,9 @@ pub(super) fn reconcile(steps: &mut [Step], logs: &Logs) {
         let [client, origin] =
             [client, origin].map(|name| name.split('.').next().unwrap_or_default());
         let predicate = match client {
-            "" | "crmd" | "pacemaker-controld" => "was fenced".to_owned(),
+            "" | "crmd" | "stonith-ng" | "pacemaker-fenced" | "pacemaker-controld" => {
+                "was fenced".to_owned()
+            }
             _ => format!(
                 "was fenced at the request of {} on {}",
                 quote_value(client),
@@ -108,20 +110,17 @@ pub(super) fn reconcile(steps: &mut [Step], logs: &Logs) {
         let mut events = steps[first..=last]
             .iter_mut()
             .flat_map(|step| &mut step.events);
-        match events.find(|event| {
+        if let Some(known) = events.find(|event| {
             event.kind == EventKind::Fenced
                 && event.node == confirmed.node
                 && event.certainty != Certainty::Planned
         }) {
-            Some(known) => *known = confirmed,
-            None => {
-                let events = &mut steps[at].events;
-                events.retain(|event| {
-                    event.kind != EventKind::Fenced || event.node != confirmed.node
-                });
-                events.insert(0, confirmed);
-            }
+            *known = confirmed;
+            continue;
         }
+        let events = &mut steps[at].events;
+        events.retain(|event| event.kind != EventKind::Fenced || event.node != confirmed.node);
+        events.insert(0, confirmed);
     }
     // A node that came back while all attempts failed was not fenced.
     let mut previous = start;

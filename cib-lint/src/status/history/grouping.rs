@@ -76,7 +76,9 @@ impl Group {
                     || is_within(AT_ONCE)
                     || (!step.is_disruptive && is_within(SOON))
             }
-            Configuration | Cleanup => first.kind == event.kind && is_simultaneous,
+            Configuration | Cleanup => {
+                is_simultaneous && self.events.iter().all(|it| it.kind == event.kind)
+            }
             kind => kind.is_action() && is_within(5 * SOON),
         }
     }
@@ -86,7 +88,7 @@ pub(super) fn group(steps: Vec<Step>) -> Vec<Group> {
     let mut groups: Vec<Group> = Vec::new();
     let mut owners: HashMap<String, usize> = HashMap::default();
     for mut step in steps {
-        let (mut finished, mut latest_trigger) = (Vec::new(), None);
+        let mut latest_trigger = None;
         for event in std::mem::take(&mut step.events) {
             let is_result = event.kind.is_action()
                 || matches!(event.kind, EventKind::Fenced | EventKind::Lost)
@@ -106,16 +108,10 @@ pub(super) fn group(steps: Vec<Step>) -> Vec<Group> {
                 });
             }
             let at = owner.unwrap_or(groups.len() - 1);
-            match event.kind {
-                EventKind::Gap => owners.clear(),
-                EventKind::Stop | EventKind::Demote => {}
-                kind if kind.is_action() => finished.extend(event.subject().cloned()),
-                // A node that is fenced, or is back, is no longer waited for.
-                EventKind::Fenced | EventKind::Node => {
-                    finished.extend(event.node.clone());
-                    latest_trigger = latest_trigger.max(Some(at));
-                }
-                _ => latest_trigger = latest_trigger.max(Some(at)),
+            if event.kind == EventKind::Gap {
+                owners.clear();
+            } else if !event.kind.is_action() {
+                latest_trigger = latest_trigger.max(Some(at));
             }
             let group = &mut groups[at];
             if event.kind != EventKind::Attribute || group.events.is_empty() {
@@ -123,9 +119,7 @@ pub(super) fn group(steps: Vec<Step>) -> Vec<Group> {
             }
             group.events.push(event);
         }
-        for subject in finished {
-            owners.remove(&subject);
-        }
+        owners.retain(|subject, _| step.pending.contains(subject));
         if step.planned.is_empty() {
             continue;
         }
@@ -144,6 +138,16 @@ pub(super) fn group(steps: Vec<Step>) -> Vec<Group> {
             });
         }
         let at = latest_trigger.unwrap_or(groups.len() - 1);
+        // A return after the recovery is no cause of the incident.
+        if groups[at]
+            .events
+            .iter()
+            .any(|event| event.kind == EventKind::Fenced)
+        {
+            step.reasons
+                .iter_mut()
+                .for_each(|reason| reason.text.insert_str(0, "later, "));
+        }
         groups[at]
             .reasons
             .extend(step.reasons.into_iter().map(|reason| (reason, step.file)));

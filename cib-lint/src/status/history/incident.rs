@@ -55,7 +55,13 @@ impl Incident {
             EventKind::Attribute => {
                 first.kind == EventKind::Attribute && event.seconds == first.seconds
             }
-            kind => !kind.is_action() && !matches!(kind, EventKind::Fenced | EventKind::Node),
+            kind => {
+                !kind.is_action()
+                    && !matches!(
+                        kind,
+                        EventKind::Fenced | EventKind::Node | EventKind::Quorum
+                    )
+            }
         };
         let causes = counted(
             later
@@ -128,7 +134,20 @@ impl Incident {
                 continue;
             };
             if event.kind == EventKind::Lost {
-                self.log.extend(logs.of_loss(node, time));
+                let lines = logs.of_loss(node, time);
+                if lines
+                    .iter()
+                    .any(|line| line.node == *node && line.text.contains("[TOTEM"))
+                {
+                    self.because.insert(
+                        0,
+                        format!(
+                            "{} was still running, and had lost contact too",
+                            quote_value(node)
+                        ),
+                    );
+                }
+                self.log.extend(lines);
             }
             if !seen.insert(node) {
                 continue;
@@ -235,7 +254,9 @@ fn reactions(events: &[Event]) -> Vec<String> {
         };
         match (event.kind, &event.resource) {
             (EventKind::Fenced, _) => clauses.push((Vec::new(), fenced(event))),
-            (EventKind::Node, _) => clauses.push((Vec::new(), event.message.clone())),
+            (EventKind::Node | EventKind::Quorum, _) => {
+                clauses.push((Vec::new(), event.message.clone()));
+            }
             (EventKind::Stop, _) if event.certainty == Certainty::Inferred || starts_again() => {}
             (kind, Some(id)) if kind.is_action() => {
                 let mut open = clauses.iter_mut().rev().take_while(|(ids, text)| {

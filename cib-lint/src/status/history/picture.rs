@@ -143,22 +143,7 @@ pub(in crate::status) fn svg(timeline: &Timeline, incidents: &[Incident]) -> Opt
         (TextStyle::WRONG, "line dead"),
         [54, bottom],
     );
-    let others = [
-        ("several", "several nodes"),
-        ("down", "down"),
-        ("box", "not known"),
-    ];
-    let mut x = MARGIN;
-    for (class, label) in classes
-        .iter()
-        .take(COLOURS)
-        .map(|(node, class)| (&**class, &***node))
-        .chain(others)
-    {
-        canvas.rectangle(class, [x, bottom + 14, 14, 14], 2);
-        canvas.text(TextStyle::PLAIN, [x + 20, bottom + 26], 140, &name(label));
-        x += TextStyle::PLAIN.width(&name(label)).min(140) + 34;
-    }
+    draw_legend(&mut canvas, &classes, bottom);
     let note = format!(
         "{} of {} services. The scale is not linear. A promotable clone is shown where it is promoted.",
         lanes.len(),
@@ -180,12 +165,31 @@ fn draw_marks(
     for (time, label) in marks {
         let (x, width) = (axis.x(time), style.width(&label));
         canvas.group(&label, |canvas| {
-            canvas.path(class, format_args!("M{x} {}V{bottom}", y + 6))
+            canvas.path(class, format_args!("M{x} {}V{bottom}", y + 6));
         });
         let left = x.min(WIDTH - MARGIN - width);
         if left >= free {
             canvas.text(style, [left, y], width, &label);
             free = left + width + 8;
         }
+    }
+}
+
+fn draw_legend(canvas: &mut Canvas, classes: &BTreeMap<&String, String>, bottom: i64) {
+    let others = [
+        ("several", "several nodes"),
+        ("down", "down"),
+        ("box", "not known"),
+    ];
+    let mut x = MARGIN;
+    for (class, label) in classes
+        .iter()
+        .take(COLOURS)
+        .map(|(node, class)| (&**class, &***node))
+        .chain(others)
+    {
+        canvas.rectangle(class, [x, bottom + 14, 14, 14], 2);
+        canvas.text(TextStyle::PLAIN, [x + 20, bottom + 26], 140, &name(label));
+        x += TextStyle::PLAIN.width(&name(label)).min(140) + 34;
     }
 }

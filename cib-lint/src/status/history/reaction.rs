@@ -1,5 +1,6 @@
 //! What the scheduler decides for one input, and why.
 
+use cib_model::cluster::NodeCondition;
 use cib_model::diff::ActionKind;
 use cib_model::drill::{self, Drill, PlanAction};
 use cib_model::text::quote_value;
@@ -24,6 +25,8 @@ pub(super) struct Reason {
 pub(super) struct Reaction {
     pub(super) planned: Vec<Event>,
     pub(super) reasons: Vec<Reason>,
+    /// Whether the scheduler certainly does nothing.
+    pub(super) is_idle: bool,
 }
 
 impl Reaction {
@@ -33,7 +36,12 @@ impl Reaction {
         forecast: &Forecast<'v>,
         time: Option<i64>,
     ) -> Self {
-        let mut reaction = Self::default();
+        let mut reaction = Self {
+            is_idle: forecast.unknown.is_none()
+                && forecast.actions.is_empty()
+                && forecast.fenced.is_empty(),
+            ..Self::default()
+        };
         for fencing in forecast.fenced.iter().filter(|it| !it.is_guest) {
             let obstacle = if snapshot.cluster.lacks_fencing() {
                 ", but there was no fence device"
@@ -77,6 +85,13 @@ impl Reaction {
                 ActionKind::Move | ActionKind::Migrate | ActionKind::Stop | ActionKind::Demote
             )
         });
+        // A node that leaves is reason enough, and a fence device is no service.
+        let leaving = leaving.filter(|action| {
+            action
+                .from
+                .is_some_and(|node| is_staying(snapshot, forecast, node))
+                && snapshot.cluster.fence_device(action.resource).is_none()
+        });
         let mut reasons: Vec<_> = leaving
             .take(MAX_EXPLAINED)
             .flat_map(|action| explain(snapshot, drill, action))
@@ -104,6 +119,10 @@ impl Reaction {
             .iter()
             .any(|event| event.subject().is_some_and(|own| own == subject))
     }
+}
+
+fn is_staying(snapshot: &Snapshot<'_>, forecast: &Forecast<'_>, node: &str) -> bool {
+    !forecast.fences(node) && !matches!(snapshot.condition(node), Some(NodeCondition::ShuttingDown))
 }
 
 fn planned(action: &PlanAction<'_>, time: Option<i64>) -> Option<Event> {
@@ -166,7 +185,9 @@ fn explain<'v>(
             quote_value(score.node),
             part.words
         );
-        let is_inherited = part.through.is_some() || part.follows.is_some();
+        let is_inherited = part.through.is_some()
+            || part.follows.is_some()
+            || (action.kind == ActionKind::Demote && part.score > 0);
         reasons.push((
             is_inherited,
             part.words.clone(),

@@ -57,10 +57,10 @@ impl Header {
             }
             match cluster.membership(&status) {
                 Membership::Unclean(UncleanReason::Gone) => {
-                    absent.push((status.name.to_owned(), true))
+                    absent.push((status.name.to_owned(), true));
                 }
                 Membership::Offline if status.state.in_ccm.is_some() => {
-                    absent.push((status.name.to_owned(), false))
+                    absent.push((status.name.to_owned(), false));
                 }
                 _ => {}
             }

@@ -18,7 +18,9 @@ pub(super) struct Step {
     pub(super) file: usize,
     pub(super) time: Option<i64>,
     pub(super) events: Vec<Event>,
-    /// The resources and nodes that the scheduler now wants to act on.
+    /// The resources and nodes that the scheduler wants to act on.
+    pub(super) pending: Vec<String>,
+    /// Those of them for which this is a new decision.
     pub(super) planned: Vec<String>,
     /// Whether a new decision stops, moves or demotes something.
     pub(super) is_disruptive: bool,
@@ -70,10 +72,7 @@ impl Step {
             reasons: new.reaction.reasons.clone(),
             ..Self::default()
         };
-        step.events = old.map_or_else(
-            || events::failures(None, new),
-            |old| events::between(old, new),
-        );
+        step.events = old.map_or_else(|| events::initial(new), |old| events::between(old, new));
         if let Some(old) = old {
             if old.header.version[..2] != new.header.version[..2] {
                 let is_single = old.header.version[1].checked_add(1) == Some(new.header.version[1]);
@@ -101,6 +100,7 @@ impl Step {
             let Some(subject) = event.subject() else {
                 continue;
             };
+            step.pending.push(subject.clone());
             let is_known = old.is_some_and(|old| {
                 old.reaction
                     .planned

@@ -39,7 +39,7 @@ impl Timeline {
             for (id, nodes) in &step.serving {
                 match (timeline.lanes.iter_mut().find(|(own, _)| own == id), nodes) {
                     (Some((_, phases)), Some(nodes)) => {
-                        update(phases, id, nodes, step, (before, now))
+                        update(phases, id, nodes, step, (before, now));
                     }
                     (Some((_, phases)), None) => push(phases, now, None),
                     (None, _) => timeline

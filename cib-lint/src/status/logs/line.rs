@@ -79,9 +79,9 @@ impl<'t> Line<'t> {
         let seconds = numbers
             .take(3)
             .fold(0, |sum, number| sum * 60 + i64::from(number));
-        let mut times = years.rev().map(|year| {
-            DateTime::utc(year.into(), month.into(), day.into()).epoch_seconds() + seconds
-        });
+        let mut times = years
+            .rev()
+            .map(|year| DateTime::utc(year.into(), month, day).epoch_seconds() + seconds);
         Some((times.find(|time| *time <= near + 31 * DAY)?, self.offset()))
     }
 

@@ -162,7 +162,11 @@ impl LogScanner {
                             .any(|action| message.contains(action)))
             }
             Topic::Membership => {
-                is_problem || (message.contains("[TOTEM") && !message.contains("Retransmit"))
+                is_problem
+                    || (message.contains("[TOTEM")
+                        && !["Retransmit", "Initializing", "now up", "Configuring"]
+                            .iter()
+                            .any(|word| message.contains(word)))
             }
             Topic::Resource(_) | Topic::FenceAgent => true,
         };

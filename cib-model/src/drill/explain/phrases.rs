@@ -63,7 +63,7 @@ impl<'v> ReasonFormatter<'_, 'v> {
                 "its agent does not allow a promotion there".to_owned()
             }
             Cause::Promotion if reason.own < Score::ZERO => {
-                "its agent has not set a promotion score yet".to_owned()
+                "its agent has set no positive promotion score".to_owned()
             }
             Cause::Promotion => "the promotion score of its agent".to_owned(),
             _ => {

@@ -27,6 +27,10 @@ pub(crate) struct Origin {
     pub(crate) hidden: Vec<FindingId>,
     /// The value of `cib-last-written`: the local time of a node, without a zone.
     pub(crate) last_written: Option<String>,
+    /// The profiles that were checked, or the one that would fit.
+    pub(crate) profile_note: Option<String>,
+    /// The release and the verdict on fencing, if the command has computed them for a table of clusters.
+    pub(crate) release_and_fencing: Option<[String; 2]>,
     /// The hash of the text at each span with a finding, sorted by span.
     values: Vec<(Span, u64)>,
 }

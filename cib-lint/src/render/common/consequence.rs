@@ -1,0 +1,32 @@
+//! Ranks rules by what happens on the bad day.
+
+use cib_rules::{Area, Category, Rule};
+
+/// The consequence of a finding, worst first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Consequence {
+    Rejected,
+    DataAtRisk,
+    NoFailover,
+    Interruption,
+    Other,
+    Deviation,
+}
+
+impl Consequence {
+    pub(super) fn of(rule: &Rule) -> Self {
+        match (rule.category, rule.area) {
+            _ if rule.id.starts_with("profile-") => Self::Deviation,
+            (Category::Schema, _) => Self::Rejected,
+            (Category::Safety, _) => Self::DataAtRisk,
+            // Maintenance, standby, and what a manual move has left.
+            (Category::State, _) => Self::NoFailover,
+            (
+                Category::Availability,
+                Area::Fencing | Area::FencingTopology | Area::Quorum | Area::Location,
+            ) => Self::NoFailover,
+            (Category::Availability, _) => Self::Interruption,
+            _ => Self::Other,
+        }
+    }
+}

@@ -1,0 +1,63 @@
+//! One row for each cluster of a report that has several.
+
+use std::cmp::Reverse;
+
+use super::problems::{Problem, by_urgency, problems};
+use super::summary::Totals;
+use crate::linter::suppress::review::Review;
+
+pub(crate) const HEADINGS: [&str; 6] = [
+    "cluster",
+    "file",
+    "release",
+    "fencing",
+    "findings",
+    "first problem",
+];
+
+/// Returns the rows, worst first, or none for a single cluster.
+pub(crate) fn rows(review: &Review) -> Vec<[String; 6]> {
+    let is_cluster = |at: &usize| review.origins[*at].identity.label().is_some();
+    let clusters: Vec<_> = (0..review.origins.len()).filter(is_cluster).collect();
+    if clusters.len() < 2 {
+        return Vec::new();
+    }
+    let mut by_cluster: Vec<Vec<Problem<'_>>> = review.origins.iter().map(|_| Vec::new()).collect();
+    for problem in problems(&review.report, &review.origins) {
+        if let Some(origin) = review.origins.get(problem.first.file) {
+            by_cluster[origin.main_file].push(problem);
+        }
+    }
+    let mut rows = Vec::new();
+    for at in clusters {
+        let (origin, file) = (&review.origins[at], &review.report.files[at].name);
+        let problems = by_urgency(std::mem::take(&mut by_cluster[at]));
+        let totals = Totals::of(&problems);
+        let [release, fencing] = origin
+            .release_and_fencing
+            .clone()
+            .unwrap_or_else(|| ["not known"; 2].map(str::to_owned));
+        let first = problems
+            .first()
+            .map(|problem| problem.message().into_owned())
+            .unwrap_or_default();
+        let row = [
+            origin.identity.label().unwrap_or_default().to_owned(),
+            file.clone(),
+            release,
+            fencing,
+            totals.describe(),
+            first,
+        ];
+        rows.push((
+            (
+                problems.is_empty(),
+                problems.iter().map(Problem::urgency).min(),
+                Reverse(totals.0),
+            ),
+            row,
+        ));
+    }
+    rows.sort();
+    rows.into_iter().map(|(_, row)| row).collect()
+}

@@ -1,0 +1,77 @@
+//! Writes an overview for a terminal.
+
+use std::io::{self, Write};
+
+use super::{LinkKind, Overview};
+use crate::text::terminal::{Page, Style, pad, visible_width};
+
+/// Writes the overview as text, in lines of at most `width` columns where names allow it.
+pub fn text(overview: &Overview, color: bool, width: usize, out: &mut dyn Write) -> io::Result<()> {
+    let mut page = Page::new(color, width);
+    page.line(0, &overview.title, Style::Strong);
+    let labels = overview
+        .facts
+        .iter()
+        .map(|(label, _)| label.len())
+        .max()
+        .unwrap_or_default();
+    for (label, text) in &overview.facts {
+        page.row(&format!("  {label}"), labels + 4, text, Style::Normal);
+    }
+    let mut is_independent = false;
+    for (stack, number) in overview.stacks.iter().zip(1..) {
+        if !std::mem::replace(&mut is_independent, stack.links.is_empty()) {
+            page.blank_line();
+            let heading = if is_independent {
+                "Independent of other resources".to_owned()
+            } else {
+                format!("Stack {number}, in start order")
+            };
+            page.line(0, &heading, Style::Strong);
+        }
+        let ids = stack
+            .units
+            .iter()
+            .flat_map(|unit| &unit.rows)
+            .map(|row| visible_width(&row.id));
+        let column = ids.max().unwrap_or_default().min(width / 3) + 6;
+        for (at, unit) in stack.units.iter().enumerate() {
+            let indent = unit.heading().map_or("  ", |heading| {
+                page.item("  ", 6, &heading, Style::Normal);
+                "    "
+            });
+            for row in &unit.rows {
+                let label = pad(
+                    &format!("{indent}{}  ", page.paint(&row.id, Style::Strong)),
+                    column,
+                );
+                page.item(
+                    &label,
+                    column,
+                    &row.details(),
+                    if row.is_down {
+                        Style::Bad
+                    } else {
+                        Style::Normal
+                    },
+                );
+            }
+            for link in stack.links.iter().filter(|link| link.dependent == at) {
+                page.item(
+                    "    - ",
+                    6,
+                    &link.text,
+                    if link.kind == LinkKind::Missing {
+                        Style::Bad
+                    } else {
+                        Style::Faint
+                    },
+                );
+            }
+            for note in &unit.notes {
+                page.item("    - ", 6, note, Style::Faint);
+            }
+        }
+    }
+    page.write(out)
+}

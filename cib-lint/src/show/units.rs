@@ -1,0 +1,266 @@
+//! Describes the top-level resources and their primitives.
+
+use cib_model::Cluster;
+use cib_model::cib::Attr;
+use cib_model::cluster::{ActiveInstance, ClusterResource, NodeCondition, ResolvedPrimitive};
+use cib_model::internal::placement_summaries;
+use cib_model::secrets::has_secret;
+use cib_model::value::{DateTime, Role};
+use foldhash::HashMap;
+
+use super::{Row, Unit};
+use crate::linter::project::Project;
+use crate::text::phrases::{count, short_comma_list};
+
+/// The parameters by which people recognize a resource, best first.
+const IDENTIFYING: [&str; 27] = [
+    "ip",
+    "ipv6addr",
+    "directory",
+    "InstanceName",
+    "SID",
+    "sid",
+    "InstanceNumber",
+    "drbd_resource",
+    "vgname",
+    "volgrpname",
+    "device",
+    "clientspec",
+    "pgdata",
+    "datadir",
+    "config",
+    "configfile",
+    "xmfile",
+    "nfs_shared_infodir",
+    "iqn",
+    "path",
+    "host_list",
+    "interface",
+    "server",
+    "destination",
+    "image",
+    "binfile",
+    "port",
+];
+const MAX_NOTES: usize = 6;
+
+/// The index of the unit of each resource, by the number of the resource.
+pub(super) type Indexes = HashMap<usize, usize>;
+
+/// Returns the units in document order. Fence devices are left to the row about fencing.
+pub(super) fn of(project: &Project<'_>) -> (Vec<Unit>, Indexes) {
+    let cluster = project.cluster;
+    let working = working_instances(
+        cluster,
+        project
+            .config
+            .now
+            .unwrap_or(DateTime::from_epoch_seconds(0)),
+    );
+    let (mut units, mut indexes) = (Vec::<Unit>::new(), Indexes::default());
+    for resource in cluster.resources() {
+        let top = cluster.outermost(resource);
+        let is_device = |it: &&ClusterResource<'_>| cluster.fence_device(it.id()).is_some();
+        if top.is(resource)
+            && (top.kind() == "bundle" || !cluster.primitives_within(&top).iter().all(is_device))
+        {
+            indexes.insert(top.number(), units.len());
+            units.push(Unit {
+                id: top.id().to_owned(),
+                kind: kind(cluster, &top),
+                rows: Vec::new(),
+                notes: Vec::new(),
+            });
+        }
+        let Some(&at) = indexes.get(&top.number()) else {
+            continue;
+        };
+        indexes.insert(resource.number(), at);
+        if cluster.members_of(resource).next().is_none() {
+            units[at]
+                .rows
+                .push(row(cluster, resource, working.as_ref()));
+        }
+    }
+    for (names, summary) in placement_summaries(cluster) {
+        for target in names
+            .iter()
+            .filter_map(|name| cluster.resolve_constraint_target(name))
+        {
+            for at in target
+                .resources()
+                .iter()
+                .filter_map(|it| indexes.get(&it.number()))
+            {
+                let unit = &mut units[*at];
+                unit.notes.push(
+                    summary
+                        .strip_prefix(&format!("{} ", unit.id))
+                        .unwrap_or(&summary)
+                        .to_owned(),
+                );
+            }
+        }
+    }
+    for unit in units.iter_mut().filter(|unit| unit.notes.len() > MAX_NOTES) {
+        let more = unit.notes.split_off(MAX_NOTES - 1).len();
+        unit.notes
+            .push(format!("and {}", count(more, "more constraint")));
+    }
+    (units, indexes)
+}
+
+type Instances<'c> = HashMap<&'c str, Vec<ActiveInstance<'c>>>;
+
+/// Returns the instances that work, by resource, or `None` without a status section.
+fn working_instances<'c>(cluster: &Cluster<'c>, now: DateTime) -> Option<Instances<'c>> {
+    cluster.node_statuses().first()?;
+    let active = cluster.active_instances(now);
+    let mut lost = cluster.node_conditions(&active);
+    lost.retain(|(_, condition)| {
+        matches!(
+            condition,
+            NodeCondition::Offline | NodeCondition::Unclean(_)
+        )
+    });
+    let mut instances = Instances::default();
+    for instance in active
+        .iter()
+        .filter(|it| it.failure.is_none() && !lost.iter().any(|(node, _)| node.is_named(it.node)))
+    {
+        instances
+            .entry(instance.resource)
+            .or_default()
+            .push(*instance);
+    }
+    Some(instances)
+}
+
+fn kind<'c>(cluster: &Cluster<'c>, top: &ClusterResource<'c>) -> String {
+    if cluster.resolved(top).is_some() {
+        return String::new();
+    }
+    let promotable = if cluster.is_promotable(top) == Some(true) {
+        "promotable "
+    } else {
+        ""
+    };
+    let group = cluster
+        .members_of(top)
+        .find(|it| it.is_group())
+        .map(|it| format!(" of the group {}", it.id()));
+    let replicas = cluster
+        .replicas_of(top)
+        .filter(|all| !all.is_empty())
+        .map(|all| format!(", {}", count(all.len(), "replica")));
+    format!(
+        "{promotable}{}{}",
+        top.kind(),
+        group.or(replicas).unwrap_or_default()
+    )
+}
+
+fn row<'c>(
+    cluster: &Cluster<'c>,
+    resource: &ClusterResource<'c>,
+    working: Option<&Instances<'c>>,
+) -> Row {
+    let primitive = cluster.resolved(resource);
+    let replicas = cluster
+        .replicas_of(&cluster.outermost(resource))
+        .unwrap_or_default();
+    let instances_of = |id: &str| {
+        working
+            .and_then(|all| all.get(id))
+            .map_or(&[][..], Vec::as_slice)
+    };
+    let instances: Vec<_> = match primitive {
+        Some(_) => instances_of(resource.id()).iter().collect(),
+        None => replicas
+            .iter()
+            .flat_map(|replica| instances_of(&replica.container))
+            .collect(),
+    };
+    // The node of a bundle is a container, and people ask for its host.
+    let host = |node| {
+        replicas
+            .iter()
+            .find(|it| it.node.as_deref() == Some(node))
+            .and_then(|it| instances_of(&it.container).first())
+            .map_or(node, |it| it.node)
+    };
+    let is_disabled = cluster
+        .meta_of(resource, "target-role")
+        .is_some_and(|it| it.value.as_str().eq_ignore_ascii_case("stopped"));
+    let lacks_promotion =
+        !instances.is_empty() && instances.iter().all(|it| it.role == Role::Unpromoted);
+    let is_down = working.is_some() && instances.is_empty() && !is_disabled;
+    let is_set = |name, value| {
+        cluster
+            .meta_flag(resource, name)
+            .is_some_and(|(own, _)| own == value)
+    };
+    let flags = [
+        (is_down, "DOWN"),
+        (lacks_promotion, "NOT PROMOTED"),
+        (is_disabled, "disabled"),
+        (
+            is_set("is-managed", false) || is_set("maintenance", true),
+            "unmanaged",
+        ),
+    ];
+    let mut state: Vec<_> = flags
+        .iter()
+        .filter(|(applies, _)| *applies)
+        .map(|(_, word)| (*word).to_owned())
+        .collect();
+    for (role, words) in [
+        (Role::Promoted, "promoted on"),
+        (Role::Unpromoted, "unpromoted on"),
+        (Role::Started, "on"),
+    ] {
+        let mut nodes: Vec<_> = instances
+            .iter()
+            .filter(|it| it.role == role)
+            .map(|it| host(it.node).to_owned())
+            .collect();
+        nodes.sort();
+        nodes.dedup();
+        if !nodes.is_empty() {
+            state.push(format!("{words} {}", short_comma_list(&nodes, 3)));
+        }
+    }
+    Row {
+        id: resource.id().to_owned(),
+        agent: match primitive {
+            Some(it) if it.class() == "ocf" => it.agent().map_or("", Attr::as_str).to_owned(),
+            Some(it) => it.agent_name(),
+            None => "container".to_owned(),
+        },
+        value: primitive
+            .map(|it| identifying_value(cluster, it))
+            .unwrap_or_default(),
+        state: state.join(", "),
+        is_down: is_down || lacks_promotion,
+    }
+}
+
+fn identifying_value<'c>(cluster: &Cluster<'c>, primitive: &ResolvedPrimitive<'c>) -> String {
+    let values = IDENTIFYING.iter().filter_map(|name| {
+        let setting = cluster.parameter(primitive, name)?;
+        let value = setting.value.as_str();
+        let prefix = match *name {
+            "port" => "port ",
+            "device" => "from ",
+            "clientspec" => "for ",
+            _ => "",
+        };
+        let suffix = if setting.conditional {
+            " (by rule)"
+        } else {
+            ""
+        };
+        (!has_secret(name, value)).then(|| format!("{prefix}{value}{suffix}"))
+    });
+    values.take(2).collect::<Vec<_>>().join(" ")
+}

@@ -1,0 +1,116 @@
+//! `cib-lint show`, and the table of several clusters.
+
+use std::fmt::Write as _;
+
+use cib_lint::show::{self, Overview};
+use cib_lint::{Config, Project, SourceFile};
+use regex_lite::Regex;
+
+use crate::sandbox::Sandbox;
+
+const NFS: &str = "\
+node 1: a
+node 2: b
+primitive vip IPaddr2 params ip=192.0.2.10
+primitive fs Filesystem params device=/dev/drbd/by-res/r0 directory=/srv fstype=xfs
+primitive r0 ocf:linbit:drbd params drbd_resource=r0
+group nfs fs vip
+clone disks r0 meta promotable=true
+order first Mandatory: disks:promote nfs:start
+property cib-bootstrap-options: stonith-enabled=false cluster-name=files
+";
+
+fn run(text: &str, arguments: &[&str]) -> String {
+    let ran = Sandbox::new(&[("c.crm", text.as_bytes())])
+        .run(&[&["show"], arguments, &["c.crm"]].concat());
+    assert_eq!(ran.code, 0, "{ran:?}");
+    ran.stdout
+}
+
+#[test]
+fn shows_start_order_and_unensured_dependency() {
+    let text = run(NFS, &[]);
+    let parts = [
+        "disks (promotable clone)",
+        "/srv",
+        "192.0.2.10",
+        "starts after disks is promoted",
+        "fs NEEDS r0",
+    ];
+    assert!(
+        parts.map(|part| text.find(part).expect(&text)).is_sorted(),
+        "{text}"
+    );
+    for format in ["svg", "dot", "mermaid"] {
+        assert!(run(NFS, &["--format", format]).contains("promote, then start"));
+    }
+}
+
+#[test]
+fn shows_what_stops_with_a_resource() {
+    let text = run(NFS, &["fs"]);
+    assert!(
+        text.contains("needs        disks\n") && text.contains("also stops vip\n"),
+        "{text}"
+    );
+}
+
+#[test]
+fn folds_alike_stacks_but_not_a_disabled_one() {
+    let mut text = NFS.to_owned();
+    for n in 0..150 {
+        let meta = if n == 99 {
+            "meta target-role=Stopped"
+        } else {
+            ""
+        };
+        writeln!(
+            text,
+            "primitive a{n} Dummy {meta}\nprimitive b{n} Dummy\norder o{n} Mandatory: a{n} b{n}"
+        )
+        .unwrap();
+    }
+    let text = run(&text, &[]);
+    assert!(
+        text.lines().count() < 35 && text.contains("148 more like this") && text.contains("a99 "),
+        "{text}"
+    );
+}
+
+#[test]
+fn several_clusters_start_with_the_worst() {
+    let better = "node 1: x\nprimitive f stonith:fence_sbd\n";
+    let sandbox = Sandbox::new(&[("a/c.crm", better.as_bytes()), ("b/c.crm", NFS.as_bytes())]);
+    for format in ["text", "markdown", "html"] {
+        let text = sandbox.run(&["--format", format, "a", "b"]).stdout;
+        assert!(
+            ["b/c.crm", "a/c.crm", "fencing-disabled"]
+                .map(|part| text.find(part).unwrap())
+                .is_sorted(),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+#[ignore = "corpus: needs the corpus"]
+fn pictures_have_no_overlaps_or_cut_text() {
+    let boxes = Regex::new(r#"y="(\d+)" width="\d+" height="(\d+)" rx"#).unwrap();
+    for file in cib_tests::corpus::files("the pictures of real clusters")
+        .unwrap()
+        .unwrap_or_default()
+    {
+        let source = SourceFile::from_bytes("cib.xml", file.bytes).unwrap();
+        let overview = Project::load(&[source], &Config::default(), Overview::of).unwrap();
+        let svg = show::svg(&overview);
+        let edges = boxes.captures_iter(&svg).flat_map(|found| {
+            let [y, height] = found.extract().1.map(|it| it.parse::<u32>().unwrap());
+            [y, y + height]
+        });
+        assert!(
+            edges.is_sorted() && !svg.contains('…'),
+            "{}",
+            file.path.display()
+        );
+    }
+}

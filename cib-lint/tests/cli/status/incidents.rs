@@ -1,0 +1,102 @@
+//! The incidents of a history, and the log lines that they quote.
+
+use super::validated;
+use crate::sandbox::Sandbox;
+
+fn series(name: &str) -> String {
+    format!("{}/tests/status/series/{name}", env!("CARGO_MANIFEST_DIR"))
+}
+
+fn run(files: &[(&str, &[u8])], arguments: &[&str]) -> String {
+    let ran = Sandbox::new(files).run(&[&["status"], arguments].concat());
+    assert_ne!(ran.code, 2, "{ran:?}");
+    (ran.stdout + &ran.stderr)
+        .split_whitespace()
+        .collect::<Vec<_>>()
+        .join(" ")
+}
+
+#[test]
+fn says_only_what_the_inputs_show() {
+    for (name, wanted, unwanted) in [
+        ("gap", "inputs are missing", "was fenced"),
+        ("end", "shop was to restart on ash; no file shows", "FAILED"),
+        ("attribute", "uplink on ash changed from 1 to 0", "moved"),
+        ("split", "the cluster split", "ash left"),
+        ("manual-fencing", "08:14:00 elm was fenced", "08:00:01 elm"),
+        ("expiry", "expired (failure-timeout=120s)", "cleared"),
+        ("author", "by operator with crm_resource on elm", "several"),
+    ] {
+        let text = run(&[], &["--history", &series(name)]);
+        assert!(text.contains(wanted) && !text.contains(unwanted), "{text}");
+        validated(&Sandbox::new(&[]).run(&["status", "--history", "--format=json", &series(name)]));
+    }
+}
+
+#[test]
+fn period_selects_incidents() {
+    for (flag, is_shown) in [("--since", true), ("--until", false)] {
+        let text = run(
+            &[],
+            &[
+                "--history",
+                flag,
+                "2026-06-01T10:05+02:00",
+                &series("manual-fencing"),
+            ],
+        );
+        assert_eq!(text.contains("was fenced"), is_shown, "{text}");
+    }
+}
+
+/// A log from India, where 08:10 UTC is 13:40.
+const LOG: &[u8] = b"\
+Jun  1 08:10:00 ash Dummy(shop)[1]: ERROR: too early
+Jun  1 13:40:00 ash Dummy(shop)[2]: ERROR: <b>login</b> failed with password=Kq81zzp
+Jun  1 13:40:00 ash Dummy(other)[3]: ERROR: unrelated
+Jun  1 13:40:00 ash pacemaker-attrd[4]: notice: Setting last-failure-shop#monitor_10000[ash]: (unset) -> 1780301400
+";
+
+#[test]
+fn quotes_the_agent_in_any_time_zone() {
+    let (folder, file) = (series("end"), series("end/2.xml"));
+    for arguments in [
+        &["--history", &folder][..],
+        &[&file],
+        &["--format=html", "--history", &folder],
+    ] {
+        let text = run(
+            &[("messages.1", LOG)],
+            &[arguments, &["messages.1"]].concat(),
+        );
+        assert!(text.contains("ash 08:10:00 Dummy(shop): "), "{text}");
+        assert!(
+            !["too early", "unrelated", "Kq81"]
+                .iter()
+                .any(|it| text.contains(it)),
+            "{text}"
+        );
+        assert_ne!(text.contains("<b>login"), text.contains("<svg"));
+    }
+}
+
+#[test]
+fn log_names_the_requester_and_may_be_damaged() {
+    let log = b"2026-06-01T04:13:58-0400 ash pacemaker-fenced[4]:  notice: Operation 'reboot' targeting elm by ash for stonith_admin.77@ash: OK\n";
+    let files = [
+        ("journal.txt", &log[..]),
+        ("syslog.2.gz", b"\x1f\x8b\x08\0"),
+        ("pe-input-1.dot", b"digraph {}"),
+    ];
+    let text = run(&files, &["--history", ".", &series("manual-fencing")]);
+    assert!(
+        text.contains(
+            "08:13:58 elm was fenced trigger elm was fenced at the request of stonith_admin on ash"
+        ),
+        "{text}"
+    );
+    assert!(
+        text.contains("cannot read all of the log") && !text.contains("08:14:00"),
+        "{text}"
+    );
+}
