@@ -18,7 +18,6 @@ use std::io::{self, IsTerminal as _, Write as _};
 use std::process::ExitCode;
 
 use arguments::{Arguments, Command};
-use clap::Parser as _;
 use done::CommandOutput;
 use message::{Failure, Messages, use_color};
 
@@ -28,7 +27,7 @@ const EXIT_ERROR: u8 = 2;
 /// Runs `cib-gen` with the process's arguments. The exit status is 0 for success, 1 if a probe check fails, and 2 for
 /// an error.
 pub fn main() -> ExitCode {
-    let arguments = Arguments::parse();
+    let arguments = arguments::parse().unwrap_or_else(|error| error.exit());
     let mut messages = Messages::new(use_color(arguments.color, io::stderr().is_terminal()));
     match run(&arguments, &mut messages) {
         Ok(done) => print_output(&done, &mut messages),

@@ -33,10 +33,12 @@ use crate::spec::Spec;
 ///
 /// Fails if an input file is unusable, or the specification conflicts with the cluster; see [`Problem`].
 pub fn generate(spec: &Spec, context: &ClusterContext<'_>) -> Result<Generated, Error> {
+    // Devices that are no longer wanted are removed first, and the rest is merged into what remains.
     let (mut generated, pruned) = with_prepared_inputs(spec, context, generate_or_merge)?;
     if let Some(pruned) = pruned {
         pruned.map_to_base(&mut generated);
     }
+    // The result must switch off the right machine for each node.
     let warnings = machines::verify(spec, &generated, context)?;
     generated.plan.notes.extend(warnings);
     if context.base.is_some() && generated.edits.is_empty() {
@@ -84,12 +86,11 @@ fn generate_or_merge(spec: &Spec, context: &ClusterContext<'_>) -> Result<Genera
             });
         };
         if base.cluster.is_symmetric() == Some(false) {
-            let edits = merge::configuration_edits(&plan, base);
-            let draft = SourceFile::new("the result", apply_edits(base.source.text(), &edits));
-            let draft = base::read_base(&draft)?;
-            let draft = Cluster::new(&draft, Some(plan.version));
-            let membership = Membership::new(Some(&base.cluster), corosync);
-            opt_in::plan_opt_ins(&mut plan.devices, &membership, &draft);
+            add_opt_ins(
+                &mut plan,
+                base,
+                &Membership::new(Some(&base.cluster), corosync),
+            )?;
         }
         let merged = merge(&plan, base)?;
         let warnings = verify_merged_result(spec, context, &plan, &merged, base)?;
@@ -101,6 +102,23 @@ fn generate_or_merge(spec: &Spec, context: &ClusterContext<'_>) -> Result<Genera
             plan,
         })
     })
+}
+
+/// In an opt-in cluster, a device runs only where a constraint allows it. A trial merge shows which ones are missing.
+fn add_opt_ins(
+    plan: &mut Plan,
+    base: &Base<'_>,
+    membership: &Membership<'_, '_>,
+) -> Result<(), Error> {
+    let edits = merge::configuration_edits(plan, base);
+    let text = SourceFile::new("the result", apply_edits(base.source.text(), &edits));
+    let parsed = base::read_base(&text)?;
+    opt_in::plan_opt_ins(
+        &mut plan.devices,
+        membership,
+        &Cluster::new(&parsed, Some(plan.version)),
+    );
+    Ok(())
 }
 
 /// Computes the devices, levels and options that the configuration needs, without generating any text.

@@ -23,8 +23,8 @@ use std::time::SystemTime;
 
 use args::{Args, Command, LintArgs};
 use cib_model::value::DateTime;
+use clap::CommandFactory as _;
 use clap::error::ErrorKind;
-use clap::{CommandFactory as _, Parser as _};
 
 use crate::compare::CompareError;
 use crate::linter::project::LoadError;
@@ -64,7 +64,7 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     let is_plugin = arguments
         .iter()
         .any(|it| it == "nagios" || it == "--format=nagios");
-    let code = match Args::try_parse_from(arguments) {
+    let code = match crate::system::manual::short_help::parse(&arguments, &args::COMMON) {
         Ok(args) => dispatch(args),
         Err(error) => match print_usage_error(&error) {
             // To Nagios, the usual exit status means an outage.
@@ -136,6 +136,13 @@ fn validate_args(args: &LintArgs) -> Result<(), clap::Error> {
     let (kind, message) = if args.paths.is_empty() && !args.live {
         let message = "nothing to check: name a file, `-` for standard input, or --live";
         (ErrorKind::MissingRequiredArgument, message.to_owned())
+    } else if let Some(command) = first_word::misplaced(&args.paths) {
+        (
+            ErrorKind::InvalidSubcommand,
+            format!(
+                "`{command}` is a command, and must come first: cib-lint {command} [OPTIONS] PATH"
+            ),
+        )
     } else if args.fixes.fix && !args.fixes.diff && args.live {
         let message = format!(
             "--{} cannot change a running cluster; --live --{} shows what it would fix",
@@ -143,7 +150,7 @@ fn validate_args(args: &LintArgs) -> Result<(), clap::Error> {
             hints::DIFF
         );
         (ErrorKind::ArgumentConflict, message)
-    } else if let Some(message) = settings::scope::conflicting_profiles(&args.profile) {
+    } else if let Some(message) = crate::settings::values::conflicting_profiles(&args.profile) {
         (ErrorKind::ArgumentConflict, message)
     } else {
         return Ok(());

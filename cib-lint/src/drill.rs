@@ -25,6 +25,8 @@ pub(crate) mod gate;
 #[cfg(feature = "html")]
 mod html;
 mod json;
+#[cfg(feature = "settings")]
+pub(crate) mod known_case;
 mod locations;
 mod outcome;
 mod query;

@@ -17,8 +17,8 @@ use crate::text::sanitize::TOOL;
 
 const MASK: &str = "****";
 
-/// Writes the model of a cluster, without its secrets.
-pub(crate) fn json(
+/// Writes the model of a cluster, without its secrets. `not_checked` is usually [`Project::unread`].
+pub fn json(
     project: &Project<'_>,
     not_checked: &[NotChecked],
     out: &mut dyn std::io::Write,

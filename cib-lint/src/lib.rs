@@ -1,8 +1,7 @@
 //! Finds mistakes in the configuration of Pacemaker clusters, offline, and shows where they are and how to fix them.
 //!
 //! ```
-//! use cib_lint::{Config, Linter};
-//! use cib_model::SourceFile;
+//! use cib_lint::{Config, Linter, SourceFile};
 //!
 //! let source = SourceFile::new(
 //!     "cib.xml",
@@ -12,8 +11,10 @@
 //!   </cluster_property_set>
 //! </crm_config>"#,
 //! );
-//! let report = Linter::new(Config::default()).lint(&source);
-//! let finding = report.findings().next().unwrap();
+//! let review = Linter::new(Config::default()).review(&[source]);
+//! // Without this, a report with no findings can also mean that nothing could be read.
+//! assert!(review.is_complete(), "{:?}", review.not_checked);
+//! let finding = review.report.findings().next().unwrap();
 //! assert_eq!(finding.rule.id, "fencing-disabled");
 //! assert_eq!(finding.primary.start.line, 3);
 //! ```
@@ -32,7 +33,8 @@
 //!
 //! | feature | adds |
 //! |---|---|
-//! | `reports` | the modules `fencing`, `show`, `status` and `compare` |
+//! | `reports` | the modules `fencing`, `show`, `status`, `compare` and `export` |
+//! | `settings` | `Settings`, which reads `cib-lint.toml` with its own checks |
 //! | `html` | the HTML report |
 //! | `archives` | the module `input`, which sorts files and support archives into clusters |
 //! | `cli` (default) | the command, and all other features |
@@ -44,8 +46,8 @@ pub mod compare;
 mod compat;
 pub mod drill;
 pub mod explain;
-#[cfg(feature = "cli")]
-mod export;
+#[cfg(feature = "reports")]
+pub mod export;
 #[cfg(feature = "reports")]
 pub mod fencing;
 #[cfg(feature = "archives")]
@@ -56,6 +58,8 @@ pub mod needs;
 mod picture;
 pub mod render;
 mod report;
+#[cfg(feature = "settings")]
+mod settings;
 #[cfg(feature = "reports")]
 pub mod show;
 #[cfg(feature = "reports")]
@@ -76,3 +80,5 @@ pub use linter::suppress::review::{Allowed, Review};
 pub use linter::{Config, Linter};
 pub use report::not_checked::{Cause, NotChecked};
 pub use report::{Counts, FileReport, Location, Report, ReportedFinding, ReportedFix};
+#[cfg(feature = "settings")]
+pub use settings::{Settings, SettingsError};

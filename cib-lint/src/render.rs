@@ -63,3 +63,5 @@ pub(crate) use statistics::{statistics, statistics_review};
 
 /// The pseudo rule id of `not_checked` entries, for formats that need a rule for every item.
 const NOT_CHECKED: &str = "not-checked";
+#[cfg(feature = "cli")]
+pub(crate) use concise::concise_with_causes;

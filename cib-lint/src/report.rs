@@ -9,6 +9,7 @@ pub(crate) mod hints;
 pub(crate) mod identity;
 pub(crate) mod links;
 pub(crate) mod not_checked;
+pub(crate) mod profile_hint;
 
 use cib_model::input::FileId;
 use cib_model::secrets::Secrets;
@@ -192,7 +193,7 @@ fn truncate_id(mut subject: Subject) -> Subject {
 }
 
 impl Location {
-    fn new(span: Span, text: String, source: &SourceFile) -> Self {
+    pub(crate) fn new(span: Span, text: String, source: &SourceFile) -> Self {
         Self {
             elsewhere: None,
             span,

@@ -58,6 +58,7 @@ use crate::cib::Parsed;
 use crate::cluster::Cluster;
 use crate::cluster::node_files::NodeFiles;
 use crate::drill::reconfigure::Reconfiguration;
+use crate::drill::reconfigure::checkpoint::Checkpoint;
 pub use crate::drill::steps::ActionKind;
 use crate::facts::Agent;
 use crate::input::{Operation, Translation};
@@ -168,13 +169,7 @@ impl Diff {
             .filter_map(|it| it.operation.as_ref())
             .collect();
         let has_status = !old_cluster.node_statuses().is_empty();
-        diff.assumptions.extend(
-            operations
-                .iter()
-                .filter_map(|it| script::assumption(it, has_status)),
-        );
-        diff.assumptions.sort_unstable();
-        diff.assumptions.dedup();
+        diff.add_assumptions(&operations, has_status);
         let has_attributes = steps.last().is_some_and(|it| it.has_attributes);
         let is_stepwise = steps.len() > 1 || !operations.is_empty() || has_attributes && has_status;
         if diff.changes.is_empty() && !comparison.is_reordered && !is_stepwise {
@@ -194,10 +189,16 @@ impl Diff {
             let effects = Effects::new(&plan, [&old_cluster, &applied], &diff.changes);
             (plan, effects)
         });
-        let steps = if is_stepwise { steps } else { &[] };
-        let parsed = script::parse_steps(old, steps);
+        let (end, played) = match is_stepwise
+            .then(|| script::simulate(&old_cluster, steps, &diff.changes, options))
+        {
+            Some(Ok((end, effects))) => (end, Some(Ok(effects))),
+            Some(Err(reason)) => (Checkpoint::default(), Some(Err(reason))),
+            None => Default::default(),
+        };
+        let parsed = script::parse_steps(old, steps, end.needed());
         let clusters = script::interpret(&parsed, &old_cluster, options);
-        let result = if is_stepwise {
+        let result = if let Some(played) = played {
             let needs_steps = operations
                 .iter()
                 .any(|it| !matches!(it, Operation::Cleanup(_)));
@@ -205,9 +206,12 @@ impl Diff {
                 .ok()
                 .map(|(_, effects)| effects)
                 .filter(|_| !needs_steps);
-            let played =
-                script::simulate(&old_cluster, steps, &clusters, &diff.changes, options.now);
-            played.map(|(it, effects)| (it, script::simplest(effects, at_once)))
+            played.and_then(|effects| {
+                Ok((
+                    Reconfiguration::start(&old_cluster, options.now)?.resume(&end, &clusters)?,
+                    script::simplest(effects, at_once),
+                ))
+            })
         } else {
             result
         };
@@ -238,5 +242,15 @@ impl Diff {
             diff.effects.as_ref().ok(),
         );
         Ok(diff)
+    }
+
+    fn add_assumptions(&mut self, operations: &[&Operation], has_status: bool) {
+        self.assumptions.extend(
+            operations
+                .iter()
+                .filter_map(|operation| script::assumption(operation, has_status)),
+        );
+        self.assumptions.sort_unstable();
+        self.assumptions.dedup();
     }
 }

@@ -34,7 +34,7 @@ mod crmsh;
 pub(crate) mod decode;
 pub(crate) mod detect;
 #[cfg(feature = "readers")]
-mod document;
+pub(crate) mod document;
 #[cfg(feature = "readers")]
 mod draft;
 #[cfg(feature = "readers")]
@@ -66,6 +66,8 @@ pub use decode::{EncodingError, SourceError, read_limited};
 pub use detect::FileKind;
 #[cfg(feature = "readers")]
 pub use detect::other_formats::OtherFormat;
+#[cfg(feature = "readers")]
+pub(crate) use document::play::Play;
 pub use host_files::{DrbdResource, HostFiles, OnHost, Unit};
 #[cfg(feature = "readers")]
 pub(crate) use script::{Cleanup, Environment, MAX_STEPS, Operation, Places, Step};

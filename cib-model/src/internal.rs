@@ -37,10 +37,13 @@ pub use crate::facts::fence_values::{ValueCheck, has_machine_list};
 pub use crate::facts::replication::is_drbd_constraint;
 pub use crate::facts::synonyms::parameter_synonyms;
 #[cfg(feature = "readers")]
+pub use crate::input::document::play::Play;
+#[cfg(feature = "readers")]
 pub use crate::input::translation::{
     acts_on_cluster, lacks_backslash, operations, unsupported_commands,
 };
 pub use crate::resolved::sbd::sbd_values;
 pub use crate::secrets::exit_reasons::{mask_log_message, secret_values, without_secrets};
+pub use crate::secrets::hidden::part_of;
 pub use crate::text::suggest::suggest_name;
 pub use crate::xml::recovery::without_surrounding_text;

@@ -16,7 +16,7 @@ mod cache;
 mod domain;
 pub(crate) mod exit_reasons;
 mod heuristics;
-mod hidden;
+pub(crate) mod hidden;
 mod host;
 mod keywords;
 mod lines;

@@ -60,6 +60,7 @@ mod fix;
 mod host_lists;
 mod node_names;
 mod overrides;
+mod prelude;
 mod references;
 mod rule;
 mod severity;

@@ -31,10 +31,10 @@ use crate::spec::Spec;
         cib-gen spec {--from FILE | --discover URI...}\n       \
         cib-gen checklist [--base FILE | --live] [--corosync FILE] SPEC\n       \
         cib-gen probe SPEC",
-    after_help = "To change a running cluster, run on one of its nodes:\n  \
+    after_help = "Examples:\n  \
         cib-gen --live --diff cluster.toml\n  \
         cib-gen --live --format patch cluster.toml | cibadmin --patch --xml-pipe\n\
-        The first command only shows the changes. Instead of the patch, you can replace the whole CIB:\n  \
+        Run them on a node. The first only shows the changes. Instead of the patch, you can replace the whole CIB:\n  \
         cib-gen --live cluster.toml | cibadmin --replace --xml-pipe\n\
         Do not add --scope to cibadmin: it then overwrites concurrent changes, and without --live it deletes all \
         resources and nodes.\n\n\
@@ -187,4 +187,35 @@ fn parse_release(text: &str) -> Result<Version, String> {
     let version = text.parse().ok();
     let version = version.filter(|_| (2..=3).contains(&numbers.len()) && numbers.iter().all(plain));
     version.ok_or_else(|| "write a release such as 2.1.5".to_owned())
+}
+
+/// Parses the arguments of the process, and explains a misspelt command, which would count as a file or node.
+pub(super) fn parse() -> Result<Arguments, clap::Error> {
+    const COMMON: [&str; 8] = [
+        "uri", "discover", "base", "live", "format", "diff", "output", "from",
+    ];
+    let words: Vec<_> = std::env::args_os().collect();
+    let has_nodes = words
+        .iter()
+        .filter_map(|word| word.to_str())
+        .any(|word| word.starts_with("--uri") || word.starts_with("--discover"));
+    if let Some(word) = words.get(1).and_then(|word| word.to_str())
+        && !has_nodes
+        && !word.starts_with('-')
+        && !std::path::Path::new(word).exists()
+    {
+        let mut command = <Arguments as clap::CommandFactory>::command();
+        if command.find_subcommand(word).is_none()
+            && let Some(meant) = cib_model::text::suggest(
+                word,
+                ["spec", "checklist", "probe", "completions"].into_iter(),
+            )
+        {
+            return Err(command.error(
+                clap::error::ErrorKind::InvalidSubcommand,
+                format!("`{word}` is not a command or a file; did you mean `cib-gen {meant}`?"),
+            ));
+        }
+    }
+    cib_lint::system::manual::short_help::parse(&words, &COMMON)
 }

@@ -9,22 +9,23 @@ use cib_model::value::DateTime;
 use cib_rules::{Category, Safety, Severity};
 use clap::{Arg, ArgAction, ArgGroup, Parser, value_parser};
 pub(super) use commands::{
-    ClusterArgs, Command, DrillArgs, ExplainArgs, FencingArgs, InitArgs, NeedsArgs, RulesArgs,
-    ShowArgs,
+    ClusterArgs, Command, DrillArgs, ExplainArgs, ExportArgs, ExportFormat, FencingArgs, InitArgs,
+    NeedsArgs, RulesArgs, ShowArgs,
 };
-pub(super) use values::platform;
 pub(super) use values::{
-    Color, FailOn, FencingFormat, Format, ShowFormat, TableFormat, Target, Tool, schema,
+    Color, FailOn, FencingFormat, Format, ShowFormat, TableFormat, Target, Tool,
 };
-use values::{category, now, output, parse_severity_override, profile, selector, target};
+use values::{category, now, parse_severity_override, profile, selector, target};
 
 use super::output::{Stream, default_format};
 use crate::input::UNPACK_LIMIT;
 use crate::linter::selector::RuleSelector;
 use crate::report::hints;
+use crate::settings::values::{platform, schema};
 
 mod commands;
 pub(super) mod diff;
+pub(super) mod report;
 pub(super) mod status;
 mod values;
 
@@ -37,6 +38,12 @@ const FIXES: &str = "Fixes";
 const SETTINGS: &str = "Settings";
 const ARCHIVES: &str = "Archives";
 
+/// The options that `-h` shows.
+pub(super) const COMMON: [&str; 11] = [
+    "live", "format", "output", "fail-on", "fix", "history", "since", "event", "why", "prune",
+    "area",
+];
+
 const AFTER_HELP: &str = "\
 Exit status:
   0  no findings at or above the severity of --fail-on
@@ -48,6 +55,7 @@ Examples:
   cibadmin --query | cib-lint -     check standard input
   cib-lint --live                   check the running cluster
   cib-lint report.tar.bz2           check the cluster of a support archive
+  cib-lint .                        check a repository
   cib-lint ./rules                  check a file named like a command
   cib-lint help                     explain the options in detail
   cib-lint man | man -l -           read the manual page of all commands";
@@ -108,12 +116,14 @@ pub(super) struct LintArgs {
     /// Check the running cluster
     #[arg(long)]
     pub(super) live: bool,
+    /// Do not search these files and folders; patterns as in `.gitignore`, separated by commas
+    #[arg(long, value_name = "PATTERN", value_delimiter = ',', value_parser = crate::settings::exclusion)]
+    pub(super) exclude: Vec<String>,
     /// Format of the report [default: text on a terminal, else concise]
     #[arg(long, help_heading = REPORT)]
     pub(super) format: Option<Format>,
-    /// Also write the report to a file, such as `sarif:cib.sarif`; can be repeated
-    #[arg(long, value_name = "FORMAT:FILE", value_parser = output, help_heading = REPORT)]
-    pub(super) output: Vec<(Format, PathBuf)>,
+    #[command(flatten)]
+    pub(super) report: report::ReportArgs<Format>,
     /// Print the number of findings of each rule instead of the findings
     #[arg(long, conflicts_with_all = ["format", hints::DIFF], help_heading = REPORT)]
     pub(super) statistics: bool,
@@ -129,9 +139,6 @@ pub(super) struct LintArgs {
     /// Exit with 1 for findings of this severity or higher [default: warning]
     #[arg(long, value_name = "SEVERITY", help_heading = REPORT)]
     pub(super) fail_on: Option<FailOn>,
-    /// Exit with 0 even if there are findings, unless input cannot be read
-    #[arg(long, help_heading = REPORT)]
-    pub(super) exit_zero: bool,
     /// Report only findings that are not in this earlier JSON report or configuration
     #[arg(long, value_name = "FILE", help_heading = REPORT)]
     pub(super) baseline: Option<PathBuf>,
@@ -185,11 +192,6 @@ pub(super) struct LintArgs {
         help_heading = CLUSTER
     )]
     pub(super) target: Option<Target>,
-    /// Evaluate date rules at this time, such as `2026-07-01` or `2026-07-01T20:00+02:00` [default: now]
-    ///
-    /// A time without an offset is in UTC.
-    #[arg(long, value_name = "DATE", value_parser = now, help_heading = CLUSTER)]
-    pub(super) now: Option<DateTime>,
     #[command(flatten)]
     pub(super) settings: SettingsArgs,
     #[command(flatten)]
@@ -197,6 +199,18 @@ pub(super) struct LintArgs {
 }
 
 impl LintArgs {
+    /// Returns the arguments that read these paths, with no other option.
+    pub(super) fn for_paths(paths: &[PathBuf], unpack_limit: u64) -> Self {
+        Self {
+            paths: paths.to_vec(),
+            settings: SettingsArgs {
+                archive: ArchiveArgs { unpack_limit },
+                ..SettingsArgs::default()
+            },
+            ..Self::default()
+        }
+    }
+
     /// Returns the format of the report on this stream.
     pub(super) fn stream_format(&self, stream: Stream) -> Format {
         if self.statistics {
@@ -208,8 +222,7 @@ impl LintArgs {
 
     /// Returns the formats of all reports of a run.
     pub(super) fn formats(&self, stream: Stream) -> impl Iterator<Item = Format> {
-        let of_files = self.output.iter().map(|(format, _)| *format);
-        of_files.chain([self.stream_format(stream)])
+        self.report.formats(self.stream_format(stream))
     }
 }
 
@@ -224,6 +237,11 @@ pub(super) struct SettingsArgs {
     /// It selects the releases of Pacemaker, corosync, pcs and crmsh, and the agents.
     #[arg(long, value_parser = platform, help_heading = CLUSTER)]
     pub(super) platform: Option<&'static Platform>,
+    /// Evaluate date rules at this time, such as `2026-07-01` or `2026-07-01T20:00+02:00` [default: now]
+    ///
+    /// A time without an offset is in UTC.
+    #[arg(long, value_name = "DATE", value_parser = now, help_heading = CLUSTER)]
+    pub(super) now: Option<DateTime>,
     #[command(flatten)]
     pub(super) agents: AgentArgs,
     /// Read the settings from this file [default: the nearest `cib-lint.toml` in or above the folder of each cluster]
@@ -260,6 +278,9 @@ pub(super) struct AgentArgs {
     /// one wins. Nothing in the folders is executed.
     #[arg(long = "agents", value_name = "DIR", help_heading = AGENTS)]
     pub(super) folders: Vec<PathBuf>,
+    /// The names of the agents that lie in the checked folders.
+    #[arg(skip)]
+    pub(super) shipped: Vec<String>,
     /// Query the agents installed on this machine for their metadata
     ///
     /// This runs `crm_resource --show-metadata` for each agent that the configuration uses, unless --agents provides

@@ -123,7 +123,10 @@ fn read(
     let limit_gib = scope.args.settings.archive.unpack_limit;
     let name = plain(&path.to_string_lossy()).into_owned();
     if input::is_folder_or_archive(path) {
-        let inputs = input::read_all(&[path.to_owned()], false, limit_gib);
+        let inputs = input::read_all(&super::args::LintArgs::for_paths(
+            &[path.to_owned()],
+            limit_gib,
+        ));
         return from_configuration(inputs, name, scope, current);
     }
     let bytes = match input::bytes(path) {

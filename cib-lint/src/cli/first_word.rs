@@ -40,6 +40,11 @@ pub(super) fn suggestion(word: &str) -> Option<String> {
         }
         "history" => "to see what happened, run `cib-lint status --history PATH`",
         "lint" | "verify" | "validate" => "to check a configuration, run `cib-lint PATH`",
+        "report" | "audit" | "html" => "for a report, run `cib-lint -o html:report.html PATH`",
+        "plan" | "drift" => {
+            "to get from one configuration to another, run `cib-lint diff --format pcs OLD NEW`"
+        }
+        "graph" | "draw" => "for a picture, run `cib-lint show --format svg PATH`",
         "fix" => "to apply fixes, run `cib-lint --fix PATH`",
         "live" => "to check the running cluster, run `cib-lint --live`",
         "upgrade" => "to prepare an upgrade, run `cib-lint --target VERSION PATH`",
@@ -68,4 +73,13 @@ pub(super) fn suggestion(word: &str) -> Option<String> {
 
 fn is_command(word: &str) -> bool {
     word == "help" || Args::command().find_subcommand(word).is_some()
+}
+
+/// Returns the path that is no file, but the name of a command, as in `cib-lint --format json drill cib.xml`.
+pub(super) fn misplaced(paths: &[std::path::PathBuf]) -> Option<&str> {
+    paths
+        .iter()
+        .filter(|path| !path.exists())
+        .filter_map(|path| path.to_str())
+        .find(|word| is_command(word))
 }

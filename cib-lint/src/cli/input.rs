@@ -3,12 +3,14 @@
 mod archive;
 mod clusters;
 mod copies;
+mod exclude;
 pub(super) mod fencing_history;
 mod folder;
 mod found;
 pub(super) mod logs;
 mod named;
 mod node_folders;
+pub(super) mod plays;
 mod search;
 pub(super) mod series;
 pub(super) mod this_node;
@@ -91,7 +93,13 @@ pub(super) fn is_relevant(path: &Path) -> bool {
         Ok(FoundFile::Other | FoundFile::Program) => {
             is_named_so || Archive::from_file(path).is_some()
         }
-        Ok(FoundFile::Cluster(_) | FoundFile::Output(_) | FoundFile::Document(_)) | Err(_) => true,
+        Ok(
+            FoundFile::Cluster(_)
+            | FoundFile::Output(_)
+            | FoundFile::Document(_)
+            | FoundFile::Agent,
+        )
+        | Err(_) => true,
     }
 }
 

@@ -1,5 +1,6 @@
 //! Parallel work on many inputs, with a progress line if it takes long.
 
+use std::io::IsTerminal as _;
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
 use std::thread;
 use std::time::Duration;
@@ -22,12 +23,9 @@ pub(super) fn map<T: Sync, R: Send>(
     if items.is_empty() {
         return Vec::new();
     }
-    let bar = &hidden_bar(items.len(), done);
-    thread::scope(|scope| {
-        // Dropping the sender ends the progress line.
-        let (_running, ended) = mpsc::channel();
-        // If no thread can be started, there is no progress line.
-        let _ = thread::Builder::new().spawn_scoped(scope, move || draw_progress(bar, &ended));
+    let bar = &hidden_bar("{pos} of {len} {msg}, {elapsed}", done);
+    bar.set_length(items.len() as u64);
+    showing(bar, || {
         threads::map(threads::available(), items, || {
             |item: &T| {
                 let result = work(item);
@@ -38,12 +36,30 @@ pub(super) fn map<T: Sync, R: Send>(
     })
 }
 
-fn hidden_bar(length: usize, done: &'static str) -> ProgressBar {
-    let bar = ProgressBar::with_draw_target(Some(length as u64), ProgressDrawTarget::hidden());
-    if let Ok(style) = ProgressStyle::with_template("{pos} of {len} {msg}, {elapsed}") {
+/// Runs work whose length is not known, with a line such as `simulating, 3s`.
+pub(super) fn with_progress<R>(doing: &'static str, work: impl FnOnce() -> R) -> R {
+    showing(&hidden_bar("{msg}, {elapsed}", doing), work)
+}
+
+fn showing<R>(bar: &ProgressBar, work: impl FnOnce() -> R) -> R {
+    if !std::io::stderr().is_terminal() {
+        return work();
+    }
+    thread::scope(|scope| {
+        // Dropping the sender ends the progress line.
+        let (_running, ended) = mpsc::channel();
+        // If no thread can be started, there is no progress line.
+        let _ = thread::Builder::new().spawn_scoped(scope, move || draw_progress(bar, &ended));
+        work()
+    })
+}
+
+fn hidden_bar(template: &str, message: &'static str) -> ProgressBar {
+    let bar = ProgressBar::hidden();
+    if let Ok(style) = ProgressStyle::with_template(template) {
         bar.set_style(style);
     }
-    bar.with_message(done)
+    bar.with_message(message)
 }
 
 /// Draws the bar on stderr, if that is a terminal, from [`DELAY`] until the channel is closed.

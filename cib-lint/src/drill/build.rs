@@ -10,6 +10,7 @@ use cib_model::cluster::{ClusterResource, NodeKind, ResourceElement};
 use cib_model::drill::{Drill, Event, NotKnown};
 use cib_model::internal::{Judgement, acts_without, hides_node_values};
 use cib_model::secrets::Secrets;
+use cib_model::value::DateTime;
 use cib_model::value::{Boolean, Scalar as _};
 use cib_model::{Cluster, SourceFile, Version};
 use foldhash::{HashMap, HashSet};
@@ -48,15 +49,27 @@ pub fn of_files(sources: &[SourceFile], pacemaker: Option<Version>) -> Vec<Optio
     })
 }
 
+/// Without a time, what depends on a date rule is not known.
+fn drill_at<'v, 'c>(cluster: &'v Cluster<'c>, now: Option<DateTime>) -> Drill<'v, 'c> {
+    match now {
+        Some(now) => Drill::at(cluster, now, 0),
+        None => Drill::new(cluster),
+    }
+}
+
 impl DrillReport {
     /// Simulates every event. Returns `None` if the document lacks the nodes, resources or constraints.
     pub fn new(cluster: &Cluster<'_>) -> Option<Self> {
-        Self::with_placements(cluster, Placements::Complete)
+        Self::with_placements(cluster, Placements::Complete, None)
     }
 
     /// Like [`new`](Self::new), and can leave out what only the JSON format shows.
-    pub(crate) fn with_placements(cluster: &Cluster<'_>, placements: Placements) -> Option<Self> {
-        let drill = Drill::new(cluster);
+    pub(crate) fn with_placements(
+        cluster: &Cluster<'_>,
+        placements: Placements,
+        now: Option<DateTime>,
+    ) -> Option<Self> {
+        let drill = drill_at(cluster, now);
         let mut report = Self::empty(cluster)?;
         let events = report.events(cluster, &drill);
         let mut report = report.simulate(cluster, &drill, &events, Some(placements));
@@ -75,7 +88,7 @@ impl DrillReport {
             instances.map(|it| it.resources.len() * if it.is_clone { nodes } else { 1 });
         let events = 3 * nodes + instances.sum::<usize>();
         let work = events.saturating_mul(event_cost(cluster, nodes));
-        (work <= MAX_WORK / 100 / clusters.max(1)).then(|| Self::new(cluster))?
+        (work <= MAX_WORK / 50 / clusters.max(1)).then(|| Self::new(cluster))?
     }
 
     /// Simulates the events that match a query such as `node web1 fails`.
@@ -87,10 +100,19 @@ impl DrillReport {
         event: &str,
         resource: Option<&str>,
     ) -> Result<Option<Self>, UnknownEvent> {
+        Self::asked_at(cluster, event, resource, None)
+    }
+
+    pub(crate) fn asked_at(
+        cluster: &Cluster<'_>,
+        event: &str,
+        resource: Option<&str>,
+        now: Option<DateTime>,
+    ) -> Result<Option<Self>, UnknownEvent> {
         let Some(mut report) = Self::empty(cluster) else {
             return Ok(None);
         };
-        let drill = Drill::new(cluster);
+        let drill = drill_at(cluster, now);
         let events = report.events(cluster, &drill);
         let service = |name| {
             report

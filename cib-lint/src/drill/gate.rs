@@ -1,8 +1,7 @@
 //! Decides whether a drill passes `--fail-on`.
 
-use glob::Pattern;
-
 use super::effect::{Effect, Kind, Place, Severity, Subject};
+use super::known_case::KnownCase;
 use super::outcome::{Outcome, harms};
 use super::sections::events::{informative, label};
 use super::{DrillReport, EventKind, PlayedEvent};
@@ -15,13 +14,6 @@ pub(crate) enum Limit {
     Outage,
     /// An event under "Outages", "Risks" or "Harm"
     Harm,
-}
-
-/// A `[[drill.allow]]` entry: the results that the user accepts.
-#[derive(Debug)]
-pub(crate) struct KnownCase {
-    pub(crate) event: Pattern,
-    pub(crate) subject: Pattern,
 }
 
 /// The results that no known case covers, one line each.

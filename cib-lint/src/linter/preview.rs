@@ -28,7 +28,7 @@ const MAX_PREVIEWS: usize = 32;
 /// The maximum size of all previews of one document, in bytes.
 const MAX_PREVIEW_BYTES: usize = 2 << 20;
 /// The number of bytes that cost as much time as one pair of a node and a primitive in the scheduler.
-const BYTES_PER_PAIR: usize = 100;
+const BYTES_PER_PAIR: usize = 60;
 
 /// The suggestions that an output shows with their commands.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]

@@ -1,10 +1,9 @@
 //! Loads a cluster from its files and settings. Every report starts here.
 
-use cib_model::facts::Platform;
 use cib_model::input::{Companions, FileKind, HostFiles, Translation};
-use cib_model::internal::{with_votes, without_surrounding_text};
+use cib_model::internal::without_surrounding_text;
 use cib_model::secrets::Secrets;
-use cib_model::{Cluster, Parsed, SourceFile, Span, parse};
+use cib_model::{Cluster, SourceFile, Span, parse};
 
 use super::Config;
 use super::related::RelatedFiles;
@@ -94,7 +93,8 @@ impl Project<'_> {
         let span = self
             .translation
             .map_or(Some(span), |it| it.original(span))?;
-        (!span.is_none()).then(|| self.source.position(span.start()).line)
+        (!span.is_none() && cib_model::internal::Play::of(self.source).is_none())
+            .then(|| self.source.position(span.start()).line)
     }
 }
 
@@ -198,42 +198,4 @@ impl<'l> Loader<'l> {
 /// Returns the files that are read as a CIB.
 pub(crate) fn cibs(sources: &[SourceFile]) -> impl Iterator<Item = &SourceFile> {
     sources.iter().filter(|it| FileKind::is_read_as_cib(it))
-}
-
-impl Config {
-    /// Returns the default settings with a Pacemaker release.
-    pub(crate) fn for_release(pacemaker: Option<cib_model::Version>) -> Self {
-        Self {
-            pacemaker,
-            ..Self::default()
-        }
-    }
-
-    /// States the platform that the cluster runs on. Its Pacemaker release is the default for [`pacemaker`](Self::pacemaker).
-    #[must_use]
-    pub fn running_on(mut self, platform: Option<&'static Platform>) -> Self {
-        self.current_platform = platform;
-        self.pacemaker = self.pacemaker.or(platform.map(|platform| platform.release));
-        self
-    }
-
-    /// Returns the release of Pacemaker that the cluster will be upgraded to.
-    pub(crate) fn target_release(&self) -> Option<cib_model::Version> {
-        self.target
-            .or(self.platform.map(|platform| platform.release))
-    }
-
-    /// Interprets a CIB with these settings, and records which corosync release reads its `corosync.conf`.
-    pub(crate) fn cluster<'c>(
-        &self,
-        parsed: &'c Parsed<'c>,
-        companions: &Companions<'_>,
-    ) -> Cluster<'c> {
-        let cluster = Cluster::with_agents(parsed, self.pacemaker, &self.agents)
-            .with_platform(self.current_platform);
-        for conf in &companions.corosync {
-            conf.set_cluster_release(self.corosync, cluster.corosync_generation());
-        }
-        with_votes(cluster, companions)
-    }
 }

@@ -1,5 +1,10 @@
 //! Selectors for one or several rules, as used in flags and settings.
 
+#[cfg(feature = "settings")]
+mod selection;
+
+#[cfg(feature = "settings")]
+pub(crate) use selection::RuleSelection;
 use std::fmt;
 use std::str::FromStr;
 

@@ -9,10 +9,10 @@ use cib_rules::Rule;
 use foldhash::HashSet;
 
 use super::{Config, Linter};
-use crate::report::hints;
 use crate::report::identity::Identity;
 use crate::report::links::Links;
 use crate::report::not_checked::{Cause, NotChecked, syntax, unjudged};
+use crate::report::profile_hint::profile_hint;
 
 /// The identity of a cluster, and the parts of its CIB that were not checked.
 #[derive(Default)]
@@ -89,7 +89,7 @@ impl CibInfo {
             .iter()
             .map(|profile| format!("`{}`", profile.name));
         self.profile_note = match profiles.len() {
-            0 => hints::profile(cluster),
+            0 => profile_hint(cluster),
             _ => Some(format!(
                 "checked with the recommendations of {}",
                 prose_list(profiles, "and")

@@ -1,14 +1,39 @@
 //! One line for each finding, in the format of compiler messages, which editors can parse.
 
+use foldhash::HashMap;
+
 use std::io::{self, Write};
 
+use crate::linter::suppress::review::Origin;
 use crate::report::Report;
+use crate::report::links::FindingId;
 use crate::text::sanitize::plain;
 
 /// Writes `path:line:column: severity[rule] message` for every finding, and nothing else.
 pub fn concise(report: &Report, out: &mut dyn Write) -> io::Result<()> {
+    concise_with_causes(report, &[], out)
+}
+
+/// Like [`concise`], and adds `(follows from RULE)` to a consequence of another finding.
+pub(crate) fn concise_with_causes(
+    report: &Report,
+    origins: &[Origin],
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let mut rules = HashMap::default();
+    if origins.iter().any(|origin| !origin.links.causes.is_empty()) {
+        rules.extend(
+            report
+                .findings()
+                .map(|finding| (FindingId::of(finding), finding.rule.id)),
+        );
+    }
     let mut line = Vec::new();
-    for file in &report.files {
+    for (index, file) in report.files.iter().enumerate() {
+        let causes = origins
+            .get(index)
+            .map(|origin| &origins[origin.main_file].links.causes)
+            .filter(|causes| !causes.is_empty());
         let name = plain(&file.name);
         for finding in &file.findings {
             let start = finding.primary.start;
@@ -16,9 +41,15 @@ pub fn concise(report: &Report, out: &mut dyn Write) -> io::Result<()> {
             line.extend_from_slice(name.as_bytes());
             write!(line, ":{}:{}: ", start.line, start.column)?;
             let (severity, message) = (finding.severity.name(), plain(&finding.message));
-            for part in [severity, "[", finding.rule.id, "] ", &message, "\n"] {
+            for part in [severity, "[", finding.rule.id, "] ", &message] {
                 line.extend_from_slice(part.as_bytes());
             }
+            if let Some(cause) =
+                causes.and_then(|causes| rules.get(causes.get(&FindingId::of(finding))?))
+            {
+                write!(line, " (follows from {cause})")?;
+            }
+            line.push(b'\n');
             out.write_all(&line)?;
         }
     }

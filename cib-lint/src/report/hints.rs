@@ -1,6 +1,5 @@
 //! The names of flags that messages mention, and the hints that point to them. All texts take the names from here.
 
-use cib_model::Cluster;
 use cib_rules::Safety;
 
 use crate::report::{Report, ReportedFix};
@@ -16,7 +15,7 @@ pub(crate) const DIFF: &str = "diff";
 #[cfg(feature = "cli")]
 pub(crate) const VERBOSE: &str = "verbose";
 /// The flag that queries installed agents for their metadata.
-#[cfg(feature = "cli")]
+#[cfg(feature = "settings")]
 pub(crate) const INSTALLED_AGENTS: &str = "installed-agents";
 
 /// The flag that limits the unpacked size of an archive.
@@ -54,44 +53,4 @@ pub(crate) fn verbose(findings: usize) -> String {
 #[cfg(feature = "cli")]
 pub(crate) fn explain(rule: &cib_rules::Rule) -> String {
     format!("run `cib-lint explain {}` to learn more", rule.id)
-}
-
-/// Returns the hint at the profile that fits a SAP cluster.
-pub(crate) fn profile(cluster: &Cluster<'_>) -> Option<String> {
-    let uses = |start: &str| {
-        cluster.cib.primitives().any(|it| {
-            it.kind
-                .as_ref()
-                .is_some_and(|agent| agent.as_str().starts_with(start))
-        })
-    };
-    let first = |pairs: &[(&str, &'static str)]| {
-        pairs
-            .iter()
-            .find(|(agent, _)| uses(agent))
-            .map(|(_, profile)| *profile)
-    };
-    // Only ENSA1 makes the central services follow their replication.
-    let ascs = || {
-        if cluster
-            .cib
-            .locations()
-            .any(|it| it.to_xml("location").contains("runs_ers_"))
-        {
-            "sap-ascs-ensa1"
-        } else {
-            "sap-ascs"
-        }
-    };
-    let workload = first(&[("SAPHana", "sap-hana")]).or_else(|| uses("SAPInstance").then(ascs))?;
-    let cloud = first(&[
-        ("azure-", ",azure"),
-        ("aws", ",aws"),
-        ("gcp-", ",gcp"),
-        ("fence_gce", ",gcp"),
-    ])
-    .unwrap_or_default();
-    Some(format!(
-        "to check the recommendations of vendors too: `cib-lint --profile {workload}{cloud} FILE`"
-    ))
 }

@@ -8,7 +8,7 @@ use cib_model::value::{Boolean, DateTime, Scalar as _};
 
 use crate::fencing::FencingReport;
 use crate::linter::project::Project;
-use crate::report::hints;
+use crate::report::profile_hint::profile_hint;
 use crate::text::phrases::{count, short_comma_list};
 
 pub(super) fn of(project: &Project<'_>) -> (String, Vec<(&'static str, String)>) {
@@ -48,6 +48,9 @@ pub(super) fn of(project: &Project<'_>) -> (String, Vec<(&'static str, String)>)
         FencingReport::of_project_for_display(project).map(|report| report.summary()),
     );
     fencing.extend((!cluster.fence_devices().is_empty()).then_some(devices));
+    fencing.extend(
+        (cluster.fencing_enabled() == Some(false)).then(|| "fencing is disabled".to_owned()),
+    );
     let mut quorum = votes(project);
     quorum.extend(option("no-quorum-policy").map(|policy| format!("no-quorum-policy={policy}")));
     let defaults = ["resource-stickiness", "migration-threshold"]
@@ -80,7 +83,7 @@ pub(super) fn of(project: &Project<'_>) -> (String, Vec<(&'static str, String)>)
         notes.extend(applies.then(|| note.to_owned()));
     }
     if project.config.profiles.is_empty() {
-        notes.extend(hints::profile(cluster));
+        notes.extend(profile_hint(cluster));
     }
     let rows = [
         ("platform", platform.collect()),

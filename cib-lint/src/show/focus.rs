@@ -56,6 +56,16 @@ impl Overview {
                 list(after.chain(needing.iter().rev().map(|at| &*units[*at].id))),
             ),
         ];
+        let weak: Vec<_> = links
+            .iter()
+            .filter(|link| {
+                link.dependent == own && link.kind == LinkKind::Order && !link.is_mandatory
+            })
+            .map(|link| &*link.text)
+            .collect();
+        if !weak.is_empty() {
+            facts.insert(1, ("also", weak.join("; ")));
+        }
         facts.push((
             "if it stops",
             effect_of_stop(project, id)
@@ -100,11 +110,10 @@ fn effect_of_stop(project: &Project<'_>, id: &str) -> Option<String> {
         format!("pcs resource disable {}\n", shell_word(id)),
     );
     let new = apply_script(&script, old, &options).filter(|it| it.unread().is_empty())?;
-    let mut actions = Diff::new(old, &new.parse().ok()?, &options)
-        .ok()?
-        .effects
-        .ok()?
-        .actions;
+    let mut actions = match Diff::new(old, &new.parse().ok()?, &options).ok()?.effects {
+        Ok(effects) => effects.actions,
+        Err(unknown) => return Some(format!("not known, because {}", unknown.reason)),
+    };
     if actions.is_empty() {
         return Some("nothing changes now: it does not run, or is not managed".to_owned());
     }

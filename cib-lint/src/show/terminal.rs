@@ -24,6 +24,8 @@ pub fn text(overview: &Overview, color: bool, width: usize, out: &mut dyn Write)
             page.blank_line();
             let heading = if is_independent {
                 "Independent of other resources".to_owned()
+            } else if stack.links.iter().all(|link| link.kind != LinkKind::Order) {
+                format!("Stack {number}, in no order")
             } else {
                 format!("Stack {number}, in start order")
             };

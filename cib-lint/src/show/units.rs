@@ -110,9 +110,15 @@ pub(super) fn of(project: &Project<'_>) -> (Vec<Unit>, Indexes) {
     (units, indexes)
 }
 
-type Instances<'c> = HashMap<&'c str, Vec<ActiveInstance<'c>>>;
+/// The active instances of each resource.
+#[derive(Default)]
+struct Instances<'c> {
+    working: HashMap<&'c str, Vec<ActiveInstance<'c>>>,
+    /// Descriptions of those that have failed, or are on a lost node.
+    doubtful: HashMap<&'c str, Vec<String>>,
+}
 
-/// Returns the instances that work, by resource, or `None` without a status section.
+/// Returns `None` without a status section.
 fn working_instances<'c>(cluster: &Cluster<'c>, now: DateTime) -> Option<Instances<'c>> {
     cluster.node_statuses().first()?;
     let active = cluster.active_instances(now);
@@ -124,14 +130,30 @@ fn working_instances<'c>(cluster: &Cluster<'c>, now: DateTime) -> Option<Instanc
         )
     });
     let mut instances = Instances::default();
-    for instance in active
-        .iter()
-        .filter(|it| it.failure.is_none() && !lost.iter().any(|(node, _)| node.is_named(it.node)))
-    {
+    for instance in &active {
+        let word = match lost.iter().find(|(node, _)| node.is_named(instance.node)) {
+            Some((_, NodeCondition::Offline)) => continue,
+            Some(_) => "LOST",
+            None if instance.failure.is_some() => "FAILED",
+            None => {
+                instances
+                    .working
+                    .entry(instance.resource)
+                    .or_default()
+                    .push(*instance);
+                continue;
+            }
+        };
+        let role = if instance.role == Role::Promoted {
+            "promoted"
+        } else {
+            "active"
+        };
         instances
+            .doubtful
             .entry(instance.resource)
             .or_default()
-            .push(*instance);
+            .push(format!("{word}: may still be {role} on {}", instance.node));
     }
     Some(instances)
 }
@@ -145,6 +167,13 @@ fn kind<'c>(cluster: &Cluster<'c>, top: &ClusterResource<'c>) -> String {
     } else {
         ""
     };
+    if top.is_group()
+        && cluster
+            .meta_flag(top, "ordered")
+            .is_some_and(|(is_on, _)| !is_on)
+    {
+        return "unordered group".to_owned();
+    }
     let group = cluster
         .members_of(top)
         .find(|it| it.is_group())
@@ -171,7 +200,7 @@ fn row<'c>(
         .unwrap_or_default();
     let instances_of = |id: &str| {
         working
-            .and_then(|all| all.get(id))
+            .and_then(|all| all.working.get(id))
             .map_or(&[][..], Vec::as_slice)
     };
     let instances: Vec<_> = match primitive {
@@ -200,9 +229,12 @@ fn row<'c>(
             .meta_flag(resource, name)
             .is_some_and(|(own, _)| own == value)
     };
+    let doubtful = working
+        .and_then(|all| all.doubtful.get(resource.id()))
+        .map_or(&[][..], Vec::as_slice);
     let flags = [
-        (is_down, "DOWN"),
-        (lacks_promotion, "NOT PROMOTED"),
+        (is_down && doubtful.is_empty(), "DOWN"),
+        (lacks_promotion && doubtful.is_empty(), "NOT PROMOTED"),
         (is_disabled, "disabled"),
         (
             is_set("is-managed", false) || is_set("maintenance", true),
@@ -214,6 +246,7 @@ fn row<'c>(
         .filter(|(applies, _)| *applies)
         .map(|(_, word)| (*word).to_owned())
         .collect();
+    state.extend(doubtful.iter().take(3).cloned());
     for (role, words) in [
         (Role::Promoted, "promoted on"),
         (Role::Unpromoted, "unpromoted on"),
@@ -241,7 +274,7 @@ fn row<'c>(
             .map(|it| identifying_value(cluster, it))
             .unwrap_or_default(),
         state: state.join(", "),
-        is_down: is_down || lacks_promotion,
+        is_down: is_down || lacks_promotion || !doubtful.is_empty(),
     }
 }
 

@@ -14,7 +14,7 @@ use super::causes::Investigator;
 use super::wording::names;
 
 /// The maximum work for simulating the failure of each node: nodes times nodes times services.
-const MAX_WORK: usize = 1_000_000;
+const MAX_WORK: usize = 2_000_000;
 /// The maximum number of failures whose reason is searched, and of services that are tried for each.
 const MAX_EXPLAINED: usize = 3;
 

@@ -121,7 +121,12 @@ impl StatusReport {
                     start.is_some_and(|start| start <= outage.start) && concerns(outage.service)
                 })
                 .collect();
-            if group.events.iter().any(|event| filter.accepts(event)) {
+            if group.events.iter().any(|event| filter.accepts(event))
+                || own
+                    .iter()
+                    .any(|outage| filter.overlaps(outage.start, outage.end))
+                || filter.lies_in(&group.events)
+            {
                 let findings = if self.incidents.len() < MAX_DETAILED {
                     findings::of(&group, series)
                 } else {
@@ -258,6 +263,25 @@ impl<'f> Filter<'f> {
 
     fn has(&self, id: &String) -> bool {
         self.ids.is_empty() || self.ids.contains(id)
+    }
+
+    /// Returns whether the period has a part of this time, which may have no end.
+    fn overlaps(&self, start: i64, end: Option<i64>) -> bool {
+        let StatusOptions { since, until, .. } = self.options;
+        since
+            .zip(end)
+            .is_none_or(|(since, end)| since.epoch_seconds() <= end)
+            && until.is_none_or(|until| start <= until.epoch_seconds())
+    }
+
+    /// Returns whether the period lies between the events of an incident.
+    fn lies_in(&self, events: &[Event]) -> bool {
+        let times = events.iter().filter_map(|event| event.seconds);
+        self.ids.is_empty()
+            && times
+                .clone()
+                .min()
+                .is_some_and(|start| self.overlaps(start, times.max()))
     }
 
     fn accepts(&self, event: &Event) -> bool {

@@ -60,6 +60,8 @@ pub(super) struct Attempt<'l> {
     /// The client, such as `stonith_admin.512@node1`.
     pub(super) requester: &'l str,
     pub(super) has_succeeded: bool,
+    /// Whether an administrator has only confirmed that the node is off.
+    pub(super) is_manual: bool,
 }
 
 impl Entry {
@@ -84,6 +86,7 @@ impl Entry {
             time: self.time,
             target,
             requester,
+            is_manual: request.contains(" by a human "),
             has_succeeded: result.starts_with("OK"),
         })
     }
@@ -194,7 +197,15 @@ impl Logs {
             quote(about.clone(), 1),
             errors,
             output,
-            quote(about.rev().filter(|entry| entry.attempt().is_some()), 1),
+            quote(
+                about
+                    .filter(|entry| entry.attempt().is_some())
+                    .max_by_key(|entry| {
+                        entry.attempt().is_some_and(|attempt| attempt.has_succeeded)
+                    })
+                    .into_iter(),
+                1,
+            ),
         ]
         .concat()
     }

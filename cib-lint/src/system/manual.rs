@@ -2,6 +2,8 @@
 //!
 //! A command and its subcommands share one page, so that a search finds every option.
 
+pub mod short_help;
+
 use std::io;
 
 use clap::{Arg, Command};

@@ -43,6 +43,7 @@ mod own_checks;
 mod packaged;
 mod parsed_output;
 mod plans;
+mod plays;
 mod previews;
 mod quiet;
 mod real_cluster;
@@ -52,6 +53,7 @@ mod sample;
 mod sandbox;
 mod selection;
 mod settings;
+mod shared_options;
 mod show;
 mod status;
 

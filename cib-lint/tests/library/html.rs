@@ -93,13 +93,14 @@ fn opens_with_the_verdict_and_ends_with_the_rules() {
 }
 
 #[test]
-fn sorts_findings_by_severity_across_files() {
+fn sorts_findings_by_consequence_across_files() {
     let cib = include_str!("../../../tests/fixtures/shown/cib.xml");
     let report = report(&[("a.xml", cib), ("b.xml", &cluster(1, "\n"))]);
     let cards = report.split("data-severity=\"").skip(1);
     let mut severities: Vec<_> = cards.map(|it| it.split('"').next().unwrap()).collect();
     severities.dedup();
-    assert_eq!(severities, ["error", "warning", "info"]);
+    // What endangers data or failover comes before other errors, and infos come last.
+    assert_eq!(severities, ["error", "warning", "error", "warning", "info"]);
 }
 
 #[test]

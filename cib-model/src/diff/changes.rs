@@ -189,10 +189,19 @@ fn comparable<'v>(
         |cluster: &Cluster<'_>| cluster.nodes().is_some() && cluster.cib.nodes().next().is_some();
     let has_nodes = lists_nodes(old) && lists_nodes(new);
     let is_from_pcs = hides_node_values(old.parsed()) || hides_node_values(new.parsed());
+    // `pcs config` lists only the nodes that run corosync.
+    let remotes = old.cib.nodes().chain(new.cib.nodes()).filter(|node| {
+        node.kind
+            .as_ref()
+            .is_some_and(|kind| kind.as_str() == "remote")
+    });
+    let remotes: HashSet<_> = remotes
+        .filter_map(|node| Some(node.uname.as_ref()?.as_str().to_owned()))
+        .collect();
     move |object| match object.kind {
         ObjectKind::Acl | ObjectKind::Template if is_from_pcs => false,
         ObjectKind::Template => !used.contains(&object.id),
-        ObjectKind::Node => has_nodes,
+        ObjectKind::Node => has_nodes && !(is_from_pcs && remotes.contains(&object.id)),
         _ => true,
     }
 }

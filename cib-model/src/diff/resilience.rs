@@ -68,7 +68,7 @@ pub struct EventChange {
 }
 
 /// The nodes of each running primitive, by its id in the new configuration, and whether it is promoted there.
-type Locations<'v> = BTreeMap<&'v str, Vec<(&'v str, bool)>>;
+type Locations<'v> = HashMap<&'v str, Vec<(&'v str, bool)>>;
 
 /// One of the two configurations.
 struct Side<'d, 'v, 'c> {
@@ -190,7 +190,8 @@ impl<'v> Side<'_, 'v, '_> {
     }
 
     fn locations(&self, placement: &Placement<'v>) -> Locations<'v> {
-        let mut locations = Locations::new();
+        let mut locations = Locations::default();
+        locations.reserve(placement.instances.len());
         for instance in &placement.instances {
             if let Some(node) = instance.host.or(instance.node) {
                 let nodes = locations.entry(self.new_id(instance.resource)).or_default();
@@ -207,10 +208,9 @@ impl<'v> Side<'_, 'v, '_> {
         expected: &Expected<'v>,
     ) -> Option<(Locations<'v>, Harms<'v>)> {
         let (after, harms) = self.drill.assumed_result(event)?;
-        Some((
-            self.locations(&after),
-            self.harms(event, &after, &harms, expected),
-        ))
+        let locations = self.locations(&after);
+        let harms = self.harms(event, &locations, &harms, expected);
+        Some((locations, harms))
     }
 
     /// Returns the harms of an event for each set of promotion scores that leads to another outcome.
@@ -219,7 +219,7 @@ impl<'v> Side<'_, 'v, '_> {
         let assumed = outcome.after.iter().map(|after| (after, &outcome.harms));
         let results = assumed.chain(outcome.otherwise.iter().map(|it| (&it.after, &it.harms)));
         results
-            .map(|(after, harms)| self.harms(event, after, harms, expected))
+            .map(|(after, harms)| self.harms(event, &self.locations(after), harms, expected))
             .collect()
     }
 
@@ -227,13 +227,12 @@ impl<'v> Side<'_, 'v, '_> {
     fn harms(
         &self,
         event: &Event<'v>,
-        after: &Placement<'v>,
+        locations: &Locations<'v>,
         harms: &[drill::Harm<'v>],
         expected: &Expected<'v>,
     ) -> Harms<'v> {
         // What stays down when a node returns is already reported for its failure.
         let is_return = matches!(event, Event::NodeReturns(_));
-        let locations = self.locations(after);
         let harms = harms.iter().filter_map(|harm| {
             let id = self.new_id(harm.subject);
             // Without stickiness, any change of the load decides which resources move.
@@ -258,7 +257,7 @@ impl<'v> Side<'_, 'v, '_> {
             };
             Some((id, harm))
         });
-        let separations = (!is_return).then(|| expected.separations(&locations));
+        let separations = (!is_return).then(|| expected.separations(locations));
         harms.chain(separations.unwrap_or_default()).collect()
     }
 }

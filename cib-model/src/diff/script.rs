@@ -1,16 +1,18 @@
 //! Applies a script, and simulates its steps one after another.
 
+use std::collections::BTreeSet;
+
 use super::changes::{self, Change};
 use super::{Action, Cause, DiffOptions, Effects, NotPredicted, sections, status};
-use crate::cib::Parsed;
+use crate::cib::{Parsed, parse};
 use crate::cluster::Cluster;
 use crate::cluster::node_files::with_files_of;
 use crate::cluster::platform::tool_releases;
 use crate::drill::InstanceRole;
 use crate::drill::reconfigure::Reconfiguration;
+use crate::drill::reconfigure::checkpoint::{Checkpoint, Configurations};
 use crate::input::{Environment, MAX_STEPS, Operation, Places, Step, Translation};
 use crate::text::SourceFile;
-use crate::value::DateTime;
 
 /// Like [`Translation::applied`], and also applies the commands that depend on where a resource runs at that point, such
 /// as a move without a node.
@@ -26,15 +28,15 @@ pub fn apply_script(
         local_node: options.local_node.as_deref(),
     };
     Translation::applied_with(script, old, environment, &|steps, id| {
-        let parsed = parse_steps(old, steps);
+        let end = replay(&first, steps, options, &mut |_, _, _| {}).ok()?;
+        let parsed = parse_steps(old, steps, end.needed());
         let clusters = interpret(&parsed, &first, options);
-        let mut reconfiguration = Reconfiguration::start(&first, options.now).ok()?;
-        for (step, cluster) in steps.iter().zip(&clusters) {
-            reconfiguration
-                .apply(cluster, step.operation.as_ref())
-                .ok()?;
-        }
-        let latest = clusters.last().unwrap_or(&first);
+        let first = like(old, &first, options);
+        let reconfiguration = Reconfiguration::start(&first, options.now)
+            .ok()?
+            .resume(&end, &clusters)
+            .ok()?;
+        let latest = clusters.get(&end.steps).unwrap_or(&first);
         let primitive = latest.first_primitive(latest.resource(id)?)?.id();
         let mut instances = reconfiguration.latest().initial_placement().instances;
         instances.retain(|it| it.resource == primitive && it.node.is_some());
@@ -52,78 +54,134 @@ pub fn apply_script(
     })
 }
 
-/// Returns the CIB right after each step.
-pub(super) fn parse_steps<'a>(old: &Parsed<'a>, steps: &'a [Step<Translation>]) -> Vec<Parsed<'a>> {
-    // The generated XML is always well-formed.
-    let parsed = steps.iter().filter_map(|it| it.cib.parse().ok());
-    let applied = parsed.map(|step| {
+/// Returns the CIB right after each of these numbers of steps, except for 0.
+pub(super) fn parse_steps<'a>(
+    old: &Parsed<'a>,
+    steps: &'a [Step],
+    wanted: impl Iterator<Item = usize>,
+) -> Vec<(usize, Parsed<'a>)> {
+    let mut all = Vec::new();
+    for number in wanted.filter(|number| *number > 0).collect::<BTreeSet<_>>() {
+        // The generated XML is always well-formed.
+        let Ok(mut step) = parse(&steps[number - 1].cib) else {
+            continue;
+        };
+        step.gaps.clone_from(&old.gaps);
+        step.is_script = true;
         let mut applied = sections::apply(old, &step);
-        step.cib
-            .status
-            .iter()
-            .for_each(|it| status::update(&mut applied.cib, it));
-        applied
-    });
-    applied.collect()
+        if let Some(changes) = &step.cib.status {
+            status::update(&mut applied.cib, changes);
+        }
+        all.push((number, applied));
+    }
+    all
 }
 
 pub(super) fn interpret<'a>(
-    parsed: &'a [Parsed<'a>],
+    parsed: &'a [(usize, Parsed<'a>)],
     old: &Cluster<'_>,
     options: &'a DiffOptions,
-) -> Vec<Cluster<'a>> {
-    let clusters = parsed.iter().map(|it| {
-        with_files_of(
-            Cluster::with_agents(it, Some(old.version), &options.agents),
-            old,
-        )
-    });
-    clusters.collect()
+) -> Configurations<'a> {
+    parsed
+        .iter()
+        .map(|(number, cib)| {
+            (
+                *number,
+                with_files_of(
+                    Cluster::with_agents(cib, Some(old.version), &options.agents),
+                    old,
+                ),
+            )
+        })
+        .collect()
 }
 
-/// Applies each step, whose configuration is in `clusters`. `total` has the changes of the whole script.
-pub(super) fn simulate<'v>(
-    old: &'v Cluster<'v>,
-    steps: &[Step<Translation>],
-    clusters: &'v [Cluster<'v>],
+/// Interprets the old CIB again, for as long as the steps of one batch live.
+fn like<'a>(parsed: &'a Parsed<'a>, old: &Cluster<'_>, options: &'a DiffOptions) -> Cluster<'a> {
+    with_files_of(
+        Cluster::with_agents(parsed, options.pacemaker, &options.agents),
+        old,
+    )
+}
+
+/// Is called after each step, with the configurations before and after it.
+type Observer<'o> =
+    &'o mut dyn for<'v> FnMut(&Step, &Reconfiguration<'v, 'v>, [&'v Cluster<'v>; 2]);
+
+/// Applies all steps, with only a few of their configurations in memory at a time.
+fn replay(
+    old: &Cluster<'_>,
+    steps: &[Step],
+    options: &DiffOptions,
+    observe: Observer<'_>,
+) -> Result<Checkpoint, NotPredicted> {
+    const BATCH: usize = 4;
+    let mut saved = Checkpoint::default();
+    for batch in steps.chunks(BATCH) {
+        let numbers = saved.steps + 1..=saved.steps + batch.len();
+        saved = {
+            let parsed = parse_steps(old.parsed(), steps, saved.needed().chain(numbers.clone()));
+            let clusters = interpret(&parsed, old, options);
+            let first = like(old.parsed(), old, options);
+            let mut reconfiguration =
+                Reconfiguration::start(&first, options.now)?.resume(&saved, &clusters)?;
+            for (step, number) in batch.iter().zip(numbers.clone()) {
+                let pair =
+                    [number - 1, number].map(|number| clusters.get(&number).unwrap_or(&first));
+                reconfiguration.apply(pair[1], step.operation.as_ref())?;
+                observe(step, &reconfiguration, pair);
+            }
+            reconfiguration.save(*numbers.end(), &clusters)
+        };
+    }
+    Ok(saved)
+}
+
+/// Returns the state after the last step, and the effects of all. `total` has the changes of the whole script.
+pub(super) fn simulate(
+    old: &Cluster<'_>,
+    steps: &[Step],
     total: &[Change],
-    now: Option<DateTime>,
-) -> Result<(Reconfiguration<'v, 'v>, Effects), NotPredicted> {
+    options: &DiffOptions,
+) -> Result<(Checkpoint, Effects), NotPredicted> {
     if steps.len() > MAX_STEPS {
         let reason = format!("the script changes the running cluster more than {MAX_STEPS} times");
         return Err(NotPredicted { reason });
     }
-    let mut reconfiguration = Reconfiguration::start(old, now)?;
-    let (mut all, mut previous) = (Effects::none(old), old);
-    for (step, cluster) in steps.iter().zip(clusters) {
-        reconfiguration.apply(cluster, step.operation.as_ref())?;
-        match &step.operation {
-            Some(Operation::Stop(nodes)) => all.stopped.extend(nodes.iter().cloned()),
-            Some(Operation::Start(nodes)) => all
-                .stopped
-                .retain(|it| !nodes.is_empty() && !nodes.contains(it)),
-            _ => {}
-        }
-        let own = changes::compare(previous, cluster).changes;
-        let effects = Effects::new(&reconfiguration, [previous, cluster], &own);
-        let earlier = all.actions.len();
-        all.actions
-            .extend(effects.actions.into_iter().map(|action| {
-                let causes = action.causes.iter();
-                Action {
-                    step: Some(step.span),
-                    sequence: earlier + action.sequence,
-                    causes: causes.filter_map(|it| lasting(*it, &own, total)).collect(),
-                    ..action
-                }
-            }));
-        all.unfenced.extend(effects.unfenced);
-        all.fenced.extend(effects.fenced);
-        all.fenced_on_request.extend(effects.fenced_on_request);
-        (all.is_from_status, all.unknown_agents) = (effects.is_from_status, effects.unknown_agents);
-        previous = cluster;
-    }
-    Ok((reconfiguration, all))
+    let mut all = Effects::none(old);
+    let end = replay(
+        old,
+        steps,
+        options,
+        &mut |step, reconfiguration, [previous, cluster]| {
+            match &step.operation {
+                Some(Operation::Stop(nodes)) => all.stopped.extend(nodes.iter().cloned()),
+                Some(Operation::Start(nodes)) => all
+                    .stopped
+                    .retain(|it| !nodes.is_empty() && !nodes.contains(it)),
+                _ => {}
+            }
+            let own = changes::compare(previous, cluster).changes;
+            let effects = Effects::new(reconfiguration, [previous, cluster], &own);
+            let earlier = all.actions.len();
+            all.actions
+                .extend(effects.actions.into_iter().map(|action| {
+                    let causes = action.causes.iter();
+                    Action {
+                        step: Some(step.span),
+                        sequence: earlier + action.sequence,
+                        causes: causes.filter_map(|it| lasting(*it, &own, total)).collect(),
+                        ..action
+                    }
+                }));
+            all.unfenced.extend(effects.unfenced);
+            all.fenced.extend(effects.fenced);
+            all.fenced_on_request.extend(effects.fenced_on_request);
+            (all.is_from_status, all.unknown_agents) =
+                (effects.is_from_status, effects.unknown_agents);
+        },
+    )?;
+    Ok((end, all))
 }
 
 /// Returns what the prediction assumes about an operation.

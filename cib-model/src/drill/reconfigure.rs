@@ -3,6 +3,7 @@
 //! The cluster first settles with the old configuration. Its state is then carried over to the new one (`transfer`), instances whose
 //! definition has changed are marked (`definitions`, `unfencing`), and the scheduler runs until nothing is left to do (`steps`).
 
+pub(crate) mod checkpoint;
 mod nodes;
 mod sequence;
 mod transfer;

@@ -15,6 +15,7 @@ mod languages;
 mod literal;
 mod markdown;
 mod modules;
+pub(crate) mod play;
 mod playbook;
 mod readable;
 mod session;
@@ -197,7 +198,10 @@ fn split_text(text: &SpannedText, format: Format, is_template: bool) -> Contents
     };
     let is_optional = is_template || !matches!(format, Format::Plain | Format::Script);
     for block in blocks {
-        if block.kind == BlockKind::Code && block.text.text().contains("ha_cluster_") {
+        if block.kind == BlockKind::Code
+            && block.text.text().contains("ha_cluster_")
+            && !is_synopsis(block.text.text())
+        {
             contents.role_variables.push(block.text.clone());
         }
         // A guide can show a playbook. If that is only an excerpt, its syntax errors are not mistakes.
@@ -222,4 +226,16 @@ fn with_prose(text: &SpannedText, code: Vec<(std::ops::Range<usize>, SpannedText
     }
     blocks.push(prose(at..text.text().len()));
     blocks
+}
+
+/// Returns whether YAML describes a syntax, with stand-ins such as `your-node` or `option-value`.
+fn is_synopsis(text: &str) -> bool {
+    text.lines()
+        .filter_map(|line| line.trim_end().split_once(": "))
+        .any(|(_, value)| {
+            value.starts_with("your-")
+                || value
+                    .rsplit_once(['-', '_'])
+                    .is_some_and(|(_, last)| last == "value" || value.starts_with("resource-id"))
+        })
 }

@@ -39,7 +39,7 @@ use crate::text::{Language, SourceFile, Span, SyntaxError};
 pub(super) struct Applied {
     /// The `<cib>` or `<configuration>` element.
     pub(super) root: Element,
-    pub(super) steps: Vec<Step<Element>>,
+    pub(super) steps: Vec<Step>,
     pub(super) assumptions: Vec<&'static str>,
     pub(super) unread: Vec<SyntaxError>,
     pub(super) statements: Vec<Span>,
@@ -58,7 +58,7 @@ pub(super) fn apply(
     script: &SourceFile,
     base: &Parsed<'_>,
     environment: Environment<'_>,
-    locate: Locate<'_, Element>,
+    locate: Locate<'_>,
 ) -> Option<Applied> {
     let all = script_text(script)?;
     let (statements, errors) = document::invocations(&all);
@@ -169,14 +169,14 @@ struct Run<'l> {
     /// The changes to the status so far.
     status: Element,
     environment: Environment<'l>,
-    locate: Locate<'l, Element>,
+    locate: Locate<'l>,
     /// Whether the current command may not run.
     is_conditional: bool,
     /// The node on which the current command runs, if that is known.
     host: Option<SpannedText>,
     /// Whether the configuration has changes that have not reached the cluster.
     is_changed: bool,
-    steps: Vec<Step<Element>>,
+    steps: Vec<Step>,
     assumptions: Vec<&'static str>,
     files: Files,
     unread: Vec<SyntaxError>,

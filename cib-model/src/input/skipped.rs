@@ -11,7 +11,7 @@ use super::draft::{SpannedText, values};
 use crate::text::{Span, SyntaxError};
 
 /// A crm or pcs call that was not read.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(super) struct SkippedCall {
     pub(super) program: Program,
     pub(super) reason: Reason,

@@ -21,6 +21,7 @@
 mod assembly;
 
 pub(super) mod role;
+pub(super) mod setup;
 
 use super::calls::CallText;
 use super::draft::writer::SourceMap;
@@ -59,7 +60,7 @@ pub struct Translation {
     has_commands: bool,
     role: Option<Box<role::RoleVariables>>,
     /// The steps of an applied script, and what they assume about the tools.
-    pub(crate) steps: Vec<script::Step<Self>>,
+    pub(crate) steps: Vec<script::Step>,
     pub(crate) assumptions: Vec<&'static str>,
 }
 
@@ -93,7 +94,7 @@ impl Translation {
         if source.is_translated.get() == Some(&false) {
             return None;
         }
-        if ansible::is_role_file(source) {
+        if source.play.is_none() && ansible::is_role_file(source) {
             return Some(Self::of_role(source));
         }
         if pcs::is_json(source.content()) {
@@ -132,7 +133,7 @@ impl Translation {
         script: &SourceFile,
         base: &Parsed<'_>,
         environment: script::Environment<'_>,
-        locate: script::Locate<'_, Self>,
+        locate: script::Locate<'_>,
     ) -> Option<Self> {
         let of = |root: &Element| {
             let written = super::draft::writer::write(root);
@@ -157,20 +158,9 @@ impl Translation {
                 has_commands: true,
             }
         };
-        let written = |steps: &[script::Step<Element>]| {
-            let steps = steps.iter().map(|step| script::Step {
-                span: step.span,
-                cib: of(&step.cib),
-                operation: step.operation.clone(),
-                has_attributes: step.has_attributes,
-            });
-            steps.collect::<Vec<_>>()
-        };
-        let applied = script::apply(script, base, environment, &|steps, id| {
-            locate(&written(steps), id)
-        })?;
+        let applied = script::apply(script, base, environment, locate)?;
         Some(Self {
-            steps: written(&applied.steps),
+            steps: applied.steps,
             language: applied.language,
             unread: applied.unread,
             statements: applied.statements,

@@ -176,6 +176,29 @@ fn parse_with(
     source: &SpannedText,
     alias_weight: fn(&Measured) -> usize,
 ) -> Result<Vec<Rc<Node>>, SyntaxError> {
+    // Ansible accepts `}}"` below the key, although YAML wants it indented.
+    parse_strictly(source, alias_weight).or_else(|error| {
+        parse_strictly(&indent_closing_lines(source), alias_weight).map_err(|_| error)
+    })
+}
+
+/// Indents the lines that start with the end of an expression, quotation, list or mapping.
+fn indent_closing_lines(source: &SpannedText) -> SpannedText {
+    let (mut indented, mut at) = (SpannedText::default(), 0);
+    for line in source.text().split_inclusive('\n') {
+        if line.trim_start().starts_with(['}', ']', ')']) || matches!(line.trim(), "\"" | "'") {
+            indented.push(&SpannedText::replaced("    ", source.slice(at..at).span()));
+        }
+        indented.push(&source.slice(at..at + line.len()));
+        at += line.len();
+    }
+    indented
+}
+
+fn parse_strictly(
+    source: &SpannedText,
+    alias_weight: fn(&Measured) -> usize,
+) -> Result<Vec<Rc<Node>>, SyntaxError> {
     let text = source.text();
     let empty_at = |at| source.slice(at..at).span();
     let content = text.trim_start_matches('\u{feff}');

@@ -58,3 +58,22 @@ fn find_hidden(source: &SourceFile) -> HiddenRanges {
         },
     }
 }
+
+/// Returns a part of a source as a file of its own, in which the same text is hidden.
+pub fn part_of(source: &SourceFile, name: &str, span: crate::text::Span) -> SourceFile {
+    let Range { start, end } = span.range();
+    let inside = |ranges: &[Range<usize>]| {
+        ranges
+            .iter()
+            .filter(|range| range.start < end && start < range.end)
+            .map(|range| range.start.max(start) - start..range.end.min(end) - start)
+            .collect()
+    };
+    let HiddenRanges { secrets, withheld } = source.hidden_or_init(find_hidden);
+    let part = SourceFile::new(name, source.slice(span));
+    part.hidden_or_init(|_| HiddenRanges {
+        secrets: inside(secrets),
+        withheld: inside(withheld),
+    });
+    part
+}

@@ -141,3 +141,17 @@ pub(crate) fn allowed_values_help(value: &CorosyncValue) -> String {
         CorosyncValue::Text => "write a value".to_owned(),
     }
 }
+
+/// Returns the files of [`corosync_confs`], and the templates whose section `quorum` is literal.
+pub(crate) fn confs_with_whole_quorum<'c>(cx: &Context<'c>) -> Vec<&'c ConfFile<'c>> {
+    let is_literal = |conf: &ConfFile<'_>| {
+        // A guide can show only the line to add, but then it has no other section.
+        conf.section("totem")?;
+        let (body, _) =
+            conf.source.text()[conf.section("quorum")?.span.range().start..].split_once('}')?;
+        Some(body.matches('{').count() == 1 && !body.contains(['<', '$', '%', '.', '…']))
+    };
+    let mut all = confs_and_excerpts(cx);
+    all.retain(|conf| !conf.is_excerpt() || is_literal(conf) == Some(true));
+    all
+}

@@ -20,11 +20,11 @@ const LAYERS: [(&str, &str); 5] = [
     ),
     (
         "rules/src",
-        "references severity fix finding node_names host_lists overrides context rule shared catalogue compat",
+        "references severity fix finding node_names host_lists overrides context rule prelude shared catalogue compat",
     ),
     (
         "cib-lint/src",
-        "text picture report linter system explain fencing export drill needs compare status show input render cli compat",
+        "text picture report linter system explain fencing export drill settings needs compare status show input render cli compat",
     ),
     (
         "cib-gen/src",

@@ -71,5 +71,12 @@ fn output_of_crm_and_pcs_is_no_change() {
             }
         }
     }
+    // pcs does not print the parameters of an operation or clone, nor which of several sets applies.
+    println!("different: {different:#?}");
+    different.retain(|line| {
+        !["params-1", "promoted-depend", "value-source"]
+            .iter()
+            .any(|name| line.starts_with(&format!("pcs {name}:")))
+    });
     assert!(different.is_empty(), "{}", different.join("\n"));
 }

@@ -6,6 +6,7 @@ use cib_rules::{Area, Category};
 use clap::Subcommand;
 use clap_complete::Shell;
 
+use super::report::ReportArgs;
 use super::values::{FailOn, FencingFormat, ShowFormat, TableFormat, Tool, area, category};
 use super::{ArchiveArgs, SettingsArgs};
 
@@ -49,7 +50,11 @@ Examples:
 Exit status:
   0  every node can be fenced, as far as is known
   1  a node cannot be fenced
-  2  usage error, or a file cannot be read"
+  2  usage error, or a file cannot be read
+
+Examples:
+  cib-lint fencing cib.xml corosync.conf
+  cib-lint fencing --live -o svg:fencing.svg"
     )]
     Fencing(FencingArgs),
     /// Show dependencies between resources, and whether constraints ensure them
@@ -59,7 +64,10 @@ Exit status:
 Exit status:
   0  constraints or groups ensure all known dependencies
   1  a resource can run or start without a resource that it needs
-  2  usage error, or a file cannot be read"
+  2  usage error, or a file cannot be read
+
+Examples:
+  cib-lint needs cib.xml"
     )]
     Needs(NeedsArgs),
     /// Show what the cluster does when a node or a service fails
@@ -112,12 +120,12 @@ Exit status:
 Examples:
   cib-lint export cib.xml | jq '.resources[].id'"
     )]
-    Export(ClusterArgs),
+    Export(ExportArgs),
     /// Explain a rule, category or area
     #[command(after_help = "\
 Examples:
   cib-lint explain fence-race                 the problem, its fix, and examples
-  cib-lint explain fence-race --syntax crm    with the examples in crm syntax
+  cib-lint explain fence-race --commands crm  with the examples in crm syntax
   cib-lint explain safety                     a category and its rules
   cib-lint explain area:fencing               an area and its rules")]
     Explain(ExplainArgs),
@@ -149,7 +157,12 @@ pub(in crate::cli) struct ExplainArgs {
     #[arg(value_name = "NAME")]
     pub(in crate::cli) rule: String,
     /// Show the examples in the syntax of this tool, where possible
-    #[arg(long, alias = "commands", value_name = "TOOL", default_value = "xml")]
+    #[arg(
+        long = "commands",
+        alias = "syntax",
+        value_name = "TOOL",
+        default_value = "xml"
+    )]
     pub(in crate::cli) syntax: Tool,
     /// Read your own checks from this settings file [default: the nearest `cib-lint.toml` in or above this folder]
     #[arg(long, value_name = "FILE")]
@@ -203,6 +216,12 @@ pub(in crate::cli) struct ClusterArgs {
     pub(in crate::cli) settings: SettingsArgs,
 }
 
+impl ClusterArgs {
+    pub(in crate::cli) fn inputs(&self) -> (&[PathBuf], &SettingsArgs) {
+        (&self.paths, &self.settings)
+    }
+}
+
 #[derive(Debug, clap::Args)]
 pub(in crate::cli) struct FencingArgs {
     #[command(flatten)]
@@ -210,6 +229,8 @@ pub(in crate::cli) struct FencingArgs {
     /// Output format
     #[arg(long, default_value = "text")]
     pub(in crate::cli) format: FencingFormat,
+    #[command(flatten)]
+    pub(in crate::cli) report: ReportArgs<FencingFormat>,
 }
 
 #[derive(Debug, clap::Args)]
@@ -219,6 +240,8 @@ pub(in crate::cli) struct NeedsArgs {
     /// Output format
     #[arg(long, default_value = "text")]
     pub(in crate::cli) format: TableFormat,
+    #[command(flatten)]
+    pub(in crate::cli) report: ReportArgs<TableFormat>,
 }
 
 #[derive(Debug, clap::Args)]
@@ -237,6 +260,8 @@ pub(in crate::cli) struct DrillArgs {
     /// Output format
     #[arg(long, default_value = "text")]
     pub(in crate::cli) format: TableFormat,
+    #[command(flatten)]
+    pub(in crate::cli) report: ReportArgs<TableFormat>,
 }
 
 #[derive(Debug, clap::Args)]
@@ -246,4 +271,20 @@ pub(in crate::cli) struct ShowArgs {
     /// Output format
     #[arg(long, default_value = "text")]
     pub(in crate::cli) format: ShowFormat,
+    #[command(flatten)]
+    pub(in crate::cli) report: ReportArgs<ShowFormat>,
+}
+
+#[derive(Debug, clap::Args)]
+#[command(mut_arg("exit_zero", |flag| flag.hide(true)))]
+pub(in crate::cli) struct ExportArgs {
+    #[command(flatten)]
+    pub(in crate::cli) cluster: ClusterArgs,
+    #[command(flatten)]
+    pub(in crate::cli) report: ReportArgs<ExportFormat>,
+}
+
+#[derive(Debug, Clone, Copy, clap::ValueEnum)]
+pub(in crate::cli) enum ExportFormat {
+    Json,
 }

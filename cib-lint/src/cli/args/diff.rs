@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use clap::ValueEnum;
 
 use super::SettingsArgs;
+use super::report::ReportArgs;
 
 #[derive(Debug, clap::Args)]
 pub(in crate::cli) struct DiffArgs {
@@ -17,8 +18,11 @@ pub(in crate::cli) struct DiffArgs {
     pub(in crate::cli) live: bool,
 
     /// Format of the output
-    #[arg(long, default_value = "text")]
+    #[arg(long, alias = "commands", default_value = "text")]
     pub(in crate::cli) format: DiffFormat,
+
+    #[command(flatten)]
+    pub(in crate::cli) report: ReportArgs<DiffFormat>,
 
     /// Results that cause exit status 1, separated by commas [default: `disruption,regression,unknown`; none for a plan]
     #[arg(long, value_name = "RESULTS", value_delimiter = ',')]

@@ -6,6 +6,7 @@ use cib_model::value::DateTime;
 use clap::ValueEnum;
 
 use super::ClusterArgs;
+use super::report::ReportArgs;
 use super::values::{Tool, now};
 
 const PATHS: &str = "A CIB with its status section, a pe-input file, a folder or a support archive; `-` reads standard \
@@ -41,9 +42,8 @@ pub(in crate::cli) struct StatusArgs {
     #[arg(long, default_value = "text")]
     pub(in crate::cli) format: StatusFormat,
 
-    /// Write the report to this file, atomically, instead of printing it
-    #[arg(long, value_name = "FILE")]
-    pub(in crate::cli) output: Option<PathBuf>,
+    #[command(flatten)]
+    pub(in crate::cli) report: ReportArgs<StatusFormat>,
 
     /// Suggest commands for this tool [default: `commands` in cib-lint.toml, else Pacemaker's own tools]
     #[arg(long, value_name = "TOOL")]

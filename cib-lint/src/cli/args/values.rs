@@ -1,9 +1,7 @@
 //! Types and parsers for argument values.
 
-use std::path::PathBuf;
-
 use cib_model::Version;
-use cib_model::facts::{self, Platform, Profile, Schema};
+use cib_model::facts::{self, Platform, Profile};
 use cib_model::text::Language;
 use cib_model::value::{Date, DateTime, Scalar as _};
 use cib_rules::{Area, Category, Severity};
@@ -11,6 +9,7 @@ use clap::ValueEnum;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 
 use crate::linter::selector::{RuleSelector, UnknownChoice};
+use crate::settings::values::platform_names;
 
 /// The target of an upgrade (`--target`).
 #[derive(Debug, Clone, Copy)]
@@ -38,23 +37,6 @@ pub(super) fn target(text: &str) -> Result<Target, String> {
     ))
 }
 
-pub(in crate::cli) fn platform(text: &str) -> Result<&'static Platform, String> {
-    facts::platform(text).ok_or_else(|| {
-        format!(
-            "expected one of {}; for others, name the release of Pacemaker",
-            platform_names()
-        )
-    })
-}
-
-fn platform_names() -> String {
-    let names: Vec<_> = facts::platforms()
-        .iter()
-        .map(|it| format!("`{}`", it.name))
-        .collect();
-    names.join(", ")
-}
-
 /// Parses a selector. Whether `own/ID` exists is known only when the settings have been read.
 pub(super) fn selector(name: &str) -> Result<RuleSelector, String> {
     RuleSelector::own(name).map_or_else(
@@ -68,35 +50,7 @@ pub(super) fn parse_severity_override(text: &str) -> Result<(RuleSelector, Sever
     let (rules, severity) = text
         .split_once('=')
         .ok_or("write RULES=SEVERITY, such as `fence-race=error`")?;
-    Ok((selector(rules)?, crate::cli::settings::severity(severity)?))
-}
-
-/// Parses `FORMAT:FILE`.
-pub(super) fn output(text: &str) -> Result<(Format, PathBuf), String> {
-    let (format, path) = text
-        .split_once(':')
-        .filter(|(_, path)| !path.is_empty())
-        .ok_or("write FORMAT:FILE, such as `sarif:cib.sarif`")?;
-    let format = Format::from_str(format, false).map_err(|_| {
-        let names = Format::value_variants().iter();
-        let names =
-            names.filter_map(|it| Some(format!("`{}`", it.to_possible_value()?.get_name())));
-        let names: Vec<_> = names.collect();
-        format!("unknown format; use one of {}", names.join(", "))
-    })?;
-    Ok((format, path.into()))
-}
-
-/// Looks up a schema by version (`3.9`) or full name (`pacemaker-3.9`).
-pub(in crate::cli) fn schema(text: &str) -> Result<&'static Schema, String> {
-    let named = facts::schema(text).or_else(|| facts::schema(&format!("pacemaker-{text}")));
-    named.ok_or_else(|| {
-        let [first, .., last] = facts::schemas() else {
-            return String::new();
-        };
-        let (first, last) = (first.validate_with, last.validate_with);
-        format!("unknown schema version; cib-lint knows `{first}` to `{last}`")
-    })
+    Ok((selector(rules)?, crate::settings::severity(severity)?))
 }
 
 /// Parses a date and time in any format that Pacemaker accepts.
@@ -190,7 +144,7 @@ pub(in crate::cli) enum Tool {
     Crm,
     /// pcs
     Pcs,
-    /// Plain XML, for those who edit the CIB directly
+    /// Neither: XML, or Pacemaker's own tools
     Xml,
 }
 
@@ -206,7 +160,7 @@ impl From<Tool> for Language {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum FailOn {
-    /// Pacemaker rejects the configuration, or data is at risk
+    /// The configuration is rejected, a resource cannot work, or data is at risk
     Error,
     /// The cluster does not do what is configured, or fails when it is needed
     Warning,

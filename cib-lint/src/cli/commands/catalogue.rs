@@ -111,7 +111,15 @@ fn matches_filters(rule: &'static Rule, args: &RulesArgs) -> bool {
     fn allows<T: PartialEq>(filter: &[T], value: &T) -> bool {
         filter.is_empty() || filter.contains(value)
     }
-    let text = format!("{} {}", rule.id, rule.summary).to_lowercase();
+    let mut profiles = String::new();
+    if rule.requires_profile() {
+        profiles.extend(
+            cib_model::facts::profiles()
+                .iter()
+                .flat_map(|profile| [profile.name, " "]),
+        );
+    }
+    let text = format!("{} {} {profiles}", rule.id, rule.summary).to_lowercase();
     allows(&args.category, &rule.category)
         && allows(&args.area, &rule.area)
         && allows(&args.severity, &rule.severity.into())

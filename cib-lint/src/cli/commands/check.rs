@@ -28,7 +28,10 @@ pub(in crate::cli) struct LintResults {
 }
 
 pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
-    let mut inputs = input::read_all(&args.paths, args.live, args.settings.archive.unpack_limit);
+    let mut inputs = input::read_all(args);
+    let mut args = args.clone();
+    args.settings.agents.shipped = std::mem::take(&mut inputs.agents);
+    let args = &args;
     if inputs.clusters.is_empty() && inputs.is_complete() {
         let first = args.paths.first().map(|it| it.to_string_lossy());
         inputs.notes.push(Note::unreadable(
@@ -85,7 +88,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     coverage.pass_partial_files(&scopes, &mut checked);
     let linter_of = |file: usize| &scopes[checked.scopes[file]].linter;
     checked.review.repeat_previews(&checked.sources, linter_of);
-    let status = exit_status(&scopes, &checked, args.exit_zero);
+    let status = exit_status(&scopes, &checked, args.report.exit_zero);
     let reported = ReportData {
         review: checked.review,
         sources: checked.sources,
@@ -187,7 +190,7 @@ fn lint_all(scopes: &[SettingsScope], mut jobs: Vec<ClusterJob<SourceFile>>) -> 
     }
     let review = |job: &ClusterJob<SourceFile>| scopes[job.scope].linter.review(&job.files);
     let reviews = match &jobs[..] {
-        [job] => vec![review(job)],
+        [job] => vec![parallel::with_progress("checking", || review(job))],
         jobs => parallel::map(jobs, "clusters checked", review),
     };
     let mut checked = LintResults::default();
@@ -198,9 +201,15 @@ fn lint_all(scopes: &[SettingsScope], mut jobs: Vec<ClusterJob<SourceFile>>) -> 
             Some(unused) => unused.retain(|at| own.binary_search(at).is_ok()),
             first => *first = Some(own),
         }
+        if let [source] = &job.files[..] {
+            review.locate_unchecked_tasks(source);
+        }
         checked.review.append(review);
         checked.scopes.extend(job.files.iter().map(|_| job.scope));
         checked.sources.extend(job.files);
+    }
+    for owner in checked.review.split_plays(&mut checked.sources) {
+        checked.scopes.push(checked.scopes[owner]);
     }
     for (at, (scope, unused)) in scopes.iter().zip(unused).enumerate() {
         let (Some(settings), Some(unused)) = (&scope.settings, unused) else {
@@ -238,11 +247,13 @@ fn exit_status(scopes: &[SettingsScope], checked: &LintResults, exit_zero: bool)
 
 /// Writes all reports, and returns whether that succeeded.
 fn write_reports(reported: &ReportData, args: &LintArgs, stream: Stream, color: Color) -> bool {
-    let files = args.output.iter();
+    let files = args.report.files(args.stream_format(stream));
     let mut results: Vec<_> = files
-        .map(|(format, path)| output::write_file(path, reported, *format, args.verbose))
+        .map(|(format, path)| output::write_file(path, reported, format, args.verbose))
         .collect();
-    results.push(output::write_report(stream, reported, args, color));
+    if args.report.prints() || args.statistics {
+        results.push(output::write_report(stream, reported, args, color));
+    }
     let errors: Vec<_> = results.into_iter().filter_map(Result::err).collect();
     output::print_messages(&errors);
     errors.is_empty()

@@ -6,6 +6,7 @@ use cib_model::text::truncated_list;
 use cib_rules::reading;
 
 use super::check::LintResults;
+use crate::cli::input::plays::file_names;
 use crate::cli::input::{Input, Inputs};
 use crate::cli::settings::scope::SettingsScope;
 use crate::input::Note;
@@ -34,8 +35,14 @@ impl Coverage {
             .clone()
             .filter(|it| matches!(it.input, Input::Found(_)));
         Self {
-            found: found.map(|it| it.source.name().to_owned()).collect(),
-            read: files.count(),
+            found: found
+                .flat_map(|file| file_names(&file.source))
+                .map(str::to_owned)
+                .collect(),
+            read: files
+                .flat_map(|file| file_names(&file.source))
+                .collect::<HashSet<_>>()
+                .len(),
             unread: inputs.notes.iter().map(Note::unchecked_files).sum(),
             clusters: inputs.clusters.len(),
         }

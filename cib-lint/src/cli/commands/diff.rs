@@ -10,7 +10,8 @@ use super::report;
 use crate::cli::args::Color;
 use crate::cli::args::diff::{DiffArgs, DiffFormat, DiffResult};
 use crate::cli::input::{self, Input, InputFile, Inputs};
-use crate::cli::output::{self, Stream};
+use crate::cli::output;
+use crate::cli::parallel;
 use crate::cli::settings::scope::{self, SettingsScope};
 use crate::cli::{CommandResult, EXIT_ERROR};
 use crate::compare::{self, DiffReport};
@@ -42,25 +43,36 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
     let mut config = scope.with_rules()?.linter.config().clone();
     config.local_node = args.live.then(input::this_node::name).flatten();
     let linter = Linter::new(config);
-    let format = match args.format {
-        DiffFormat::Pcs => Some(PlanFormat::Pcs),
-        DiffFormat::Crm => Some(PlanFormat::Crm),
-        DiffFormat::Patch => Some(PlanFormat::Patch),
-        DiffFormat::Text | DiffFormat::Markdown | DiffFormat::Json => None,
-    };
+    let format = plan_format(args.format);
+    if args
+        .report
+        .formats(args.format)
+        .any(|other| plan_format(other) != format)
+    {
+        return Err(
+            "a plan cannot be written together with another format; use --format and -o FILE"
+                .into(),
+        );
+    }
     if let Some(format) = format {
-        let plan = compare::plan(&old, &new, &linter, format, args.prune)?;
+        let plan = parallel::with_progress("planning", || {
+            compare::plan(&old, &new, &linter, format, args.prune)
+        })?;
         return print_plan(args, plan, &old, &linter);
     }
-    let mut report = DiffReport::new(&old, &new, &linter)?;
+    let mut report = parallel::with_progress("comparing", || DiffReport::new(&old, &new, &linter))?;
     report.not_checked.splice(..0, not_checked);
 
-    let terminal = output::terminal_options(Stream::Stdout, color);
-    output::print(Stream::Stdout, |out| match args.format {
-        DiffFormat::Markdown => compare::markdown(&report, out),
-        DiffFormat::Json => compare::json(&report, out),
-        _ => compare::text(&report, terminal.color, terminal.width, out),
-    })?;
+    report::write(
+        (&args.report, args.format),
+        (&args.paths, &args.settings),
+        color,
+        |format, terminal, out| match format {
+            DiffFormat::Markdown => compare::markdown(&report, out),
+            DiffFormat::Json => compare::json(&report, out),
+            _ => compare::text(&report, terminal.color, terminal.width, out),
+        },
+    )?;
     let defaults = [
         DiffResult::Disruption,
         DiffResult::Regression,
@@ -72,7 +84,7 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
         &args.fail_on
     };
     Ok(report::exit_status(
-        has_any(&report, results),
+        has_any(&report, results) && !args.report.exit_zero,
         &report.not_checked,
     ))
 }
@@ -92,9 +104,14 @@ fn print_plan(args: &DiffArgs, plan: Plan, old: &[SourceFile], linter: &Linter) 
     if !report.has_changes() {
         output::print_message(&"nothing to change");
     }
-    output::print(Stream::Stdout, |out| out.write_all(plan.text.as_bytes()))?;
+    report::write(
+        (&args.report, args.format),
+        (&args.paths, &args.settings),
+        Color::Never,
+        |_, _, out| out.write_all(plan.text.as_bytes()),
+    )?;
     Ok(report::exit_status(
-        has_any(&report, &args.fail_on),
+        has_any(&report, &args.fail_on) && !args.report.exit_zero,
         &report.not_checked,
     ))
 }
@@ -143,5 +160,14 @@ fn read(path: &Path, limit: u64) -> Result<Inputs, String> {
             "cannot read {}: there is no such file, and {error}",
             plain(&path.to_string_lossy())
         )),
+    }
+}
+
+fn plan_format(format: DiffFormat) -> Option<PlanFormat> {
+    match format {
+        DiffFormat::Pcs => Some(PlanFormat::Pcs),
+        DiffFormat::Crm => Some(PlanFormat::Crm),
+        DiffFormat::Patch => Some(PlanFormat::Patch),
+        DiffFormat::Text | DiffFormat::Markdown | DiffFormat::Json => None,
     }
 }

@@ -6,7 +6,8 @@ use cib_model::cluster::NodeStatus;
 use super::report;
 use crate::cli::CommandResult;
 use crate::cli::args::{Color, DrillArgs, TableFormat};
-use crate::cli::output::{self, Stream};
+use crate::cli::output;
+use crate::cli::parallel;
 use crate::drill::gate::{self, Verdict};
 use crate::drill::{self, DrillReport, Placements};
 use crate::text::phrases::list;
@@ -87,41 +88,53 @@ fn print_verdict(verdict: &Verdict) -> CommandResult<bool> {
 /// Runs `cib-lint drill`. Without `--fail-on`, only a service that cannot run anywhere gives exit status 1.
 pub(in crate::cli) fn run(args: &DrillArgs, color: Color) -> CommandResult {
     report::run_with_settings(&args.cluster, |project, not_checked, scope| {
-        let cluster = project.cluster;
-        let report = match (&args.event, &args.why) {
-            (None, None) => match args.format {
-                TableFormat::Text => DrillReport::with_placements(cluster, Placements::Affected),
-                TableFormat::Json => DrillReport::new(cluster),
-            },
-            (event, why) => {
-                let event = event.as_deref().unwrap_or_else(|| default_event(cluster));
-                DrillReport::asked(cluster, event, why.as_deref())?
-            }
+        let (cluster, now) = (project.cluster, args.cluster.settings.now);
+        let has_json = args
+            .report
+            .formats(args.format)
+            .any(|format| format == TableFormat::Json);
+        let placements = if has_json {
+            Placements::Complete
+        } else {
+            Placements::Affected
         };
+        let report = parallel::with_progress("simulating", || match (&args.event, &args.why) {
+            (None, None) => Ok(DrillReport::with_placements(cluster, placements, now)),
+            (event, why) => DrillReport::asked_at(
+                cluster,
+                event.as_deref().unwrap_or_else(|| default_event(cluster)),
+                why.as_deref(),
+                now,
+            ),
+        })?;
         let report = report.ok_or_else(|| IncompleteCib::new(project.source.name(), cluster))?;
         let report = report.with_lines(project);
-        let look = output::terminal_options(Stream::Stdout, color);
-        output::print(Stream::Stdout, |out| match args.format {
-            TableFormat::Json => drill::json_with_record(&report, &not_checked, out),
-            TableFormat::Text if args.event.is_none() && args.why.is_none() => {
-                drill::table(&report, look.color, look.width, out)
-            }
-            TableFormat::Text => {
-                if args.event.is_some() {
-                    drill::event_table(&report, look.color, look.width, out)?;
-                    writeln!(out)?;
-                } else {
-                    writeln!(out, "{}\n", scenario_heading(&report))?;
+        report::write(
+            (&args.report, args.format),
+            args.cluster.inputs(),
+            color,
+            |format, look, out| match format {
+                TableFormat::Json => drill::json_with_record(&report, &not_checked, out),
+                TableFormat::Text if args.event.is_none() && args.why.is_none() => {
+                    drill::table(&report, look.color, look.width, out)
                 }
-                drill::scores_table(&report, look.color, look.width, out)
-            }
-        })?;
+                TableFormat::Text => {
+                    if args.event.is_some() {
+                        drill::event_table(&report, look.color, look.width, out)?;
+                        writeln!(out)?;
+                    } else {
+                        writeln!(out, "{}\n", scenario_heading(&report))?;
+                    }
+                    drill::scores_table(&report, look.color, look.width, out)
+                }
+            },
+        )?;
         let fails = match args.fail_on {
             Some(limit) => print_verdict(&gate::check(&report, limit, &scope.known_cases))?,
             None => report.gaps().next().is_some(),
         };
         // Skip the destructors: the process is about to exit.
         std::mem::forget(report);
-        Ok(fails)
+        Ok(fails && !args.report.exit_zero)
     })
 }

@@ -2,15 +2,17 @@
 
 use super::report;
 use crate::cli::CommandResult;
-use crate::cli::args::ClusterArgs;
-use crate::cli::output::{self, Stream};
+use crate::cli::args::{Color, ExportArgs, ExportFormat};
 use crate::export;
 
-pub(in crate::cli) fn run(args: &ClusterArgs) -> CommandResult {
-    report::run(args, |project, not_checked| {
-        output::print(Stream::Stdout, |out| {
-            export::json(project, &not_checked, out)
-        })?;
+pub(in crate::cli) fn run(args: &ExportArgs) -> CommandResult {
+    report::run(&args.cluster, |project, not_checked| {
+        report::write(
+            (&args.report, ExportFormat::Json),
+            args.cluster.inputs(),
+            Color::Never,
+            |_, _, out| export::json(project, &not_checked, out),
+        )?;
         Ok(false)
     })
 }

@@ -3,7 +3,7 @@
 use super::report;
 use crate::cli::CommandResult;
 use crate::cli::args::{Color, FencingArgs, FencingFormat};
-use crate::cli::output::{self, Stream};
+use crate::cli::output;
 use crate::fencing::{self, FencingReport, Timeouts};
 use crate::report::not_checked::lines;
 use crate::text::sanitize::plain;
@@ -13,30 +13,39 @@ pub(in crate::cli) fn run(args: &FencingArgs, color: Color) -> CommandResult {
     report::run(&args.cluster, |project, mut not_checked| {
         not_checked.extend(project.unjudged(&["stonith"]));
         let (cluster, companions) = (project.cluster, project.companions);
-        let report = match args.format {
-            FencingFormat::Json => FencingReport::of_project(project),
-            _ => FencingReport::of_project_for_display(project),
+        let report = if args
+            .report
+            .formats(args.format)
+            .any(|format| format == FencingFormat::Json)
+        {
+            FencingReport::of_project(project)
+        } else {
+            FencingReport::of_project_for_display(project)
         };
         let name = plain(project.source.name());
         let report = report.ok_or_else(|| {
             format!("{name} lists no nodes; use the complete CIB of a running cluster")
         })?;
         let timeouts = Some(&Timeouts::new(cluster, companions, project.hosts));
-        let look = output::terminal_options(Stream::Stdout, color);
-        output::print(Stream::Stdout, |out| match args.format {
-            FencingFormat::Text => {
-                fencing::table_with_timeouts(&report, timeouts, look.color, look.width, out)
-            }
-            FencingFormat::Json => {
-                fencing::json_with_timeouts(&report, timeouts, &not_checked, out)
-            }
-            FencingFormat::Svg => out.write_all(fencing::svg(&report).as_bytes()),
-            FencingFormat::Dot => out.write_all(fencing::dot(&report).as_bytes()),
-            FencingFormat::Mermaid => out.write_all(fencing::mermaid(&report).as_bytes()),
-        })?;
+        report::write(
+            (&args.report, args.format),
+            args.cluster.inputs(),
+            color,
+            |format, look, out| match format {
+                FencingFormat::Text => {
+                    fencing::table_with_timeouts(&report, timeouts, look.color, look.width, out)
+                }
+                FencingFormat::Json => {
+                    fencing::json_with_timeouts(&report, timeouts, &not_checked, out)
+                }
+                FencingFormat::Svg => out.write_all(fencing::svg(&report).as_bytes()),
+                FencingFormat::Dot => out.write_all(fencing::dot(&report).as_bytes()),
+                FencingFormat::Mermaid => out.write_all(fencing::mermaid(&report).as_bytes()),
+            },
+        )?;
         if args.format != FencingFormat::Json {
             output::print_messages(&lines::unchecked_lines(&not_checked));
         }
-        Ok(report.gaps().next().is_some())
+        Ok(report.gaps().next().is_some() && !args.report.exit_zero)
     })
 }

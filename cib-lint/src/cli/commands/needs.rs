@@ -3,7 +3,7 @@
 use super::report;
 use crate::cli::CommandResult;
 use crate::cli::args::{Color, NeedsArgs, TableFormat};
-use crate::cli::output::{self, Stream};
+use crate::cli::output;
 use crate::needs::{self, NeedsReport};
 use crate::report::not_checked::lines;
 
@@ -13,14 +13,18 @@ pub(in crate::cli) fn run(args: &NeedsArgs, color: Color) -> CommandResult {
         not_checked.extend(project.unjudged(&["ocf"]));
         let report = NeedsReport::new(project.cluster)
             .ok_or("the file does not have all resources and constraints; use the complete CIB")?;
-        let look = output::terminal_options(Stream::Stdout, color);
-        output::print(Stream::Stdout, |out| match args.format {
-            TableFormat::Text => needs::table_with_width(&report, look.color, look.width, out),
-            TableFormat::Json => needs::json_with_record(&report, &not_checked, out),
-        })?;
+        report::write(
+            (&args.report, args.format),
+            args.cluster.inputs(),
+            color,
+            |format, look, out| match format {
+                TableFormat::Text => needs::table_with_width(&report, look.color, look.width, out),
+                TableFormat::Json => needs::json_with_record(&report, &not_checked, out),
+            },
+        )?;
         if args.format != TableFormat::Json {
             output::print_messages(&lines::unchecked_lines(&not_checked));
         }
-        Ok(report.gaps().next().is_some())
+        Ok(report.gaps().next().is_some() && !args.report.exit_zero)
     })
 }

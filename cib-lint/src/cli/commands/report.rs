@@ -1,10 +1,19 @@
 //! The steps that the commands with a report on one cluster share.
 
+use std::io::{self, Write};
+use std::path::{Path, PathBuf};
+
+use clap::ValueEnum;
+
 use crate::cli::args::ClusterArgs;
+use crate::cli::args::report::ReportArgs;
+use crate::cli::args::{Color, SettingsArgs};
 use crate::cli::input::Inputs;
+use crate::cli::output::{Stream, overwrite};
 use crate::cli::settings::scope::{self, SettingsScope};
 use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS, input, output};
 use crate::linter::project::Project;
+use crate::render::TerminalOptions;
 use crate::report::not_checked::{Cause, NotChecked, lines};
 
 /// Loads the cluster with its settings, and calls `report`, which prints a report and returns whether it shows a problem.
@@ -71,4 +80,34 @@ pub(super) fn exit_status(has_problem: bool, not_checked: &[NotChecked]) -> u8 {
     } else {
         EXIT_ERROR
     }
+}
+
+/// Writes a report to the files of `--output`, none of which may be one of the `inputs`, and to standard output.
+pub(super) fn write<F: ValueEnum + Copy + Send + Sync>(
+    (args, main): (&ReportArgs<F>, F),
+    (inputs, settings): (&[PathBuf], &SettingsArgs),
+    color: Color,
+    render: impl Fn(F, TerminalOptions, &mut dyn Write) -> io::Result<()>,
+) -> CommandResult<()> {
+    for (format, path) in args.files(main) {
+        let origins = inputs.iter().map(PathBuf::as_path).chain([Path::new(".")]);
+        let settings_files: Vec<_> = origins
+            .filter_map(|origin| crate::cli::settings::find(settings, origin))
+            .collect();
+        overwrite::check_file(
+            path,
+            inputs.iter().chain(&settings_files).map(PathBuf::as_path),
+            settings,
+        )?;
+        // A monitoring system reads the file as another user.
+        let is_shared = format
+            .to_possible_value()
+            .is_some_and(|value| matches!(value.get_name(), "nagios" | "prometheus"));
+        output::write_atomically(path, is_shared, |look, out| render(format, look, out))?;
+    }
+    if args.prints() {
+        let look = output::terminal_options(Stream::Stdout, color);
+        output::print(Stream::Stdout, |out| render(main, look, out))?;
+    }
+    Ok(())
 }

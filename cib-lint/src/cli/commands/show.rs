@@ -4,7 +4,6 @@ use super::report;
 use super::status::take_resource;
 use crate::cli::CommandResult;
 use crate::cli::args::{Color, ShowArgs, ShowFormat};
-use crate::cli::output::{self, Stream};
 use crate::show::{self, Overview};
 use crate::status::find_resource;
 
@@ -16,13 +15,17 @@ pub(in crate::cli) fn run(mut args: ShowArgs, color: Color) -> CommandResult {
                 .ok_or("for fence devices, run `cib-lint fencing`")?,
             None => Overview::of(project),
         };
-        let look = output::terminal_options(Stream::Stdout, color);
-        output::print(Stream::Stdout, |out| match args.format {
-            ShowFormat::Text => show::text(&overview, look.color, look.width, out),
-            ShowFormat::Svg => out.write_all(show::svg(&overview).as_bytes()),
-            ShowFormat::Dot => out.write_all(show::dot(&overview).as_bytes()),
-            ShowFormat::Mermaid => out.write_all(show::mermaid(&overview).as_bytes()),
-        })?;
+        report::write(
+            (&args.report, args.format),
+            args.cluster.inputs(),
+            color,
+            |format, look, out| match format {
+                ShowFormat::Text => show::text(&overview, look.color, look.width, out),
+                ShowFormat::Svg => out.write_all(show::svg(&overview).as_bytes()),
+                ShowFormat::Dot => out.write_all(show::dot(&overview).as_bytes()),
+                ShowFormat::Mermaid => out.write_all(show::mermaid(&overview).as_bytes()),
+            },
+        )?;
         Ok(false)
     })
 }

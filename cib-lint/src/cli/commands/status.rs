@@ -7,7 +7,8 @@ use super::report;
 use crate::cli::args::status::{StatusArgs, StatusFormat};
 use crate::cli::args::{ClusterArgs, Color};
 use crate::cli::input::{self, fencing_history, logs, series, this_node};
-use crate::cli::output::{self, Stream, overwrite};
+use crate::cli::output;
+use crate::cli::parallel;
 use crate::cli::settings::{self, scope::SettingsScope};
 use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, system_time};
 use crate::linter::Config;
@@ -27,12 +28,7 @@ pub(in crate::cli) fn run(mut args: StatusArgs, color: Color) -> CommandResult {
     };
     let report = diagnosis.as_ref().ok().and_then(|it| it.as_ref().ok());
     let result = report.ok_or(&*reason);
-    // A monitoring system must also learn that there is no report.
-    let written = if report.is_some() || args.format.is_for_monitoring() {
-        write(&args, result, color)
-    } else {
-        Ok(())
-    };
+    let written = write(&args, result, color);
     if args.format == StatusFormat::Nagios {
         let verdict = written.inspect_err(|error| output::print_message(error));
         return Ok(verdict.map_or(Verdict::Unknown, |()| Verdict::of(result)) as u8);
@@ -40,7 +36,10 @@ pub(in crate::cli) fn run(mut args: StatusArgs, color: Color) -> CommandResult {
     written?;
     Ok(match diagnosis? {
         Ok(_) if args.format == StatusFormat::Prometheus => EXIT_CLEAN,
-        Ok(report) => report::exit_status(report.has_alarm(), &report.not_checked),
+        Ok(report) => report::exit_status(
+            report.has_alarm() && !args.report.exit_zero,
+            &report.not_checked,
+        ),
         Err(_) => EXIT_ERROR,
     })
 }
@@ -111,14 +110,18 @@ fn diagnose(
         let path = settings_path(&args.cluster);
         let scope = SettingsScope::for_report(settings, path.as_deref(), std::iter::empty())?;
         let config = scope.linter.config();
-        let mut report = StatusReport::from_history(&series, config, &options(config), read_logs)?;
+        let mut report = parallel::with_progress("reading the history", || {
+            StatusReport::from_history(&series, config, &options(config), read_logs)
+        })?;
         output::print_messages(&report.not_checked);
         report.not_checked.extend(inputs.not_checked());
         report
     } else {
         report::load(&args.cluster, inputs, |project, not_checked, _| {
             let options = options(project.config);
-            let mut report = StatusReport::of_project(project, &options)?;
+            let mut report = parallel::with_progress("simulating", || {
+                StatusReport::of_project(project, &options)
+            })?;
             report.quote_logs(project.cluster, options.now, read_logs);
             output::print_messages(&report.not_checked);
             report.not_checked.extend(not_checked);
@@ -147,7 +150,7 @@ fn write(
     report: Result<&StatusReport, &str>,
     color: Color,
 ) -> CommandResult<()> {
-    let render = |look: TerminalOptions, out: &mut dyn Write| match (args.format, report) {
+    let render = |format, look: TerminalOptions, out: &mut dyn Write| match (format, report) {
         (StatusFormat::Nagios, _) => status::nagios(report, out),
         (StatusFormat::Prometheus, _) => status::prometheus(report, out),
         (StatusFormat::Text, Ok(report)) => status::text(report, look.color, look.width, out),
@@ -155,21 +158,24 @@ fn write(
         (StatusFormat::Html, Ok(report)) => render::html_status(report, out),
         (_, Err(_)) => Ok(()),
     };
-    let Some(path) = &args.output else {
-        let look = output::terminal_options(Stream::Stdout, color);
-        return Ok(output::print(Stream::Stdout, |out| render(look, out))?);
-    };
-    let settings = settings_path(&args.cluster);
-    let inputs = args
+    let inputs: Vec<_> = args
         .cluster
         .paths
         .iter()
         .chain(&args.fencing_history)
-        .chain(&settings);
-    overwrite::check_file(path, inputs.map(PathBuf::as_path), &args.cluster.settings)?;
-    // The exporter runs as another user.
-    let is_shared = args.format.is_for_monitoring();
-    Ok(output::write_atomically(path, is_shared, render)?)
+        .cloned()
+        .collect();
+    let mut destinations = args.report.clone();
+    // Without a report, only a monitoring system is told.
+    destinations
+        .output
+        .retain(|(format, _)| report.is_ok() || format.unwrap_or(args.format).is_for_monitoring());
+    report::write(
+        (&destinations, args.format),
+        (&inputs, &args.cluster.settings),
+        color,
+        render,
+    )
 }
 
 /// Returns the options of a status report for these settings.

@@ -6,10 +6,14 @@ use std::path::{Path, PathBuf};
 use cib_model::cluster::FencingHistory;
 use cib_model::host::HostFileKind;
 use cib_model::input::FileKind;
+use cib_model::internal::Play;
 
 use super::archive::Archive;
+use super::exclude::Exclusions;
 use super::folder::{self, Discovery, Folder};
+use super::plays;
 use super::{Input, InputError, InputFile, named, node_folders, search, this_node};
+use crate::cli::args::LintArgs;
 use crate::cli::{output, parallel};
 use crate::input::archive::{Cluster, has_same_settings, is_cib};
 use crate::input::{Note, host};
@@ -23,6 +27,8 @@ pub(in crate::cli) struct Inputs {
     pub(in crate::cli) clusters: Vec<Vec<InputFile>>,
     /// Notes about files that were unreadable, skipped, or chosen among alternatives.
     pub(in crate::cli) notes: Vec<Note>,
+    /// The file names of the agents that were found in folders.
+    pub(in crate::cli) agents: Vec<String>,
     /// The fencing history of the first cluster, if it comes from an archive that has one.
     pub(in crate::cli) fencing_history: Option<FencingHistory>,
 }
@@ -48,28 +54,54 @@ enum InputItem {
     /// A found file that is checked on its own.
     Document(InputFile),
     Archive(Archive, Discovery),
+    Agent(String),
     Note(Note),
 }
 
 /// Reads the files of one cluster. At most `limit_gib` GiB of each archive are unpacked.
 pub(in crate::cli) fn read(paths: &[PathBuf], live: bool, limit_gib: u64) -> Inputs {
-    read_paths(paths, live, limit_gib, Extent::One)
+    read_paths(
+        paths,
+        live,
+        limit_gib,
+        Extent::One,
+        &Exclusions::new(&LintArgs::default()),
+    )
 }
 
 /// Like [`read`], for any number of clusters, and with the scripts, playbooks and guides in folders.
-pub(in crate::cli) fn read_all(paths: &[PathBuf], live: bool, limit_gib: u64) -> Inputs {
-    read_paths(paths, live, limit_gib, Extent::All)
+pub(in crate::cli) fn read_all(args: &LintArgs) -> Inputs {
+    read_paths(
+        &args.paths,
+        args.live,
+        args.settings.archive.unpack_limit,
+        Extent::All,
+        &Exclusions::new(args),
+    )
 }
 
-fn read_paths(paths: &[PathBuf], live: bool, limit_gib: u64, extent: Extent) -> Inputs {
+fn read_paths(
+    paths: &[PathBuf],
+    live: bool,
+    limit_gib: u64,
+    extent: Extent,
+    exclusions: &Exclusions<'_>,
+) -> Inputs {
     let mut parts = Vec::new();
     for path in paths {
-        if !path.is_dir() {
+        let plays = if extent == Extent::All {
+            named_plays(path)
+        } else {
+            Vec::new()
+        };
+        if !plays.is_empty() {
+            parts.extend(plays.into_iter().map(InputItem::Document));
+        } else if !path.is_dir() {
             parts.push(InputItem::from_file(path));
         } else if let Some(archive) = Archive::from_folder(path) {
             parts.push(InputItem::Archive(archive, Discovery::Named));
         } else {
-            add_folder(path, extent, &mut parts);
+            add_folder(path, extent, exclusions, &mut parts);
         }
     }
     if live {
@@ -83,7 +115,50 @@ fn read_paths(paths: &[PathBuf], live: bool, limit_gib: u64, extent: Extent) -> 
         parts.extend(node.files.into_iter().map(InputItem::File));
         parts.extend(node.notes.into_iter().map(InputItem::Note));
     }
+    remove_files_of_plays(&mut parts);
     group_into_clusters(parts, limit_gib, extent)
+}
+
+/// Reads a named playbook with the files in and below its folder. One that stands alone is an ordinary file.
+fn named_plays(path: &Path) -> Vec<InputFile> {
+    if !plays::is_yaml(path)
+        || !path.is_file()
+        || !super::bytes(path).is_ok_and(|bytes| {
+            ["hosts:", "import_playbook:"]
+                .iter()
+                .any(|key| String::from_utf8_lossy(&bytes).contains(key))
+        })
+    {
+        return Vec::new();
+    }
+    let top = path.parent().unwrap_or(path);
+    let mut found = plays::read(top, &search::nearby_files(top), Some(path));
+    found.retain(|file| {
+        Play::of(&file.source)
+            .is_some_and(|play| play.files.len() > 1 || file.source.text().contains("vars:"))
+    });
+    found
+}
+
+/// Removes the files that are checked as part of a playbook or role.
+fn remove_files_of_plays(parts: &mut Vec<InputItem>) {
+    let mut names = HashSet::new();
+    for part in &*parts {
+        if let InputItem::Document(file) = part
+            && let Some(play) = Play::of(&file.source)
+        {
+            names.extend(play.files.iter().map(|(name, _)| name.clone()));
+        }
+    }
+    parts.retain(|part| match part {
+        InputItem::File(file) | InputItem::Document(file) => {
+            Play::of(&file.source).is_some() || !names.contains(file.source.name())
+        }
+        InputItem::Note(note) => note
+            .entry()
+            .is_none_or(|entry| !names.contains(&entry.file)),
+        _ => true,
+    });
 }
 
 /// Reads one file or archive whose bytes are in memory already.
@@ -96,13 +171,20 @@ pub(in crate::cli) fn read_bytes(path: &Path, bytes: Vec<u8>, limit_gib: u64) ->
 }
 
 /// Adds the files in and below a folder. For one cluster, the search ends if the folder itself has a CIB.
-fn add_folder(path: &Path, extent: Extent, parts: &mut Vec<InputItem>) {
-    let mut folder = match folder::files_in(path) {
-        Ok(files) => folder::read(files, Discovery::Named),
+fn add_folder(
+    path: &Path,
+    extent: Extent,
+    exclusions: &Exclusions<'_>,
+    parts: &mut Vec<InputItem>,
+) {
+    let is_wanted = |file: &PathBuf| extent == Extent::One || !exclusions.cover(path, file);
+    let mut paths: Vec<_> = match folder::files_in(path) {
+        Ok(files) => files.into_iter().filter(is_wanted).collect(),
         Err(error) => {
             return parts.push(InputItem::from_result(&path.to_string_lossy(), Err(error)));
         }
     };
+    let mut folder = folder::read(paths.clone(), Discovery::Named);
     let has_cib = folder.has_cib();
     if has_cib {
         node_folders::add_to(&mut folder, path);
@@ -122,7 +204,19 @@ fn add_folder(path: &Path, extent: Extent, parts: &mut Vec<InputItem>) {
                 .map(InputItem::Note),
         );
     }
-    let found = search::subfolders(path);
+    let mut found = search::subfolders(path);
+    found.folders.retain(|folder, _| is_wanted(folder));
+    for files in found.folders.values_mut().flatten() {
+        files.retain(is_wanted);
+        paths.extend_from_slice(files);
+    }
+    if extent == Extent::All {
+        parts.extend(
+            plays::read(path, &paths, None)
+                .into_iter()
+                .map(InputItem::Document),
+        );
+    }
     let read = |(_, files): &(PathBuf, Option<Vec<PathBuf>>)| {
         files
             .clone()
@@ -165,6 +259,7 @@ fn is_generic(file: &InputFile) -> bool {
 fn add_contents(folder: Folder, part: fn(Vec<InputFile>) -> InputItem, parts: &mut Vec<InputItem>) {
     parts.extend(folder.notes.into_iter().map(InputItem::Note));
     parts.push(part(folder.files));
+    parts.extend(folder.agents.into_iter().map(InputItem::Agent));
     parts.extend(folder.documents.into_iter().map(InputItem::Document));
     let archives = folder.archives.into_iter();
     parts.extend(archives.map(|archive| InputItem::Archive(archive, Discovery::Searched)));
@@ -186,6 +281,7 @@ fn group_into_clusters(parts: Vec<InputItem>, limit_gib: u64, extent: Extent) ->
         let is_apart = named_cibs > 1 && part.has_cib();
         match part {
             InputItem::Note(note) => inputs.notes.push(note),
+            InputItem::Agent(name) => inputs.agents.push(name),
             InputItem::File(file) => inputs.add(&mut of_files, vec![file]),
             InputItem::HostFiles(files) if named_cibs == 1 => inputs.add(&mut of_files, files),
             InputItem::HostFiles(mut files) if extent == Extent::All => {
@@ -212,6 +308,26 @@ fn group_into_clusters(parts: Vec<InputItem>, limit_gib: u64, extent: Extent) ->
                 if unpacked.is_unrelated && depth == Discovery::Searched {
                     continue;
                 }
+                let has_cib = unpacked
+                    .clusters
+                    .iter()
+                    .flat_map(|cluster| &cluster.files)
+                    .any(|file| is_cib(&file.source));
+                if let Archive::File(path) = &archive
+                    && depth == Discovery::Searched
+                    && !has_cib
+                    && !is_named_like_report(path)
+                {
+                    let name = path.to_string_lossy();
+                    inputs.notes.push(Note::skipped(
+                        &name,
+                        format!(
+                            "not checked: found no cluster in `{}`; name the archive to see why",
+                            plain(&name)
+                        ),
+                    ));
+                    continue;
+                }
                 inputs.notes.extend(unpacked.notes);
                 for cluster in unpacked.clusters {
                     inputs.add_archive(&archive, cluster, &mut of_archives);
@@ -224,6 +340,14 @@ fn group_into_clusters(parts: Vec<InputItem>, limit_gib: u64, extent: Extent) ->
         inputs.clusters.splice(at..=at, clusters);
     }
     inputs
+}
+
+/// Returns whether the name of an archive promises a cluster, so that it is an error if none can be read.
+fn is_named_like_report(path: &Path) -> bool {
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    ["report", "supportconfig", "scc_", "nts_", "pcmk-", "cib"]
+        .iter()
+        .any(|word| name.contains(word))
 }
 
 fn without_cib(file: &InputFile) -> Note {
@@ -339,6 +463,7 @@ impl InputItem {
             | Self::HostFiles(_)
             | Self::Document(_)
             | Self::Archive(..)
+            | Self::Agent(_)
             | Self::Note(_) => false,
         }
     }

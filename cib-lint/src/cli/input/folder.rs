@@ -34,6 +34,8 @@ pub(super) struct Folder {
     pub(super) documents: Vec<InputFile>,
     /// Archives that still have to be read.
     pub(super) archives: Vec<Archive>,
+    /// The names of the agents, without an extension such as `.j2`.
+    pub(super) agents: Vec<String>,
     pub(super) notes: Vec<Note>,
 }
 
@@ -111,6 +113,10 @@ pub(super) fn read(mut paths: Vec<PathBuf>, depth: Discovery) -> Folder {
             }
             Ok(FoundFile::Output(source)) => outputs.push((path, source)),
             Ok(FoundFile::Document(source)) => folder.documents.push(found(path, source)),
+            Ok(FoundFile::Agent) => folder.agents.extend(
+                path.file_stem()
+                    .map(|name| name.to_string_lossy().into_owned()),
+            ),
             Ok(FoundFile::Program) => {
                 let name = path_name(&path);
                 let message = format!(

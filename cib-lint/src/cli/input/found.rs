@@ -31,6 +31,8 @@ pub(super) enum FoundFile {
     Document(SourceFile),
     /// A text that configures a cluster in a form that is not read, such as program source.
     Program,
+    /// A resource agent or fence agent.
+    Agent,
     /// A report of cib-lint, or another report for a build server.
     Report,
     /// An unrelated file, or the backup of a host file.
@@ -50,6 +52,14 @@ impl FoundFile {
             }
             Err(error) => return Err(error.into()),
         };
+        if source.text().starts_with("#!")
+            && path.extension().is_none_or(|extension| extension != "sh")
+            && ["<resource-agent", "getconfignames", "from fencing import"]
+                .iter()
+                .any(|mark| source.text().contains(mark))
+        {
+            return Ok(Self::Agent);
+        }
         if may_be_skipped && (source.content().starts_with("<?php") || !may_be_relevant(&source)) {
             return Ok(Self::Other);
         }
@@ -71,6 +81,14 @@ impl FoundFile {
             Self::Document(source)
         } else if may_be_skipped && Translation::reads(&source) {
             Self::Output(source)
+        } else if may_be_skipped
+            && source.content().starts_with("<!--")
+            && path.extension().is_none_or(|extension| extension != "xml")
+            && !source.text().contains(" id=")
+            && !source.text().contains("<cib")
+        {
+            // Markdown and many templates start with a comment.
+            Self::Other
         } else if !may_be_skipped || input::is_cluster_file(&source) {
             Self::Cluster(input::validate(source)?)
         } else if DEFINITIONS.iter().any(|it| source.text().contains(it)) {

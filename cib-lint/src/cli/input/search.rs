@@ -86,6 +86,21 @@ pub(super) fn notes_for_unsearched(top: &Path) -> Vec<Note> {
     notes.collect()
 }
 
+/// Lists the files in and below the folder of a named file, up to a limit: this may be a home folder.
+pub(super) fn nearby_files(top: &Path) -> Vec<PathBuf> {
+    const MAX_ENTRIES: usize = 10_000;
+    let start = Path::new(".").join(top);
+    let entries: Vec<_> = walker(&start).build().take(MAX_ENTRIES).flatten().collect();
+    if entries.len() == MAX_ENTRIES {
+        return Vec::new();
+    }
+    entries
+        .iter()
+        .filter(|entry| entry.path().is_file())
+        .filter_map(|entry| Some(top.join(entry.path().strip_prefix(&start).ok()?)))
+        .collect()
+}
+
 fn may_have_cib(path: &Path) -> bool {
     let starts_as_cib = || {
         let mut start = Vec::new();

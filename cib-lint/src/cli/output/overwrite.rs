@@ -11,7 +11,7 @@ use crate::text::sanitize::plain;
 pub(in crate::cli) fn check(args: &LintArgs, settings: Option<&Path>) -> Result<(), OutputError> {
     let named = args.paths.iter().chain(&args.baseline);
     let named = named.map(PathBuf::as_path).chain(settings);
-    let mut reports = args.output.iter();
+    let mut reports = args.report.output.iter();
     reports.try_for_each(|(_, path)| check_file(path, named.clone(), &args.settings))
 }
 

@@ -1,22 +1,20 @@
 //! Gives each cluster the settings of its nearest `cib-lint.toml`.
 
-use std::collections::HashMap;
 use std::error::Error;
 use std::path::{Path, PathBuf};
 
 use cib_model::SourceFile;
-use cib_model::facts::Profile;
 use cib_model::input::FileKind;
 
-use super::{Settings, Standard};
 use crate::cli::args::{Format, LintArgs, SettingsArgs, Target};
 use crate::cli::input::InputFile;
 use crate::cli::output::{Stream, overwrite};
 use crate::cli::{agents, select, settings, system_time};
-use crate::drill::gate::KnownCase;
+use crate::drill::known_case::KnownCase;
 use crate::linter::preview::Previews;
-use crate::linter::suppress::allow::Allow;
 use crate::linter::{Config, Linter};
+use crate::settings::Settings;
+use crate::settings::values::conflicting_profiles;
 
 /// The options for the clusters that share a settings file.
 pub(in crate::cli) struct SettingsScope {
@@ -142,43 +140,32 @@ impl SettingsScope {
         files: impl Iterator<Item = &'r SourceFile>,
         is_alone: bool,
     ) -> Result<Self, Box<dyn Error>> {
-        let mut settings = path.map(Settings::read).transpose()?;
+        let settings = path.map(Settings::read).transpose()?;
         if let Some(settings) = &settings {
-            settings::apply(settings, &mut args)?;
-        }
-        if let Some(conflict) = conflicting_profiles(&args.profile) {
-            return Err(conflict.into());
+            settings::apply(settings, &mut args);
         }
         overwrite::check(&args, path)?;
         for included in settings.iter().flat_map(|it| &it.included) {
             overwrite::check(&args, Some(included))?;
         }
-        let standard = settings.as_mut().map(|it| std::mem::take(&mut it.standard));
-        let allows = settings.as_mut().map(|it| std::mem::take(&mut it.allows));
-        let mut config = config(
-            &args,
-            allows.unwrap_or_default(),
-            standard.unwrap_or_default(),
-            files,
-        )?;
-        if let Some(settings) = &settings {
-            config.ignored_values = settings.ignored_values()?;
-        }
+        let (of_file, known_cases, settings) = match settings {
+            Some(settings) => (settings.config, settings.known_cases, Some(settings.source)),
+            None => Default::default(),
+        };
+        let config = with_flags(of_file, &args, files)?;
         Ok(Self {
-            known_cases: settings
-                .as_ref()
-                .map_or(Ok(Vec::new()), Settings::known_cases)?,
             linter: linter(config, &args, is_alone),
-            settings: settings.map(|it| it.source),
+            known_cases,
+            settings,
             args,
         })
     }
 }
 
-fn config<'r>(
+/// Lets the flags override the settings of a file.
+fn with_flags<'r>(
+    config: Config,
     args: &LintArgs,
-    allows: Vec<Allow>,
-    standard: Standard,
     files: impl Iterator<Item = &'r SourceFile>,
 ) -> Result<Config, Box<dyn Error>> {
     let (target, platform) = match args.target {
@@ -186,25 +173,31 @@ fn config<'r>(
         Some(Target::Release(release)) => (Some(release), None),
         Some(Target::Platform(platform)) => (None, Some(platform)),
     };
+    let profiles = if args.profile.is_empty() {
+        config.profiles
+    } else {
+        args.profile.clone()
+    };
+    if let Some(conflict) = conflicting_profiles(&profiles) {
+        return Err(conflict.into());
+    }
     Ok(Config {
-        pacemaker: args.settings.pacemaker,
-        corosync: args.corosync_version,
-        schema: args.schema,
+        pacemaker: args.settings.pacemaker.or(config.pacemaker),
+        corosync: args.corosync_version.or(config.corosync),
+        schema: args.schema.or(config.schema),
         target,
         platform,
-        now: Some(args.now.unwrap_or_else(system_time)),
-        profiles: args.profile.clone(),
-        commands: args.commands.map(Into::into),
+        now: Some(args.settings.now.unwrap_or_else(system_time)),
+        profiles,
+        commands: args.commands.map(Into::into).or(config.commands),
         agents: agents::load(&args.settings.agents, files)?,
+        shipped_agents: args.settings.agents.shipped.clone(),
         drill: args.drill,
-        rules: select::rules(args, &standard.checks),
-        severities: args.severity.clone(),
-        allows,
-        checks: standard.checks,
-        overrides: standard.overrides,
-        ..Config::default()
+        rules: select::rules(args, &config.checks),
+        severities: [config.severities, args.severity.clone()].concat(),
+        ..config
     }
-    .running_on(args.settings.platform))
+    .running_on(args.settings.platform.or(config.current_platform)))
 }
 
 /// Builds a linter that skips the work that this run does not need.
@@ -229,19 +222,4 @@ fn linter(config: Config, args: &LintArgs, is_alone: bool) -> Linter {
         linter = linter.without_details();
     }
     linter
-}
-
-/// Returns an error message if two of the profiles exclude each other.
-pub(in crate::cli) fn conflicting_profiles(profiles: &[&'static Profile]) -> Option<String> {
-    let mut by_layer: HashMap<&str, &'static Profile> = HashMap::new();
-    profiles.iter().find_map(|profile| {
-        let layer = profile.layer.name();
-        let first = *by_layer.entry(layer).or_insert(profile);
-        (first.name != profile.name).then(|| {
-            format!(
-                "the profiles `{}` and `{}` exclude each other: a cluster has one {layer}; run cib-lint once for each",
-                first.name, profile.name,
-            )
-        })
-    })
 }

@@ -26,9 +26,7 @@ impl Doubt {
     fn of(rule: &Rule, finding: &Finding) -> Option<Self> {
         match rule.id {
             // An agent that only may wait too long usually finishes in time.
-            "fence-timeout-too-short"
-                if finding.severity.unwrap_or(rule.severity) == Severity::Error =>
-            {
+            "fence-timeout-too-short" if finding.severity != Some(Severity::Warning) => {
                 Some(Self::Failure)
             }
             "fence-board-shared"

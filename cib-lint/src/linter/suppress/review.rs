@@ -2,6 +2,8 @@
 
 mod index;
 mod origin;
+#[cfg(feature = "cli")]
+mod plays;
 
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
@@ -60,6 +62,44 @@ impl Review {
     /// Returns whether all input could be read. If not, a report without findings does not mean that there are no problems.
     pub fn is_complete(&self) -> bool {
         !self.not_checked.iter().any(|it| it.cause.is_unread())
+    }
+
+    /// Returns the open finding whose correction also removes this one.
+    pub fn cause_of(&self, finding: &ReportedFinding) -> Option<&ReportedFinding> {
+        let cluster = self.cluster_of(finding)?;
+        let cause = self.origins[cluster]
+            .links
+            .causes
+            .get(&FindingId::of(finding))?;
+        self.report
+            .findings()
+            .find(|other| FindingId::of(other) == *cause && self.cluster_of(other) == Some(cluster))
+    }
+
+    /// Returns the crm or pcs command that removes a finding; see [`Config::commands`](crate::linter::Config::commands).
+    pub fn command_of<'f>(&self, finding: &'f ReportedFinding) -> Option<&'f str> {
+        crate::report::help::split(finding.help.as_deref()?).command
+    }
+
+    /// Returns what the suggestion for a finding does to the running cluster, such as "restarts `vip`". `None` if no
+    /// effect is known.
+    pub fn effect_of(&self, finding: &ReportedFinding) -> Option<&str> {
+        self.origins[self.cluster_of(finding)?]
+            .links
+            .effects
+            .get(finding.help.as_ref()?)?
+            .summary
+            .as_deref()
+    }
+
+    /// Returns the index of the main file for an open finding of this review.
+    fn cluster_of(&self, finding: &ReportedFinding) -> Option<usize> {
+        let file = self.report.files.iter().position(|file| {
+            file.findings
+                .as_ptr_range()
+                .contains(&std::ptr::from_ref(finding))
+        })?;
+        Some(self.origins.get(file)?.main_file)
     }
 
     /// Returns the `not_checked` entries that the report does not already show as a finding.
@@ -167,7 +207,11 @@ impl Linter {
     /// Lints the files of one cluster like [`lint_cluster`](Self::lint_cluster), and also returns the findings accepted
     /// by [`Config::allows`](crate::linter::Config::allows) or by comments in the files.
     pub fn review(&self, sources: &[SourceFile]) -> Review {
-        let mut review = self.filter(self.lint_unfiltered(sources, !self.is_brief()), sources);
+        /// Up to this size, even a brief report says which findings follow from others.
+        const SMALL: usize = 1 << 17;
+        let with_causes =
+            !self.is_brief() || sources.iter().all(|source| source.text().len() <= SMALL);
+        let mut review = self.filter(self.lint_unfiltered(sources, with_causes), sources);
         review.repeat_previews(sources, |_| self);
         review
     }

@@ -20,11 +20,11 @@ impl Consequence {
             (Category::Schema, _) => Self::Rejected,
             (Category::Safety, _) => Self::DataAtRisk,
             // Maintenance, standby, and what a manual move has left.
-            (Category::State, _) => Self::NoFailover,
-            (
+            (Category::State, _)
+            | (
                 Category::Availability,
                 Area::Fencing | Area::FencingTopology | Area::Quorum | Area::Location,
-            ) => Self::NoFailover,
+            ) if rule.area != Area::Corosync => Self::NoFailover,
             (Category::Availability, _) => Self::Interruption,
             _ => Self::Other,
         }

@@ -6,6 +6,7 @@ use cib_model::cib::Setting;
 use cib_model::cluster::{Membership, ResolvedPrimitive};
 use cib_model::facts;
 use cib_model::input::{Companions, FileId, HostFiles, Translation};
+use cib_model::internal::Play;
 use cib_model::text::{quote_value, truncated_list};
 use cib_model::value::DateTime;
 use cib_model::{Cluster, SourceFile, Span};
@@ -68,6 +69,9 @@ pub(crate) fn variable_options(file: &str, cluster: &Cluster<'_>) -> Option<NotC
 
 /// Returns an entry for the calls of a script that act on the running cluster.
 pub(crate) fn operations(source: &SourceFile, calls: &[Span]) -> Option<NotChecked> {
+    if let Some(play) = Play::of(source) {
+        return task_entry(source, play, calls, "the effect on the running cluster of");
+    }
     let lines: BTreeSet<_> = calls
         .iter()
         .map(|span| source.position(span.start()).line)
@@ -83,6 +87,44 @@ pub(crate) fn operations(source: &SourceFile, calls: &[Span]) -> Option<NotCheck
     })
 }
 
+/// Returns the entries for the tasks of an Ansible play that were left out.
+pub(crate) fn tasks(source: &SourceFile) -> Vec<NotChecked> {
+    let Some(play) = Play::of(source) else {
+        return Vec::new();
+    };
+    let unfollowed = task_entry(
+        source,
+        play,
+        &play.unfollowed,
+        "the cluster as a whole, because cib-lint cannot follow",
+    );
+    let idle = task_entry(
+        source,
+        play,
+        &play.idle_tasks,
+        "the tasks that do not run with these variables:",
+    );
+    unfollowed.into_iter().chain(idle).collect()
+}
+
+fn task_entry(source: &SourceFile, play: &Play, tasks: &[Span], lead: &str) -> Option<NotChecked> {
+    let mut places = BTreeSet::new();
+    for task in tasks {
+        let (name, file) = play.file_at(task.start());
+        places.insert(format!(
+            "{name}:{}",
+            source.position(task.start()).line - source.position(file.start()).line + 1
+        ));
+    }
+    (!tasks.is_empty()).then(|| {
+        NotChecked::new(
+            Cause::Excerpt,
+            source.name(),
+            format!("{lead} {}", truncated_list(places.into_iter(), MAX_NAMES)),
+        )
+    })
+}
+
 /// Returns the entries for the templates and excerpts of related files, which were read from `sources`.
 pub(crate) fn templates(
     sources: &[SourceFile],
@@ -92,7 +134,7 @@ pub(crate) fn templates(
     const COROSYNC: &str =
         "how the settings of corosync fit together, because some are left out or computed";
     const HOST: &str = "the settings of a template with conditions or loops are not checked";
-    const QUOTED: &str = "the DRBD or SBD settings in it are not checked";
+    const QUOTED: &str = "the libvirt, DRBD or SBD settings in it are not checked";
     let excerpts = companions.corosync.iter().filter(|conf| conf.is_excerpt());
     let excerpts = excerpts.map(|conf| (conf.file, Cause::Excerpt, COROSYNC));
     let templates = hosts
@@ -100,7 +142,7 @@ pub(crate) fn templates(
         .iter()
         .map(|file| (*file, Cause::Partial, HOST));
     let quotes_host_file = |source: &SourceFile| {
-        let mut markers = ["meta-disk ", "after-sb-0pri ", "SBD_DEVICE="].iter();
+        let mut markers = ["meta-disk ", "after-sb-0pri ", "SBD_DEVICE=", "auth_tcp"].iter();
         markers.any(|it| source.text().contains(it)) && Translation::reads(source)
     };
     let quoting = sources

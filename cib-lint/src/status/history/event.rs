@@ -29,6 +29,9 @@ pub struct Event {
     pub(super) predicate: String,
     #[serde(skip)]
     pub(super) failure: Option<FailureDetails>,
+    /// Whether a fencing was only confirmed by an administrator.
+    #[serde(skip)]
+    pub(super) is_manual: bool,
 }
 
 /// The kind of an [`Event`].
@@ -133,6 +136,7 @@ impl Event {
             certainty: Certainty::Confirmed,
             predicate: String::new(),
             failure: None,
+            is_manual: false,
         };
         event.set_time(time);
         event

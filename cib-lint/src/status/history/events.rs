@@ -151,7 +151,8 @@ fn expiries(old: Option<&Moment<'_>>, new: &Moment<'_>) -> Vec<Event> {
             }
         };
         if has_expired {
-            let seconds = expiry.saturating_sub(failed.unwrap_or(expiry));
+            // A failure still counts in the last second of its timeout.
+            let seconds = expiry.saturating_sub(failed.unwrap_or(expiry)).max(1) - 1;
             let message = format!(
                 "the failure of {} on {} expired (`failure-timeout={seconds}s`)",
                 quote_value(resource),

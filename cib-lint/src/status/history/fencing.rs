@@ -92,6 +92,10 @@ pub(super) fn reconcile(steps: &mut [Step], logs: &Logs) {
         let [client, origin] =
             [client, origin].map(|name| name.split('.').next().unwrap_or_default());
         let predicate = match client {
+            _ if attempt.is_manual => format!(
+                "was declared off by hand on {}, and no device fenced it",
+                quote_value(origin)
+            ),
             "" | "crmd" | "stonith-ng" | "pacemaker-fenced" | "pacemaker-controld" => {
                 "was fenced".to_owned()
             }
@@ -101,12 +105,13 @@ pub(super) fn reconcile(steps: &mut [Step], logs: &Logs) {
                 quote_value(origin)
             ),
         };
-        let confirmed = Event::of_node(
+        let mut confirmed = Event::of_node(
             EventKind::Fenced,
             attempt.target,
             Some(attempt.time),
             &predicate,
         );
+        confirmed.is_manual = attempt.is_manual;
         let mut events = steps[first..=last]
             .iter_mut()
             .flat_map(|step| &mut step.events);

@@ -108,6 +108,10 @@ pub(super) fn group(steps: Vec<Step>) -> Vec<Group> {
                 });
             }
             let at = owner.unwrap_or(groups.len() - 1);
+            // What starts after an unplanned fencing is its result, whatever was planned before.
+            if event.kind == EventKind::Fenced && owner.is_none() {
+                owners.clear();
+            }
             if event.kind == EventKind::Gap {
                 owners.clear();
             } else if !event.kind.is_action() {

@@ -48,7 +48,18 @@ impl Incident {
         let trigger = if has_trigger {
             first.message.clone()
         } else {
-            "no input shows what caused these actions".to_owned()
+            let is_start = events.iter().all(|event| {
+                matches!(
+                    event.kind,
+                    EventKind::Start | EventKind::Promote | EventKind::Attribute
+                ) && event.certainty != Certainty::Planned
+            });
+            if is_start {
+                "resources started"
+            } else {
+                "no input shows what caused these actions"
+            }
+            .to_owned()
         };
         let later = &events[usize::from(has_trigger)..];
         let is_cause = |event: &&Event| match event.kind {
@@ -204,6 +215,9 @@ fn counted(texts: impl Iterator<Item = String>) -> Vec<(String, usize)> {
 }
 
 fn fenced(event: &Event) -> String {
+    if event.is_manual {
+        return event.message.clone();
+    }
     let verb = match event.certainty {
         Certainty::Confirmed => "was",
         Certainty::Inferred => "was probably",
@@ -218,6 +232,12 @@ fn summary(events: &[Event], outages: &[Outage<'_>]) -> Option<String> {
         .filter(|event| event.kind == EventKind::Fenced)
         .map(fenced)
         .collect();
+    // A node is gone for some seconds before the others notice.
+    let since = if events.iter().any(|event| event.kind == EventKind::Lost) {
+        " from the detection"
+    } else {
+        ""
+    };
     for has_ended in [true, false] {
         let own = outages
             .iter()
@@ -232,7 +252,7 @@ fn summary(events: &[Event], outages: &[Outage<'_>]) -> Option<String> {
             all => (count(all.len(), "service"), "were"),
         };
         parts.push(match longest {
-            Some(seconds @ ..600) => format!("{subject} {verb} down for up to {seconds}s"),
+            Some(seconds @ ..600) => format!("{subject} {verb} down for up to {seconds}s{since}"),
             Some(seconds) => format!(
                 "{subject} {verb} down for up to {} minutes",
                 seconds / 60 + 1

@@ -9,7 +9,7 @@ use crate::picture::{Canvas, STYLE, TextStyle, to_i64};
 use crate::status::wording;
 use crate::text::phrases::{list, name};
 
-const WIDTH: i64 = 1100;
+const WIDTH: i64 = 960;
 const MARGIN: i64 = 20;
 const TOP: i64 = 78;
 const LANE: i64 = 26;

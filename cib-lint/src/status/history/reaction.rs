@@ -151,6 +151,24 @@ fn explain<'v>(
     action: &PlanAction<'v>,
 ) -> Vec<(bool, String, Reason)> {
     let is_stop = action.kind == ActionKind::Stop;
+    if is_stop
+        && snapshot.lacks_quorum()
+        && snapshot
+            .cluster
+            .option("no-quorum-policy")
+            .is_none_or(|policy| matches!(policy.value.as_str(), "stop" | "demote"))
+    {
+        let text = "resources had to stop, as the cluster had no quorum".to_owned();
+        return vec![(
+            false,
+            text.clone(),
+            Reason {
+                subject: action.resource.to_owned(),
+                text,
+                line: None,
+            },
+        )];
+    }
     let mut scores = drill
         .why(&drill::Event::Now, action.resource)
         .unwrap_or_default();

@@ -156,7 +156,7 @@ impl<'f> Series<'f> {
                 .map(|it| format!(" ({})", it.message))
                 .unwrap_or_default();
             return Err(StatusError::NoHistory(format!(
-                "a history needs at least two scheduler inputs{unread}; name the folder /var/lib/pacemaker/pengine, or an archive from `crm_report`"
+                "a history needs at least two scheduler inputs{unread}; name the folder /var/lib/pacemaker/pengine of every node, or an archive from `crm_report`"
             )));
         };
         if let Some(other) = headers

@@ -88,6 +88,28 @@ fn update(
     (before, now): (i64, i64),
 ) {
     use EventKind::{Demote, Failure, Fenced, Lost, Move, Node, Promote, Restart, Start, Stop};
+    // It can come up and fail again between two inputs.
+    let last_start = step.events.iter().rfind(|event| {
+        matches!(event.kind, Start | Restart | Move | Promote)
+            && event.resource.as_ref() == Some(id)
+    });
+    if let Some(start) = last_start
+        && nodes.is_empty()
+        && phases
+            .last()
+            .is_some_and(|(_, old)| old.as_ref().is_none_or(Vec::is_empty))
+        && step.events.iter().any(|event| {
+            matches!(event.kind, Failure | Lost)
+                && event.node == start.node
+                && event.resource.as_ref().is_none_or(|own| own == id)
+        })
+    {
+        push(
+            phases,
+            start.seconds.unwrap_or(before),
+            Some(Vec::from_iter(start.node.clone())),
+        );
+    }
     let old = phases
         .last()
         .and_then(|(_, nodes)| nodes.clone())

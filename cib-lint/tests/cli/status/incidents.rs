@@ -100,3 +100,25 @@ fn log_names_the_requester_and_may_be_damaged() {
         "{text}"
     );
 }
+
+#[test]
+fn confirmation_by_hand_is_no_fencing() {
+    let log = b"2026-06-01T08:13:58+0000 ash pacemaker-fenced[4]:  notice: Operation 'off' targeting elm by a human for stonith_admin.77@ash: OK\n";
+    let text = run(
+        &[("journal.txt", log)],
+        &["--history", ".", &series("manual-fencing")],
+    );
+    assert!(
+        text.contains("elm was declared off by hand") && !text.contains("elm was fenced"),
+        "{text}"
+    );
+}
+
+#[test]
+fn period_includes_an_outage_that_began_earlier() {
+    let text = run(
+        &[],
+        &["--history", "--since", "2026-06-01T09:00", &series("end")],
+    );
+    assert!(!text.contains("no incident"), "{text}");
+}

@@ -108,14 +108,22 @@ impl Tool {
     pub(in crate::change) fn condition(self, rule: Element<'_>) -> Result<String> {
         rule.allow_children(&["expression"])?;
         let test = |test: Element<'_>| {
-            test.allow_only(&["attribute", "operation", "value"], &[])?;
+            test.allow_only(&["attribute", "operation", "value", "type"], &[])?;
             let name = test.required("attribute")?;
             let name = match name.strip_prefix('#') {
                 // `#` starts a comment for crmsh only at the start of a line.
                 Some(rest) if self == Self::Crm && crm_word(rest) == rest => name.to_owned(),
                 _ => self.quote(test, name)?,
             };
-            let operation = self.word(test, "operation")?;
+            let mut operation = self.word(test, "operation")?;
+            if test.attribute("type").is_some() {
+                let kind = self.word(test, "type")?;
+                operation = if self == Self::Crm {
+                    format!("{kind}:{operation}")
+                } else {
+                    format!("{operation} {kind}")
+                };
+            }
             Ok(match test.attribute("value") {
                 Some(value) => format!("{name} {operation} {}", self.quote(test, value)?),
                 None => format!("{operation} {name}"),

@@ -124,6 +124,10 @@ impl Scheduler<'_, '_> {
             {
                 continue;
             }
+            // Most scores are 0, which changes nothing.
+            if own == Score::ZERO && self.traced.queried.is_empty() {
+                continue;
+            }
             let scaled = scale_score(own, propagation.factor);
             let new = score.plus(scaled);
             if !propagation.keep_non_negative || new >= Score::ZERO || score < Score::ZERO {

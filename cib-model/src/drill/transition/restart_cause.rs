@@ -96,16 +96,19 @@ impl RestartCause {
         next: &ClusterState,
         (unit, old, new): (UnitId, NodeId, NodeId),
     ) -> Option<Self> {
+        if old == new {
+            return None;
+        }
         let mut others = next.running.iter().zip(model.units.iter());
         let is_replaced = others.any(|(running, other)| {
-            other.id == model.units[unit].id && running.is_some_and(|it| it.node == old)
+            running.is_some_and(|it| it.node == old) && other.id == model.units[unit].id
         });
         let action = if is_replaced {
             CausingAction::MoveAndBeReplaced
         } else {
             CausingAction::MoveAndReturn
         };
-        (old != new).then(|| Self {
+        Some(Self {
             unit,
             node: new,
             action,

@@ -31,7 +31,7 @@ impl Format {
             if root::root_tag(text)
                 .is_some_and(|tag| root::is_root(tag) || root::is_part(tag, text))
             {
-                return None;
+                return is_xml_template(text).then_some(Self::Plain);
             }
             let has_code = ["<pre", "<screen", "<programlisting"]
                 .iter()
@@ -129,4 +129,12 @@ pub(super) fn is_playbook(text: &str) -> bool {
             .all(|c| c.is_ascii_lowercase() || "._".contains(c))
     };
     key.is_some_and(|(key, _)| is_key(key))
+}
+
+/// Returns whether XML has Jinja conditions or loops between its elements.
+pub(super) fn is_xml_template(text: &str) -> bool {
+    text.contains("{%")
+        && text
+            .match_indices("{%")
+            .any(|(at, _)| text[..at].trim_end().ends_with('>'))
 }

@@ -13,12 +13,28 @@ use crate::text::Span;
 const SUBJECTS: &str = "cluster colocation constraint constraint_colocation constraint_location constraint_order group \
     location order property resource resource_defaults stonith stonith_level";
 
+/// The arguments that are followed or harmless, without `resource_` or `stonith_` before, and without `s` at the end.
+const ARGUMENTS: &str = "agent_validation argument child_name cib_file cla clone_id clone_meta constraint_id defaults_type device \
+    discovery force_resource_update ignored_meta_attribute influence kind level meta module name node node_name operation \
+    option resource resource1 resource1_action resource1_role resource2 resource2_action resource2_role rule score state \
+    symmetrical type value wait";
+
 /// The states of Salt's module `pcs` that change the CIB.
 const SALT_STATES: &str = "constraint_present prop_has_value resource_defaults_to resource_op_defaults_to resource_present stonith_present";
 
 /// Returns the command for the entry of a task, if that is such a module. Reports one whose arguments are not known.
-pub(super) fn command(entry: &Entry, skipped: &mut Vec<SkippedCall>) -> Option<SpannedText> {
-    let name = entry.key.as_str();
+pub(super) fn command(
+    entry: &Entry,
+    parent: &Node,
+    skipped: &mut Vec<SkippedCall>,
+) -> Option<SpannedText> {
+    let is_action = matches!(entry.key.as_str(), "action" | "local_action");
+    let named = if is_action {
+        entry.value.get("module").unwrap_or(&entry.value)
+    } else {
+        &entry.key
+    };
+    let name = named.as_str().split(' ').next()?;
     let mut report = || {
         skipped.push(SkippedCall {
             program: Program::Pcs,
@@ -38,7 +54,16 @@ pub(super) fn command(entry: &Entry, skipped: &mut Vec<SkippedCall>) -> Option<S
     let (_, subject) = module
         .split_once('_')
         .filter(|(prefix, _)| matches!(*prefix, "pacemaker" | "pcs"))?;
-    let mut task = Task::new(entry).filter(|_| is_listed(SUBJECTS, subject))?;
+    let mut task = Task::new(entry, parent.get("args")).filter(|_| is_listed(SUBJECTS, subject))?;
+    if task
+        .get("cib_file")
+        .is_some_and(|file| !file.text().contains("omit"))
+    {
+        task.word("-f").optional("cib_file");
+    }
+    if subject != "cluster" && task.has_unknown_argument() {
+        report();
+    }
     let state = task
         .get("state")
         .filter(|it| !values::is_unknown(it.text()));
@@ -47,6 +72,10 @@ pub(super) fn command(entry: &Entry, skipped: &mut Vec<SkippedCall>) -> Option<S
         ("pacemaker_cluster", "maintenance") => {
             Some(task.word("property set maintenance-mode=true"))
         }
+        ("pacemaker_cluster", "online" | "restart" | "unmaintenance") => {
+            Some(task.word("property set maintenance-mode=false"))
+        }
+        ("pcs_cluster", "present") => task.word("cluster setup cluster").required("node_list"),
         _ if subject == "cluster" || state == "cleanup" => return None,
         ("pacemaker_resource" | "pacemaker_stonith", _) => task.community_resource(subject, state),
         ("pcs_resource", "present") => task.pcs_resource(),
@@ -87,19 +116,40 @@ struct Task<'n> {
 
 impl<'n> Task<'n> {
     /// Returns `None` for a variable with the name of a module.
-    fn new(entry: &'n Entry) -> Option<Self> {
+    fn new(entry: &'n Entry, further: Option<&'n Node>) -> Option<Self> {
         let free_form = entry.value.literal().and_then(|it| words::split(it).ok());
         let pairs = free_form
             .iter()
             .flatten()
             .filter_map(|it| it.split_once('='));
         let task = Self {
-            arguments: &entry.value,
+            arguments: if entry.value.entries().is_empty() {
+                further.unwrap_or(&entry.value)
+            } else {
+                &entry.value
+            },
             pairs: pairs.collect(),
             span: entry.key.span,
             words: vec![SpannedText::replaced("pcs", entry.key.span)],
         };
-        (!task.pairs.is_empty() || !entry.value.entries().is_empty()).then_some(task)
+        (!task.pairs.is_empty() || !task.arguments.entries().is_empty()).then_some(task)
+    }
+
+    fn has_unknown_argument(&self) -> bool {
+        let mut names = self.pairs.iter().map(|(name, _)| name.text()).chain(
+            self.arguments
+                .entries()
+                .iter()
+                .map(|entry| entry.key.as_str()),
+        );
+        names.any(|name| {
+            !is_listed(
+                ARGUMENTS,
+                name.trim_start_matches("stonith_")
+                    .trim_start_matches("resource_")
+                    .trim_end_matches('s'),
+            )
+        })
     }
 
     fn get(&self, name: &str) -> Option<SpannedText> {
@@ -146,8 +196,8 @@ impl<'n> Task<'n> {
         let list = parent.get(name).or_else(|| parent.get(&format!("{name}s")));
         let items: Vec<_> = list
             .into_iter()
-            .flat_map(Node::literals)
-            .map(quoted)
+            .flat_map(list_items)
+            .map(|item| quoted(&item))
             .collect();
         if !items.is_empty() {
             self.word(keyword).words.extend(items);
@@ -192,6 +242,11 @@ impl<'n> Task<'n> {
             self.word(&format!("{}{action}", if is_option { "--" } else { "" }))
                 .list("", argument, "argument_option");
         }
+        self.list("clone", arguments, "resource_clone_id").list(
+            "meta",
+            arguments,
+            "resource_clone_meta",
+        );
         Some(self)
     }
 
@@ -208,7 +263,20 @@ impl<'n> Task<'n> {
             _ => self.word("resource create"),
         };
         self.words.push(id);
-        Some(self.required("resource_type")?.optional("options"))
+        self.required("resource_type")?.optional("options");
+        if self
+            .get("resource_class")
+            .is_some_and(|class| class.text() == "promotable")
+        {
+            let (name, options) = (self.get("name")?, self.words.pop()?);
+            let end = options.text().find("promotable")? + "promotable".len();
+            self.words.extend([
+                options.slice(0..end),
+                name,
+                options.slice(end..options.text().len()),
+            ]);
+        }
+        Some(self)
     }
 
     fn setting(&mut self, subject: &str, state: &str) -> Option<&mut Self> {
@@ -243,7 +311,8 @@ impl<'n> Task<'n> {
                 .word("with")
                 .optional("resource2_role")
                 .required("resource2")?
-                .option("score", "score"),
+                .option("score", "score")
+                .option("influence", "influence"),
             "pcs_constraint_order" => self
                 .word("constraint order")
                 .optional("resource1_action")
@@ -264,6 +333,14 @@ impl<'n> Task<'n> {
             "pcs_constraint_location" => {
                 let (node, score) = (self.get("node_name")?, self.get("score"));
                 let score = score.unwrap_or_else(|| SpannedText::replaced("INFINITY", node.span()));
+                if self.get("resource_discovery").is_some() {
+                    self.word("constraint location add")
+                        .required("constraint_id")?
+                        .required("resource")?
+                        .words
+                        .extend([node, score]);
+                    return Some(self.option("resource-discovery", "resource_discovery"));
+                }
                 self.word("constraint location")
                     .required("resource")?
                     .word("prefers")
@@ -277,4 +354,17 @@ impl<'n> Task<'n> {
             _ => return None,
         })
     }
+}
+
+/// Returns the items of a list, which can also be one text with commas.
+fn list_items(list: &Node) -> Vec<SpannedText> {
+    let mut items: Vec<_> = list.literals().cloned().collect();
+    while list.items().is_empty()
+        && !list.is_unknown()
+        && let Some(parts) = items.last().and_then(|last| last.split_once(','))
+    {
+        items.pop();
+        items.extend(<[_; 2]>::from(parts));
+    }
+    items
 }

@@ -69,22 +69,31 @@ pub(super) fn blocks(
     {
         return None;
     }
+    let (blocks, mut read) = task_blocks(&roots, errors, skipped);
+    read.extend(comments(text));
+    skipped.extend(find_mentions(text, read, false));
+    Some(blocks)
+}
+
+/// Returns the blocks in parsed YAML, and the spans of the strings that were read.
+pub(super) fn task_blocks(
+    roots: &[Rc<Node>],
+    errors: &mut Vec<SyntaxError>,
+    skipped: &mut Vec<SkippedCall>,
+) -> (Vec<Block>, Vec<Span>) {
     let mut walker = Walker {
         visited: HashSet::default(),
         blocks: Vec::new(),
-        read: comments(text).collect(),
+        read: Vec::new(),
         loop_bytes: 0,
         tasks: TaskConditions::default(),
         errors,
         skipped,
     };
-    for root in &roots {
+    for root in roots {
         walker.walk(root, Usage::Other, None);
     }
-    walker
-        .skipped
-        .extend(find_mentions(text, walker.read, false));
-    Some(walker.blocks)
+    (walker.blocks, walker.read)
 }
 
 /// Returns the spans from each `#` that can start a comment to the end of its line.
@@ -101,7 +110,7 @@ fn comments(text: &SpannedText) -> impl Iterator<Item = Span> {
 struct Walker<'y> {
     visited: HashSet<*const Node>,
     blocks: Vec<Block>,
-    /// The spans of the comments, and of the strings that are blocks or descriptions.
+    /// The spans of the strings that are blocks or descriptions.
     read: Vec<Span>,
     loop_bytes: usize,
     tasks: TaskConditions,
@@ -118,6 +127,13 @@ impl<'y> Walker<'y> {
         }
         if let Some(text) = node.literal() {
             self.read.push(text.span());
+            // One line of output, as a test expects it, lacks the lines that belong to it.
+            if usage == Usage::Other
+                && !text.text().trim().contains('\n')
+                && crate::input::pcs::is_output_line(text.text())
+            {
+                return false;
+            }
             return self.push(text, usage, repeated);
         }
         let Value::List(items) = &node.value else {
@@ -161,7 +177,7 @@ impl<'y> Walker<'y> {
             if LOOP_KEYS.contains(&key) {
                 continue;
             }
-            let module = modules::command(entry, self.skipped);
+            let module = modules::command(entry, node, self.skipped);
             if let Some(command) = module.or_else(|| salt_id(entry)) {
                 self.read.push(command.span());
                 is_used |= self.push(&command, Usage::Shell, repeated);

@@ -1,5 +1,6 @@
 //! Decides whether a file has anything for the crm and pcs readers.
 
+use super::format::is_xml_template;
 use super::{Contents, Format, split};
 use crate::host::HostFileKind;
 use crate::input::ansible;
@@ -12,10 +13,17 @@ use crate::text::SourceFile;
 /// Splits a file into its contents. Returns `None` if it has nothing to translate, or is better read as a whole: as XML,
 /// or as the settings of a daemon.
 pub(in crate::input) fn contents(source: &SourceFile) -> Option<Vec<Contents>> {
+    if let Some(play) = super::play::Play::of(source) {
+        return Some(vec![play.contents()]);
+    }
     let (format, text) = (Format::of(source)?, source.content());
     let other = OtherFormat::of(source);
     // A placeholder such as `<resources>` alone is not XML.
-    let is_xml = || has_xml(text) && ["</", "/>", "<cib"].iter().any(|it| text.contains(it));
+    let is_xml = || {
+        has_xml(text)
+            && !is_xml_template(text)
+            && ["</", "/>", "<cib"].iter().any(|it| text.contains(it))
+    };
     let is_host_file = || !format.is_guide() && HostFileKind::of(source).is_some();
     if other == Some(OtherFormat::Diff) || is_host_file() || format == Format::Plain && is_xml() {
         return None;

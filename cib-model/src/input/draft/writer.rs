@@ -1,10 +1,9 @@
 //! Writes elements as XML, and builds a source map from the XML back to the original text.
 
-use std::collections::{HashMap, HashSet};
-
 use super::element::{Attribute, Child, Element};
 use super::spanned_text::SpannedText;
 use crate::text::Span;
+use crate::text::hash::{HashMap, HashSet};
 use crate::value::{is_ncname_character, is_ncname_start};
 
 /// The generated XML and its source map.
@@ -121,7 +120,8 @@ impl Writer {
 
     fn start_line(&mut self, depth: usize) {
         if !self.out.text.is_empty() {
-            self.write_markup(&format!("\n{}", "  ".repeat(depth)));
+            self.write_markup("\n");
+            self.out.text.extend(std::iter::repeat_n("  ", depth));
         }
     }
 

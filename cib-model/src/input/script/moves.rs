@@ -10,7 +10,7 @@ const LIFETIME: &str =
     "a move with a lifetime is shown as if it lasted; when it ends, the resource can return";
 
 /// Finds where a resource runs after some steps. Returns `None` if that is not known.
-pub(in crate::input) type Locate<'l, T> = &'l dyn Fn(&[Step<T>], &str) -> Option<Places>;
+pub(in crate::input) type Locate<'l> = &'l dyn Fn(&[Step], &str) -> Option<Places>;
 
 /// The nodes on which a resource runs.
 #[derive(Debug, PartialEq, Eq)]

@@ -1,22 +1,22 @@
 //! The steps of a script: each change that reaches the running cluster starts a transition of its own.
 
 use super::{Run, base};
-use crate::input::draft::{Element, SpannedText};
+use crate::input::draft::{Element, SpannedText, writer};
 use crate::input::store::refusal::{self, Outcome};
 use crate::input::store::{Store, nvsets};
-use crate::text::Span;
+use crate::text::{SourceFile, Span};
 
 /// The maximum number of steps that are simulated.
 pub(crate) const MAX_STEPS: usize = 100;
 
 /// One step of a script.
-#[derive(Debug, Clone)]
-pub(crate) struct Step<T> {
+#[derive(Debug)]
+pub(crate) struct Step {
     /// The span of the command.
     pub(crate) span: Span,
     /// The CIB after the step. Its status has the transient attributes and tickets that the script has changed so far.
     /// An attribute without a value is deleted.
-    pub(crate) cib: T,
+    pub(crate) cib: SourceFile,
     pub(crate) operation: Option<Operation>,
     /// Whether the script has changed a transient attribute so far.
     pub(crate) has_attributes: bool,
@@ -62,9 +62,11 @@ impl Run<'_> {
                 .clone()
                 .unwrap_or_else(|| Element::new("cib", Span::NONE));
             let cib = base::assemble(root, self.configuration.clone(), self.status.clone());
+            let mut text = writer::write(&cib).text;
+            text.shrink_to_fit();
             self.steps.push(Step {
                 span,
-                cib,
+                cib: SourceFile::new("", text),
                 operation,
                 has_attributes: self.status.elements().any(|it| it.tag() == "node_state"),
             });

@@ -25,7 +25,7 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
     let is_template = variants.len() > 1;
     let (mut call_texts, mut operations, mut has_commands) = (Vec::new(), Vec::new(), false);
     for mut contents in variants {
-        drafts.extend(read(&mut contents, &mut notes));
+        drafts.extend(read(source, &mut contents, &mut notes));
         secrets.extend(secret_values(&contents));
         has_commands |= contents.has_calls || contents.is_structured;
         call_texts.append(&mut contents.call_texts);
@@ -38,6 +38,12 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
     for (_, draft) in &mut drafts {
         notes.take_notes(draft);
     }
+    notes.output.extend(
+        crate::input::Play::of(source)
+            .into_iter()
+            .flat_map(|play| &play.definitions)
+            .map(|(_, definition)| *definition),
+    );
     let mut known = HashSet::default();
     let translations = drafts
         .into_iter()
@@ -86,7 +92,7 @@ fn limit_error() -> SyntaxError {
 }
 
 /// Returns the configurations in one variant of a file, and adds its diagnostics to `notes`.
-fn read(contents: &mut Contents, notes: &mut Draft) -> Vec<(Language, Draft)> {
+fn read(source: &SourceFile, contents: &mut Contents, notes: &mut Draft) -> Vec<(Language, Draft)> {
     let mut repairs = std::mem::take(&mut contents.repairs);
     let (language, mut drafts) =
         read_parts(contents.parts.iter().collect(), contents, &mut repairs);
@@ -132,6 +138,15 @@ fn read(contents: &mut Contents, notes: &mut Draft) -> Vec<(Language, Draft)> {
         && has_own_constraints(draft)
     {
         draft.gaps.retain(|gap| *gap != Gap::Constraints);
+    }
+    if let [(_, draft)] = &mut drafts[..]
+        && is_all_read
+        && contents
+            .skipped
+            .iter()
+            .all(|call| call.reason == Reason::File && call.program == Program::Pcs)
+    {
+        super::setup::complete(source, contents, draft);
     }
     for (count, parts) in contents.without_uncertain_changes().enumerate() {
         if count == MAX_CONFIGURATIONS {

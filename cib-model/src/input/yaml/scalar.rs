@@ -9,6 +9,7 @@ use super::{EXPRESSION_START, Node, Value};
 use crate::input::draft::SpannedText;
 
 #[derive(Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent")]
 pub(in crate::input) struct Scalar {
     /// The text before Ansible converts or evaluates it.
     pub(super) literal: SpannedText,
@@ -19,6 +20,28 @@ pub(in crate::input) struct Scalar {
     /// Whether the value is a Jinja expression, or encrypted.
     pub(super) is_unknown: bool,
     pub(in crate::input) is_encrypted: bool,
+    /// Whether the value is a boolean or a number.
+    pub(in crate::input) is_typed: bool,
+}
+
+impl Node {
+    /// Creates a string that does not come from the YAML parser.
+    pub(in crate::input) fn from_text(text: SpannedText) -> std::rc::Rc<Self> {
+        let span = text.span();
+        let scalar = Scalar {
+            is_truthy: !matches!(text.text(), "" | "false" | "False" | "no"),
+            is_unknown: placeholder(text.text()).is_some(),
+            is_encrypted: false,
+            is_typed: false,
+            literal: text.clone(),
+            text,
+        };
+        Self {
+            span,
+            value: Value::Scalar(scalar),
+        }
+        .into()
+    }
 }
 
 impl Scalar {
@@ -50,6 +73,7 @@ impl Scalar {
         };
         let is_unknown = placeholder.is_some();
         let typed = is_typed.then(|| python_text(value)).flatten();
+        let is_typed = typed.is_some();
         let is_truthy =
             !value.is_empty() && !matches!(typed.as_deref(), Some("False" | "0" | "0.0"));
         let text = match placeholder.or(typed).filter(|it| it != value) {
@@ -62,6 +86,7 @@ impl Scalar {
             is_truthy,
             is_unknown,
             is_encrypted,
+            is_typed,
         });
         Node { span, value }
     }

@@ -3,13 +3,8 @@
 use cib_model::Version;
 use cib_model::analysis::Upgrade;
 use cib_model::cib::{AclRight, AclUser, Attr};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 /// The first schema with the new ACL syntax.
 const NEW_SYNTAX_SCHEMA: Version = Version::new(2, 0, 0);

@@ -5,11 +5,7 @@ use cib_model::schema::{element_names, is_element};
 use cib_model::text::{quote_value, suggest};
 use cib_model::xml::{xpath_problem, xpath_steps};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "acl-permission-matches-nothing",

@@ -1,14 +1,9 @@
 //! `acl-permission-overridden`: an ACL role allows and denies access to the same element
 
 use cib_model::cib::{AclPermission, Attr};
-use cib_model::text::quote_value;
 use foldhash::HashMap;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "acl-permission-overridden",

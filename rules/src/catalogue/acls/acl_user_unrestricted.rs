@@ -1,13 +1,8 @@
 //! `acl-user-unrestricted`: ACLs do not restrict `root` and `hacluster`
 
 use cib_model::cib::Attr;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 /// The users that ACLs do not restrict (`lib/common/acl.c`; tested with `cibadmin --show-access`).
 const UNRESTRICTED: [&str; 2] = ["root", "hacluster"];

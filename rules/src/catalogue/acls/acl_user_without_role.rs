@@ -1,14 +1,9 @@
 //! `acl-user-without-role`: a user or group in the ACLs has no permissions
 
 use cib_model::cib::AclRole;
-use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "acl-user-without-role",

@@ -1,15 +1,10 @@
 //! `acl-writes-everything`: an ACL role can write everything, which gives its users root access
 
 use cib_model::cib::{AclPermission, AclRole, Attr};
-use cib_model::text::quote_value;
 use cib_model::xml::xpath_steps;
 use foldhash::{HashMap, HashMapExt as _, HashSet};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 /// Elements for which write access amounts to root access on every node: resource agents run as root, and ACLs can
 /// grant any other permission.

@@ -1,14 +1,9 @@
 //! `acls-not-enforced`: ACLs have no effect, because `enable-acl` is not `true`
 
 use cib_model::cib::Attr;
-use cib_model::text::quote_value;
 use cib_model::value::{Boolean, Scalar as _};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "acls-not-enforced",

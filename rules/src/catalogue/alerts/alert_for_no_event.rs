@@ -1,13 +1,8 @@
 //! `alert-for-no-event`: an alert selects no events, or the changes of all node attributes
 
 use cib_model::cib::Attr;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "alert-for-no-event",

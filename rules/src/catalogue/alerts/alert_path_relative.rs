@@ -1,13 +1,9 @@
 //! `alert-path-relative`: the path of an alert is not absolute
 
 use cib_model::cib::Attr;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
 use crate::finding::{Finding, Subject, shown_uri};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "alert-path-relative",

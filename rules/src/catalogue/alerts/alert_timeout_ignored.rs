@@ -1,14 +1,9 @@
 //! `alert-timeout-ignored`: the timeout of an alert is invalid: Pacemaker uses 30 seconds
 
 use cib_model::cib::{Attr, AttributeSet};
-use cib_model::text::quote_value;
 use cib_model::value::{Duration, Scalar as _};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "alert-timeout-ignored",

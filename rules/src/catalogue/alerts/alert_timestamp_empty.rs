@@ -1,13 +1,8 @@
 //! `alert-timestamp-empty`: the `timestamp-format` of an alert contains no time
 
 use cib_model::cib::{Attr, AttributeSet};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "alert-timestamp-empty",

@@ -3,13 +3,8 @@
 use std::net::Ipv4Addr;
 
 use cib_model::cib::Bundle;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "bundle-address-invalid",

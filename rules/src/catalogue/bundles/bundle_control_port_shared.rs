@@ -1,16 +1,11 @@
 //! `bundle-control-port-shared`: two bundles use the same control port
 
 use cib_model::cluster::ClusterResource;
-use cib_model::text::quote_value;
 use cib_model::value::Score;
 use cib_model::{Cluster, facts};
 use foldhash::{HashMap, HashMapExt as _, HashSet};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "bundle-control-port-shared",

@@ -1,14 +1,9 @@
 //! `bundle-mapping-reserved`: a bundle maps a port or directory that Pacemaker maps itself
 
-use cib_model::text::quote_value;
 use cib_model::{Span, facts};
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "bundle-mapping-reserved",

@@ -2,15 +2,9 @@
 
 use cib_model::analysis::Upgrade;
 use cib_model::cib::{Attr, Bundle, Container, Resource};
-use cib_model::text::quote_value;
 use cib_model::{Cluster, Version};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 /// The release that introduced `promoted-max` and deprecated `masters`.
 const RENAMED_IN: Version = Version::new(2, 0, 0);

@@ -1,12 +1,6 @@
 //! `bundle-network-unused`: a bundle has address settings, but no `ip-range-start`
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "bundle-network-unused",

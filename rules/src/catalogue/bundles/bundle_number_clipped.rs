@@ -1,14 +1,9 @@
 //! `bundle-number-clipped`: a container count of a bundle is out of range
 
 use cib_model::cib::Attr;
-use cib_model::text::quote_value;
 use cib_model::value::Integer;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "bundle-number-clipped",

@@ -1,12 +1,6 @@
 //! `bundle-replicas-per-host-reset`: a bundle cannot run several containers per node without addresses
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "bundle-replicas-per-host-reset",

@@ -1,12 +1,6 @@
 //! `clone-node-max-ignored`: several instances per node in an anonymous clone
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "clone-node-max-ignored",

@@ -2,15 +2,10 @@
 
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cib::Order;
-use cib_model::text::quote_value;
 use cib_model::value::{Boolean, Scalar as _, Score};
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "clone-not-interleaved",

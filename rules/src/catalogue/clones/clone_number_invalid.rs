@@ -2,14 +2,10 @@
 
 use cib_model::cib::SetKind;
 use cib_model::facts::{self, MetaKind, OptionKind};
-use cib_model::text::quote_value;
 use cib_model::value::{Integer, Scalar as _};
 
-use crate::context::Context;
 use crate::finding::{Finding, describe_scope};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "clone-number-invalid",

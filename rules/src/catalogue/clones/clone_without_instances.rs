@@ -1,13 +1,8 @@
 //! `clone-without-instances`: a clone that never runs
 
-use cib_model::text::quote_value;
 use cib_model::value::{Integer, Scalar as _};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "clone-without-instances",

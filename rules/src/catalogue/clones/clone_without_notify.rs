@@ -2,14 +2,9 @@
 
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::facts::Demand;
-use cib_model::text::quote_value;
 use foldhash::HashSet;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::agents::lower_for_copy;
 
 pub(crate) const RULE: Rule = Rule {

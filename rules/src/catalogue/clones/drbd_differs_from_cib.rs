@@ -4,14 +4,9 @@ use cib_model::Cluster;
 use cib_model::cluster::{Manager, ResolvedPrimitive, StartOrder};
 use cib_model::host::is_same_host;
 use cib_model::input::{DrbdResource, FileId};
-use cib_model::text::quote_value;
 use foldhash::{HashMap, HashSet};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::host::{drbd_resources, several_promoted};
 
 pub(crate) const RULE: Rule = Rule {

@@ -4,15 +4,10 @@ use std::cell::LazyCell;
 
 use cib_model::Cluster;
 use cib_model::cluster::ClusterNode;
-use cib_model::text::quote_value;
 use cib_model::value::{Boolean, Scalar as _};
 use foldhash::HashSet;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "drbd-on-any-node",

@@ -1,15 +1,9 @@
 //! `master-element`: a promotable clone uses the deprecated element `<master>`
 
 use cib_model::cib::{Attr, AttributeSet, CloneResource, ElementSpans, NvPair, Resource};
-use cib_model::text::quote_value;
 use cib_model::{Cluster, Version};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 /// The release that introduced `promotable` and deprecated `<master>`.
 const DEPRECATED: Version = Version::new(2, 0, 0);

@@ -1,13 +1,8 @@
 //! `notification-not-supported`: notifications for an agent that does not support them
 
 use cib_model::change::{Change, ChangeTarget};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::clone_support::agent_without_notify;
 
 pub(crate) const RULE: Rule = Rule {

@@ -3,14 +3,9 @@
 use cib_model::Version;
 use cib_model::change::Change;
 use cib_model::cib::Operation;
-use cib_model::text::quote_value;
 use cib_model::value::{Duration, Role};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "promoted-instance-unmonitored",

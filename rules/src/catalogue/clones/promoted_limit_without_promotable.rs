@@ -1,13 +1,8 @@
 //! `promoted-limit-without-promotable`: a limit for promoted instances of a clone that is not promotable
 
 use cib_model::cib::Attr;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "promoted-limit-without-promotable",

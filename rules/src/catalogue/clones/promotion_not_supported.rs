@@ -3,11 +3,7 @@
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::text::{prose_list, quote_value};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::clone_support::agent_without_promote;
 
 pub(crate) const RULE: Rule = Rule {

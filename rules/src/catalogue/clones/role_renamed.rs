@@ -1,16 +1,10 @@
 //! `role-renamed`: a role under its old name
 
 use cib_model::cib::{Attr, SetKind};
-use cib_model::text::quote_value;
 use cib_model::value::Id;
 use cib_model::{Cib, Span, Version};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "role-renamed",

@@ -1,13 +1,8 @@
 //! `two-primaries-under-local-filesystem`: DRBD is promoted on two nodes under a single-node file system
 
-use cib_model::text::quote_value;
 use foldhash::HashSet;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "two-primaries-under-local-filesystem",

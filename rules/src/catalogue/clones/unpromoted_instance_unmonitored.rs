@@ -1,14 +1,9 @@
 //! `unpromoted-instance-unmonitored`: instances that are not promoted have no monitor
 
 use cib_model::cib::Operation;
-use cib_model::text::quote_value;
 use cib_model::value::Role;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "unpromoted-instance-unmonitored",

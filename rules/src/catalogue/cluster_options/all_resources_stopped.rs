@@ -1,10 +1,6 @@
 //! `all-resources-stopped`: the cluster stops all resources
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "all-resources-stopped",

@@ -2,13 +2,8 @@
 
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::facts;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "internal-timeout-changed",

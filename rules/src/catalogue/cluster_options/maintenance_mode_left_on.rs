@@ -2,11 +2,7 @@
 
 use cib_model::change::{Change, ChangeTarget};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "maintenance-mode-left-on",
@@ -19,7 +15,7 @@ pub(crate) const RULE: Rule = Rule {
           The mode is meant for short work on the cluster, and is easily forgotten because all \
           services keep running.",
     remedy: "Turn maintenance mode off when the work is done. Before that, check what the cluster \
-          would do: `crm_simulate --live-check`.",
+          would do: save the command in a file, and run `cib-lint diff --live FILE`.",
     references: &[references::CLUSTER_OPTIONS],
     bad: &[
         Example::new(

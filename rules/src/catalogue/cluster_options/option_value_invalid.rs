@@ -5,12 +5,7 @@ use cib_model::cluster::OptionSetting;
 use cib_model::facts::{ClusterOption, OptionKind, retired_option_value};
 use cib_model::text::{quote_value, suggest};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "option-value-invalid",

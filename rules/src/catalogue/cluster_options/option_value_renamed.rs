@@ -1,15 +1,9 @@
 //! `option-value-renamed`: a cluster option has a value that was renamed
 
 use cib_model::analysis::{self, UpgradeEffect};
-use cib_model::text::quote_value;
 use cib_model::{Version, facts};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "option-value-renamed",

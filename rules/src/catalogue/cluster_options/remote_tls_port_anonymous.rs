@@ -1,13 +1,8 @@
 //! `remote-tls-port-anonymous`: clients cannot verify the cluster
 
 use cib_model::Version;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 /// The first release that supports certificates (`PCMK_ca_file` and others in its environment).
 const CERTIFICATES: Version = Version::new(3, 0, 0);

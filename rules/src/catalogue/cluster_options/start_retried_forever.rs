@@ -2,14 +2,9 @@
 
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cluster::ResolvedPrimitive;
-use cib_model::text::quote_value;
 use cib_model::value::{Integer, Scalar as _};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "start-retried-forever",

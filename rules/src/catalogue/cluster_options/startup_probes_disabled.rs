@@ -1,10 +1,6 @@
 //! `startup-probes-disabled`: the cluster does not probe for resources that already run
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "startup-probes-disabled",

@@ -3,14 +3,9 @@
 use cib_model::cib::Attr;
 use cib_model::cluster::{ClusterResource, ColocatedPair};
 use cib_model::drill::{Event, InstanceRole, Placement};
-use cib_model::text::quote_value;
 use cib_model::{Cluster, facts};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::drill::{
     drill, is_true_for_all_scores, is_user_service, placement_after, running_instances,
 };

@@ -1,13 +1,8 @@
 //! `address-without-promoted`: an address can run on another node than the promoted instance
 
 use cib_model::analysis::{self, AddressApart, ApartReason};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::dependencies::top_level_id;
 
 pub(crate) const RULE: Rule = Rule {

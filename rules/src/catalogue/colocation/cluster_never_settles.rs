@@ -1,14 +1,9 @@
 //! `cluster-never-settles`: pacemaker moves or restarts a resource again and again
 
 use cib_model::drill::{Event, NotKnown};
-use cib_model::text::quote_value;
 use cib_model::value::{Role, Score};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::drill::drill;
 
 pub(crate) const RULE: Rule = Rule {

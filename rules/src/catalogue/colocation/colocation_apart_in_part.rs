@@ -1,14 +1,9 @@
 //! `colocation-apart-in-part`: a colocation with several sets keeps only some of its resources apart
 
 use cib_model::cib::{Attr, ResourceSet};
-use cib_model::text::quote_value;
 use cib_model::value::{Boolean, IdRef, Scalar as _, Score};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "colocation-apart-in-part",

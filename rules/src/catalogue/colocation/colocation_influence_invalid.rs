@@ -1,13 +1,8 @@
 //! `colocation-influence-invalid`: the `influence` of a colocation is not a boolean
 
 use cib_model::cib::Attr;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "colocation-influence-invalid",

@@ -5,15 +5,10 @@ use cib_model::cib::Attr;
 use cib_model::cluster::{ClusterResource, ColocatedPair};
 use cib_model::drill::{Event, Placement};
 use cib_model::facts::ResourceKind;
-use cib_model::text::quote_value;
 use cib_model::value::{Role, Scalar as _, Score};
 use foldhash::HashMap;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::drill::{drill, is_true_for_all_scores, placement_after, running_instances};
 
 pub(crate) const RULE: Rule = Rule {

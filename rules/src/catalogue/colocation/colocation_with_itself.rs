@@ -1,15 +1,10 @@
 //! `colocation-with-itself`: a colocation combines a resource with itself
 
 use cib_model::cib::{Attr, Colocation};
-use cib_model::text::quote_value;
 use cib_model::value::{IdRef, Role, Scalar as _, Score};
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "colocation-with-itself",

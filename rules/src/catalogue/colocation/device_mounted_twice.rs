@@ -1,14 +1,10 @@
 //! `device-mounted-twice`: two resources mount the same device
 
 use cib_model::analysis::{self, MountedTwice};
-use cib_model::text::quote_value;
 use foldhash::HashSet;
 
-use crate::context::Context;
 use crate::finding::{Finding, quote_masked};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "device-mounted-twice",

@@ -1,14 +1,9 @@
 //! `resources-apart-outnumber-nodes`: more resources must run apart than the cluster has nodes
 
 use cib_model::cib::{Attr, Colocation};
-use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "resources-apart-outnumber-nodes",

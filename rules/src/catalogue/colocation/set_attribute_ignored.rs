@@ -5,11 +5,7 @@ use cib_model::text::{prose_list, quote_value};
 use cib_model::value::{Boolean, Scalar as _};
 use cib_model::{Span, facts};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "set-attribute-ignored",

@@ -2,11 +2,7 @@
 
 use cib_model::corosync::Generation;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {

@@ -1,12 +1,6 @@
 //! `corosync-debug-left-on`: a debug log that was left on
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::corosync::{confs_and_excerpts, entry_path};
 
 pub(crate) const RULE: Rule = Rule {

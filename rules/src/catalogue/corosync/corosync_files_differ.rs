@@ -3,13 +3,8 @@
 use std::collections::BTreeMap;
 
 use cib_model::corosync::{CorosyncConf, Entry};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::corosync::{ConfFile, corosync_confs, entry_path};
 
 pub(crate) const RULE: Rule = Rule {

@@ -3,13 +3,8 @@
 use std::net::IpAddr;
 
 use cib_model::corosync::{Generation, Transport};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::corosync::{ConfFile, corosync_confs, entry_path};
 
 pub(crate) const RULE: Rule = Rule {

@@ -1,10 +1,6 @@
 //! `corosync-key-in-file`: `corosync.conf` contains the cluster key, which all users of a node can read
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::corosync::confs_and_excerpts;
 
 pub(crate) const RULE: Rule = Rule {

@@ -1,13 +1,8 @@
 //! `corosync-knet-setting-ignored`: settings of a transport that is not used
 
 use cib_model::corosync::Transport;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::corosync::{corosync_confs, entry_path};
 
 pub(crate) const RULE: Rule = Rule {

@@ -1,13 +1,8 @@
 //! `corosync-setting-removed`: settings that corosync no longer supports
 
-use cib_model::text::quote_value;
 use cib_model::{Version, facts};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::corosync::{confs_after_corosync_1, entry_path};
 
 pub(crate) const RULE: Rule = Rule {

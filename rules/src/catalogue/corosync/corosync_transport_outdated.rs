@@ -1,13 +1,8 @@
 //! `corosync-transport-outdated`: a transport of corosync 2
 
 use cib_model::corosync::{Generation, Transport};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {

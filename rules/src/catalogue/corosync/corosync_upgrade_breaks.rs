@@ -2,13 +2,8 @@
 
 use cib_model::Version;
 use cib_model::corosync::{Entry, Member};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::corosync::{ConfFile, corosync_confs};
 
 /// All distributions ship this Pacemaker release and later ones with corosync 3.

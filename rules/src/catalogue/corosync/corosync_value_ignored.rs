@@ -1,13 +1,8 @@
 //! `corosync-value-ignored`: a value that corosync silently ignores
 
 use cib_model::facts::{CorosyncValue, Otherwise};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::corosync::{allowed_values_help, corosync_confs, entry_path};
 
 pub(crate) const RULE: Rule = Rule {

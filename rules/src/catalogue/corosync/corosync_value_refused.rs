@@ -2,13 +2,8 @@
 
 use cib_model::corosync::Generation;
 use cib_model::facts::{CorosyncValue, Otherwise};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::corosync::{allowed_values_help, confs_and_excerpts, entry_path};
 
 pub(crate) const RULE: Rule = Rule {

@@ -1,13 +1,8 @@
 //! `node-not-in-corosync`: a node that is only in the CIB
 
 use cib_model::corosync::Member;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {

@@ -1,13 +1,8 @@
 //! `profile-corosync-differs`: a corosync setting differs from the recommendation of the vendor
 
 use cib_model::facts::Topic;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Subject;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
 use crate::shared::profiles::Recommendations;
 

@@ -4,11 +4,7 @@ use cib_model::libvirt::{Domain, is_readable_uuid};
 use cib_model::text::{quote_value, suggest};
 use cib_model::{Span, facts};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "domain-definition-invalid",

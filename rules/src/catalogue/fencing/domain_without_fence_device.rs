@@ -4,13 +4,8 @@ use cib_model::Cluster;
 use cib_model::cluster::FenceDevice;
 use cib_model::input::FileId;
 use cib_model::libvirt::DomainText;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "domain-without-fence-device",

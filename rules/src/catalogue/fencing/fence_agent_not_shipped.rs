@@ -1,13 +1,8 @@
 //! `fence-agent-not-shipped`: the distribution of the cluster does not ship a fence agent
 
 use cib_model::internal::missing_agent;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-agent-not-shipped",

@@ -4,14 +4,9 @@ use cib_model::Cluster;
 use cib_model::cluster::{Endpoint, FenceDevice, Targets, host_name};
 use cib_model::facts::{FenceAction, FenceAgent};
 use cib_model::internal::switched_machines;
-use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::selectors::{SELECTORS, selectors};
 
 pub(crate) const RULE: Rule = Rule {

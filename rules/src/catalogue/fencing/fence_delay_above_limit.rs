@@ -1,12 +1,6 @@
 //! `fence-delay-above-limit`: `pcmk_delay_base` of a fence device is larger than its `pcmk_delay_max`
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-delay-above-limit",

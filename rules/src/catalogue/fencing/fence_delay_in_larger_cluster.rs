@@ -1,14 +1,8 @@
 //! `fence-delay-in-larger-cluster`: a fence device has a delay in a cluster of more than two nodes
 
 use cib_model::cluster::NoQuorumPolicy;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::fix::Safety;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-delay-in-larger-cluster",

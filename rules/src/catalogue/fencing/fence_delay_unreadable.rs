@@ -2,14 +2,8 @@
 
 use cib_model::Version;
 use cib_model::cluster::{base_delay_is_read, delay_is_read};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-delay-unreadable",

@@ -2,16 +2,11 @@
 
 use cib_model::cib::{Attr, Colocation, Order};
 use cib_model::cluster::{ClusterResource, OrderKind};
-use cib_model::text::quote_value;
 use cib_model::value::{IdRef, Score};
 use cib_model::{Cluster, Span};
 use foldhash::HashSet;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-depends-on-resource",

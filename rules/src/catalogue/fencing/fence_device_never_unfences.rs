@@ -1,13 +1,8 @@
 //! `fence-device-never-unfences`: a fence device cuts nodes off from storage, but never unfences them
 
 use cib_model::facts::Agent;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-never-unfences",

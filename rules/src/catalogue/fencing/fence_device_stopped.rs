@@ -2,14 +2,10 @@
 
 use std::cell::LazyCell;
 
-use cib_model::text::quote_value;
 use foldhash::HashMap;
 
-use crate::context::Context;
 use crate::finding::{Finding, describe_scope};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-stopped",

@@ -4,14 +4,9 @@ use std::cell::LazyCell;
 
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, Weakness};
-use cib_model::text::quote_value;
 use foldhash::HashSet;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-stops-nothing",

@@ -1,12 +1,6 @@
 //! `fence-device-with-several-sets`: a fence device has several sets of the same kind
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-with-several-sets",

@@ -5,15 +5,9 @@ use std::cell::LazyCell;
 use cib_model::Cluster;
 use cib_model::change::Change;
 use cib_model::cluster::{FenceDevice, OnOwnTarget, is_host_list_character};
-use cib_model::text::quote_value;
 use foldhash::HashSet;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-without-ban",

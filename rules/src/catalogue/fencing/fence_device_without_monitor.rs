@@ -4,13 +4,8 @@ use cib_model::Cluster;
 use cib_model::change::Change;
 use cib_model::cluster::FenceDevice;
 use cib_model::facts::FenceAgent;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::monitors::unmonitored_severity;
 
 pub(crate) const RULE: Rule = Rule {

@@ -1,13 +1,8 @@
 //! `fence-domain-numeric`: a fence device names its libvirt domain by a number
 
 use cib_model::connection::DefectKind;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::connection::report_defects;
 
 pub(crate) const RULE: Rule = Rule {

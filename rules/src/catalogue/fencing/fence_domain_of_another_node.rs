@@ -3,15 +3,10 @@
 use cib_model::cluster::{FenceDevice, FencedDomain, Plug, host_name};
 use cib_model::facts::TargetSyntax;
 use cib_model::internal::{PlugSource, switched_machines};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
 use crate::host_lists::evidence::{WrongTarget, machine_name, may_switch_host, node_names};
 use crate::node_names::NodeNames;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-domain-of-another-node",

@@ -1,13 +1,8 @@
 //! `fence-domain-of-other-driver`: `hypervisor_uri` names a driver that does not manage the domain
 
 use cib_model::cluster::{FencedDomain, HypervisorUri};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-domain-of-other-driver",

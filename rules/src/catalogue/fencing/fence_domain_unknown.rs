@@ -4,13 +4,8 @@ use cib_model::cluster::FencedDomain;
 use cib_model::input::{Companions, InFile};
 use cib_model::internal::suggest_name;
 use cib_model::libvirt::Domain;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-domain-unknown",

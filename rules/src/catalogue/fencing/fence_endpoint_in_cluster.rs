@@ -6,13 +6,8 @@ use std::collections::BTreeSet;
 use cib_model::cluster::{FenceDevice, FencedDomain};
 use cib_model::facts::Through;
 use cib_model::libvirt::is_loopback;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::guests::fences_guests_only;
 
 pub(crate) const RULE: Rule = Rule {

@@ -1,12 +1,6 @@
 //! `fence-login-without-sudo`: `fence_virsh` does not log in as root, and may not find the domains
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-login-without-sudo",

@@ -1,14 +1,8 @@
 //! `fence-method-cycle`: a fence device power-cycles its target without checking the result
 
 use cib_model::facts::{FenceAgent, Through};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::fix::Safety;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-method-cycle",

@@ -1,14 +1,8 @@
 //! `fence-monitor-proves-nothing`: the monitor of a fence device does not test the connection
 
 use cib_model::facts;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::fix::Safety;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-monitor-proves-nothing",

@@ -3,15 +3,9 @@
 use cib_model::cib::{Attr, Setting};
 use cib_model::cluster::{FenceDevice, ResolvedPrimitive};
 use cib_model::facts::{self, FenceAction};
-use cib_model::text::quote_value;
 use cib_model::{Cluster, Span, Version};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-parameter-ignored",

@@ -1,16 +1,10 @@
 //! `fence-parameter-quoted`: a parameter of a fence device contains quotation marks
 
 use cib_model::facts;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::fix::{Fix, Safety};
 use crate::host_lists::MalformedList;
 use crate::host_lists::syntax::QUOTES;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-parameter-quoted",

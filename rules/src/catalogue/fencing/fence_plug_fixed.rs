@@ -4,14 +4,9 @@ use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, Target, Targets, host_name};
 use cib_model::facts::FenceAgent;
 use cib_model::internal::switched_machines;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
 use crate::host_lists::evidence::may_switch_host;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-plug-fixed",

@@ -6,13 +6,8 @@ use cib_model::cluster::{FenceDevice, NodeKind, Targets};
 use cib_model::internal::{
     PlugDefect, PlugSource, SwitchedMachine, ValueCheck, plug_defect, switched_machines,
 };
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-plug-invalid",

@@ -4,15 +4,10 @@ use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, Plug, host_name};
 use cib_model::facts::{FenceAgent, Through};
 use cib_model::internal::{SwitchedMachine, switched_machines};
-use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::context::Context;
-use crate::finding::Finding;
 use crate::host_lists::evidence::may_switch_host;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::selectors::selectors;
 
 pub(crate) const RULE: Rule = Rule {

@@ -3,14 +3,9 @@
 use cib_model::Cluster;
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cluster::{FenceDevice, NodeFencing, StepDevice};
-use cib_model::text::quote_value;
 use cib_model::value::Duration;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::corosync::two_node_fence_race;
 
 pub(crate) const RULE: Rule = Rule {

@@ -1,13 +1,8 @@
 //! `fence-scsi-without-devices`: a `fence_scsi` device does not name its disks
 
 use cib_model::Version;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-scsi-without-devices",

@@ -3,14 +3,9 @@
 use cib_model::Cluster;
 use cib_model::cluster::{Hypervisor, NoQuorumPolicy};
 use cib_model::corosync::EvenSplit;
-use cib_model::text::quote_value;
 use foldhash::HashSet;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
 use crate::shared::single_node::has_one_vote;
 

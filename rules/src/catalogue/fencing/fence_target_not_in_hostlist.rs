@@ -1,14 +1,9 @@
 //! `fence-target-not-in-hostlist`: a fence device has a target that is not in its `hostlist`
 
 use cib_model::internal::{PlugSource, switched_machines};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
 use crate::host_lists::syntax_of;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-target-not-in-hostlist",

@@ -5,17 +5,12 @@ use cib_model::change::{Change, ChangeTarget};
 use cib_model::cluster::{ClusterNode, FenceDevice, Target};
 use cib_model::facts::{FenceAgent, Through};
 use cib_model::internal::suggest_name;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
 use crate::host_lists::evidence::WrongTarget;
 use crate::host_lists::syntax::{Mistake, Syntax};
 use crate::host_lists::syntax_of;
 use crate::node_names::same_host;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::suggestions::SuggestionBudget;
 
 pub(crate) const RULE: Rule = Rule {

@@ -4,14 +4,9 @@ use std::collections::HashSet;
 
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, RequestedAction};
-use cib_model::text::quote_value;
 use cib_model::value::{Duration, Scalar as _, Timeout};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-timeout-too-short",

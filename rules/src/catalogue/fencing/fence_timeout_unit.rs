@@ -2,16 +2,10 @@
 
 use cib_model::cib::Setting;
 use cib_model::cluster::FenceDevice;
-use cib_model::text::quote_value;
 use cib_model::value::{Duration, Scalar as _};
 use cib_model::{Cluster, Version};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-timeout-unit",

@@ -1,12 +1,6 @@
 //! `fence-virsh-default-driver`: `fence_virsh` may not find a domain with the default driver
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-virsh-default-driver",

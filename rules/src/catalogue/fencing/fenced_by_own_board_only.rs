@@ -1,13 +1,8 @@
 //! `fenced-by-own-board-only`: a node can be fenced only through its own management board
 
 use cib_model::facts::FenceAgent;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::single_node::is_single_node;
 
 pub(crate) const RULE: Rule = Rule {

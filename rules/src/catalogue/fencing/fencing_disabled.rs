@@ -1,15 +1,9 @@
 //! `fencing-disabled`: fencing is disabled
 
 use cib_model::change::Change;
-use cib_model::text::quote_value;
 use cib_model::value::{Boolean, Scalar as _};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::single_node::is_single_node;
 
 pub(crate) const RULE: Rule = Rule {

@@ -1,13 +1,8 @@
 //! `host-check-unanswered`: `pcmk_host_check` needs an action that the fence agent does not have
 
 use cib_model::facts::FenceAction;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-check-unanswered",

@@ -1,12 +1,6 @@
 //! `host-check-without-list`: `pcmk_host_check` is `static-list`, but the fence device has no list
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-check-without-list",

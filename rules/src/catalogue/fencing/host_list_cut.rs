@@ -1,13 +1,9 @@
 //! `host-list-cut`: an entry in `pcmk_host_list` is truncated or ignored
 
 use cib_model::cluster::host_list_entries;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
 use crate::host_lists::syntax::{Mistake, causes_line_skip};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-list-cut",

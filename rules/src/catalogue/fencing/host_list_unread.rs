@@ -1,12 +1,6 @@
 //! `host-list-unread`: `pcmk_host_check` makes Pacemaker ignore `pcmk_host_list`
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-list-unread",

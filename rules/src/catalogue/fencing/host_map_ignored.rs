@@ -1,14 +1,9 @@
 //! `host-map-ignored`: an `external/` fence agent never receives the plugs in `pcmk_host_map`
 
 use cib_model::cluster::HostEntry;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
 use crate::host_lists::syntax_of;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-map-ignored",

@@ -2,13 +2,9 @@
 
 use cib_model::Version;
 use cib_model::cluster::host_map_entries;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
 use crate::host_lists::syntax::Mistake;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-map-malformed",

@@ -3,13 +3,8 @@
 use cib_model::Version;
 use cib_model::cib::Setting;
 use cib_model::cluster::{HostEntry, host_map_entries, host_map_has_escapes};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-map-read-differently",

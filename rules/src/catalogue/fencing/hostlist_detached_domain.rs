@@ -1,12 +1,7 @@
 //! `hostlist-detached-domain`: a space next to a colon in `hostlist` separates a host from its domain
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
 use crate::host_lists::syntax::Mistake;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hostlist-detached-domain",

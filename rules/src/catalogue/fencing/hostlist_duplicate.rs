@@ -1,16 +1,10 @@
 //! `hostlist-duplicate`: a `hostlist` names a host twice
 
 use cib_model::facts::Through;
-use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::fix::{Fix, Safety};
 use crate::host_lists::syntax_of;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hostlist-duplicate",

@@ -1,12 +1,6 @@
 //! `hostlist-numeric-domain`: a `hostlist` uses the ID of a domain, which changes at every start
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hostlist-numeric-domain",

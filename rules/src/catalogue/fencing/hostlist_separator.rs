@@ -1,13 +1,9 @@
 //! `hostlist-separator`: a `hostlist` contains a wrong separator, such as `;` or `=`
 
 use cib_model::cluster::host_domain_entries;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
 use crate::host_lists::syntax::{Mistake, Syntax};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hostlist-separator",

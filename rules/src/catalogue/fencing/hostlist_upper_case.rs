@@ -1,12 +1,7 @@
 //! `hostlist-upper-case`: a host name in `hostlist` has upper-case letters: the agent never finds it
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
 use crate::host_lists::syntax::Mistake;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hostlist-upper-case",

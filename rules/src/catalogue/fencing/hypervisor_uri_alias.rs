@@ -1,13 +1,8 @@
 //! `hypervisor-uri-alias`: a `hypervisor_uri` is an alias that each node resolves in its own libvirt.conf
 
 use cib_model::libvirt::UriErrorKind;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-alias",

@@ -1,12 +1,7 @@
 //! `hypervisor-uri-implicit-tls`: a `hypervisor_uri` has a host but no transport: libvirt uses TLS
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
 use crate::finding::{Finding, quote_uri_part, shown_uri};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-implicit-tls",

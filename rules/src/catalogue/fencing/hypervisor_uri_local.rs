@@ -1,12 +1,7 @@
 //! `hypervisor-uri-local`: a `hypervisor_uri` points to the node that runs the device
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
 use crate::finding::{Finding, shown_uri};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::guests::fences_guests_only;
 use crate::shared::hypervisor_uris::with_host_from_path;
 

@@ -1,13 +1,9 @@
 //! `hypervisor-uri-malformed`: a `hypervisor_uri` is not a valid URI
 
 use cib_model::libvirt::UriErrorKind;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
 use crate::finding::{Finding, shown_uri};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-malformed",

@@ -1,13 +1,8 @@
 //! `hypervisor-uri-on-target`: a `hypervisor_uri` points to the node that the device fences
 
 use cib_model::cluster::Target;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-on-target",

@@ -2,10 +2,7 @@
 
 use cib_model::connection::DefectKind;
 
-use crate::context::Context;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::connection::report_defects;
 
 pub(crate) const RULE: Rule = Rule {

@@ -1,13 +1,8 @@
 //! `hypervisor-uri-socket`: a `hypervisor_uri` names the socket of libvirtd, which the host may not have
 
 use cib_model::libvirt::UriParameter;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-socket",

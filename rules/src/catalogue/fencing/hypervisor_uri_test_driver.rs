@@ -1,12 +1,7 @@
 //! `hypervisor-uri-test-driver`: a `hypervisor_uri` uses libvirt's test driver, which fences nothing
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
 use crate::finding::{Finding, quote_uri_part};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-test-driver",

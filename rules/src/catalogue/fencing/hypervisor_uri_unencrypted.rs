@@ -1,12 +1,7 @@
 //! `hypervisor-uri-unencrypted`: a `hypervisor_uri` uses an unencrypted TCP connection
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
 use crate::finding::{Finding, shown_uri};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-unencrypted",

@@ -1,12 +1,7 @@
 //! `hypervisor-uri-unknown-driver`: a `hypervisor_uri` names a driver that libvirt does not have
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
 use crate::finding::{Finding, quote_uri_part};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::hypervisor_uris::{UriMistake, intended_driver, uris_with};
 
 pub(crate) const RULE: Rule = Rule {

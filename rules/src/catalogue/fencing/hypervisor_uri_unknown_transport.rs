@@ -1,12 +1,7 @@
 //! `hypervisor-uri-unknown-transport`: a `hypervisor_uri` has a transport that libvirt or the driver does not support
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
 use crate::finding::{Finding, quote_uri_part};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::hypervisor_uris::{UriMistake, intended_transport, uris_with};
 
 pub(crate) const RULE: Rule = Rule {

@@ -1,12 +1,7 @@
 //! `hypervisor-uri-without-host`: a `hypervisor_uri` for a remote hypervisor has no host
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
 use crate::finding::{Finding, shown_uri};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::hypervisor_uris::{UriMistake, uris_with, with_host_from_path};
 
 pub(crate) const RULE: Rule = Rule {

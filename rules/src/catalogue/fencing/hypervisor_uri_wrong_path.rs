@@ -1,12 +1,7 @@
 //! `hypervisor-uri-wrong-path`: a `hypervisor_uri` has a path that its driver does not accept
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
 use crate::finding::{Finding, quote_uri_part};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::hypervisor_uris::{UriMistake, is_default_path, uris_with};
 
 pub(crate) const RULE: Rule = Rule {

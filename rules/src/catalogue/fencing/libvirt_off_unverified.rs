@@ -1,13 +1,8 @@
 //! `libvirt-off-unverified`: a fence device reports success for `off` if it does not find the domain
 
 use cib_model::facts::FenceAction;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirt-off-unverified",

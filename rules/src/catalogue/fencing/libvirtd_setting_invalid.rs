@@ -4,11 +4,7 @@ use cib_model::facts::{self, DaemonSetting, DaemonSettingKind};
 use cib_model::libvirt::WrittenSetting;
 use cib_model::text::{quote_value, suggest};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-setting-invalid",

@@ -4,11 +4,7 @@ use cib_model::cluster::UrisTo;
 use cib_model::input::FileId;
 use cib_model::libvirt::{LibvirtdConf, is_loopback};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "libvirtd-tcp-without-authentication",

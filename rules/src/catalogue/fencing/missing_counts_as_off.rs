@@ -3,14 +3,8 @@
 use cib_model::Cluster;
 use cib_model::cluster::FenceDevice;
 use cib_model::facts::Through;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::fix::Safety;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "missing-counts-as-off",

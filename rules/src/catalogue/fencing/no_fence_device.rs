@@ -2,11 +2,7 @@
 
 use cib_model::change::Change;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::single_node::is_single_node;
 
 pub(crate) const RULE: Rule = Rule {

@@ -2,14 +2,9 @@
 
 use cib_model::Cluster;
 use cib_model::cluster::FenceDevice;
-use cib_model::text::quote_value;
 use cib_model::value::Duration;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "priority-fencing-delay-too-short",

@@ -3,11 +3,7 @@
 use cib_model::cib::Setting;
 use cib_model::value::{Duration, Scalar as _, Score};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "priority-fencing-delay-without-priority",

@@ -1,13 +1,8 @@
 //! `reboot-timeout-ignored`: a fence device never uses its `pcmk_reboot_timeout`
 
 use cib_model::facts::FenceAction;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "reboot-timeout-ignored",

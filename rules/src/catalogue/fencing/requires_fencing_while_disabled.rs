@@ -1,13 +1,8 @@
 //! `requires-fencing-while-disabled`: a resource requires fencing, but fencing is disabled
 
-use cib_model::text::quote_value;
 use cib_model::value::{Requires, Scalar as _};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::single_node::is_single_node;
 
 pub(crate) const RULE: Rule = Rule {

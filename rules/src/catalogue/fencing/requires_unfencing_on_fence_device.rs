@@ -1,14 +1,8 @@
 //! `requires-unfencing-on-fence-device`: a fence device requires unfencing
 
-use cib_model::text::quote_value;
 use cib_model::value::{Requires, Scalar as _};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::fix::Safety;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "requires-unfencing-on-fence-device",

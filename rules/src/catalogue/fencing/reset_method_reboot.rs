@@ -1,13 +1,6 @@
 //! `reset-method-reboot`: `reset_method=reboot` reports success even if the node does not reboot
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "reset-method-reboot",

@@ -2,14 +2,9 @@
 
 use cib_model::cib::Attr;
 use cib_model::facts::FenceAgent;
-use cib_model::text::quote_value;
 use cib_model::value::{Boolean, Scalar as _};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "sbd-not-running",

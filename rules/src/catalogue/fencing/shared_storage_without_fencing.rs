@@ -2,15 +2,10 @@
 
 use cib_model::cib::Attr;
 use cib_model::cluster::{ResolvedPrimitive, SharedStorage};
-use cib_model::text::quote_value;
 use cib_model::value::{Boolean, Scalar as _};
 use cib_model::{Cluster, Version};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::single_node::is_single_node;
 
 pub(crate) const RULE: Rule = Rule {

@@ -2,13 +2,7 @@
 
 use std::collections::HashSet;
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::single_node::is_single_node;
 use crate::shared::storage::is_storage;
 

@@ -9,11 +9,7 @@ use cib_model::text::truncated_list;
 use cib_model::value::Duration;
 use foldhash::HashSet;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "timeout-chain-broken",

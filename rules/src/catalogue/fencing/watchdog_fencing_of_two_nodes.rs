@@ -1,12 +1,6 @@
 //! `watchdog-fencing-of-two-nodes`: only watchdogs fence the two nodes of a cluster
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "watchdog-fencing-of-two-nodes",

@@ -1,14 +1,9 @@
 //! `watchdog-timeout-automatic`: a negative watchdog timeout makes each node guess the timeout of the others
 
 use cib_model::cluster::WatchdogTimeout;
-use cib_model::text::quote_value;
 use cib_model::value::{Integer, Scalar as _};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "watchdog-timeout-automatic",

@@ -3,11 +3,7 @@
 use cib_model::Version;
 use cib_model::cluster::WatchdogTimeout;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "watchdog-timeout-exceeds-fencing-timeout",

@@ -2,14 +2,8 @@
 
 use cib_model::cluster::FenceDevice;
 use cib_model::facts::FenceAgent;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::fix::Safety;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "watchdog-timeout-with-sbd-disk",

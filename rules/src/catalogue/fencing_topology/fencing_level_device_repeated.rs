@@ -3,15 +3,9 @@
 use cib_model::Cluster;
 use cib_model::cib::{Attr, FencingLevel};
 use cib_model::facts::Through;
-use cib_model::text::quote_value;
 use foldhash::HashMap;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::selectors::selectors;
 
 pub(crate) const RULE: Rule = Rule {

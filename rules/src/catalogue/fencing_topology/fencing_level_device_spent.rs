@@ -3,15 +3,10 @@
 use cib_model::cib::{Attr, FencingLevel};
 use cib_model::cluster::{ClusterNode, StepDevice};
 use cib_model::facts::FenceAction;
-use cib_model::text::quote_value;
 use cib_model::{Cluster, Span};
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fencing-level-device-spent",

@@ -1,14 +1,9 @@
 //! `fencing-level-replaced`: two fencing levels of one target have the same index
 
 use cib_model::cib::{Attr, FencingLevel};
-use cib_model::text::quote_value;
 use foldhash::HashMap;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fencing-level-replaced",

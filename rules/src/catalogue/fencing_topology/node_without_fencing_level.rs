@@ -1,13 +1,8 @@
 //! `node-without-fencing-level`: a node has no fencing level, unlike other nodes
 
 use cib_model::cluster::NodeKind;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-without-fencing-level",

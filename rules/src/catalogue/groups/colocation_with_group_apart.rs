@@ -2,15 +2,10 @@
 
 use cib_model::cib::{Attr, Colocation, Setting};
 use cib_model::cluster::ResourceElement;
-use cib_model::text::quote_value;
 use cib_model::value::{Boolean, Scalar as _, Score};
 use cib_model::{Cluster, Span};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "colocation-with-group-apart",

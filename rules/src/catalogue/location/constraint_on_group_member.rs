@@ -4,14 +4,9 @@ use cib_model::Cluster;
 use cib_model::analysis::{AntiColocationConflict, ColocationConflict};
 use cib_model::cib::{Attr, Location, Rule as Conditions};
 use cib_model::cluster::ClusterResource;
-use cib_model::text::quote_value;
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "constraint-on-group-member",

@@ -3,16 +3,11 @@
 use std::collections::hash_map::Entry;
 
 use cib_model::cib::{Attr, Colocation, Location};
-use cib_model::text::quote_value;
 use cib_model::value::{Id, Role, Score};
 use cib_model::{Span, facts};
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "constraint-repeated",

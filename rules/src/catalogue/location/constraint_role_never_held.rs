@@ -1,16 +1,11 @@
 //! `constraint-role-never-held`: a constraint applies to a role that the resource never has
 
 use cib_model::cib::{Attr, Ticket};
-use cib_model::text::quote_value;
 use cib_model::value::{IdRef, Role, Scalar as _};
 use cib_model::{Cluster, Span};
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "constraint-role-never-held",

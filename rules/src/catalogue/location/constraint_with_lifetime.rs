@@ -2,15 +2,9 @@
 
 use cib_model::Version;
 use cib_model::cib::{Attr, Lifetime};
-use cib_model::text::quote_value;
 use cib_model::value::Id;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "constraint-with-lifetime",

@@ -1,15 +1,10 @@
 //! `location-contradicted`: a constraint bans a resource from the node that another one prefers
 
 use cib_model::cib::{Attr, Location};
-use cib_model::text::quote_value;
 use cib_model::value::{Role, Score};
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "location-contradicted",

@@ -6,14 +6,9 @@ use cib_model::analysis;
 use cib_model::change::Change;
 use cib_model::cib::{Attr, DateExpression, Rule as Conditions};
 use cib_model::facts;
-use cib_model::text::quote_value;
 use foldhash::HashMap;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "location-left-by-move",

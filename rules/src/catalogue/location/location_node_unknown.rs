@@ -4,14 +4,9 @@ use cib_model::change::Change;
 use cib_model::cib::{Attr, Expression, Rule as Conditions};
 use cib_model::facts;
 use cib_model::internal::suggest_name;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
 use crate::node_names::same_host;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::suggestions::SuggestionBudget;
 
 pub(crate) const RULE: Rule = Rule {

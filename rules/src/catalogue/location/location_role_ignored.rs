@@ -1,14 +1,9 @@
 //! `location-role-ignored`: Pacemaker ignores the role of a location constraint that has a rule
 
 use cib_model::cib::{Attr, Rule as Conditions};
-use cib_model::text::quote_value;
 use cib_model::value::{Role, Scalar as _};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "location-role-ignored",

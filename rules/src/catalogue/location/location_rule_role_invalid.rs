@@ -4,11 +4,7 @@ use cib_model::cib::Attr;
 use cib_model::text::{quote_value, suggest};
 use cib_model::value::{Role, Scalar as _};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "location-rule-role-invalid",

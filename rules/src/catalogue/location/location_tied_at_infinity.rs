@@ -2,15 +2,10 @@
 
 use cib_model::cib::{Attr, Location};
 use cib_model::cluster::ResourceElement;
-use cib_model::text::quote_value;
 use cib_model::value::Score;
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "location-tied-at-infinity",

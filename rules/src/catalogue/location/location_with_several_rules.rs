@@ -1,15 +1,9 @@
 //! `location-with-several-rules`: a location constraint has several rules
 
 use cib_model::cib::{Attr, Location};
-use cib_model::text::quote_value;
 use cib_model::{Cluster, Version};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "location-with-several-rules",

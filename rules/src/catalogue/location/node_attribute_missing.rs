@@ -3,15 +3,10 @@
 use cib_model::Cluster;
 use cib_model::cib::{Attr, Condition, Expression, Location, Rule as NodeRule};
 use cib_model::cluster::{ClusterNode, NodeKind};
-use cib_model::text::quote_value;
 use cib_model::value::Score;
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-attribute-missing",

@@ -1,14 +1,9 @@
 //! `probes-off-where-allowed`: Pacemaker does not probe a resource on a node that may run it
 
 use cib_model::cib::{Attr, Location};
-use cib_model::text::quote_value;
 use foldhash::HashSet;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "probes-off-where-allowed",

@@ -2,16 +2,12 @@
 
 use cib_model::cib::{Attr, Setting};
 use cib_model::cluster::NodeKind;
-use cib_model::text::quote_value;
 use cib_model::value::{Scalar as _, Score};
 use cib_model::{Span, Version};
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::context::Context;
 use crate::finding::{Finding, Subject, quote_masked};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "score-attribute-without-score",

@@ -1,15 +1,9 @@
 //! `score-beyond-infinity`: a score is outside the range from -INFINITY to INFINITY
 
 use cib_model::cib::Attr;
-use cib_model::text::quote_value;
 use cib_model::value::{Integer, Scalar as _, Score};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "score-beyond-infinity",

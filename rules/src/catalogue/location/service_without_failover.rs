@@ -3,14 +3,9 @@
 use cib_model::Cluster;
 use cib_model::analysis::{self, Confined};
 use cib_model::cib::Attr;
-use cib_model::text::quote_value;
 use foldhash::{HashMap, HashSet};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "service-without-failover",

@@ -1,14 +1,9 @@
 //! `stickiness-outweighed`: a resource moves back when its preferred node returns, although it has a stickiness
 
 use cib_model::drill::{Event, HarmCause, HarmKind};
-use cib_model::text::quote_value;
 use cib_model::value::{Scalar as _, Score};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::drill::{drill, harms, should_simulate};
 
 pub(crate) const RULE: Rule = Rule {

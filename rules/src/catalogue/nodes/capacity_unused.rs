@@ -1,13 +1,8 @@
 //! `capacity-unused`: a capacity that no resource needs
 
-use cib_model::text::quote_value;
 use foldhash::HashSet;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "capacity-unused",

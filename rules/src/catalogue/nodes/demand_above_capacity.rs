@@ -1,12 +1,7 @@
 //! `demand-above-capacity`: a resource or group needs more capacity than any node has
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
 use crate::finding::{Finding, Subject, quote_masked};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::capacity::{ExcessiveDemand, excessive_demands};
 
 pub(crate) const RULE: Rule = Rule {

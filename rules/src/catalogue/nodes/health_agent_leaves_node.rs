@@ -2,14 +2,9 @@
 
 use cib_model::Version;
 use cib_model::facts::is_health_agent;
-use cib_model::text::quote_value;
 use cib_model::value::{Boolean, Scalar as _};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 /// The first release that reads `allow-unhealthy-nodes`.
 const READ_SINCE: Version = Version::new(2, 1, 3);

@@ -1,10 +1,6 @@
 //! `host-file-malformed`: a file of DRBD or LVM has a syntax error
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-file-malformed",

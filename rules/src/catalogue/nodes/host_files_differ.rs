@@ -5,13 +5,8 @@ use std::collections::BTreeMap;
 use cib_model::Span;
 use cib_model::host::Word;
 use cib_model::input::{FileId, HostFiles};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::host::CLUSTER_UNITS;
 
 pub(crate) const RULE: Rule = Rule {

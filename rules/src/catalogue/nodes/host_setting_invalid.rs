@@ -2,14 +2,9 @@
 
 use cib_model::host::{LvmSetting, UnitSetting};
 use cib_model::input::FileId;
-use cib_model::text::quote_value;
 use foldhash::HashMap;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::host::CLUSTER_UNITS;
 
 pub(crate) const RULE: Rule = Rule {

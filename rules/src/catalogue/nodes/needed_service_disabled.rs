@@ -4,13 +4,8 @@ use std::collections::BTreeMap;
 
 use cib_model::host::UnitState;
 use cib_model::input::OnHost;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "needed-service-disabled",

@@ -1,14 +1,9 @@
 //! `node-attribute-not-boolean`: `standby` or `maintenance` with an invalid value
 
 use cib_model::facts::SpecialAttributeKind;
-use cib_model::text::quote_value;
 use cib_model::value::{Boolean, Scalar as _};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-attribute-not-boolean",

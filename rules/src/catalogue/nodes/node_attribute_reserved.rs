@@ -1,13 +1,8 @@
 //! `node-attribute-reserved`: a node attribute that only Pacemaker sets
 
 use cib_model::facts::{SpecialAttributeKind, special_attribute};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-attribute-reserved",

@@ -1,13 +1,8 @@
 //! `node-discovery-attribute`: a node attribute that disables probes
 
 use cib_model::Version;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 const DEPRECATED: Version = Version::new(2, 1, 8);
 const ATTRIBUTE: &str = "resource-discovery-enabled";

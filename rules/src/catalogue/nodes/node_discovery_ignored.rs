@@ -1,14 +1,9 @@
 //! `node-discovery-ignored`: a node attribute that cannot disable probes
 
 use cib_model::cluster::NodeKind;
-use cib_model::text::quote_value;
 use cib_model::value::{Boolean, Scalar as _};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 const ATTRIBUTE: &str = "resource-discovery-enabled";
 

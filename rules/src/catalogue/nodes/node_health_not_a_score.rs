@@ -1,14 +1,9 @@
 //! `node-health-not-a-score`: a health value that Pacemaker cannot read
 
 use cib_model::facts::SpecialAttributeKind;
-use cib_model::text::quote_value;
 use cib_model::value::{Scalar as _, Score};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-health-not-a-score",

@@ -1,11 +1,6 @@
 //! `node-in-standby`: a node is in standby
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::node_modes::{Lifetime, report_nodes_with_attribute};
 
 pub(crate) const RULE: Rule = Rule {

@@ -1,13 +1,8 @@
 //! `node-name-unusable`: a node name that is not a host name
 
 use cib_model::cluster::is_host_list_character;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-name-unusable",

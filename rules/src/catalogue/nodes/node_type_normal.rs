@@ -2,14 +2,8 @@
 
 use cib_model::Version;
 use cib_model::analysis::Upgrade;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 /// The schema that removed the type `normal`. Its release, below, does not read the type either.
 const SCHEMA: Version = Version::new(3, 0, 0);

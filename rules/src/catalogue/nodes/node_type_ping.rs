@@ -1,13 +1,8 @@
 //! `node-type-ping`: a node has Heartbeat's obsolete type `ping`
 
 use cib_model::Version;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 const DEPRECATED: Version = Version::new(2, 1, 3);
 const REMOVED: Version = Version::new(3, 0, 0);

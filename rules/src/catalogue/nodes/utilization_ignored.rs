@@ -3,11 +3,7 @@
 use cib_model::cib::{ScopedSet, SetKind};
 use cib_model::text::{quote_value, truncated_list};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::capacity::excessive_demands;
 
 pub(crate) const RULE: Rule = Rule {

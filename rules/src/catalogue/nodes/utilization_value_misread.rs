@@ -2,14 +2,10 @@
 
 use cib_model::Version;
 use cib_model::cib::{ScopedSet, SetKind};
-use cib_model::text::quote_value;
 use cib_model::value::{Amount, Scalar as _};
 
-use crate::context::Context;
 use crate::finding::{Finding, describe_scope, quote_masked};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "utilization-value-misread",

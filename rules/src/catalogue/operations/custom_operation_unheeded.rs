@@ -6,11 +6,7 @@ use cib_model::text::{quote_value, suggest};
 use cib_model::value::Duration;
 use cib_model::{Cluster, Version, facts};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "custom-operation-unheeded",

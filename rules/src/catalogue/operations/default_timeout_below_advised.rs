@@ -4,15 +4,10 @@ use cib_model::Cluster;
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cluster::{ClusterResource, ResolvedPrimitive, ResourceElement};
 use cib_model::facts::{self, Agent};
-use cib_model::text::quote_value;
 use cib_model::value::Duration;
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "default-timeout-below-advised",

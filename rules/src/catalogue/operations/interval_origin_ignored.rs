@@ -1,13 +1,8 @@
 //! `interval-origin-ignored`: the `interval-origin` of an operation has no effect
 
-use cib_model::text::quote_value;
 use cib_model::value::{Date, Duration, Scalar as _};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "interval-origin-ignored",

@@ -1,14 +1,8 @@
 //! `monitor-off`: a disabled monitor
 
-use cib_model::text::quote_value;
 use cib_model::value::Duration;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::fix::Safety;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "monitor-off",

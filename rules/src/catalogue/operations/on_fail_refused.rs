@@ -3,14 +3,9 @@
 use cib_model::cib::{Operation, Resource};
 use cib_model::cluster::ResolvedPrimitive;
 use cib_model::facts;
-use cib_model::text::quote_value;
 use cib_model::value::{Duration, Role};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "on-fail-refused",

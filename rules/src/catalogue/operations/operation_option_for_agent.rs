@@ -4,16 +4,11 @@ use std::cell::LazyCell;
 
 use cib_model::analysis::Upgrade;
 use cib_model::cib::{Attr, AttributeSet, NvPair, Operation, Scope, ScopedSet, SetKind};
-use cib_model::text::quote_value;
 use cib_model::{Cluster, Version, facts};
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::context::Context;
 use crate::finding::{Finding, describe_scope};
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "operation-option-for-agent",

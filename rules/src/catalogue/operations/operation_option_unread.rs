@@ -5,12 +5,8 @@ use cib_model::cib::{NvPair, Scope, ScopedSet, SetKind};
 use cib_model::facts::{self, MetaOf};
 use cib_model::text::{quote_value, suggest};
 
-use crate::context::Context;
 use crate::finding::{Finding, describe_scope};
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "operation-option-unread",

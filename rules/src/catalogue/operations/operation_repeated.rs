@@ -6,15 +6,10 @@ use cib_model::Span;
 use cib_model::change::Change;
 use cib_model::cib::{Attr, Operation};
 use cib_model::cluster::ResolvedPrimitive;
-use cib_model::text::quote_value;
 use cib_model::value::Duration;
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "operation-repeated",

@@ -2,15 +2,9 @@
 
 use cib_model::analysis::Upgrade;
 use cib_model::cib::{Attr, AttributeSet, Edits, NvPair, Operation, Scope};
-use cib_model::text::quote_value;
 use cib_model::{Cluster, Span, Version};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "operation-requires",

@@ -2,15 +2,9 @@
 
 use cib_model::cib::Operation;
 use cib_model::cluster::ResolvedPrimitive;
-use cib_model::text::quote_value;
 use cib_model::{Cluster, facts};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::fix::Safety;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "operation-role-ignored",

@@ -2,15 +2,10 @@
 
 use cib_model::cib::Operation;
 use cib_model::cluster::OperationValue;
-use cib_model::text::quote_value;
 use cib_model::value::{Duration, Scalar as _, Timeout};
 use cib_model::{Cluster, Span};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "operation-time-invalid",

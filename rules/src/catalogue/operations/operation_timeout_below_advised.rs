@@ -9,11 +9,7 @@ use cib_model::text::{prose_list, quote_value};
 use cib_model::value::{Duration, Scalar as _, Timeout};
 use cib_model::{Cluster, Span};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "operation-timeout-below-advised",

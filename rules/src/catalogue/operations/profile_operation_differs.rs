@@ -2,14 +2,9 @@
 
 use cib_model::cib::{Attr, Operation};
 use cib_model::facts::{OperationField, Topic};
-use cib_model::text::quote_value;
 use cib_model::{Cluster, Span};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::profiles::{Recommendations, source_url, vendor_names};
 
 /// The timeout of an operation that does not set one (`lib/pengine/pe_actions.c`).

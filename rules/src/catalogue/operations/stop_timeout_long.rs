@@ -1,13 +1,8 @@
 //! `stop-timeout-long`: a stop can block the cluster for hours
 
-use cib_model::text::quote_value;
 use cib_model::value::{Duration, Scalar as _, Timeout};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "stop-timeout-long",

@@ -1,14 +1,9 @@
 //! `time-in-milliseconds`: a timeout or interval was probably meant in milliseconds
 
 use cib_model::cib::Operation;
-use cib_model::text::quote_value;
 use cib_model::{Cluster, Span};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "time-in-milliseconds",

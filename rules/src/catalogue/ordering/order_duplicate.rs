@@ -3,14 +3,9 @@
 use cib_model::change::Change;
 use cib_model::cib::Attr;
 use cib_model::cluster::{OrderKind, Ordering};
-use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "order-duplicate",

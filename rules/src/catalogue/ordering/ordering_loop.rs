@@ -6,13 +6,8 @@ use cib_model::Span;
 use cib_model::analysis::{self, OrderingCause, OrderingLoop, OrderingStep};
 use cib_model::cib::Attr;
 use cib_model::cluster::{ClusterResource, OrderAction};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 /// The maximum number of loop steps in a message.
 const MAX_STEPS_SHOWN: usize = 4;

@@ -3,15 +3,10 @@
 use cib_model::cib::{Attr, Order};
 use cib_model::cluster::ClusterResource;
 use cib_model::facts::ConstraintKind;
-use cib_model::text::quote_value;
 use cib_model::value::{Boolean, Scalar as _};
 use foldhash::HashSet;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::profiles::{Recommendations, source_url, vendor_names};
 
 pub(crate) const RULE: Rule = Rule {

@@ -5,14 +5,9 @@ use cib_model::analysis::{self, Need, NeedOrder, Unordered};
 use cib_model::cib::Attr;
 use cib_model::cluster::ClusterResource;
 use cib_model::facts::ResourceKind;
-use cib_model::text::quote_value;
 use foldhash::HashSet;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::dependencies::{self, MissingConstraint};
 
 pub(crate) const RULE: Rule = Rule {

@@ -3,13 +3,8 @@
 use cib_model::change::Change;
 use cib_model::cluster::{OrderAction, OrderKind};
 use cib_model::drill::{Event, HarmCause, HarmKind};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::drill::{condition, drill, failure_of, harms, is_user_service, placement_after};
 
 pub(crate) const RULE: Rule = Rule {

@@ -2,13 +2,8 @@
 
 use cib_model::cib::Attr;
 use cib_model::cluster::{OrderKind, OrderedAction, Ordering};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "stop-waits-for-start",

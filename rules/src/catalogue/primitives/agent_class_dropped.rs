@@ -4,13 +4,8 @@ use cib_model::Version;
 use cib_model::analysis::{Upgrade, UpgradeEffect};
 use cib_model::cib::Attr;
 use cib_model::facts::{self, Platform};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "agent-class-dropped",

@@ -5,11 +5,7 @@ use cib_model::cluster::{ClusterNode, ResolvedPrimitive};
 use cib_model::text::{quote_value, truncated_list};
 use cib_model::{Cluster, facts};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::agents::lower_for_copy;
 
 pub(crate) const RULE: Rule = Rule {

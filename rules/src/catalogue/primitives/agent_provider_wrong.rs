@@ -2,15 +2,9 @@
 
 use cib_model::cluster::ResolvedPrimitive;
 use cib_model::facts::AgentSuggestion;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
 use crate::context::cache::MisspeltAgent;
-use crate::finding::Finding;
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::agents;
 use crate::shared::schema::quote_list;
 

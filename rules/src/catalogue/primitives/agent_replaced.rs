@@ -5,13 +5,8 @@ use cib_model::analysis::Upgrade;
 use cib_model::change::Change;
 use cib_model::cluster::ResolvedPrimitive;
 use cib_model::facts::{self, FormerAgent};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "agent-replaced",

@@ -3,13 +3,9 @@
 use cib_model::Cluster;
 use cib_model::cluster::UnmetRequirement;
 use cib_model::facts::Demand;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
 use crate::finding::{Finding, quote_masked};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::agents::lower_for_copy;
 
 pub(crate) const RULE: Rule = Rule {

@@ -1,15 +1,9 @@
 //! `controld-parameter-renamed`: a parameter of the DLM agent that was renamed
 
 use cib_model::cib::{Attr, AttributeSet};
-use cib_model::text::quote_value;
 use cib_model::{Cluster, Version};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 const RENAMED: Version = Version::new(3, 0, 2);
 const OLD_NAME: &str = "allow_stonith_disabled";

@@ -1,16 +1,11 @@
 //! `default-value-deprecated`: a deprecated value that means "not set"
 
 use cib_model::cib::SetKind;
-use cib_model::text::quote_value;
 use cib_model::{Version, facts};
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::context::Context;
 use crate::finding::{Finding, describe_scope};
-use crate::fix::Safety;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "default-value-deprecated",

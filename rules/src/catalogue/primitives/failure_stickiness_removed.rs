@@ -1,15 +1,10 @@
 //! `failure-stickiness-removed`: a meta-attribute that Pacemaker 2.0 replaced with `migration-threshold`
 
 use cib_model::cib::{Scope, SetKind};
-use cib_model::text::quote_value;
 use cib_model::{Version, facts};
 
-use crate::context::Context;
 use crate::finding::{Finding, describe_scope, removal_help};
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "failure-stickiness-removed",

@@ -4,15 +4,10 @@ use std::cell::LazyCell;
 
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cib::Attr;
-use cib_model::text::quote_value;
 use cib_model::value::{Duration, Integer, Scalar as _};
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "failure-timeout-too-short",

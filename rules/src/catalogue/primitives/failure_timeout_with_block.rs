@@ -1,15 +1,10 @@
 //! `failure-timeout-with-block`: a failure timeout without effect, because failures block the resource
 
 use cib_model::cib::Attr;
-use cib_model::text::quote_value;
 use cib_model::value::{Duration, Scalar as _};
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "failure-timeout-with-block",

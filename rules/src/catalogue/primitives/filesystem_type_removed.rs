@@ -1,12 +1,6 @@
 //! `filesystem-type-removed`: a file system that the target of the upgrade does not support
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "filesystem-type-removed",

@@ -4,13 +4,7 @@ mod lvm;
 mod mounts;
 mod units;
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::host::drbd_resources;
 
 pub(crate) const RULE: Rule = Rule {

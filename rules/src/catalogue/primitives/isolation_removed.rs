@@ -3,16 +3,11 @@
 use std::cell::LazyCell;
 
 use cib_model::cib::{Attr, SetKind};
-use cib_model::text::quote_value;
 use cib_model::{Version, facts};
 use foldhash::HashSet;
 
-use crate::context::Context;
 use crate::finding::{Finding, describe_scope};
-use crate::fix::Safety;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "isolation-removed",

@@ -3,14 +3,9 @@
 use cib_model::cluster::{VolumeAccess, VolumeGroup, volume_group_of};
 use cib_model::host::{LvmConf, Word};
 use cib_model::input::{FileId, HostFiles, OnHost};
-use cib_model::text::quote_value;
 use cib_model::{Span, Version};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::host::drbd_resources;
 
 pub(crate) const RULE: Rule = Rule {

@@ -3,14 +3,9 @@
 use cib_model::Cluster;
 use cib_model::cib::{Scope, ScopedMeta, Setting};
 use cib_model::facts::MetaAttribute;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
 use crate::finding::{Finding, describe_scope};
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "meta-attribute-misspelt",

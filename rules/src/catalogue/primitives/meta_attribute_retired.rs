@@ -4,14 +4,9 @@ use cib_model::Version;
 use cib_model::analysis::Upgrade;
 use cib_model::cib::{Attr, Scope, SetKind};
 use cib_model::facts::{self, MetaOf, OldMeta};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
 use crate::finding::{Finding, Subject, describe_scope, removal_help};
-use crate::fix::Safety;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "meta-attribute-retired",

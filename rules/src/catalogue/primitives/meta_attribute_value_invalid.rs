@@ -7,12 +7,8 @@ use cib_model::facts::{self, MetaAttribute, OptionKind};
 use cib_model::text::{quote_value, suggest};
 use cib_model::value::{Boolean, Duration, Scalar as _, Score};
 
-use crate::context::Context;
 use crate::finding::{Finding, describe_scope};
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "meta-attribute-value-invalid",

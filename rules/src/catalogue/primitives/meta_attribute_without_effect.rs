@@ -8,12 +8,8 @@ use cib_model::text::{prose_list, quote_value};
 use cib_model::value::{Boolean, Integer, Scalar as _};
 use cib_model::{Cluster, Span, Version};
 
-use crate::context::Context;
 use crate::finding::{Finding, describe_scope};
-use crate::fix::Safety;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::clone_support::{agent_without_notify, agent_without_promote};
 use crate::shared::move_meta::{may_move, move_metas_fix};
 use crate::shared::schema::quote_list;

@@ -1,14 +1,9 @@
 //! `migration-not-supported`: live migration with an agent that does not support it
 
 use cib_model::change::{Change, ChangeTarget};
-use cib_model::text::quote_value;
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "migration-not-supported",

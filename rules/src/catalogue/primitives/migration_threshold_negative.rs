@@ -2,15 +2,10 @@
 
 use cib_model::Version;
 use cib_model::cib::SetKind;
-use cib_model::text::quote_value;
 use cib_model::value::{Scalar as _, Score};
 
-use crate::context::Context;
 use crate::finding::{Finding, describe_scope};
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "migration-threshold-negative",

@@ -3,11 +3,8 @@
 use cib_model::facts::MetaKind;
 use cib_model::value::{Scalar as _, Score};
 
-use crate::context::Context;
 use crate::finding::{Finding, describe_scope};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "migration-threshold-zero",

@@ -1,16 +1,10 @@
 //! `outer-setting-overridden`: a resource is exempt from the maintenance or stop of its group or clone
 
 use cib_model::cib::Setting;
-use cib_model::text::quote_value;
 use cib_model::value::{Boolean, Role, Scalar as _};
 use foldhash::HashSet;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::fix::Safety;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "outer-setting-overridden",

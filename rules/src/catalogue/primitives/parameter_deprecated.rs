@@ -3,16 +3,10 @@
 use cib_model::cib::{Attr, Setting};
 use cib_model::cluster::{KnownParameter, ResolvedPrimitive};
 use cib_model::facts::{self, AgentParameter};
-use cib_model::text::quote_value;
 use cib_model::{Cluster, Version};
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "parameter-deprecated",

@@ -2,15 +2,10 @@
 
 use cib_model::Cluster;
 use cib_model::cib::{Attr, NvPair, SetKind, Setting};
-use cib_model::text::quote_value;
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::context::Context;
 use crate::finding::{Finding, describe_scope};
-use crate::fix::Safety;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "parameter-empty",

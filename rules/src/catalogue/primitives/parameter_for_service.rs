@@ -1,13 +1,8 @@
 //! `parameter-for-service`: parameters of a service, which it never receives
 
 use cib_model::facts;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "parameter-for-service",

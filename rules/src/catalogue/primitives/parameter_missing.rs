@@ -1,13 +1,8 @@
 //! `parameter-missing`: a required parameter that is missing
 
 use cib_model::change::{Change, ChangeTarget};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::sibling_agents::{self, Equivalent};
 use crate::shared::{agents, parameters};
 

@@ -9,15 +9,10 @@ use cib_model::cib::{Attr, Setting};
 use cib_model::cluster::{GivenParameter, ResolvedPrimitive};
 use cib_model::facts::{self, Agent};
 use cib_model::internal::newest_package_of_agent;
-use cib_model::text::quote_value;
 use foldhash::HashSet;
 
-use crate::context::Context;
 use crate::finding::{Finding, Subject, shell_safe_or};
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::parameters;
 use crate::shared::sibling_agents::{self, Equivalent};
 

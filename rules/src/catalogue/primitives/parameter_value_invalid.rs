@@ -11,12 +11,8 @@ use cib_model::facts::{
 use cib_model::text::{quote_value, suggest};
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::context::Context;
 use crate::finding::{Finding, Subject, quote_masked};
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::agents::lower_for_copy;
 
 pub(crate) const RULE: Rule = Rule {

@@ -1,15 +1,11 @@
 //! `password-in-clear`: a password in clear text
 
 use cib_model::cib::{NvPair, Resource, Scope, SetKind};
-use cib_model::text::quote_value;
 use cib_model::{Cluster, facts};
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::context::Context;
 use crate::finding::{Finding, Subject, describe_scope};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "password-in-clear",

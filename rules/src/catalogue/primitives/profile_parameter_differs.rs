@@ -1,13 +1,8 @@
 //! `profile-parameter-differs`: a parameter that differs from the recommendation
 
 use cib_model::facts::{Topic, is_secret};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Subject;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::profiles::Recommendations;
 
 pub(crate) const RULE: Rule = Rule {

@@ -4,12 +4,8 @@ use cib_model::cib::Scope;
 use cib_model::cluster::ClusterResource;
 use cib_model::value::{Role, Scalar as _};
 
-use crate::context::Context;
 use crate::finding::{Finding, Subject, describe_scope};
-use crate::fix::Safety;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "resource-stopped",

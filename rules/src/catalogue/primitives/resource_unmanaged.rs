@@ -1,14 +1,9 @@
 //! `resource-unmanaged`: a resource that Pacemaker does not manage
 
-use cib_model::text::quote_value;
 use cib_model::value::{Boolean, Scalar as _};
 
-use crate::context::Context;
 use crate::finding::{Finding, Subject, describe_scope};
-use crate::fix::Safety;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "resource-unmanaged",

@@ -7,11 +7,7 @@ use cib_model::cluster::ResolvedPrimitive;
 use cib_model::text::{quote_value, suggest};
 use cib_model::value::Duration;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::monitors::unmonitored_severity;
 
 pub(crate) const RULE: Rule = Rule {

@@ -2,14 +2,10 @@
 
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cib::{NvPair, ScopedSet, SetKind};
-use cib_model::text::quote_value;
 use cib_model::{Version, facts};
 
-use crate::context::Context;
 use crate::finding::{Finding, describe_scope};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 /// The first release that does not read meta-attributes from the parameters (`lib/pengine/complex.c`).
 const SEPARATE_SETS_SINCE: Version = Version::new(1, 1, 13);

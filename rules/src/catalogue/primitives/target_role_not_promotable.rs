@@ -1,15 +1,10 @@
 //! `target-role-not-promotable`: a target role that the resource cannot have
 
 use cib_model::cluster::ResourceElement;
-use cib_model::text::quote_value;
 use cib_model::value::{Role, Scalar as _};
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "target-role-not-promotable",

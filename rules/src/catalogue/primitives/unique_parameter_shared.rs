@@ -6,15 +6,11 @@ use std::collections::hash_map::Entry;
 use cib_model::cib::Setting;
 use cib_model::cluster::{ResolvedPrimitive, ResourceElement};
 use cib_model::facts::Agent;
-use cib_model::text::quote_value;
 use cib_model::{Cluster, Span};
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::context::Context;
 use crate::finding::{Finding, Subject, quote_masked};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::agents::lower_for_copy;
 
 pub(crate) const RULE: Rule = Rule {

@@ -3,15 +3,11 @@
 use cib_model::Version;
 use cib_model::analysis::Upgrade;
 use cib_model::cib::{NvPair, Scope, ScopedSet, SetKind};
-use cib_model::text::quote_value;
 use cib_model::value::Score;
 use foldhash::HashSet;
 
-use crate::context::Context;
 use crate::finding::{Finding, describe_scope};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "value-hidden-by-set",

@@ -1,12 +1,6 @@
 //! `fence-delay-with-quorum-device`: a quorum device makes a fencing delay unnecessary
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::corosync::has_quorum_device;
 
 pub(crate) const RULE: Rule = Rule {

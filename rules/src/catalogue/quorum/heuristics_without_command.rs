@@ -1,10 +1,6 @@
 //! `heuristics-without-command`: the quorum device's heuristics are enabled, but have no command
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {

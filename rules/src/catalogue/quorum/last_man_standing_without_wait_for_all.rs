@@ -1,10 +1,6 @@
 //! `last-man-standing-without-wait-for-all`: `last_man_standing` is set without `wait_for_all`
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {

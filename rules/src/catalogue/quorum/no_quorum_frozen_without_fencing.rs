@@ -1,10 +1,6 @@
 //! `no-quorum-frozen-without-fencing`: `no-quorum-policy` is `freeze` while fencing is disabled
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::no_quorum::{QuorumRisk, quorum_risk};
 
 pub(crate) const RULE: Rule = Rule {

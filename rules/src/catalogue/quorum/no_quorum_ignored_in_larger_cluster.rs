@@ -1,10 +1,6 @@
 //! `no-quorum-ignored-in-larger-cluster`: three or more nodes that continue without quorum
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::no_quorum::{QuorumRisk, quorum_risk, replace_ignore};
 
 pub(crate) const RULE: Rule = Rule {

@@ -2,13 +2,8 @@
 
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cluster::NoQuorumPolicy;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::no_quorum::dlm;
 use crate::shared::single_node::has_one_vote;
 

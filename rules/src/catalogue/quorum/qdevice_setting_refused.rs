@@ -2,13 +2,8 @@
 
 use cib_model::corosync::{CorosyncConf, Entry, Member, QuorumDevice};
 use cib_model::facts::CorosyncValue;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::corosync::{ConfFile, allowed_values_help, corosync_confs, entry_path};
 
 pub(crate) const RULE: Rule = Rule {

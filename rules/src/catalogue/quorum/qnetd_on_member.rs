@@ -1,13 +1,8 @@
 //! `qnetd-on-member`: a quorum device on a cluster node
 
 use cib_model::libvirt::is_loopback;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {

@@ -4,12 +4,8 @@ use cib_model::Span;
 use cib_model::corosync::Generation;
 use cib_model::text::{quote_value, suggest};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
-use crate::shared::corosync::{ConfFile, corosync_confs};
+use crate::prelude::*;
+use crate::shared::corosync::{ConfFile, confs_with_whole_quorum};
 
 pub(crate) const RULE: Rule = Rule {
     id: "quorum-provider-missing",
@@ -65,7 +61,7 @@ quorum {
 const NAME: &str = "quorum.provider";
 
 fn check(cx: &mut Context<'_>) {
-    for conf in corosync_confs(cx) {
+    for conf in confs_with_whole_quorum(cx) {
         let quorum = conf.section("quorum");
         let Some(place) = quorum.or_else(|| conf.section("totem")) else {
             continue;

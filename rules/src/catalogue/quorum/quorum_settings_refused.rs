@@ -1,13 +1,8 @@
 //! `quorum-settings-refused`: quorum settings that exclude each other
 
 use cib_model::corosync::{CorosyncConf, Entry};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::corosync::{corosync_confs, entry_path};
 
 pub(crate) const RULE: Rule = Rule {

@@ -4,11 +4,7 @@ use cib_model::cluster::WatchdogTimeout;
 use cib_model::corosync::Entry;
 use cib_model::value::Duration;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
 
 /// The default time in milliseconds that corosync waits for the quorum device (corosync.conf(5)).

@@ -3,14 +3,9 @@
 use cib_model::Cluster;
 use cib_model::cib::{Attr, Order, Setting};
 use cib_model::cluster::ConstraintTarget;
-use cib_model::text::quote_value;
 use foldhash::HashMap;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "guest-ordered-with-contents",

@@ -2,14 +2,9 @@
 
 use cib_model::Span;
 use cib_model::cluster::NodeKind;
-use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "remote-address-shared",

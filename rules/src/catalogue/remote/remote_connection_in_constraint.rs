@@ -1,14 +1,9 @@
 //! `remote-connection-in-constraint`: the connection to a remote node depends on another resource
 
 use cib_model::cluster::ClusterResource;
-use cib_model::text::quote_value;
 use foldhash::HashSet;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "remote-connection-in-constraint",

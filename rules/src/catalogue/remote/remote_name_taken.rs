@@ -5,14 +5,9 @@ use std::cell::LazyCell;
 use cib_model::Span;
 use cib_model::cib::Node;
 use cib_model::cluster::ClusterResource;
-use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "remote-name-taken",

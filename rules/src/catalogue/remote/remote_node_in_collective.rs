@@ -1,13 +1,8 @@
 //! `remote-node-in-collective`: a remote node inside a group, clone or bundle
 
 use cib_model::cluster::ResourceElement;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "remote-node-in-collective",

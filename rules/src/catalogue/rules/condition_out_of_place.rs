@@ -2,11 +2,8 @@
 
 use cib_model::cib::{Attr, Condition, ScopedRule, SetKind};
 
-use crate::context::Context;
 use crate::finding::{Finding, Subject, describe_scope};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "condition-out-of-place",

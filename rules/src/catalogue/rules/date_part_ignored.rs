@@ -1,14 +1,8 @@
 //! `date-part-ignored`: a date has a part that Pacemaker ignores
 
 use cib_model::cib::{Attr, DateParts};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::fix::Safety;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "date-part-ignored",

@@ -1,16 +1,10 @@
 //! `date-read-otherwise`: Pacemaker reads a date differently than intended
 
 use cib_model::cib::Attr;
-use cib_model::text::quote_value;
 use cib_model::value::{Date, Scalar as _, WrittenDate};
 use cib_model::{Cluster, Span, Version};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "date-read-otherwise",

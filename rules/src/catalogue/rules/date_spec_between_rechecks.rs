@@ -1,14 +1,9 @@
 //! `date-spec-between-rechecks`: a time window can pass before the cluster checks the clock
 
 use cib_model::cib::Attr;
-use cib_model::text::quote_value;
 use cib_model::value::Duration;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "date-spec-between-rechecks",

@@ -1,14 +1,8 @@
 //! `duration-with-end`: Pacemaker ignores a duration if the range has an end
 
 use cib_model::cib::Attr;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "duration-with-end",

@@ -2,11 +2,8 @@
 
 use cib_model::cib::{Attr, Expression};
 
-use crate::context::Context;
 use crate::finding::{Finding, Subject, quote_masked};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "expression-value-mistyped",

@@ -1,13 +1,8 @@
 //! `expression-without-value`: a comparison has no value
 
 use cib_model::cib::{Attr, Expression};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "expression-without-value",

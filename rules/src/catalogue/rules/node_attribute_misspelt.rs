@@ -5,12 +5,7 @@ use cib_model::facts;
 use cib_model::text::{quote_value, suggest};
 use foldhash::HashSet;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-attribute-misspelt",

@@ -2,14 +2,10 @@
 
 use cib_model::change::Change;
 use cib_model::cib::{Attr, ScopedRule};
-use cib_model::text::quote_value;
 use cib_model::value::DateTime;
 
-use crate::context::Context;
 use crate::finding::{Finding, Subject, describe_scope};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "rule-expired",

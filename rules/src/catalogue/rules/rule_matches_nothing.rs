@@ -6,11 +6,7 @@ use cib_model::value::{Duration, Scalar as _};
 use cib_model::{Cluster, Span, facts};
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "rule-matches-nothing",

@@ -2,14 +2,9 @@
 
 use cib_model::cib::Attr;
 use cib_model::cluster::SpecPart;
-use cib_model::text::quote_value;
 use cib_model::value::NumberRange;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "rule-never-true",

@@ -4,12 +4,8 @@ use cib_model::analysis::Upgrade;
 use cib_model::cib::{Attr, NvPair, ScopedSet};
 use cib_model::{Cluster, Span, Version};
 
-use crate::context::Context;
 use crate::finding::{Finding, describe_scope};
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "set-with-several-rules",

@@ -1,13 +1,8 @@
 //! `value-source-outside-location`: `value-source` works only in location rules
 
 use cib_model::cib::{Attr, Condition, ScopedRule};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::Finding;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "value-source-outside-location",

@@ -1,7 +1,6 @@
 //! `allow-without-effect`: an allow comment or setting suppresses no finding
 
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 /// The linter reports this rule when it applies suppressions, because a check function cannot see other rules'
 /// findings.

@@ -1,7 +1,6 @@
 //! `command-not-checked`: cib-lint does not follow a command
 
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 /// The linter reports this rule while it reads the text.
 pub(crate) static RULE: Rule = Rule {

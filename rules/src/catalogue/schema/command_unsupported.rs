@@ -2,8 +2,7 @@
 
 use cib_model::Version;
 
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 /// The linter reports this rule while it parses the text, because check functions see only the result of the commands.
 pub(crate) static RULE: Rule = Rule {

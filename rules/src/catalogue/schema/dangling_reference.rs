@@ -3,12 +3,8 @@
 use cib_model::cib::{Attr, Resource};
 use cib_model::internal::suggest_name;
 use cib_model::schema::{Owner, Problem};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::schema;
 use crate::shared::suggestions::SuggestionBudget;
 

@@ -1,13 +1,8 @@
 //! `feature-set-too-new`: a document from a later release of Pacemaker
 
-use cib_model::text::quote_value;
 use cib_model::{Version, facts};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "feature-set-too-new",

@@ -1,7 +1,6 @@
 //! `foreign-document`: a file that is not a cluster configuration
 
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 /// The linter reports this rule while it reads the file, because check functions see only configurations.
 pub(crate) static RULE: Rule = Rule {
@@ -15,7 +14,7 @@ pub(crate) static RULE: Rule = Rule {
           Pacemaker rejects anything else, such as the output of `crm_mon`. cib-lint also \
           reads the output of `crm configure show` and `pcs config`.",
     remedy: "Save the configuration with `cibadmin --query > cib.xml`.",
-    references: &[crate::references::CLUSTER_OPTIONS],
+    references: &[references::CLUSTER_OPTIONS],
     bad: &[
         Example::new(
             "A libvirt network",

@@ -4,11 +4,7 @@ use cib_model::schema::{Datatype, Problem};
 use cib_model::text::{quote_value, suggest};
 use cib_model::value::{Boolean, Scalar as _};
 
-use crate::context::Context;
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::schema;
 
 pub(crate) const RULE: Rule = Rule {

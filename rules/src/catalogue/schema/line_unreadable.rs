@@ -1,7 +1,6 @@
 //! `line-unreadable`: a line of crm or pcs text cannot be parsed
 
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 /// The linter reports this rule while it parses the text, because check functions see only the parsed lines.
 pub(crate) static RULE: Rule = Rule {

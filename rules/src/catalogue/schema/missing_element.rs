@@ -1,12 +1,8 @@
 //! `missing-element`: an element without a required child element
 
 use cib_model::schema::Problem;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::schema;
 
 pub(crate) const RULE: Rule = Rule {

@@ -2,12 +2,8 @@
 
 use cib_model::facts;
 use cib_model::schema::{Problem, SchemaRange};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::schema;
 
 pub(crate) const RULE: Rule = Rule {

@@ -2,14 +2,9 @@
 
 use cib_model::Version;
 use cib_model::cib::{Attr, NvPair, Scope, ScopedSet, SetKind};
-use cib_model::text::quote_value;
 
-use crate::context::Context;
 use crate::finding::{Finding, describe_scope};
-use crate::fix::Safety;
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "nvpair-name-repeated",

@@ -3,17 +3,12 @@
 use std::cell::LazyCell;
 
 use cib_model::cib::{Attr, NvPair};
-use cib_model::text::quote_value;
 use cib_model::value::is_ncname;
 use cib_model::{Version, facts};
 use foldhash::{HashMap, HashMapExt as _};
 
-use crate::context::Context;
 use crate::finding::{Finding, describe_scope};
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "nvpair-reference-with-name",

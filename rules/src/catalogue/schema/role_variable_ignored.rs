@@ -1,7 +1,6 @@
 //! `role-variable-ignored`: a variable or key that the Ansible role `ha_cluster` does not read
 
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 /// The linter reports this rule while it reads the variables, because check functions see only the resulting CIB.
 pub(crate) static RULE: Rule = Rule {

@@ -1,14 +1,8 @@
 //! `schema-disabled`: a document that disables schema validation
 
 use cib_model::Version;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::schema;
 
 pub(crate) const RULE: Rule = Rule {

@@ -1,13 +1,8 @@
 //! `schema-too-new`: a schema that the release does not know
 
-use cib_model::text::quote_value;
 use cib_model::{Version, facts};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "schema-too-new",

@@ -4,11 +4,8 @@ use cib_model::Version;
 use cib_model::cib::ScopedSet;
 use cib_model::value::Score;
 
-use crate::context::Context;
 use crate::finding::{Finding, describe_scope};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "sets-not-by-score",

@@ -1,7 +1,6 @@
 //! `text-damaged`: crm or pcs text was damaged by copying and pasting
 
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 /// The linter reports this rule while it parses the text, once per file.
 pub(crate) static RULE: Rule = Rule {

@@ -2,13 +2,8 @@
 
 use cib_model::cib::Resource;
 use cib_model::schema::Problem;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::fix::{Fix, Safety};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::schema;
 
 pub(crate) const RULE: Rule = Rule {

@@ -3,14 +3,9 @@
 use cib_model::analysis::{self, Upgrade, UpgradeEffect};
 use cib_model::cib::{Attr, NvPair};
 use cib_model::schema::Problem;
-use cib_model::text::quote_value;
 use cib_model::{Cluster, Span, Version, facts};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::schema;
 
 /// The target schemas of the two transformations that fail on a dangling reference.

@@ -1,7 +1,6 @@
 //! `xml-syntax`: the file is not well-formed XML
 
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 /// The linter reports this rule while it parses the file, because check functions see only parsed documents.
 pub(crate) static RULE: Rule = Rule {

@@ -1,13 +1,8 @@
 //! `fail-count-unreadable`: a fail count that is not a number
 
-use cib_model::text::quote_value;
 use cib_model::value::{Scalar as _, Score};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fail-count-unreadable",

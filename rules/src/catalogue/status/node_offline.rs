@@ -1,13 +1,8 @@
 //! `node-offline`: a node that was stopped
 
 use cib_model::cluster::Membership;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-offline",

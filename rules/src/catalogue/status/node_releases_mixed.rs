@@ -1,14 +1,9 @@
 //! `node-releases-mixed`: nodes with different releases of Pacemaker
 
 use cib_model::Version;
-use cib_model::text::quote_value;
 use cib_model::value::Scalar as _;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-releases-mixed",

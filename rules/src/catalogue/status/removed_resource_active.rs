@@ -1,12 +1,6 @@
 //! `removed-resource-active`: an active resource that is no longer configured
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "removed-resource-active",

@@ -1,14 +1,9 @@
 //! `resource-active-twice`: a resource that is active on several nodes
 
 use cib_model::cluster::{History, Membership};
-use cib_model::text::quote_value;
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "resource-active-twice",

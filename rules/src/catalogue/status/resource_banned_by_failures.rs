@@ -1,12 +1,7 @@
 //! `resource-banned-by-failures`: a resource that failed too often on a node
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
 use crate::finding::{Finding, Subject, shell_safe_or};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "resource-banned-by-failures",

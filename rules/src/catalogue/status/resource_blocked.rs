@@ -1,12 +1,7 @@
 //! `resource-blocked`: a failed resource is blocked until an administrator intervenes
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
 use crate::finding::{Finding, Subject, shell_safe_or};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "resource-blocked",

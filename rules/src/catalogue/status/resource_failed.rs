@@ -1,13 +1,9 @@
 //! `resource-failed`: a resource that failed
 
 use cib_model::cib::LrmOperation;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
 use crate::finding::{Finding, Subject, shell_safe_or};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "resource-failed",

@@ -2,15 +2,10 @@
 
 use cib_model::cib::{LrmOperation, LrmResource};
 use cib_model::cluster::NodeStatus;
-use cib_model::text::quote_value;
 use cib_model::{Span, facts};
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "status-malformed",

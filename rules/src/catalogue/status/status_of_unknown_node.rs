@@ -1,12 +1,6 @@
 //! `status-of-unknown-node`: the state of a node that is not configured
 
-use cib_model::text::quote_value;
-
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "status-of-unknown-node",

@@ -1,13 +1,8 @@
 //! `tag-member-not-resource`: a tag in a constraint contains something that is not a resource
 
 use cib_model::cib::Attr;
-use cib_model::text::quote_value;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "tag-member-not-resource",

@@ -6,14 +6,9 @@ use cib_model::Cluster;
 use cib_model::cib::Attr;
 use cib_model::internal::suggest_name;
 use cib_model::schema::Problem;
-use cib_model::text::quote_value;
 use foldhash::{HashMap, HashSet};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 use crate::shared::suggestions::SuggestionBudget;
 
 pub(crate) const RULE: Rule = Rule {

@@ -4,15 +4,10 @@ use std::cell::LazyCell;
 
 use cib_model::Cluster;
 use cib_model::cib::{Attr, Template};
-use cib_model::text::quote_value;
 use cib_model::value::Id;
 use foldhash::HashSet;
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "template-unused",

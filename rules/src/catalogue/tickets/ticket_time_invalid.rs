@@ -1,14 +1,9 @@
 //! `ticket-time-invalid`: the time at which a ticket was granted is not a number
 
 use cib_model::cib::Attr;
-use cib_model::text::quote_value;
 use cib_model::value::{Integer, Scalar as _};
 
-use crate::context::Context;
-use crate::finding::{Finding, Subject};
-use crate::references;
-use crate::rule::{Area, Category, Example, Rule};
-use crate::severity::Severity;
+use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
     id: "ticket-time-invalid",

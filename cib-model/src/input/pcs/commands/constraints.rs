@@ -166,7 +166,7 @@ fn add_location_with_rule(
             "role" => {
                 let pairs = roles::normalize_pairs(&[(name, value)]);
                 for (name, role) in pairs {
-                    rule.set("role", name.span(), role);
+                    rule.set("role", name.span(), values::attribute_value(&role));
                 }
             }
             _ => state.set_attributes(&mut rule, std::slice::from_ref(option)),

@@ -43,7 +43,7 @@ pub(in crate::input) fn parse_rule(
                 value.text().clone_into(&mut id);
                 rule.set("id", name.span(), value);
             }
-            _ => rule.set("role", name.span(), value),
+            _ => rule.set("role", name.span(), values::attribute_value(&value)),
         }
     }
     let mut rule = rule.with_default_id(id.as_str());

@@ -39,9 +39,9 @@ const KEYS: [&str; 12] = [
 
 /// The checks and overrides of a settings file and of the files that it names.
 #[derive(Debug, Default)]
-pub(in crate::cli) struct Standard {
-    pub(in crate::cli) checks: Vec<Check>,
-    pub(in crate::cli) overrides: Vec<ProfileOverride>,
+pub(super) struct Standard {
+    pub(super) checks: Vec<Check>,
+    pub(super) overrides: Vec<ProfileOverride>,
 }
 
 impl Standard {

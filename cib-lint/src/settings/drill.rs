@@ -3,8 +3,8 @@
 use serde::Deserialize;
 use toml::Spanned;
 
-use super::{Settings, SettingsError, pattern};
-use crate::drill::gate::KnownCase;
+use super::{Reader, SettingsError, pattern};
+use crate::drill::known_case::KnownCase;
 
 #[derive(Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
@@ -20,10 +20,10 @@ struct AllowTable {
     reason: Spanned<String>,
 }
 
-impl Settings {
+impl Reader<'_> {
     /// Validates the `[[drill.allow]]` entries.
-    pub(super) fn known_cases(&self) -> Result<Vec<KnownCase>, SettingsError> {
-        let cases = self.file.drill.allow.iter().map(|table| {
+    pub(super) fn known_cases(&self, drill: &DrillTable) -> Result<Vec<KnownCase>, SettingsError> {
+        let cases = drill.allow.iter().map(|table| {
             self.value(&table.reason, |reason| match reason.trim() {
                 "" => Err("add the reason for accepting this result".to_owned()),
                 _ => Ok(()),

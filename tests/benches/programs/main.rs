@@ -12,6 +12,8 @@
     reason = "what a benchmark prints is what it is for"
 )]
 
+mod simulations;
+
 use std::error::Error;
 use std::ffi::{OsStr, OsString};
 use std::path::{Path, PathBuf};
@@ -26,7 +28,7 @@ use nix::sys::resource::{UsageWho, getrusage};
 /// The maximum number of runs. Runs stop earlier after [`MIN_RUNS`] and [`TIME_BUDGET`]. Many are needed because the
 /// host of a virtual machine can be busy for seconds, which could cover a few quick runs.
 const MAX_RUNS: usize = 400;
-const MIN_RUNS: usize = 5;
+const MIN_RUNS: usize = 3;
 const TIME_BUDGET: Duration = Duration::from_secs(3);
 /// The largest input for `crm_verify`, in bytes, because its time is quadratic in the size.
 const MAX_SIZE_FOR_CRM_VERIFY: u64 = 2 << 20;
@@ -152,6 +154,11 @@ impl Table {
         let is_asked = arguments == [LINT] && size < MAX_SIZE_FOR_CRM_VERIFY;
         let verify = vec!["-x".as_ref(), input.as_os_str()];
         let verify = is_asked.then(|| ("crm_verify".into(), verify));
+        let simulate = (
+            "crm_simulate".into(),
+            vec!["-Sx".as_ref(), input.as_os_str()],
+        );
+        let verify = verify.or((arguments == ["drill", LINT]).then_some(simulate));
         print!("{name:30}{:6} KB", size / 1000);
         let arguments = arguments.iter().map(OsStr::new);
         let arguments: Vec<_> = arguments.chain([input.as_os_str()]).collect();
@@ -204,7 +211,8 @@ fn compare(folders: &[&OsString]) -> Outcome<()> {
         folders: folders.iter().map(|it| workspace.join(it)).collect(),
     };
     println!("In each column: wall-clock ms, CPU ms, MB.");
-    println!("{:39}{:>28}{:>28}", "", "parse alone", "crm_verify");
+    println!("{:39}{:>28}{:>28}", "", "parse alone", "Pacemaker's tool");
+    simulations::add_rows(&table, temporary.path())?;
     let uri = "qemu+ssh://root@host/system";
     let small = workspace.join("tests/fixtures/healthy/postgresql-pgsql.xml");
     table.row("a cluster from a guide", "cib-lint", &[LINT], &small);

@@ -1,0 +1,123 @@
+//! The settings of a linter.
+
+use super::checks;
+use crate::linter::selector::RuleSelector;
+use crate::linter::suppress::allow::Allow;
+use cib_model::facts::{Agent, Platform, Profile, Schema};
+use cib_model::input::Companions;
+use cib_model::internal::with_votes;
+use cib_model::text::Language;
+use cib_model::value::DateTime;
+use cib_model::{Cluster, Parsed, Version};
+use cib_rules::{ProfileOverride, Rule, Severity};
+
+/// The settings of a [`Linter`]: which rules run, and for which kind of cluster.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Config {
+    /// The Pacemaker release to check for. `None` selects the release that wrote the document, else the newest known.
+    pub pacemaker: Option<Version>,
+    /// The corosync release to check for. `None` infers it from a package list, the CIB or `corosync.conf`.
+    pub corosync: Option<Version>,
+    /// The schema to validate against. `None` selects the one that the document names.
+    pub schema: Option<&'static Schema>,
+    /// The release that the cluster will be upgraded to. Most rules of the category `upgrade` report nothing without
+    /// it.
+    pub target: Option<Version>,
+    /// The platform that the cluster will be upgraded to. Rules then check what it ships and supports. Its Pacemaker
+    /// release is the default for [`target`](Self::target).
+    pub platform: Option<&'static Platform>,
+    /// The current time. `None` skips time-dependent checks, so that a report depends only on the files.
+    pub now: Option<DateTime>,
+    /// The profiles whose vendor recommendations are checked.
+    pub profiles: Vec<&'static Profile>,
+    /// Metadata of the agents installed on the cluster, which overrides the built-in metadata. If two have the same
+    /// name, the first wins.
+    pub agents: Vec<Agent>,
+    /// The tool whose commands the help shows. `None` selects the tool that printed the configuration.
+    pub commands: Option<Language>,
+    /// Whether rules also simulate failures in large clusters, which can take seconds.
+    pub drill: bool,
+    /// The rules that run, in this order.
+    pub rules: Vec<&'static Rule>,
+    /// Severity overrides. If several match a rule, the last wins.
+    pub severities: Vec<(RuleSelector, Severity)>,
+    /// The findings to accept instead of reporting them.
+    pub allows: Vec<Allow>,
+    /// The platform that the cluster runs on, if the user has stated it.
+    pub(crate) current_platform: Option<&'static Platform>,
+    /// The types of the agents that lie beside the configuration. What is known about an agent of that name does not apply.
+    pub(crate) shipped_agents: Vec<String>,
+    /// The node on which a script runs.
+    pub(crate) local_node: Option<String>,
+    /// The patterns of the values that a comparison treats as state.
+    pub(crate) ignored_values: Vec<String>,
+    /// The team's own checks. One runs if [`rules`](Self::rules) has its rule.
+    pub(crate) checks: Vec<checks::Check>,
+    /// The team's replacements for values of the profiles.
+    pub(crate) overrides: Vec<ProfileOverride>,
+}
+
+impl Default for Config {
+    fn default() -> Self {
+        Self {
+            pacemaker: None,
+            corosync: None,
+            schema: None,
+            target: None,
+            platform: None,
+            now: None,
+            profiles: Vec::new(),
+            agents: Vec::new(),
+            commands: None,
+            drill: false,
+            rules: cib_rules::ALL.to_vec(),
+            severities: Vec::new(),
+            allows: Vec::new(),
+            current_platform: None,
+            local_node: None,
+            shipped_agents: Vec::new(),
+            ignored_values: Vec::new(),
+            checks: Vec::new(),
+            overrides: Vec::new(),
+        }
+    }
+}
+
+impl Config {
+    /// Returns the default settings with a Pacemaker release.
+    pub(crate) fn for_release(pacemaker: Option<Version>) -> Self {
+        Self {
+            pacemaker,
+            ..Self::default()
+        }
+    }
+
+    /// States the platform that the cluster runs on. Its Pacemaker release is the default for [`pacemaker`](Self::pacemaker).
+    #[must_use]
+    pub fn running_on(mut self, platform: Option<&'static Platform>) -> Self {
+        self.current_platform = platform;
+        self.pacemaker = self.pacemaker.or(platform.map(|platform| platform.release));
+        self
+    }
+
+    /// Returns the release of Pacemaker that the cluster will be upgraded to.
+    pub(crate) fn target_release(&self) -> Option<Version> {
+        self.target
+            .or(self.platform.map(|platform| platform.release))
+    }
+
+    /// Interprets a CIB with these settings, and records which corosync release reads its `corosync.conf`.
+    pub(crate) fn cluster<'c>(
+        &self,
+        parsed: &'c Parsed<'c>,
+        companions: &Companions<'_>,
+    ) -> Cluster<'c> {
+        let cluster = Cluster::with_agents(parsed, self.pacemaker, &self.agents)
+            .with_platform(self.current_platform);
+        for conf in &companions.corosync {
+            conf.set_cluster_release(self.corosync, cluster.corosync_generation());
+        }
+        with_votes(cluster, companions)
+    }
+}

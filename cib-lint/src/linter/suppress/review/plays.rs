@@ -1,0 +1,140 @@
+//! Moves the findings of an Ansible play, which is linted as one joined text, to its files.
+
+use cib_model::internal::{Play, part_of};
+use cib_model::secrets::Secrets;
+use cib_model::{SourceFile, Span};
+
+use super::{Origin, Review};
+use crate::report::{FileReport, Location, ReportedFinding};
+
+struct Splitter<'s> {
+    joined: &'s SourceFile,
+    play: &'s Play,
+    /// The index of the joined source.
+    owner: usize,
+    sources: &'s mut Vec<SourceFile>,
+    /// The number of sources before any was added.
+    original_count: usize,
+}
+
+impl Review {
+    /// Replaces each joined source with its playbook, and appends the other files that findings refer to. Returns the
+    /// index of the playbook for each of these.
+    pub(crate) fn split_plays(&mut self, sources: &mut Vec<SourceFile>) -> Vec<usize> {
+        let (original_count, mut owners) = (sources.len(), Vec::new());
+        for owner in 0..original_count {
+            let Some((name, span)) = Play::of(&sources[owner]).map(|play| &play.files[0]) else {
+                continue;
+            };
+            let playbook = part_of(&sources[owner], name, *span);
+            let joined = &std::mem::replace(&mut sources[owner], playbook);
+            let Some(play) = Play::of(joined) else {
+                continue;
+            };
+            let mut splitter = Splitter {
+                joined,
+                play,
+                owner,
+                sources,
+                original_count,
+            };
+            let mut findings = std::mem::take(&mut self.report.files[owner].findings);
+            let homes: Vec<_> = findings
+                .iter_mut()
+                .map(|finding| splitter.move_finding(finding))
+                .collect();
+            for allowed in self
+                .allowed
+                .iter_mut()
+                .filter(|allowed| allowed.file == owner)
+            {
+                allowed.file = splitter.move_finding(&mut allowed.finding);
+            }
+            for source in &sources[self.report.files.len()..] {
+                self.report.files.push(FileReport {
+                    name: source.name().to_owned(),
+                    findings: Vec::new(),
+                });
+                self.origins.push(Origin::new(owner));
+                owners.push(owner);
+            }
+            for (finding, home) in findings.into_iter().zip(&homes) {
+                // Several playbooks can use one role, and several inventories one playbook.
+                let mut known = self
+                    .report
+                    .files
+                    .iter()
+                    .filter(|file| file.name == sources[*home].name())
+                    .flat_map(|file| &file.findings);
+                if !known.any(|other| {
+                    other.primary.span == finding.primary.span && other.message == finding.message
+                }) {
+                    self.report.files[*home].findings.push(finding);
+                }
+            }
+            // Previews cannot be repeated without the joined source.
+            self.origins[owner].links.exhausted_by.clear();
+            let secrets = Secrets::of([joined]);
+            for home in std::collections::BTreeSet::from_iter(homes) {
+                let findings = &mut self.report.files[home].findings;
+                findings.sort_by_key(|finding| (finding.primary.span, finding.rule.id));
+                self.origins[home].language = self.origins[owner].language;
+                self.origins[home].hash_values(findings, &sources[home], &secrets);
+            }
+        }
+        owners
+    }
+
+    /// Gives each part that was not checked its own file and line.
+    pub(crate) fn locate_unchecked_tasks(&mut self, joined: &SourceFile) {
+        let Some(play) = Play::of(joined) else { return };
+        for entry in &mut self.not_checked {
+            if let Some(position) = &mut entry.position {
+                let (name, file) = play.file_at(joined.offset(*position));
+                position.line -= joined.position(file.start()).line - 1;
+                entry.file.clone_from(name);
+            }
+        }
+    }
+}
+
+impl Splitter<'_> {
+    /// Returns the index of the file that has the finding.
+    fn move_finding(&mut self, finding: &mut ReportedFinding) -> usize {
+        let own = finding.primary.span;
+        for (expression, definition) in &self.play.definitions {
+            if own.start() <= expression.start() && expression.end() <= own.end() {
+                finding.related.push(Location::new(
+                    *definition,
+                    "the variable".to_owned(),
+                    self.joined,
+                ));
+            }
+        }
+        let home = self.move_location(&mut finding.primary);
+        for location in &mut finding.related {
+            let file = self.move_location(location);
+            location.elsewhere = (file != home).then(|| self.sources[file].name().to_owned());
+        }
+        home
+    }
+
+    fn move_location(&mut self, location: &mut Location) -> usize {
+        let (name, file) = self.play.file_at(location.span.start());
+        let known = std::iter::once(self.owner)
+            .chain(self.original_count..self.sources.len())
+            .find(|index| self.sources[*index].name() == name);
+        let index = known.unwrap_or_else(|| {
+            self.sources.push(part_of(self.joined, name, *file));
+            self.sources.len() - 1
+        });
+        let [start, end] = [location.span.start(), location.span.end()]
+            .map(|offset| offset.min(file.end()) - file.start());
+        *location = Location::new(
+            Span::new(start, end),
+            std::mem::take(&mut location.text),
+            &self.sources[index],
+        );
+        index
+    }
+}

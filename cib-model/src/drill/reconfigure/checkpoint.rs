@@ -1,0 +1,93 @@
+//! Saves a reconfiguration without its configurations, so that a long script need not keep them all in memory.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{Reconfiguration, drill};
+use crate::cluster::Cluster;
+use crate::drill::outcome::NotKnown;
+use crate::drill::state::ClusterState;
+
+/// The configurations by the number of steps that lead to them.
+pub(crate) type Configurations<'c> = BTreeMap<usize, Cluster<'c>>;
+
+/// The fields of a [`Reconfiguration`] that later steps need.
+#[derive(Default)]
+pub(crate) struct Checkpoint {
+    /// The number of steps so far.
+    pub(crate) steps: usize,
+    state: Option<ClusterState>,
+    deferred: Vec<(String, String, usize)>,
+    cleared: Vec<(String, String)>,
+    already_fenced: Vec<String>,
+    unknown_agents: BTreeSet<String>,
+}
+
+impl Checkpoint {
+    /// Returns the keys of the configurations that [`Reconfiguration::resume`] needs.
+    pub(crate) fn needed(&self) -> impl Iterator<Item = usize> {
+        self.deferred
+            .iter()
+            .map(|(.., step)| *step)
+            .chain([self.steps])
+    }
+}
+
+impl<'v, 'c> Reconfiguration<'v, 'c> {
+    pub(crate) fn save(&self, steps: usize, configurations: &Configurations<'c>) -> Checkpoint {
+        let step_of = |cluster| {
+            configurations
+                .iter()
+                .find(|(_, other)| std::ptr::eq(*other, cluster))
+                .map_or(0, |(step, _)| *step)
+        };
+        Checkpoint {
+            steps,
+            state: self.latest().initial_state().as_ref().ok().cloned(),
+            deferred: self
+                .deferred
+                .iter()
+                .map(|(&(id, node), cluster)| (id.to_owned(), node.to_owned(), step_of(*cluster)))
+                .collect(),
+            cleared: self
+                .cleared
+                .iter()
+                .map(|&(id, node)| (id.to_owned(), node.to_owned()))
+                .collect(),
+            already_fenced: self
+                .already_fenced
+                .iter()
+                .map(|&node| node.to_owned())
+                .collect(),
+            unknown_agents: self.unknown_agents.clone(),
+        }
+    }
+
+    /// Continues a reconfiguration that has just started from a checkpoint.
+    pub(crate) fn resume(
+        mut self,
+        saved: &'v Checkpoint,
+        configurations: &'v Configurations<'c>,
+    ) -> Result<Self, NotKnown<'v>> {
+        let Some(state) = &saved.state else {
+            return Ok(self);
+        };
+        let first = self.before.cluster;
+        let cluster = |step| configurations.get(step).unwrap_or(first);
+        let mut after = drill(cluster(&saved.steps), self.now)?;
+        after.initial_state = Ok(state.clone()).into();
+        self.after = Some(after);
+        self.deferred = saved
+            .deferred
+            .iter()
+            .map(|(id, node, step)| ((&**id, &**node), cluster(step)))
+            .collect();
+        self.cleared = saved
+            .cleared
+            .iter()
+            .map(|(id, node)| (&**id, &**node))
+            .collect();
+        self.already_fenced = saved.already_fenced.iter().map(String::as_str).collect();
+        self.unknown_agents.clone_from(&saved.unknown_agents);
+        Ok(self)
+    }
+}
