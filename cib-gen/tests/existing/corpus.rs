@@ -40,6 +40,8 @@ fn merge_into_real_configurations_is_idempotent() {
                         | Problem::NotWhole(_)
                         | Problem::NobodyMayRun { .. }
                         | Problem::Masked
+// An existing device has another domain for the node.
+| Problem::WrongMachine { .. }
                 );
                 assert!(honest, "{name}: {error}");
                 continue;

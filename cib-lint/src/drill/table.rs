@@ -7,7 +7,7 @@ use std::io::{self, Write};
 use super::DrillReport;
 use super::effect::Severity;
 use super::sections::{self, Overview, Row, Section};
-use crate::text::terminal::{Page, Style, pad, wrap_hanging};
+use crate::text::terminal::{Page, Style, pad, words_and_code, wrap_hanging};
 
 const MIN_WIDTH: usize = 60;
 const MAX_WIDTH: usize = 80;
@@ -61,7 +61,7 @@ fn add_paragraph(page: &mut Page, text: &str, style: Style) {
 
 /// Adds `text` at `column`, after a label that is already indented. Continuation lines are indented further.
 fn add_text(page: &mut Page, label: &str, column: usize, text: &str, style: Style) {
-    let words = text.split(' ').filter(|it| !it.is_empty());
+    let words = words_and_code(text).filter(|it| !it.is_empty());
     let lines = wrap_hanging(words, page.width - column, GAP);
     let label = pad(&page.paint(label, Style::Strong), column);
     page.lines(&label, column + GAP, &lines, style);

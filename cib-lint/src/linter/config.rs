@@ -11,7 +11,7 @@ use cib_model::value::DateTime;
 use cib_model::{Cluster, Parsed, Version};
 use cib_rules::{ProfileOverride, Rule, Severity};
 
-/// The settings of a [`Linter`]: which rules run, and for which kind of cluster.
+/// The settings of a [`Linter`](super::Linter): which rules run, and for which kind of cluster.
 #[derive(Debug, Clone)]
 #[non_exhaustive]
 pub struct Config {

@@ -112,6 +112,7 @@ impl CibInfo {
             self.unjudged.extend(unjudged::nodes(file, cluster));
         }
         self.unjudged.extend(unjudged::script(file, cluster));
+        self.unjudged.extend(unjudged::constraints(file, cluster));
         if linter.is_enabled("parameter-unknown") {
             let agents = unjudged::agents(file, cluster, &["ocf", "stonith"]);
             self.unjudged.extend(agents);

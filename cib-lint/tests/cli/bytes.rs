@@ -21,9 +21,17 @@ pub(crate) fn assert_library_matches_command(files: &[(&str, &[u8])]) {
         render::concise(&report, &mut found).unwrap();
     }
 
+    // A `Report` has no causes.
+    let printed = result
+        .stdout
+        .lines()
+        .filter_map(|line| line.split(" (follows from ").next());
     assert_eq!(
-        String::from_utf8(found).unwrap(),
-        result.stdout,
+        String::from_utf8(found)
+            .unwrap()
+            .lines()
+            .collect::<Vec<_>>(),
+        printed.collect::<Vec<_>>(),
         "{names:?}"
     );
     let notes = inputs

@@ -20,9 +20,13 @@ const REPOSITORY: &str = "https://git.example.org/cib-lint.git";
 /// A mock `cargo` that records its arguments and installs the built command.
 const MOCK_CARGO: &str = "#!/bin/sh\necho \"$*\" >>asked\nln -s \"$BUILT\" bin/cib-lint\n";
 
-/// Returns the first four YAML examples of the page, which are complete workflows and jobs.
+/// Returns the two workflows and two jobs of the page. The second workflow takes its first steps from the first.
 fn documented_jobs() -> [Yaml<'static>; 4] {
-    let blocks = PAGE.split("```yaml\n").skip(1).take(4);
+    let (_, sections) = PAGE.split_once("## GitHub\n").unwrap();
+    let (_, steps) = sections.split_once("    steps:\n").unwrap();
+    let (build, _) = steps.split_once("      - run: cib-lint").unwrap();
+    let sections = sections.replace("      # the checkout and build, as above\n", build);
+    let blocks = sections.split("```yaml\n").skip(1).take(4);
     let texts = blocks.map(|block| block.split_once("```").unwrap().0);
     let documents = texts.map(|text| Yaml::load_from_str(text).unwrap().remove(0));
     documents.collect::<Vec<_>>().try_into().unwrap()

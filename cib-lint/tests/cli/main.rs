@@ -30,6 +30,7 @@ mod first_word;
 mod fix;
 mod folders;
 mod formats;
+mod gaps;
 mod growth;
 mod host_files;
 mod interrupt;

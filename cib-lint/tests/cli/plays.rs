@@ -122,7 +122,68 @@ fn other_files_are_no_alarm() {
         ("a.xml.j2", "<constraints>\n{% for n in all %}\n<rsc_location id='{{ n }}' rsc='a' node='{{ n }}' score='1'/>\n{% endfor %}\n</constraints>\n"),
         ("test.yml", "- vars:\n    a: \"{{\n      b\n    }}\"\n    wanted:\n      - ' Resource: a (class=ocf provider=heartbeat type=IPaddr2)'\n  command: pcs status\n"),
         ("agents/IPaddr3", "#!/bin/sh\necho '<resource-agent/>'\n"),
+        ("logback.xml", "<configuration><appender name='a'/></configuration>"),
         ("own.sh", "pcs resource create a ocf:heartbeat:IPaddr3\n"),
     ]).run(&["."]);
     assert_eq!(ran.code, 0, "{ran:?}");
+}
+
+#[test]
+fn follows_what_ansible_runs() {
+    const OFF: &str = "- command: pcs property set stonith-enabled=false\n";
+    const SETUP: &str = "- command: pcs cluster setup shop n1 n2\n";
+    const BY_VARIABLE: &str = "- command: pcs property set stonith-enabled={{ fencing }}\n";
+    let handler = (
+        "roles/ha/handlers/main.yml",
+        "- name: done\n  command: pcs property set stonith-enabled=true\n",
+    );
+    let lookup = (
+        "group_vars/all.yml",
+        "fencing: \"{{ lookup('env', 'A') }}\"",
+    );
+    let notifies = format!("{OFF}  notify: done\n");
+    for (tasks, file, code, expected) in [
+        (&*notifies, handler, 0, ""),
+        (
+            &format!("{notifies}  changed_when: false\n"),
+            handler,
+            1,
+            "fencing-disabled",
+        ),
+        (&format!("{OFF}  tags: [never]\n"), handler, 0, "do not run"),
+        (
+            "- include_tasks: f_{{ delay }}.yml\n",
+            ("roles/ha/tasks/f_0.yml", OFF),
+            0,
+            "do not run",
+        ),
+        (
+            BY_VARIABLE,
+            (
+                "hosts",
+                "web:\n  hosts:\n    n1: {fencing: false}\n    n2:\n",
+            ),
+            1,
+            "fencing-disabled",
+        ),
+        (
+            &format!("{BY_VARIABLE}- command: pcs cluster stop --all\n"),
+            lookup,
+            0,
+            "which a variable decides",
+        ),
+        (SETUP, lookup, 0, "missing resources and fence devices"),
+    ] {
+        let ran = repository(&[
+            ("roles/ha/tasks/main.yml", tasks),
+            ("roles/ha/tasks/pause.yml", ""),
+            ("roles/ha/tasks/f_15.yml", ""),
+            file,
+        ])
+        .run(&["."]);
+        assert!(
+            ran.code == code && (ran.stdout.contains(expected) || ran.stderr.contains(expected)),
+            "{tasks}: {ran:?}"
+        );
+    }
 }

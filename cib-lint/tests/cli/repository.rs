@@ -84,7 +84,7 @@ fn notes_about_skipped_files_take_three_lines() {
 }
 
 #[test]
-fn unreadable_archive_in_folder_exits_2() {
+fn unreadable_archive_in_folder_exits_2_if_named_like_a_report() {
     let good = tar(&[("cib.xml", healthy().as_bytes())]);
     for (name, bytes) in [
         ("b.tar.bz2", &bzip2(&good)[..300]),
@@ -93,8 +93,16 @@ fn unreadable_archive_in_folder_exits_2() {
         ("deep/b.tgz", &gzip(&good)[..20]),
     ] {
         let result = Sandbox::new(&[("a.tar", &good), (name, bytes)]).run(&["."]);
-        assert_eq!(result.code, 2, "{name}");
-        assert!(result.stderr.contains(name), "{}", result.stderr);
+        assert!(
+            result.code == 0 && result.stderr.contains(name),
+            "{result:?}"
+        );
+        let name = name.replace("b.", "sosreport.");
+        let result = Sandbox::new(&[("a.tar", &good), (&name, bytes)]).run(&["."]);
+        assert!(
+            result.code == 2 && result.stderr.contains(&name),
+            "{result:?}"
+        );
     }
 }
 

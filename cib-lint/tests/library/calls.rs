@@ -215,7 +215,7 @@ fn accepts_queries_comments_and_prose() {
         "pcs() { command true; }",
         "hdbadm ALL=(ALL) NOPASSWD: /usr/sbin/crm_attribute -n site -v SOK",
         "pcs property set --help",
-        "pcs cluster setup web node1 addr=192.0.2.1",
+        "pcs host auth node1 addr=192.0.2.1",
         "crm configure show",
         "crm_attribute --name stonith-enabled --query",
         "sudo dnf install -y pcs pacemaker",

@@ -105,7 +105,7 @@ fn sorts_findings_by_consequence_across_files() {
 
 #[test]
 fn skips_the_drill_of_a_large_cluster() {
-    let report = command_report(&cluster(600, "\n"));
+    let report = command_report(&cluster(900, "\n"));
     assert!(report.contains("not simulated") && !report.contains("Placement after"));
 }
 

@@ -38,7 +38,7 @@ fn module_is_its_command() {
         ),
         (
             "pcs_resource: {name: a, resource_class: promotable, resource_type: 'ocf:pacemaker:Stateful', options: promotable}",
-            "resource create a-child ocf:pacemaker:Stateful promotable",
+            "resource create a-child ocf:pacemaker:Stateful promotable a",
         ),
         (
             "pcs_property: name=no-quorum-policy value=freeze",

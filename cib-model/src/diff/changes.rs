@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::objects::{self, Object, ObjectKind, PropertyKind, Renames, Value};
 use super::sections::is_text;
-use crate::cib::gap::hides_node_values;
+use crate::cib::gap::{Gap, hides_node_values};
 use crate::cluster::{Cluster, ClusterResource};
 use crate::text::Span;
 use crate::text::hash::{HashMap, HashSet};
@@ -98,6 +98,8 @@ impl Change {
 
 #[derive(Default)]
 pub(crate) struct Comparison {
+    /// The parameter sets of the old and the new configuration that the other one cannot show.
+    unprinted: [Vec<Span>; 2],
     pub(crate) changes: Vec<Change>,
     pub(crate) not_compared: Vec<String>,
     /// Whether the resources that both have are in a different order.
@@ -154,7 +156,10 @@ fn compare_objects(
         .iter()
         .map(|it| ((it.kind, new_id(it)), it))
         .collect();
-    let mut comparison = Comparison::default();
+    let mut comparison = Comparison {
+        unprinted: [unprinted_sets(old, new), unprinted_sets(new, old)],
+        ..Comparison::default()
+    };
     let mut seen = HashSet::default();
     for object in new_objects
         .iter()
@@ -204,6 +209,19 @@ fn comparable<'v>(
         ObjectKind::Node => has_nodes && !(is_from_pcs && remotes.contains(&object.id)),
         _ => true,
     }
+}
+
+/// Returns the further parameter sets of the primitives, if `other` is from a pcs that prints only the first.
+fn unprinted_sets(cluster: &Cluster<'_>, other: &Cluster<'_>) -> Vec<Span> {
+    if !other.parsed().has_gap(Gap::Sets) {
+        return Vec::new();
+    }
+    cluster
+        .cib
+        .primitives()
+        .flat_map(|primitive| primitive.instance_attributes.iter().skip(1))
+        .map(|set| set.place.whole)
+        .collect()
 }
 
 /// Returns the top-level resources of `cluster` that `other` has too, in document order.
@@ -283,7 +301,16 @@ impl Comparison {
             if is_default {
                 continue;
             }
-            if is_omitted {
+            let is_in =
+                |sets: &[Span], value: &Value| sets.iter().any(|set| set.union(value.span) == *set);
+            let is_unprinted = old.is_some()
+                && new.is_some()
+                && match (old_value, new_value) {
+                    (Some(value), None) => is_in(&self.unprinted[0], value),
+                    (None, Some(value)) => is_in(&self.unprinted[1], value),
+                    _ => false,
+                };
+            if is_omitted || is_unprinted {
                 self.not_compared.push(format!(
                     "`{}` of `{}`, which pcs does not print",
                     key.1, object.id

@@ -228,6 +228,12 @@ fn packages() -> Vec<Table> {
 
 fn table_row(package: &Table) -> String {
     let versions = strings_in(&package["versions"]).join(", ");
+    // Metadata that was transcribed from a source tree has the version 0.
+    let versions = if versions == "0" {
+        "not recorded"
+    } else {
+        &versions
+    };
     let agents = package["agent"].as_array().unwrap().len();
     let source = package["source"].as_str().unwrap();
     format!("| {source} | {versions} | {agents} |\n")

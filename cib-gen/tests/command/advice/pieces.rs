@@ -40,7 +40,7 @@ pub(crate) fn uri(uri: &str) -> Option<String> {
 fn check_flags(words: &[&str]) -> Option<String> {
     let command = words
         .get(1)
-        .filter(|word| words[0] == "cib-gen" && !word.starts_with('-'));
+        .filter(|word| words[0] == "cib-gen" && word.starts_with(char::is_lowercase));
     let help = Invocation::new(CIB_GEN)
         .args(command)
         .arg("--help")

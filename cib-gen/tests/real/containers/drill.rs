@@ -7,7 +7,7 @@ use cib_tests::run::RunOutput;
 use super::page;
 use super::user::{apply_spec, boot_identity, wait_for, wait_for_all};
 
-const NODES: [&str; 2] = ["mon-conteneur", "mon-conteneur-2"];
+const NODES: [&str; 2] = ["web", "web-2"];
 
 /// Runs the checklist command that starts with `start` on a node. Returns its result and the expected output.
 #[track_caller]

@@ -8,7 +8,7 @@ use super::user::{
     started_devices, wait_for, wait_for_all,
 };
 
-const NODES: [&str; 2] = ["mon-conteneur", "mon-conteneur-2"];
+const NODES: [&str; 2] = ["web", "web-2"];
 
 /// The number of splits that the protected node must survive.
 const SPLITS: usize = 5;
@@ -55,10 +55,7 @@ fn per_guest_devices_fence_two_containers() {
     };
     let page = Section("One device for each guest");
     apply_spec(&cluster, NODES[0], &page.spec());
-    let opposite = [
-        ["fence-mon-conteneur", NODES[1]],
-        ["fence-mon-conteneur-2", NODES[0]],
-    ];
+    let opposite = [["fence-web", NODES[1]], ["fence-web-2", NODES[0]]];
     assert_eq!(started_devices(&cluster, NODES[0]), opposite);
     page.assert_shows(1, &crm_mon_lists(&cluster, NODES[0]));
     assert_lint_passes(&cluster, NODES[0]);

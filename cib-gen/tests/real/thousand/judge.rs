@@ -152,8 +152,18 @@ impl Case<'_> {
             if !own(id) {
                 // A guest that has moved leaves the host list of its earlier device. `existing/sequences.rs` tests that.
                 let xml = primitive.to_xml("primitive");
-                let list = format!("id=\"{id}-hostlist\"");
-                others.push(xml.lines().filter(|line| !line.contains(&list)).collect());
+                let lists = [
+                    "hostlist",
+                    "pcmk_host_map",
+                    "pcmk_host_list",
+                    "pcmk_delay_base",
+                ]
+                .map(|name| format!("id=\"{id}-{name}\""));
+                others.push(
+                    xml.lines()
+                        .filter(|line| !lists.iter().any(|list| line.contains(list)))
+                        .collect(),
+                );
             }
         }
         for location in parsed.cib.locations() {
@@ -166,6 +176,14 @@ impl Case<'_> {
             let id = level.id.as_ref().map_or("", |id| id.as_str());
             if !planned.iter().any(|own| own.id == id) {
                 others.push(level.to_xml("fencing-level"));
+            }
+        }
+        // What only served the earlier host of a guest is removed, with a note.
+        for note in &self.made.plan.notes {
+            if let Note::Pruned { id } = note
+                && id.starts_with("fence-")
+            {
+                others.retain(|xml: &String| !xml.contains(&format!("=\"{id}\"")));
             }
         }
         others

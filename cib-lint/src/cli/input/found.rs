@@ -60,7 +60,11 @@ impl FoundFile {
         {
             return Ok(Self::Agent);
         }
-        if may_be_skipped && (source.content().starts_with("<?php") || !may_be_relevant(&source)) {
+        if may_be_skipped
+            && (source.content().starts_with("<?php")
+                || !may_be_relevant(&source)
+                || is_foreign_xml(&source))
+        {
             return Ok(Self::Other);
         }
         if reports::is_report(&source) {
@@ -106,6 +110,14 @@ fn may_be_relevant(source: &SourceFile) -> bool {
     source.content().starts_with('<')
         || HostFileKind::of(source).is_some()
         || WORDS.split(' ').any(|it| source.text().contains(it))
+}
+
+/// Returns whether a file shares only its root, such as `<configuration>` or `<resources>`, with a part of a CIB.
+fn is_foreign_xml(source: &SourceFile) -> bool {
+    const MARKS: &str = "<cib crm_config primitive nvpair rsc_ uname= fencing- <alert <acl_ obj_ref <bundle <resources/> <constraints/>";
+    source.content().starts_with('<')
+        && !MARKS.split(' ').any(|mark| source.text().contains(mark))
+        && FileKind::of(source) == Some(FileKind::Cib)
 }
 
 /// Returns the ASCII text at the start of a file, whatever its encoding. Compressed data is unpacked first.

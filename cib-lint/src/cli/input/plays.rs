@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use cib_model::SourceFile;
 use cib_model::input::SourceError;
 use cib_model::internal::Play;
+use cib_model::secrets::has_secret;
 
 use super::{Input, InputFile};
 
@@ -57,7 +58,7 @@ pub(super) fn read(top: &Path, paths: &[PathBuf], only: Option<&Path>) -> Vec<In
     } else {
         Input::Found
     };
-    Play::find_all(&repository, only)
+    Play::find_all(&repository, only, |value| has_secret("", value))
         .into_iter()
         .map(|source| InputFile {
             input: input(source.name().into()),

@@ -18,22 +18,12 @@ pub(crate) fn unread_lines<'e>(entries: impl IntoIterator<Item = &'e NotChecked>
     lines
 }
 
-/// Returns the lines about readable input that could not be checked: one for each cause, however many clusters there
+/// Returns the lines about readable input that could not be checked: one for each kind, however many clusters there
 /// are, and one for each of the team's own checks, up to a limit.
 #[cfg(feature = "cli")]
 pub(crate) fn unchecked_lines(entries: &[NotChecked]) -> Vec<String> {
     use super::Cause;
 
-    let line = |cause| {
-        let mut entries = entries
-            .iter()
-            .filter(|it| it.cause == cause && it.position.is_none());
-        let first = entries.next()?;
-        Some(match entries.count() {
-            0 => first.to_string(),
-            more => format!("{first} (also in {})", count(more, "more file")),
-        })
-    };
     let causes = [
         Cause::Status,
         Cause::Nodes,
@@ -41,7 +31,10 @@ pub(crate) fn unchecked_lines(entries: &[NotChecked]) -> Vec<String> {
         Cause::Excerpt,
         Cause::Partial,
     ];
-    let mut lines: Vec<_> = causes.into_iter().filter_map(line).collect();
+    let mut lines: Vec<_> = causes
+        .into_iter()
+        .flat_map(|cause| lines_of(entries, cause))
+        .collect();
     let mut checks = entries.iter().filter(|it| it.cause == Cause::Check);
     lines.extend(
         checks
@@ -57,4 +50,35 @@ pub(crate) fn unchecked_lines(entries: &[NotChecked]) -> Vec<String> {
         )),
     }
     lines
+}
+
+/// Returns one line for the entries of a cause that start with the same words, and so differ only in names.
+#[cfg(feature = "cli")]
+fn lines_of(entries: &[NotChecked], cause: super::Cause) -> Vec<String> {
+    const WORDS: usize = 3;
+    let mut groups: Vec<(&NotChecked, usize)> = Vec::new();
+    for entry in entries
+        .iter()
+        .filter(|entry| entry.cause == cause && entry.position.is_none())
+    {
+        let start = |message| {
+            str::split(message, ' ')
+                .take(WORDS)
+                .take_while(|word| !word.starts_with('`'))
+        };
+        match groups
+            .iter_mut()
+            .find(|(first, _)| start(&first.message).eq(start(&entry.message)))
+        {
+            Some((_, more)) => *more += 1,
+            None => groups.push((entry, 0)),
+        }
+    }
+    groups
+        .into_iter()
+        .map(|(first, more)| match more {
+            0 => first.to_string(),
+            _ => format!("{first} (also in {})", count(more, "more file")),
+        })
+        .collect()
 }

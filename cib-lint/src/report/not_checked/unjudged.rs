@@ -25,7 +25,7 @@ pub(crate) fn nodes(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
     })
 }
 
-/// Returns an entry if a script defines resources, but may be only a part of their configuration.
+/// Returns an entry if a script sets up a cluster or defines resources, but may be only a part of the configuration.
 pub(crate) fn script(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
     let groups = [
         (
@@ -35,14 +35,29 @@ pub(crate) fn script(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
         (cluster.knows_options(), "the options that it does not set"),
         (cluster.knows_constraints(), "missing constraints"),
     ];
+    if !cluster.parsed().is_script {
+        return None;
+    }
     let groups: Vec<_> = groups.iter().filter(|it| !it.0).map(|it| it.1).collect();
-    (cluster.parsed().is_script && !cluster.resources().is_empty() && !groups.is_empty()).then(
-        || {
-            let message = format!("what the file leaves to others ({})", groups.join("; "));
-            let help = "check the output of `cibadmin --query`";
-            entry(file, cluster, Cause::Excerpt, message, help)
-        },
-    )
+    let source = cluster.parsed().source;
+    let sets_up = Play::of(source).map_or_else(
+        || source.text().contains("pcs cluster setup"),
+        |play| play.has_setup,
+    );
+    ((sets_up || !cluster.resources().is_empty()) && !groups.is_empty()).then(|| {
+        let message = format!("what the file leaves to others ({})", groups.join("; "));
+        let help = "check the output of `cibadmin --query`";
+        entry(file, cluster, Cause::Excerpt, message, help)
+    })
+}
+
+/// Returns an entry for several orders or colocations without any resource, in which loops and conflicts are not found.
+pub(crate) fn constraints(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
+    let lacks_resources = !cluster.knows_resources() && cluster.resources().is_empty();
+    (lacks_resources && cluster.cib.orders().count() + cluster.cib.colocations().count() > 1).then(|| {
+        let message = "loops and conflicts between the constraints, because their resources are not defined";
+        entry(file, cluster, Cause::Excerpt, message.to_owned(), "check the output of `cibadmin --query`")
+    })
 }
 
 /// Returns an entry if a script sets cluster options to values that are not known.
@@ -70,7 +85,9 @@ pub(crate) fn variable_options(file: &str, cluster: &Cluster<'_>) -> Option<NotC
 /// Returns an entry for the calls of a script that act on the running cluster.
 pub(crate) fn operations(source: &SourceFile, calls: &[Span]) -> Option<NotChecked> {
     if let Some(play) = Play::of(source) {
-        return task_entry(source, play, calls, "the effect on the running cluster of");
+        // A new cluster has no services to disturb.
+        return task_entry(source, play, calls, "the effect on the running cluster of")
+            .filter(|_| !play.has_setup);
     }
     let lines: BTreeSet<_> = calls
         .iter()

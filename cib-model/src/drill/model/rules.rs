@@ -7,6 +7,7 @@ use super::resources::UnitMap;
 use super::setters::{self, AttributeSetter};
 use super::unknown::{unconditional_value, with_rule_id};
 use super::{DynamicLocation, ModelNode, promotion_attribute};
+use crate::cib::gap::hides_node_values;
 use crate::cib::{Attr, Condition, Rule};
 use crate::cluster::rules::evaluate::{AttributeValue, Environment, Subject, Undecided};
 use crate::cluster::{Cluster, ClusterNode};
@@ -157,7 +158,9 @@ impl<'v, 'c> RuleEvaluator<'v, 'c> {
             let reason = format!("a rule asks for `{name}`, which an agent sets while it runs");
             return Err(NotKnown::new(reason));
         }
-        if value.is_some_and(|it| it.is_hidden()) {
+        if value.map_or(hides_node_values(self.cluster.parsed()), |it| {
+            it.is_hidden()
+        }) {
             return Err(NotKnown::new(format!(
                 "the input does not show the node attribute `{name}`"
             )));

@@ -4,6 +4,7 @@
 //! tasks in Ansible's order, and fills in the variables. The reader of single playbooks then extracts the commands.
 //! Nothing is executed, and no file is opened here.
 
+mod cluster_tasks;
 mod expressions;
 mod files;
 mod inventory;
@@ -15,6 +16,7 @@ mod variables;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
+use expressions::Expressions;
 use files::Files;
 use inventory::Inventory;
 use runner::Runner;
@@ -36,6 +38,8 @@ pub struct Play {
     pub idle_tasks: Vec<Span>,
     /// The includes, scripts and loops that could not be followed.
     pub unfollowed: Vec<Span>,
+    /// Whether a task creates the cluster.
+    pub has_setup: bool,
     /// The hosts that get a `corosync.conf`. Empty if there is no inventory.
     pub(in crate::input) corosync_hosts: Option<Vec<SpannedText>>,
     /// Whether other playbooks or variables can add to the configuration.
@@ -52,10 +56,11 @@ impl Play {
     }
 
     /// Returns one source for each playbook and inventory that configure a cluster, and for each role that no playbook
-    /// uses. With `only`, just for that playbook.
+    /// uses. With `only`, just for that playbook. A value for which `is_secret` is true is not filled in.
     pub fn find_all(
         repository: &BTreeMap<PathBuf, SourceFile>,
         only: Option<&Path>,
+        is_secret: fn(&str) -> bool,
     ) -> Vec<SourceFile> {
         let playbooks = repository.iter().filter(|(path, source)| {
             only.is_none_or(|only| only == *path) && may_be_playbook(source)
@@ -63,7 +68,7 @@ impl Play {
         let mut found = Vec::new();
         for (path, _) in playbooks {
             for inventory in inventory::candidates(repository, path) {
-                found.extend(read(repository, path, inventory));
+                found.extend(read(repository, path, inventory, is_secret));
             }
         }
         if only.is_none() {
@@ -71,7 +76,7 @@ impl Play {
                 repository
                     .keys()
                     .filter(|path| is_main_file(path))
-                    .filter_map(|path| read(repository, path, None)),
+                    .filter_map(|path| read(repository, path, None, is_secret)),
             );
         }
         let included: Vec<_> = found
@@ -106,12 +111,15 @@ impl Play {
     }
 }
 
+/// An inventory has the key `hosts` too, but is no list.
 fn may_be_playbook(source: &SourceFile) -> bool {
-    source.text().lines().any(|line| {
-        line.starts_with("  hosts:")
-            || line.contains("- hosts:")
-            || line.contains("import_playbook:")
-    })
+    let text = source.content();
+    let first = text
+        .lines()
+        .map(str::trim)
+        .find(|line| !line.is_empty() && !line.starts_with('#') && !line.starts_with("---"));
+    first.is_some_and(|line| line.starts_with('-'))
+        && (text.contains(" hosts:") || text.contains("import_playbook:"))
 }
 
 fn is_main_file(path: &Path) -> bool {
@@ -123,11 +131,17 @@ fn read(
     repository: &BTreeMap<PathBuf, SourceFile>,
     path: &Path,
     inventory: Option<&Path>,
+    is_secret: fn(&str) -> bool,
 ) -> Option<SourceFile> {
     let mut files = Files::new(repository);
     files.yaml(path)?;
     let inventory = Inventory::read(&mut files, inventory);
-    let mut runner = Runner::new(files, inventory, path.parent()?);
+    let mut runner = Runner::new(
+        files,
+        inventory,
+        Expressions::new(is_secret),
+        path.parent()?,
+    );
     if is_main_file(path) {
         runner.run_role_alone(path.parent()?.parent()?);
     } else {
@@ -154,7 +168,7 @@ fn read(
     play.definitions.sort_unstable();
     play.definitions.dedup();
     let contents = play.contents();
-    if !contents.has_configuration() && play.idle_tasks.is_empty() {
+    if !contents.has_configuration() && play.idle_tasks.is_empty() && !play.has_setup {
         return None;
     }
     let mut source = SourceFile::new(path.to_string_lossy(), files.text);

@@ -7,6 +7,7 @@ use minijinja::{Environment, Error, ErrorKind, UndefinedBehavior, Value};
 
 use super::variables::{Binding, Level, Variables};
 use crate::facts::is_secret;
+use crate::input::shell::may_be_secret;
 use crate::input::yaml::{self, Node};
 
 /// The limit for the tasks and values that one playbook evaluates.
@@ -20,12 +21,13 @@ pub(super) struct Expressions {
     environment: Environment<'static>,
     /// The inventory variables and facts of each host.
     pub(super) hosts: BTreeMap<String, Variables>,
+    is_secret: fn(&str) -> bool,
     steps: Cell<usize>,
     depth: Cell<usize>,
 }
 
 impl Expressions {
-    pub(super) fn new() -> Self {
+    pub(super) fn new(is_secret: fn(&str) -> bool) -> Self {
         let mut environment = Environment::new();
         environment.set_undefined_behavior(UndefinedBehavior::Strict);
         environment.set_fuel(Some(FUEL));
@@ -48,9 +50,18 @@ impl Expressions {
         Self {
             environment,
             hosts: BTreeMap::new(),
+            is_secret,
             steps: Cell::new(0),
             depth: Cell::new(0),
         }
+    }
+
+    /// Returns whether a value is filled into a task. A variable that was left blank for the user is `None`.
+    pub(super) fn can_show(&self, value: &str) -> bool {
+        value != "None"
+            && !is_unusable(value)
+            && !(self.is_secret)(value)
+            && !may_be_secret(&value.replace("://", " "))
     }
 
     /// Counts a step, and returns whether the limit allows it.
@@ -188,7 +199,7 @@ fn unknown() -> Value {
 }
 
 /// Returns whether a result is too long, or a filter such as `join` has printed an unknown value.
-pub(super) fn is_unusable(text: &str) -> bool {
+fn is_unusable(text: &str) -> bool {
     text.len() > MAX_VALUE_BYTES || text.contains(&unknown().to_string())
 }
 

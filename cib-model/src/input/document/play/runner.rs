@@ -1,11 +1,13 @@
 //! Visits the plays of a playbook, and their roles.
 
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
 use minijinja::Value;
 
 use super::Play;
+use super::cluster_tasks::FirstRuns;
 use super::expressions::Expressions;
 use super::files::Files;
 use super::inventory::Inventory;
@@ -31,8 +33,9 @@ pub(super) struct Runner<'r> {
     /// The tasks for the cluster, with their variables filled in.
     pub(super) tasks: Vec<Rc<Node>>,
     pub(super) play: Play,
-    /// Whether a task has created the cluster.
-    pub(super) has_setup: bool,
+    pub(super) first_runs: FirstRuns,
+    /// The handlers that certainly run if a task does, each with the conditions of that task.
+    pub(super) notified: BTreeMap<String, Vec<Rc<Node>>>,
 }
 
 /// What a task inherits from its play, role, blocks and includes.
@@ -55,11 +58,16 @@ impl Context {
 }
 
 impl<'r> Runner<'r> {
-    pub(super) fn new(files: Files<'r>, inventory: Inventory, folder: &Path) -> Self {
+    pub(super) fn new(
+        files: Files<'r>,
+        inventory: Inventory,
+        expressions: Expressions,
+        folder: &Path,
+    ) -> Self {
         Self {
             files,
             inventory,
-            expressions: Expressions::new(),
+            expressions,
             folder: folder.to_owned(),
             open: Vec::new(),
             role_variables: Variables::default(),
@@ -67,7 +75,8 @@ impl<'r> Runner<'r> {
             clusters: Vec::new(),
             tasks: Vec::new(),
             play: Play::default(),
-            has_setup: false,
+            first_runs: FirstRuns::default(),
+            notified: BTreeMap::new(),
         }
     }
 
@@ -236,9 +245,17 @@ impl<'r> Runner<'r> {
 
     fn run_handlers(&mut self) {
         for (task, mut context) in std::mem::take(&mut self.handlers) {
-            context.add_condition(task.span.start().to_string());
-            self.run_tasks(&[task], &context);
+            let mut names = [task.get("name"), task.get("listen")]
+                .into_iter()
+                .flatten()
+                .flat_map(Node::literals);
+            match names.find_map(|name| self.notified.get(name.text())) {
+                Some(conditions) => context.conditions.clone_from(conditions),
+                None => context.add_condition(task.span.start().to_string()),
+            }
+            self.run_tasks(std::slice::from_ref(&task), &context);
         }
+        self.notified.clear();
     }
 
     /// Runs the `roles` of a play, or the `dependencies` of a role.

@@ -5,13 +5,12 @@ use std::rc::Rc;
 
 use minijinja::value::ValueKind;
 
-use super::expressions::{Expressions, is_unusable, only_expression, words};
+use super::expressions::{Expressions, only_expression, words};
 use super::variables::{Binding, Variables};
 use crate::input::document::template::Template;
 use crate::input::draft::SpannedText;
 use crate::input::shell::may_be_secret;
 use crate::input::yaml::{Entry, Node, Value};
-use crate::secrets::has_secret;
 use crate::text::Span;
 
 /// Each piece of a text is rendered as its index and its value, after these characters.
@@ -83,7 +82,8 @@ impl<'s> Substitution<'s> {
             .filter(|value| value.kind() == ValueKind::Seq)?;
         let word = |item: minijinja::Value| {
             Some(Node::from_text(SpannedText::replaced(
-                item.as_str().filter(|word| can_show(word))?,
+                item.as_str()
+                    .filter(|word| self.expressions.can_show(word))?,
                 text.span(),
             )))
         };
@@ -131,7 +131,9 @@ impl<'s> Substitution<'s> {
             let mut fields = fields.split(FIELD);
             let (kind, piece) = pieces.get(fields.next()?.parse::<usize>().ok()?)?;
             let value = fields.next()?;
-            if *kind == Kind::Expression && can_show(value) && !follows_secret_name(rendered.text())
+            if *kind == Kind::Expression
+                && self.expressions.can_show(value)
+                && !follows_secret_name(rendered.text())
             {
                 self.record_definitions(piece);
                 rendered.push(&SpannedText::replaced(value, piece.span()));
@@ -146,10 +148,11 @@ impl<'s> Substitution<'s> {
         for name in words(expression.text()) {
             if let Some((_, Binding::Defined(Entry { key, value, .. }))) = self.variables.get(name)
             {
-                // A report shows this span, so it has only a value that is part of the command.
+                // A report shows this span, so it has only a boolean, or a value that is part of the command.
                 let is_plain = value.literal().is_some()
                     && !value.is_unknown()
-                    && words(expression.text()).count() == 1;
+                    && (words(expression.text()).count() == 1
+                        || matches!(value.as_str(), "True" | "False"));
                 self.definitions.push((
                     expression.span(),
                     if is_plain {
@@ -161,10 +164,6 @@ impl<'s> Substitution<'s> {
             }
         }
     }
-}
-
-fn can_show(value: &str) -> bool {
-    !is_unusable(value) && !has_secret("", value) && !may_be_secret(&value.replace("://", " "))
 }
 
 /// Returns whether a text ends in `password=`, `-p ` or `https://user:`.

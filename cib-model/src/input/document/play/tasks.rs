@@ -6,21 +6,18 @@ use std::rc::Rc;
 use minijinja::Value;
 use minijinja::value::ValueKind;
 
+use super::cluster_tasks::flat_text;
 use super::expressions::{dictionary_items, only_expression};
 use super::inventory::assignment;
 use super::runner::{Context, Runner};
 use super::substitution::Substitution;
 use super::variables::{Binding, Level, Variables};
-use crate::input::calls::{is_listed, mentions_program};
+use crate::input::calls::is_listed;
 use crate::input::draft::SpannedText;
 use crate::input::shell::words;
-use crate::input::translation::setup::runs_other_script;
-use crate::input::yaml::{self, Entry, Node};
+use crate::input::yaml::{Entry, Node};
 
 const MAX_ITEMS: usize = 1000;
-/// The keys of a task that are evaluated here, or only describe it.
-const KEYWORDS: &str =
-    "name when vars loop_control changed_when failed_when until notify tags debug assert fail";
 
 /// Returns the arguments of the task's module, if it has one of these names.
 pub(super) fn module<'t>(task: &'t Node, names: &str) -> Option<&'t Node> {
@@ -33,11 +30,11 @@ pub(super) fn module<'t>(task: &'t Node, names: &str) -> Option<&'t Node> {
     )
 }
 
-fn short_name(entry: &Entry) -> &str {
+pub(super) fn short_name(entry: &Entry) -> &str {
     entry.key.as_str().trim_start_matches("ansible.builtin.")
 }
 
-fn is_loop(entry: &Entry) -> bool {
+pub(super) fn is_loop(entry: &Entry) -> bool {
     entry.key.as_str() == "loop" || entry.key.as_str().starts_with("with_")
 }
 
@@ -169,11 +166,7 @@ impl<'r> Runner<'r> {
             self.run_tasks(task.list("rescue"), &failed);
             self.run_tasks(task.list("always"), &context);
         } else if let Some(file) = module(task, "import_tasks include_tasks include") {
-            if self
-                .included_file(file, "tasks", &context)
-                .and_then(|path| self.run_file(path, context))
-                .is_none()
-            {
+            if self.include_tasks(file, &context).is_none() && !context.hosts.is_empty() {
                 self.give_up(file);
             }
         } else if let Some(call) = module(task, "import_role include_role") {
@@ -193,7 +186,53 @@ impl<'r> Runner<'r> {
         } else if let Some(facts) = module(task, "set_fact") {
             self.set_facts(facts, &context);
         } else {
+            self.notify(task, &context);
             self.add_task(task, &context, list);
+        }
+    }
+
+    fn include_tasks(&mut self, file: &Node, context: &Context) -> Option<()> {
+        let path = self.included_file(file, "tasks", context)?;
+        self.run_file(path, context.clone())?;
+        // For `fence_{{ kind }}.yml`, the files for other kinds are idle.
+        let name = file.get("file").unwrap_or(file).literal()?.text();
+        if let Some((start, _)) = name.rsplit('/').next()?.split_once("{{") {
+            for other in self.files.below(path.parent()?) {
+                let is_alternative = other.file_name()?.to_string_lossy().starts_with(start)
+                    && other.parent() == path.parent();
+                // Beside a playbook, other files need not be tasks.
+                if is_alternative
+                    && other != path
+                    && (!start.is_empty() || path.parent()? != self.folder)
+                {
+                    self.run_file(
+                        other,
+                        Context {
+                            hosts: Vec::new(),
+                            ..context.clone()
+                        },
+                    );
+                }
+            }
+        }
+        Some(())
+    }
+
+    /// Records the handlers of a command, which by default always counts as a change.
+    fn notify(&mut self, task: &Node, context: &Context) {
+        let text = flat_text(task.entries());
+        let always_changes = module(task, "command shell").is_some()
+            && task
+                .get("changed_when")
+                .is_none_or(|test| test.as_str() == "True")
+            && !text.contains("creates")
+            && !text.contains("removes");
+        if always_changes && !context.hosts.is_empty() {
+            for name in task.get("notify").into_iter().flat_map(Node::literals) {
+                self.notified
+                    .entry(name.text().to_owned())
+                    .or_insert_with(|| context.conditions.clone());
+            }
         }
     }
 
@@ -218,13 +257,13 @@ impl<'r> Runner<'r> {
             .get("tags")
             .into_iter()
             .flat_map(Node::literals)
-            .any(|tag| tag.text().contains("never"))
+            .any(|tag| tag.text().split(',').any(|tag| tag.trim() == "never"))
         {
-            context.add_condition("never");
+            context.hosts.clear();
         }
     }
 
-    fn variables(&self, host: &str, context: &Context) -> Variables {
+    pub(super) fn variables(&self, host: &str, context: &Context) -> Variables {
         let mut all = self
             .expressions
             .hosts
@@ -352,158 +391,4 @@ impl<'r> Runner<'r> {
             }
         }
     }
-
-    /// Adds a task for each host, if it concerns the cluster.
-    fn add_task(&mut self, task: &Node, context: &Context, list: Option<&Entry>) {
-        let is_own = |entry: &&Entry| !is_loop(entry) && !is_listed(KEYWORDS, short_name(entry));
-        let own: Vec<_> = task
-            .entries()
-            .iter()
-            .filter(is_own)
-            .chain(list)
-            .chain(task.entry("loop_control"))
-            .cloned()
-            .collect();
-        if context.hosts.is_empty()
-            && concerns_cluster(&own)
-            && !self.tasks.iter().any(|added| added.span == task.span)
-            && !self.play.idle_tasks.contains(&task.span)
-        {
-            self.play.idle_tasks.push(task.span);
-        }
-        for host in &context.hosts {
-            let variables = self.variables(host, context);
-            let mut substitution = Substitution::new(&self.expressions, &variables);
-            let mut variants = Vec::new();
-            while substitution.variant < substitution.variants.max(1) {
-                variants.push(
-                    own.iter()
-                        .map(|entry| substitution.entry(entry))
-                        .collect::<Vec<_>>(),
-                );
-                substitution.variant += 1;
-            }
-            let (is_exact, mut definitions) =
-                (substitution.variants == 0, substitution.definitions);
-            for (index, entries) in variants.into_iter().enumerate() {
-                self.record_setup(task, &entries, context);
-                // `register` and `meta` affect the conditions of later tasks.
-                let is_relevant = concerns_cluster(&entries);
-                if !is_relevant && module(task, "register meta").is_none() {
-                    continue;
-                }
-                let mut context = context.clone();
-                if is_relevant {
-                    self.play.definitions.append(&mut definitions);
-                    self.play.idle_tasks.retain(|idle| *idle != task.span);
-                    if !is_exact {
-                        context.add_condition(index.to_string());
-                        self.play.unfollowed.push(task.span);
-                    }
-                }
-                self.tasks.push(with_conditions(task, entries, &context));
-            }
-        }
-    }
-
-    /// Records whether a task creates the cluster, or does something to it that cannot be seen.
-    fn record_setup(&mut self, task: &Node, entries: &[Entry], context: &Context) {
-        let text = flat_text(entries);
-        let writes_corosync = module(task, "template copy").is_some()
-            && text.contains("/corosync/corosync.conf")
-            && !text.contains("remote_src");
-        if writes_corosync {
-            self.play.corosync_hosts = Some(
-                context
-                    .hosts
-                    .iter()
-                    .filter(|host| !host.is_empty())
-                    .map(|host| SpannedText::replaced(host, task.span))
-                    .collect(),
-            );
-        }
-        if (writes_corosync || text.contains("cluster setup") || text.contains("pcs_cluster "))
-            && !self.has_setup
-        {
-            // Nothing can configure a cluster that does not exist yet.
-            self.play.unfollowed.clear();
-            self.has_setup = true;
-        }
-        let command = module(task, "shell command raw").is_some();
-        let is_variable =
-            text.contains("shell {{") || text.contains("command {{") || text.contains("cmd {{");
-        if module(task, "script").is_some()
-            || (command && (runs_other_script(&text) || (is_variable && !mentions_program(&text))))
-        {
-            self.play.unfollowed.push(task.span);
-        }
-    }
-}
-
-fn with_conditions(task: &Node, mut entries: Vec<Entry>, context: &Context) -> Rc<Node> {
-    let node = |value| {
-        Rc::new(Node {
-            span: task.span,
-            value,
-        })
-    };
-    let (group, unknown) = context.conditions.split_at(1);
-    // With an inventory, a delegate is taken to be a node of the same cluster.
-    entries.retain(|entry| entry.key.as_str() != "delegate_to" || context.hosts == [""]);
-    for (key, conditions) in [("hosts", group), ("when", unknown)] {
-        if !conditions.is_empty() {
-            entries.push(Entry {
-                key: Node::from_text(SpannedText::synthetic(key)),
-                value: node(yaml::Value::List(conditions.to_vec())),
-                replaces: None,
-            });
-        }
-    }
-    node(yaml::Value::Map(entries))
-}
-
-fn concerns_cluster(entries: &[Entry]) -> bool {
-    let text = flat_text(entries);
-    let is_package = entries
-        .iter()
-        .any(|entry| is_listed("apt dnf package yum zypper", short_name(entry)));
-    let has_module = entries.iter().any(|entry| {
-        ["pcs_", "pacemaker", "action"]
-            .iter()
-            .any(|name| entry.key.as_str().contains(name))
-    });
-    !is_package
-        && (has_module
-            || mentions_program(&text)
-            || [
-                "primitive ",
-                "property ",
-                "resource ",
-                "stonith",
-                "constraint ",
-                "totem",
-                "<rsc_",
-            ]
-            .iter()
-            .any(|word| text.contains(word)))
-}
-
-/// Returns all keys and values, separated by spaces.
-fn flat_text(entries: &[Entry]) -> String {
-    let mut text = String::new();
-    for Entry { key, value, .. } in entries {
-        text.extend(
-            key.literals()
-                .chain(value.literals())
-                .flat_map(|word| [word.text(), " "]),
-        );
-        text.extend(
-            value
-                .items()
-                .iter()
-                .chain([value])
-                .map(|item| flat_text(item.entries())),
-        );
-    }
-    text
 }
