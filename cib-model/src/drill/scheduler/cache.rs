@@ -50,14 +50,14 @@ struct CachedResult {
 /// Everything that the assignment of a component reads, apart from the model.
 #[derive(Debug, PartialEq, Eq)]
 struct Input {
+    /// The entries of the state's `failed`, `stopped` and `locks`. They differ most often, so they are compared first.
+    bans: [Vec<(UnitId, NodeId)>; 3],
     behavior: Behavior,
     force_stickiness: bool,
     nodes: Arc<[NodeState]>,
     /// The state of the units, and then of the setters.
     running: Vec<Option<Running>>,
     promotion: Vec<((UnitId, NodeId), Score)>,
-    /// The entries of the state's `failed`, `stopped` and `locks`.
-    bans: [Vec<(UnitId, NodeId)>; 3],
 }
 
 /// The effect of assigning one top-level resource, which includes its unassigned primaries.

@@ -112,7 +112,14 @@ impl Scheduler<'_, '_> {
         let group = self.group_with_locations(from, colocation);
         let mut sum = to.clone();
         let (clamped, logged) = (self.clamped_nodes.len(), self.trace.propagation_log.len());
+        let is_plain =
+            group.is_none() && colocation.attribute.is_none() && self.traced.queried.is_empty();
+        let from_scores = &self.scores[from];
         for node in self.propagated_nodes(propagation) {
+            // Most scores are 0, which changes nothing.
+            if is_plain && from_scores[node] == Some(Score::ZERO) && self.is_up(node) {
+                continue;
+            }
             let Some(score) = to[node].filter(|_| !self.clamped_nodes.contains(&node)) else {
                 continue;
             };
@@ -122,10 +129,6 @@ impl Scheduler<'_, '_> {
                 && own < Score::ZERO
                 && !(yields && stickiness < -own.number())
             {
-                continue;
-            }
-            // Most scores are 0, which changes nothing.
-            if own == Score::ZERO && self.traced.queried.is_empty() {
                 continue;
             }
             let scaled = scale_score(own, propagation.factor);

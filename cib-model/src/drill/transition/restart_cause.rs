@@ -99,10 +99,10 @@ impl RestartCause {
         if old == new {
             return None;
         }
-        let mut others = next.running.iter().zip(model.units.iter());
-        let is_replaced = others.any(|(running, other)| {
-            running.is_some_and(|it| it.node == old) && other.id == model.units[unit].id
-        });
+        let is_replaced = model
+            .instances_of(model.units[unit].id)
+            .iter()
+            .any(|other| next.running[*other].is_some_and(|it| it.node == old));
         let action = if is_replaced {
             CausingAction::MoveAndBeReplaced
         } else {
