@@ -71,7 +71,9 @@ pub(super) enum Command {
 /// Fencing also depends on settings outside the cluster configuration. The checklist has the settings of each hypervisor
 /// and node, commands that check them, and files to copy. The tests follow, the harmless ones first. The output is Markdown.
 #[derive(Debug, Args)]
-#[command(after_help = "Exit status: 0 success, 2 error (nothing is printed to stdout)")]
+#[command(
+    after_help = "Examples:\n  cib-gen checklist --live cluster.toml\n\nExit status: 0 success, 2 error (nothing is printed to stdout)"
+)]
 pub(super) struct ChecklistArguments {
     #[command(flatten)]
     pub(super) source: SourceArguments,
@@ -85,7 +87,7 @@ pub(super) struct ChecklistArguments {
 /// takes at most 20 seconds. Run it on every node as root, because the cluster fences with root's keys.
 #[derive(Debug, Args)]
 #[command(
-    after_help = "Exit status: 0 this node can fence every guest, 1 a guest cannot be fenced or a second fencing level fails, 2 error (nothing is printed to stdout)"
+    after_help = "Examples:\n  cib-gen probe cluster.toml\n\nExit status: 0 this node can fence every guest, 1 a guest cannot be fenced or a second fencing level fails, 2 error (nothing is printed to stdout)"
 )]
 pub(super) struct ProbeArguments {
     #[command(flatten)]
@@ -103,7 +105,7 @@ pub(super) struct ProbeArguments {
 #[command(
     override_usage = "cib-gen spec --from <FILE>\n       cib-gen spec --discover <URI>... [NODE:DOMAIN]...\n       \
         cib-gen spec --uri <URI> [NODE:DOMAIN]... --domains <FILE>...",
-    after_help = "Exit status: 0 success, 2 error (nothing is printed to stdout)"
+    after_help = "Examples:\n  cib-gen spec --from cib.xml >cluster.toml\n\nExit status: 0 success, 2 error (nothing is printed to stdout)"
 )]
 pub(super) struct SpecArguments {
     /// Read the configuration from this file, as `cibadmin --query` prints it; - is stdin

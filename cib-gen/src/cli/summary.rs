@@ -67,6 +67,18 @@ fn describe_changes(plan: &Plan, base: Option<&SourceFile>) -> String {
     if !kept.is_empty() {
         parts.push(format!("keeps or updates {}", describe_devices(&kept)));
     }
+    if let Some(base) = &base {
+        let moved: Vec<_> = kept
+            .into_iter()
+            .filter(|device| has_new_address(base, device))
+            .collect();
+        if !moved.is_empty() {
+            parts.push(format!(
+                "changes the address of {}",
+                describe_devices(&moved)
+            ));
+        }
+    }
     let opt_ins = plan.devices.iter().map(|device| device.opt_ins.len()).sum();
     if opt_ins > 0 {
         let constraints = pluralize(opt_ins, "location constraint");
@@ -84,6 +96,20 @@ fn describe_changes(plan: &Plan, base: Option<&SourceFile>) -> String {
     let options = plan.options.iter();
     parts.extend(options.map(|option| format!("sets `{}={}`", option.name, option.value)));
     parts.join(", ")
+}
+
+fn has_new_address(base: &Cluster<'_>, device: &Device) -> bool {
+    let Some(old) = base
+        .fence_device(&device.id)
+        .filter(|_| device.foreign.is_none())
+        .and_then(|old| base.first_parameter(old, &["hypervisor_uri", "ip"]))
+    else {
+        return false;
+    };
+    device
+        .parameters
+        .iter()
+        .any(|new| new.name == old.name && new.value.as_deref() != Some(old.value.as_str()))
 }
 
 /// Counts and lists devices, as in: 2 fence devices (`fence-a`, `fence-b`).

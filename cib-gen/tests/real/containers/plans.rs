@@ -77,7 +77,7 @@ fn plans_cause_the_announced_actions() {
             r"printf '#!/bin/sh\necho $CRM_alert_rsc $CRM_alert_task $CRM_alert_node >>/run/actions\n' >alert; : >actions; chmod 777 alert actions",
         );
     }
-    run("crm configure alert actions /run/alert");
+    run("mkdir -p /var/log/crmsh; crm configure alert actions /run/alert");
     let plan = |edit: &str, format: &str| {
         run(&format!(
             "crm configure show | sed '{edit}' >new.crm; cib-lint diff --live --prune --format {format} new.crm >plan.sh; cat plan.sh"

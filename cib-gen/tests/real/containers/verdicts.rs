@@ -75,7 +75,15 @@ fn monitoring_predicts_lost_takeover_and_lost_quorum() {
     wait_for_text("OFFLINE: [ c ]");
     cluster.settle().unwrap();
     assert!(!cluster.status("a").unwrap().contains("Promoted: ["));
-    expect(2, "if `b` fails, the cluster loses quorum");
+    expect(2, "allows no promotion");
+
+    run(
+        "for node in a b; do crm_attribute --lifetime reboot --name master-db --node $node --update 5; done",
+        "",
+    );
+    wait_for_text("Promoted: [");
+    cluster.settle().unwrap();
+    expect(1, "if `b` fails, the cluster loses quorum");
 
     cluster.virsh("destroy", "b").unwrap();
     wait_for_text("WITHOUT quorum");

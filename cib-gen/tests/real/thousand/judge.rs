@@ -167,7 +167,20 @@ impl Case<'_> {
             }
         }
         for location in parsed.cib.locations() {
-            if !location.rsc.as_ref().is_some_and(|rsc| own(rsc.as_str())) {
+            // The device of an earlier host is no longer banned from a guest that has moved.
+            let is_on_guest = location.node.as_ref().is_some_and(|node| {
+                self.wanted
+                    .spec
+                    .guests()
+                    .iter()
+                    .any(|guest| guest.node.eq_ignore_ascii_case(node.as_str()))
+            });
+            let is_own = |id: &str| own(id) || is_on_guest && id.starts_with("fence-host-");
+            if !location
+                .rsc
+                .as_ref()
+                .is_some_and(|rsc| is_own(rsc.as_str()))
+            {
                 others.push(location.to_xml("rsc_location"));
             }
         }
