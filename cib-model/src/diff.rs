@@ -169,7 +169,7 @@ impl Diff {
             .filter_map(|it| it.operation.as_ref())
             .collect();
         let has_status = !old_cluster.node_statuses().is_empty();
-        diff.add_assumptions(&operations, has_status);
+        diff.add_assumptions(new, &operations, has_status);
         let has_attributes = steps.last().is_some_and(|it| it.has_attributes);
         let is_stepwise = steps.len() > 1 || !operations.is_empty() || has_attributes && has_status;
         if diff.changes.is_empty() && !comparison.is_reordered && !is_stepwise {
@@ -244,7 +244,16 @@ impl Diff {
         Ok(diff)
     }
 
-    fn add_assumptions(&mut self, operations: &[&Operation], has_status: bool) {
+    fn add_assumptions(&mut self, new: &Parsed<'_>, operations: &[&Operation], has_status: bool) {
+        if !self.changes.is_empty()
+            && new
+                .cib
+                .scoped_rules()
+                .iter()
+                .any(|scoped| scoped.rule().date_expressions().next().is_some())
+        {
+            self.assumptions.push("what rules with dates do at other times is not checked; try those times with --now");
+        }
         self.assumptions.extend(
             operations
                 .iter()

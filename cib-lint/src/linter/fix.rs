@@ -102,20 +102,30 @@ impl Linter {
     /// assert!(fixed.refused.is_empty());
     /// ```
     pub fn fix(&self, source: &SourceFile, least: Safety) -> Fixed {
+        self.fix_beside(source, &[], least)
+    }
+
+    /// Like [`fix`](Self::fix), and judges each fix together with `corosync.conf` and the other related files of a CIB.
+    pub(crate) fn fix_beside(
+        &self,
+        source: &SourceFile,
+        related: &[SourceFile],
+        least: Safety,
+    ) -> Fixed {
         // Without previews, each fix has the safety that its rule claims. The verifier checks that claim.
         let plain = self.without_previews();
         let strict = self.with_all_rules().with_previews(Previews::None);
         let mut fixed = Fixed {
             source: source.with_text(source.text()),
-            report: plain.lint(source),
+            report: plain.lint_beside(source, related),
             applied: Vec::new(),
             refused: Vec::new(),
         };
         let is_endless = (0..MAX_ROUNDS).all(|_| {
-            let Some(next) = fixed.apply_round(&strict, source, least) else {
+            let Some(next) = fixed.apply_round(&strict, source, related, least) else {
                 return false;
             };
-            fixed.report = plain.lint(&next);
+            fixed.report = plain.lint_beside(&next, related);
             fixed.source = next;
             true
         });
@@ -125,9 +135,22 @@ impl Linter {
             fixed.refused = open.collect();
         }
         if self.previews != Previews::None {
-            fixed.report = self.lint(&fixed.source);
+            fixed.report = self.lint_beside(&fixed.source, related);
         }
         fixed
+    }
+
+    /// Returns a report whose first file is `source`.
+    fn lint_beside(&self, source: &SourceFile, related: &[SourceFile]) -> Report {
+        if related.is_empty() {
+            return self.lint(source);
+        }
+        let files = std::iter::once(source).chain(related);
+        self.lint_cluster(
+            &files
+                .map(|file| file.with_text(file.text()))
+                .collect::<Vec<_>>(),
+        )
     }
 
     /// Returns a linter with every rule enabled, because a fix must not violate the disabled rules either.
@@ -146,6 +169,7 @@ impl Fixed {
         &mut self,
         strict: &Linter,
         original: &SourceFile,
+        related: &[SourceFile],
         least: Safety,
     ) -> Option<SourceFile> {
         self.refused.clear();
@@ -153,13 +177,14 @@ impl Fixed {
         if open.is_empty() {
             return None;
         }
-        let before = Snapshot::new(&self.source, strict)?;
+        let before = Snapshot::new(&self.source, related, strict)?;
         while !open.is_empty() {
             let (taken, later) = partition_disjoint(open);
             let mut verifier = FixVerifier {
                 source: &self.source,
                 undisturbed: (least == Safety::Safe).then_some(original),
                 strict,
+                related,
                 before: &before,
                 accepted: Vec::new(),
                 result: None,
@@ -197,10 +222,15 @@ impl Candidate<'_> {
 }
 
 fn candidates(report: &Report, least: Safety) -> impl Iterator<Item = Candidate<'_>> {
-    let offered = report.findings().filter_map(|finding| {
-        let fix = finding.fix.as_ref()?;
-        Some(Candidate { finding, fix })
-    });
+    let offered = report
+        .files
+        .iter()
+        .take(1)
+        .flat_map(|file| &file.findings)
+        .filter_map(|finding| {
+            let fix = finding.fix.as_ref()?;
+            Some(Candidate { finding, fix })
+        });
     offered.filter(move |it| it.fix.safety >= least && it.fix.safety != Safety::Manual)
 }
 
@@ -210,6 +240,7 @@ struct FixVerifier<'r> {
     /// The text before all rounds, if the fixes must not act on the cluster that runs with it.
     undisturbed: Option<&'r SourceFile>,
     strict: &'r Linter,
+    related: &'r [SourceFile],
     before: &'r Snapshot,
     accepted: Vec<Candidate<'r>>,
     /// The text after all accepted fixes.
@@ -254,7 +285,9 @@ impl<'r> FixVerifier<'r> {
 
     /// Describes the effect of a fixed text, if that rules it out.
     fn disruption(&self, result: &SourceFile) -> Option<String> {
-        let effect = self.strict.effect_between(self.undisturbed?, result)?;
+        let effect = self
+            .strict
+            .effect_between(self.undisturbed?, result, self.related)?;
         effect.summary.filter(|_| effect.is_disruptive)
     }
 
@@ -268,7 +301,8 @@ impl<'r> FixVerifier<'r> {
             return Err(FixRejection::Misplaced);
         }
         let result = self.source.with_text(apply_edits(text, &edits));
-        let after = Snapshot::new(&result, self.strict).ok_or(FixRejection::Malformed)?;
+        let after =
+            Snapshot::new(&result, self.related, self.strict).ok_or(FixRejection::Malformed)?;
         let findings: Vec<_> = fixes.iter().map(|candidate| candidate.finding).collect();
         self.before.verify(&after, &findings).map(|()| result)
     }

@@ -160,13 +160,15 @@ impl Linter {
             found.retain_mut(|(rule, finding)| {
                 role::map_to_variables(finding, variables) || is_own_id(rule.id)
             });
-            if self.config.commands.is_none() {
-                for (_, finding) in &mut found {
-                    role::remove_command(finding);
-                }
-            }
             for finding in role::ignored_keys(variables) {
                 self.push_if_enabled(&mut findings, reading::ROLE_VARIABLE_IGNORED, finding);
+            }
+        }
+        if self.config.commands.is_none()
+            && (translation.role().is_some() || Play::of(source).is_some())
+        {
+            for (_, finding) in &mut found {
+                role::remove_command(finding);
             }
         }
         if Play::of(source).is_none()

@@ -227,9 +227,17 @@ impl<'p, 'c> Previewer<'p, 'c> {
 
 impl Linter {
     /// Returns the effect of replacing one XML text with another, with secrets redacted. `None` if one is malformed.
-    pub(crate) fn effect_between(&self, old: &SourceFile, new: &SourceFile) -> Option<Effect> {
-        let parsed = parse(old).ok()?;
-        let cluster = Cluster::with_agents(&parsed, self.config.pacemaker, &self.config.agents);
+    pub(crate) fn effect_between(
+        &self,
+        old: &SourceFile,
+        new: &SourceFile,
+        related: &[SourceFile],
+    ) -> Option<Effect> {
+        let (parsed, related) = (parse(old).ok()?, RelatedFiles::read(related));
+        let cluster = self
+            .config
+            .cluster(&parsed, &related.companions)
+            .with_hosts(&related.hosts);
         let effect = self.effect_of(&cluster, &parse(new).ok()?)?;
         Some(effect.redacted(&Secrets::of([old, new])))
     }

@@ -117,7 +117,6 @@ pub(crate) fn wrap_hanging<'t>(
 }
 
 /// Splits a text at the spaces that are not between backticks.
-#[cfg(feature = "reports")]
 pub(crate) fn words_and_code(text: &str) -> impl Iterator<Item = &str> {
     let mut is_code = false;
     text.split(move |c| {

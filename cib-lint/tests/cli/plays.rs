@@ -172,7 +172,7 @@ fn follows_what_ansible_runs() {
             0,
             "which a variable decides",
         ),
-        (SETUP, lookup, 0, "missing resources and fence devices"),
+        (SETUP, lookup, 0, "defines no device"),
     ] {
         let ran = repository(&[
             ("roles/ha/tasks/main.yml", tasks),

@@ -67,3 +67,21 @@ fn explains_a_misplaced_command() {
         "{ran:?}"
     );
 }
+
+#[test]
+fn output_knows_html_and_spares_logs() {
+    let sandbox = Sandbox::new(&[("a/cib.xml", CIB), ("a/pacemaker.log", b"kept")]);
+    sandbox.run(&["a", "-o", "report.html"]);
+    assert!(sandbox.read("report.html").contains("<html"));
+    assert_eq!(
+        sandbox.run(&["status", "a", "-o", "a/pacemaker.log"]).code,
+        2
+    );
+    assert_eq!(sandbox.read("a/pacemaker.log"), "kept");
+}
+
+#[test]
+fn option_of_a_misplaced_command_is_not_blamed() {
+    let ran = Sandbox::new(&[("cib.xml", CIB)]).run(&["cib.xml", "drill", "--event", "a fails"]);
+    assert!(ran.stderr.contains("must come first"), "{ran:?}");
+}

@@ -130,6 +130,7 @@ Examples:
   cib-lint explain area:fencing               an area and its rules")]
     Explain(ExplainArgs),
     /// Write a `cib-lint.toml` that accepts the current findings once you add the reasons
+    #[command(after_help = "Examples:\n  cib-lint init cib.xml")]
     Init(InitArgs),
     /// List or search the rules
     #[command(after_help = "\

@@ -18,7 +18,7 @@ pub(in crate::cli) struct DiffArgs {
     pub(in crate::cli) live: bool,
 
     /// Format of the output
-    #[arg(long, alias = "commands", default_value = "text")]
+    #[arg(long, visible_alias = "commands", default_value = "text")]
     pub(in crate::cli) format: DiffFormat,
 
     #[command(flatten)]

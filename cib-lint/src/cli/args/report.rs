@@ -1,6 +1,6 @@
 //! The options that every command with a report has.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
 
@@ -26,9 +26,12 @@ impl<F: ValueEnum + Send + Sync> Default for ReportArgs<F> {
 impl<F: ValueEnum + Copy + Send + Sync> ReportArgs<F> {
     /// Returns each file with its format. `main` is that of `--format`.
     pub(in crate::cli) fn files(&self, main: F) -> impl Iterator<Item = (F, &PathBuf)> {
-        self.output
-            .iter()
-            .map(move |(format, path)| (format.unwrap_or(main), path))
+        self.output.iter().map(move |(format, path)| {
+            (
+                format.or_else(|| format_by_extension(path)).unwrap_or(main),
+                path,
+            )
+        })
     }
 
     pub(in crate::cli) fn formats(&self, main: F) -> impl Iterator<Item = F> {
@@ -38,6 +41,15 @@ impl<F: ValueEnum + Copy + Send + Sync> ReportArgs<F> {
     pub(in crate::cli) fn prints(&self) -> bool {
         self.output.iter().all(|(format, _)| format.is_some())
     }
+}
+
+/// Other extensions, such as `json` and `xml`, can mean several formats.
+fn format_by_extension<F: ValueEnum>(path: &Path) -> Option<F> {
+    let extension = path
+        .extension()?
+        .to_str()
+        .filter(|name| matches!(*name, "html" | "svg"))?;
+    F::from_str(extension, false).ok()
 }
 
 fn destination<F: ValueEnum>(text: &str) -> Result<(Option<F>, PathBuf), String> {

@@ -47,7 +47,12 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     let (scopes, jobs) = scope::assign(args, inputs.clusters)?;
     if args.fixes.diff {
         let is_complete = !not_checked.iter().any(|it| it.cause.is_unread());
-        return Ok(fix::diff(&scopes, &jobs, is_complete, args.quiet, color)?);
+        return Ok(
+            match fix::diff(&scopes, &jobs, is_complete, args.quiet, color)? {
+                EXIT_FINDINGS if args.report.exit_zero => EXIT_CLEAN,
+                status => status,
+            },
+        );
     }
     // If stdout carries the fixed text, the report goes to stderr.
     let mut files = jobs.iter().flat_map(|job| &job.files);
@@ -146,16 +151,28 @@ fn prepare_sources(
     not_checked: &mut Vec<NotChecked>,
 ) -> ClusterJob<SourceFile> {
     let scope = &scopes[job.scope];
-    let files = job.files.into_iter().filter_map(|read| {
-        if !scope.args.fixes.fix || !fix::is_wanted(&read) {
-            return Some(read.source);
-        }
-        let fixed = fix_file(&read, scope, stream).inspect_err(|error| {
-            output::print_message(error);
-            not_checked.push(NotChecked::new(Cause::Input, read.source.name(), error));
+    let related: Vec<_> = job
+        .files
+        .iter()
+        .map(|read| {
+            (scope.args.fixes.fix && fix::is_wanted(read))
+                .then(|| fix::related_to(&read.source, &job.files))
+        })
+        .collect();
+    let files = job
+        .files
+        .into_iter()
+        .zip(related)
+        .filter_map(|(read, related)| {
+            let Some(related) = related else {
+                return Some(read.source);
+            };
+            let fixed = fix_file(&read, &related, scope, stream).inspect_err(|error| {
+                output::print_message(error);
+                not_checked.push(NotChecked::new(Cause::Input, read.source.name(), error));
+            });
+            fixed.ok()
         });
-        fixed.ok()
-    });
     ClusterJob {
         scope: job.scope,
         files: files.collect(),
@@ -164,13 +181,14 @@ fn prepare_sources(
 
 fn fix_file(
     read: &InputFile,
+    related: &[SourceFile],
     scope: &SettingsScope,
     stream: Stream,
 ) -> Result<SourceFile, WriteBackError> {
     fix::ensure_fixable(read)?;
     let fixed = scope
         .linter
-        .fix(&read.source, scope.args.fixes.min_safety());
+        .fix_beside(&read.source, related, scope.args.fixes.min_safety());
     fix::write_back(read, &fixed)?;
     // Do not mix messages into a report on stderr, which a program may parse.
     if stream == Stream::Stdout && !scope.args.quiet {

@@ -73,6 +73,21 @@ pub(in crate::cli) fn is_wanted(read: &InputFile) -> bool {
     !matches!(read.input, Input::Found(_)) || !Translation::reads(&read.source)
 }
 
+/// Returns copies of the other files of a cluster, if `source` is its only CIB.
+pub(in crate::cli) fn related_to(source: &SourceFile, files: &[InputFile]) -> Vec<SourceFile> {
+    let (cibs, others): (Vec<_>, Vec<_>) = files
+        .iter()
+        .map(|file| &file.source)
+        .partition(|file| FileKind::is_read_as_cib(file));
+    if cibs.len() != 1 || !FileKind::is_read_as_cib(source) {
+        return Vec::new();
+    }
+    others
+        .iter()
+        .map(|file| file.with_text(file.text()))
+        .collect()
+}
+
 /// Rejects crm and pcs text: fixes edit the translated XML, which exists only in memory.
 fn ensure_xml(source: &SourceFile) -> Result<(), WriteBackError> {
     if Translation::reads(source) {
@@ -161,7 +176,8 @@ pub(in crate::cli) fn diff(
                 is_complete = false;
                 continue;
             }
-            let fixed = linter.fix(before, args.fixes.min_safety());
+            let related = related_to(before, &job.files);
+            let fixed = linter.fix_beside(before, &related, args.fixes.min_safety());
             print_rejected(&fixed);
             let review = linter
                 .without_previews()
@@ -174,7 +190,7 @@ pub(in crate::cli) fn diff(
                 && left.any(|it| it.safety == Safety::Unsafe);
             cibs += usize::from(FileKind::is_read_as_cib(before));
             if before.text() != fixed.source.text() && !is_quiet {
-                let effect = linter.effect_between(before, &fixed.source);
+                let effect = linter.effect_between(before, &fixed.source, &related);
                 effects.extend(effect.map(|it| describe_effect(before, &it)));
             }
             differences.push_str(&diff::unified(before, &fixed.source, color));

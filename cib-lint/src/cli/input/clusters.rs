@@ -316,7 +316,7 @@ fn group_into_clusters(parts: Vec<InputItem>, limit_gib: u64, extent: Extent) ->
                 if let Archive::File(path) = &archive
                     && depth == Discovery::Searched
                     && !has_cib
-                    && !is_named_like_report(path)
+                    && !folder::is_named_like_report(path)
                 {
                     let name = path.to_string_lossy();
                     inputs.notes.push(Note::skipped(
@@ -340,14 +340,6 @@ fn group_into_clusters(parts: Vec<InputItem>, limit_gib: u64, extent: Extent) ->
         inputs.clusters.splice(at..=at, clusters);
     }
     inputs
-}
-
-/// Returns whether the name of an archive promises a cluster, so that it is an error if none can be read.
-fn is_named_like_report(path: &Path) -> bool {
-    let name = path.file_name().unwrap_or_default().to_string_lossy();
-    ["report", "supportconfig", "scc_", "nts_", "pcmk-", "cib"]
-        .iter()
-        .any(|word| name.contains(word))
 }
 
 fn without_cib(file: &InputFile) -> Note {

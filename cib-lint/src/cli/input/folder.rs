@@ -84,6 +84,11 @@ impl Folder {
             Some(archive) => self.archives.push(archive),
             None => match Input::Found(path.to_owned()).read_named() {
                 Ok(read) => self.files.push(read),
+                Err(_)
+                    if !is_named_like_report(path) && !names::is_named_like_configuration(path) =>
+                {
+                    self.skip(path, "is a damaged archive");
+                }
                 Err(error) => self.notes.push(Note::unreadable(&path_name(path), error)),
             },
         }
@@ -291,4 +296,12 @@ pub(super) fn is_file(path: &Path) -> bool {
         Ok(metadata) => metadata.is_file(),
         Err(_) => names::may_be_configuration(path),
     }
+}
+
+/// Returns whether the name of an archive promises a cluster, so that it is an error if none can be read.
+pub(super) fn is_named_like_report(path: &Path) -> bool {
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    ["report", "supportconfig", "scc_", "nts_", "pcmk-", "cib"]
+        .iter()
+        .any(|word| name.contains(word))
 }

@@ -43,7 +43,11 @@ fn is_input<'p>(
         |top: &Path| file.starts_with(top) || folder.as_ref().is_some_and(|it| it.starts_with(top));
     let is_named = named.any(|path| match path.canonicalize() {
         _ if path == Path::new("-") => is_standard_input(&file),
-        Ok(path) => path == file || is_below(&path) && input::is_relevant(report),
+        Ok(path) => {
+            path == file
+                || is_below(&path)
+                    && (input::is_relevant(report) || input::logs::is_log_file(report))
+        }
         Err(_) => false,
     });
     let mut agents = settings

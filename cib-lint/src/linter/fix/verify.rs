@@ -23,7 +23,11 @@ pub(super) struct Snapshot {
 
 impl Snapshot {
     /// Lints the text and records its properties. Returns `None` if it is not well-formed.
-    pub(super) fn new(source: &SourceFile, linter: &Linter) -> Option<Self> {
+    pub(super) fn new(
+        source: &SourceFile,
+        related: &[SourceFile],
+        linter: &Linter,
+    ) -> Option<Self> {
         let parsed = parse(source).ok()?;
         let mut snapshot = Self {
             root: parsed.root,
@@ -31,7 +35,7 @@ impl Snapshot {
             by_rule: BTreeMap::new(),
             by_key: BTreeMap::new(),
         };
-        for finding in linter.lint(source).findings() {
+        for finding in linter.lint_beside(source, related).findings() {
             let of_rule = snapshot.by_rule.entry(finding.rule.id);
             let (found, worst) = of_rule.or_insert((0, finding.severity));
             *found += 1;

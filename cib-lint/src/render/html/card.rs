@@ -1,5 +1,6 @@
 //! The card of a problem.
 
+use cib_rules::Rule;
 use maud::{Markup, html};
 
 use super::file::Files;
@@ -21,7 +22,7 @@ pub(super) fn card(problem: &Problem<'_>, rank: usize, files: &Files<'_>) -> Mar
             @for (label, note) in problem.notes() { p { b { (label) ":" } " " (inline_markup(&note)) } }
             @if let Some(help) = &finding.help {
                 @let help = help::split(help);
-                p { (inline_markup(help.advice)) }
+                p { (advice(finding.rule, help.advice)) }
                 @if let Some(command) = help.command { pre { (command) } }
                 @if let Some(effect) = help.effect { p { b { "this:" } " " (inline_markup(effect)) } }
             }
@@ -49,5 +50,15 @@ pub(super) fn card(problem: &Problem<'_>, rank: usize, files: &Files<'_>) -> Mar
                 details { summary { "Why" } p { (inline_markup(rule.why)) } }
             }
         }
+    }
+}
+
+/// Renders advice. That of a profile ends with the address of the vendor's page, which becomes a link.
+pub(super) fn advice(rule: &Rule, text: &str) -> Markup {
+    match text.rsplit_once(' ') {
+        Some((words, page)) if rule.requires_profile() && page.starts_with("https://") => html! {
+            (inline_markup(words)) " " a href=(page) rel="noreferrer" { "the vendor's source" }
+        },
+        _ => inline_markup(text),
     }
 }

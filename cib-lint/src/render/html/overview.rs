@@ -4,6 +4,7 @@ use cib_rules::Severity;
 use foldhash::HashSet;
 use maud::{Markup, html};
 
+use super::card::advice;
 use super::{HtmlOptions, counts};
 use crate::drill;
 use crate::fencing::{self, Timeouts};
@@ -131,13 +132,14 @@ pub(super) fn head(review: &Review, totals: &Totals, clusters: &[ClusterView<'_>
     }
 }
 
-/// Renders the most urgent errors and warnings, at most one for each rule. `problems` are sorted by urgency.
+/// Renders the most urgent errors and warnings, at most one for each rule and value. `problems` are sorted by urgency.
 pub(super) fn priorities(problems: &[Problem<'_>], names_files: bool) -> Markup {
-    let mut rules = HashSet::default();
-    let urgent = problems
-        .iter()
-        .zip(1..)
-        .filter(|(it, _)| it.severity > Severity::Info && rules.insert(it.first.finding.rule.id));
+    let (mut rules, mut values) = (HashSet::default(), HashSet::default());
+    let urgent = problems.iter().zip(1..).filter(|(it, _)| {
+        it.severity > Severity::Info
+            && values.insert((it.first.file_name, it.first.finding.primary.span))
+            && rules.insert(it.first.finding.rule.id)
+    });
     let first: Vec<_> = urgent.take(MAX_PRIORITIES).collect();
     html! {
         @if !first.is_empty() {
@@ -151,7 +153,7 @@ pub(super) fn priorities(problems: &[Problem<'_>], names_files: bool) -> Markup 
                             a href={ "#finding-" (rank) } { (inline_markup(&problem.message())) }
                             @if names_files { " (" (plain(problem.first.file_name)) ")" }
                             @if let Some(help) = &problem.first.finding.help {
-                                p.place { (inline_markup(help::split(help).advice)) }
+                                p.place { (advice(problem.first.finding.rule, help::split(help).advice)) }
                             }
                         }
                     }

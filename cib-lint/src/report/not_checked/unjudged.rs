@@ -9,7 +9,7 @@ use cib_model::input::{Companions, FileId, HostFiles, Translation};
 use cib_model::internal::Play;
 use cib_model::text::{quote_value, truncated_list};
 use cib_model::value::DateTime;
-use cib_model::{Cluster, SourceFile, Span};
+use cib_model::{Cluster, Parsed, SourceFile, Span};
 
 use super::{Cause, NotChecked};
 
@@ -25,7 +25,7 @@ pub(crate) fn nodes(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
     })
 }
 
-/// Returns an entry if a script sets up a cluster or defines resources, but may be only a part of the configuration.
+/// Returns an entry if a script defines resources, but may be only a part of their configuration.
 pub(crate) fn script(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
     let groups = [
         (
@@ -35,19 +35,29 @@ pub(crate) fn script(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
         (cluster.knows_options(), "the options that it does not set"),
         (cluster.knows_constraints(), "missing constraints"),
     ];
-    if !cluster.parsed().is_script {
-        return None;
-    }
     let groups: Vec<_> = groups.iter().filter(|it| !it.0).map(|it| it.1).collect();
-    let source = cluster.parsed().source;
+    (cluster.parsed().is_script && !cluster.resources().is_empty() && !groups.is_empty()).then(
+        || {
+            let message = format!("what the file leaves to others ({})", groups.join("; "));
+            let help = "check the output of `cibadmin --query`";
+            entry(file, cluster, Cause::Excerpt, message, help)
+        },
+    )
+}
+
+/// Returns an entry if a script or play only sets up a cluster, and leaves its fencing to a later step.
+pub(crate) fn bare_setup(source: &SourceFile, parsed: &Parsed<'_>) -> Option<NotChecked> {
     let sets_up = Play::of(source).map_or_else(
         || source.text().contains("pcs cluster setup"),
         |play| play.has_setup,
     );
-    ((sets_up || !cluster.resources().is_empty()) && !groups.is_empty()).then(|| {
-        let message = format!("what the file leaves to others ({})", groups.join("; "));
-        let help = "check the output of `cibadmin --query`";
-        entry(file, cluster, Cause::Excerpt, message, help)
+    (sets_up && parsed.cib.resources().next().is_none()).then(|| NotChecked {
+        help: Some("check the output of `cibadmin --query`".to_owned()),
+        ..NotChecked::new(
+            Cause::Excerpt,
+            source.name(),
+            "the fencing of the new cluster, for which the file defines no device".to_owned(),
+        )
     })
 }
 

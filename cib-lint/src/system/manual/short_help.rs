@@ -2,6 +2,7 @@
 
 use std::ffi::OsString;
 
+use clap::error::ErrorKind;
 use clap::{Arg, Command, Parser};
 
 const MAX_EXAMPLES: usize = 5;
@@ -13,6 +14,32 @@ pub fn parse<P: Parser>(arguments: &[OsString], common: &[&str]) -> Result<P, cl
         shorten(P::command(), common).try_get_matches_from(arguments)?;
     }
     P::try_parse_from(arguments)
+        .map_err(|error| misplaced_command(P::command(), arguments, &error).unwrap_or(error))
+}
+
+/// Explains an unknown option or value by a subcommand that is not the first argument.
+fn misplaced_command(
+    mut command: Command,
+    arguments: &[OsString],
+    error: &clap::Error,
+) -> Option<clap::Error> {
+    let at = arguments
+        .iter()
+        .skip(1)
+        .position(|word| command.find_subcommand(word).is_some())?;
+    let mut reordered = arguments.to_vec();
+    reordered[1..=at + 1].rotate_right(1);
+    let is_cause =
+        at > 0 && error.use_stderr() && command.try_get_matches_from_mut(&reordered).is_ok();
+    is_cause.then(|| {
+        command.error(
+            ErrorKind::InvalidSubcommand,
+            format!(
+                "`{}` is a command, and must come first",
+                reordered[1].display()
+            ),
+        )
+    })
 }
 
 fn shorten(mut command: Command, common: &[&str]) -> Command {
