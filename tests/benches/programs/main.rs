@@ -156,7 +156,7 @@ impl Table {
         let verify = is_asked.then(|| ("crm_verify".into(), verify));
         let simulate = (
             "crm_simulate".into(),
-            vec!["-Sx".as_ref(), input.as_os_str()],
+            vec!["-Rx".as_ref(), input.as_os_str()],
         );
         let verify = verify.or((arguments == ["drill", LINT]).then_some(simulate));
         print!("{name:30}{:6} KB", size / 1000);

@@ -49,6 +49,11 @@ fn monitoring_predicts_lost_takeover_and_lost_quorum() {
         "a",
         "[[hypervisor]]\nuri = 'lxc+tcp://10.77.0.1/'\nguests = ['a', 'b', 'c']",
     );
+    // cib-lint counts the votes in the usual file.
+    run(
+        "mount --bind /run/cib-tests/corosync.conf /etc/corosync/corosync.conf",
+        "",
+    );
     run("cibadmin --create --scope resources --xml-pipe", DATABASE);
     wait_for_text("Promoted: [");
     run(

@@ -113,6 +113,13 @@ impl Case<'_> {
             "priority-fencing-delay-without-priority" => {
                 !self.made.plan.notes.contains(&Note::NoPriorities)
             }
+            // An earlier device for a whole host can be left with one guest, which the specification no longer has.
+            "fence-device-without-ban" => self
+                .made
+                .plan
+                .devices
+                .iter()
+                .any(|device| device.id == finding.subject.id),
             rule => !LEFTOVER_RULES.contains(&rule),
         });
         findings
