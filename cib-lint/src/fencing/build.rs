@@ -61,7 +61,6 @@ impl FencingReport {
     }
 
     /// Like [`FencingReport::for_display`], but also uses the files of the nodes.
-    #[cfg(feature = "cli")]
     pub(crate) fn of_project_for_display(project: &Project<'_>) -> Option<Self> {
         Self::build(
             project.cluster,

@@ -49,8 +49,10 @@ pub struct Config {
     /// The types of the agents that lie beside the configuration. What is known about an agent of that name does not apply.
     pub(crate) shipped_agents: Vec<String>,
     /// The node on which a script runs.
+    #[cfg(feature = "reports")]
     pub(crate) local_node: Option<String>,
     /// The patterns of the values that a comparison treats as state.
+    #[cfg(feature = "reports")]
     pub(crate) ignored_values: Vec<String>,
     /// The team's own checks. One runs if [`rules`](Self::rules) has its rule.
     pub(crate) checks: Vec<checks::Check>,
@@ -75,8 +77,10 @@ impl Default for Config {
             severities: Vec::new(),
             allows: Vec::new(),
             current_platform: None,
+            #[cfg(feature = "reports")]
             local_node: None,
             shipped_agents: Vec::new(),
+            #[cfg(feature = "reports")]
             ignored_values: Vec::new(),
             checks: Vec::new(),
             overrides: Vec::new(),

@@ -53,7 +53,7 @@ pub(crate) fn is_own_id(id: &str) -> bool {
 
 impl RuleSelector {
     /// Returns the selector for `own` or `own/ID`. It has a rule of which only the id matters.
-    #[cfg(feature = "cli")]
+    #[cfg(feature = "settings")]
     pub(crate) fn own(name: &str) -> Option<Self> {
         let name = name.strip_suffix("/*").unwrap_or(name);
         (name == OWN || is_own_id(name)).then(|| {
@@ -77,7 +77,7 @@ impl RuleSelector {
     }
 
     /// Returns whether the selector names the rule itself, rather than its category or area.
-    #[cfg(feature = "cli")]
+    #[cfg(feature = "settings")]
     pub(crate) fn names_directly(self, rule: &Rule) -> bool {
         matches!(self, Self::Rule(chosen) if chosen.id == rule.id)
     }
