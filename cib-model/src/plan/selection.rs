@@ -81,14 +81,21 @@ fn reduce(change: &mut Change, new: &Cluster<'_>, notes: &mut Vec<String>) -> bo
     }
     let object = change.object;
     change.properties.retain(|property| {
-        if property.kind != ChangeKind::Removed || new.parsed().is_script { return true; }
+        if property.kind != ChangeKind::Removed || new.parsed().is_script {
+            return true;
+        }
         let name = &property.name;
         if let Some(off) = end_of_pause(object, property) {
-            notes.push(format!("`{name}` of {subject} stays; to end it, write `{name}={off}` in the new configuration"));
+            notes.push(format!(
+                "`{name}` of {subject} stays; to end it, write `{name}={off}` in the new \
+                 configuration"
+            ));
             return false;
         }
         if new.parsed().has_gap(Gap::Sets) && property.is_conditional {
-            notes.push(format!("`{name}` of {subject} stays, because pcs may not print it"));
+            notes.push(format!(
+                "`{name}` of {subject} stays, because pcs may not print it"
+            ));
             return false;
         }
         true
@@ -119,7 +126,9 @@ fn check(change: &Change) -> Result<(), PlanError> {
         } else if (change.object, property.kind, &*property.name)
             == (ObjectKind::Options, ChangeKind::Modified, "cluster-name")
         {
-            "`cluster-name` differs, so the new configuration is for another cluster; if it is not, remove that option from it".to_owned()
+            "`cluster-name` differs, so the new configuration is for another cluster; if it is \
+             not, remove that option from it"
+                .to_owned()
         } else {
             continue;
         };

@@ -64,10 +64,19 @@ pub(crate) fn bare_setup(source: &SourceFile, parsed: &Parsed<'_>) -> Option<Not
 /// Returns an entry for several orders or colocations without any resource, in which loops and conflicts are not found.
 pub(crate) fn constraints(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
     let lacks_resources = !cluster.knows_resources() && cluster.resources().is_empty();
-    (lacks_resources && cluster.cib.orders().count() + cluster.cib.colocations().count() > 1).then(|| {
-        let message = "loops and conflicts between the constraints, because their resources are not defined";
-        entry(file, cluster, Cause::Excerpt, message.to_owned(), "check the output of `cibadmin --query`")
-    })
+    (lacks_resources && cluster.cib.orders().count() + cluster.cib.colocations().count() > 1).then(
+        || {
+            let message = "loops and conflicts between the constraints, because their resources \
+                           are not defined";
+            entry(
+                file,
+                cluster,
+                Cause::Excerpt,
+                message.to_owned(),
+                "check the output of `cibadmin --query`",
+            )
+        },
+    )
 }
 
 /// Returns an entry if a script sets cluster options to values that are not known.

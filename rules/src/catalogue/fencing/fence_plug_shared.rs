@@ -91,12 +91,20 @@ fn check(cx: &mut Context<'_>) {
             {
                 let (node, other) = (quote_value(plug.node), quote_value(taken.node));
                 let message = format!(
-                    "the nodes {other} and {node} share the plug {}: fencing one can stop the other",
+                    "the nodes {other} and {node} share the plug {}: fencing one can stop the \
+                     other",
                     quote_value(plug.name)
                 );
                 let finding = Finding::for_device(device, plug.span, message)
                     .related(taken.span, format!("the plug of {other}"));
-                cx.report(if is_guess { finding.severity(Severity::Warning).help("give each node its own plug, unless the two hosts are not in one Proxmox cluster") } else { finding.help("give each node its own plug") });
+                cx.report(if is_guess {
+                    finding.severity(Severity::Warning).help(
+                        "give each node its own plug, unless the two hosts are not in one Proxmox \
+                         cluster",
+                    )
+                } else {
+                    finding.help("give each node its own plug")
+                });
             }
         }
     }
@@ -119,14 +127,21 @@ fn report_prefixes<'c>(cx: &mut Context<'c>, device: &FenceDevice<'c>) {
             continue;
         }
         let message = format!(
-            "the fence device {} can stop {} to fence {}: its agent accepts any machine whose name starts with {}",
+            "the fence device {} can stop {} to fence {}: its agent accepts any machine whose \
+             name starts with {}",
             quote_value(device.id()),
             quote_value(long.name),
             quote_value(short.node),
             quote_value(short.name)
         );
-        cx.report(Finding::for_device(device, short.span, message).severity(Severity::Warning)
-            .help("rename the machine so that no other name starts with its name, or use `fence_vmware_rest`"));
+        cx.report(
+            Finding::for_device(device, short.span, message)
+                .severity(Severity::Warning)
+                .help(
+                    "rename the machine so that no other name starts with its name, or use \
+                     `fence_vmware_rest`",
+                ),
+        );
     }
 }
 

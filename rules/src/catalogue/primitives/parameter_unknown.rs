@@ -231,7 +231,11 @@ fn add_help_and_fix<'v, 'c>(
     let help = correction_help(setting.name, &quoted, meant, meant.is_some_and(is_set));
     let help = help.unwrap_or_else(|| {
         let known = newest_package_of_agent(&unknown.agent.name).unwrap_or("the known ones");
-format!("remove {quoted}, unless your agent is newer than {known} (`--installed-agents` checks that): {}", valid_names.help_for(unknown.agent))
+        format!(
+            "remove {quoted}, unless your agent is newer than {known} (`--installed-agents` \
+             checks that): {}",
+            valid_names.help_for(unknown.agent)
+        )
     });
     let finding = finding.help(help);
     let typo = unknown.typo_of().filter(|typo| !is_set(typo));
