@@ -5,6 +5,7 @@ use crate::cib::{Rule, Setting};
 use crate::cluster::{Cluster, ClusterResource};
 use crate::drill::outcome::NotKnown;
 use crate::facts;
+use crate::value::Version;
 
 /// Appends the id of a rule to the reason of a [`NotKnown`].
 pub(super) fn with_rule_id<'v>(why: NotKnown<'v>, rule: &Rule<'_>) -> NotKnown<'v> {
@@ -41,6 +42,7 @@ pub(super) fn check_supported<'v>(cluster: &'v Cluster<'_>) -> Result<(), NotKno
     if !cluster.knows_resources() || !cluster.knows_constraints() || !cluster.knows_options() {
         return Err(NotKnown::new("the configuration is not complete"));
     }
+    check_role_names(cluster)?;
     // Later releases can stop such a resource when they convert the schema.
     let resources = cluster.resources().iter();
     let pairs = resources
@@ -53,6 +55,29 @@ pub(super) fn check_supported<'v>(cluster: &'v Cluster<'_>) -> Result<(), NotKno
             let reason = format!("the drill does not cover `{}`", name.as_str());
             Err(NotKnown::new(reason).at(name.span()))
         })
+}
+
+/// Fails for a role name that the release lacks, if no schema rejects it. Pacemaker 2.0 applies such a ban to all roles.
+fn check_role_names(cluster: &Cluster<'_>) -> Result<(), NotKnown<'static>> {
+    if cluster.version >= Version::new(2, 1, 0)
+        || cluster
+            .cib
+            .validate_with
+            .as_ref()
+            .is_none_or(|schema| schema.as_str() != "none")
+    {
+        return Ok(());
+    }
+    let mut roles = cluster
+        .cib
+        .locations()
+        .filter_map(|location| location.role.as_ref());
+    match roles.find(|role| role.as_str() == "Promoted") {
+        Some(role) => {
+            Err(NotKnown::new("this release does not know the role `Promoted`").at(role.span()))
+        }
+        None => Ok(()),
+    }
 }
 
 /// Fails if a constraint names a resource that Pacemaker creates for a guest node or bundle.
