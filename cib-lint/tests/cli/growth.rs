@@ -120,9 +120,9 @@ fn work_for_extreme_documents_is_linear() {
     }
     let wrong = Extreme::ALL.into_iter().flat_map(|extreme| {
         let arguments = ["--no-config", "--format", "fancy", "-"];
-        let [few, many] = count_at_both_sizes(&arguments, extreme.large_size() / 100, |size| {
-            extreme.document(size)
-        });
+        // Both sizes must be on the same side of this limit, or they run different code.
+        let small = (extreme.large_size() / 100).max(cib_model::text::limits::NAMESPACES + 1);
+        let [few, many] = count_at_both_sizes(&arguments, small, |size| extreme.document(size));
         superlinear_functions(&format!("{extreme:?}"), &few, &many)
     });
     let wrong: Vec<_> = wrong.collect();
