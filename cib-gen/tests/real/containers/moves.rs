@@ -67,7 +67,8 @@ fn changed_specification_fences_on_the_new_host() {
         "{table}"
     );
     apply_spec(&cluster, "a", &new);
-    assert_eq!(probe(&cluster, &new).0, 0);
+    let (status, table) = probe(&cluster, &new);
+    assert_eq!(status, 0, "{table}");
     fence(&cluster, "a", "b", 2);
     assert_eq!(hosts_running_b(&cluster), ["h2"]);
 }
