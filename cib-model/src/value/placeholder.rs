@@ -18,8 +18,6 @@ pub(crate) fn is_unknown(value: &str) -> bool {
         || value.contains("{{")
         || value.contains("%{")
         || value.contains("<%")
-// The guides for AWS write `Instance-ID-1`.
-|| value.contains("Instance-ID")
         || has_enclosed_name(value, '{', '}')
         || has_enclosed_name(value, '@', '@')
         // `[a-z]` is a regular expression, and `[fd00::1]` an address.
