@@ -185,7 +185,7 @@ impl GuestReplies<'_> {
     /// Returns libvirt's information about the domain. Fails if the domain is missing or transient.
     fn domain_info(&self) -> Result<Domain, Obstacle> {
         let reply = self.reply(Subject::Domain(self.guest_at));
-        let Some(info) = reply.and_then(Reply::stdout_if_successful) else {
+        let Some(info) = reply.and_then(dominfo_output) else {
             if self.is_domain_missing() {
                 let names = self
                     .domain_list_output()?
@@ -255,10 +255,41 @@ fn identifies_domain(name: &str, domain: &str) -> bool {
     name == domain || is_readable_uuid(domain) && same_uuid(name, domain)
 }
 
+/// Returns the output of `virsh dominfo`, even if it fails after the relevant fields. For a running container, libvirt
+/// can refuse the last of them, the security label, with "Init pid is not yet available".
+fn dominfo_output(reply: &Reply) -> Option<&str> {
+    match reply {
+        Reply::Ended { stdout, .. }
+            if dominfo_field(stdout, "State").is_some()
+                && matches!(dominfo_field(stdout, "Persistent"), Some("yes" | "no")) =>
+        {
+            Some(stdout)
+        }
+        _ => reply.stdout_if_successful(),
+    }
+}
+
 /// Returns the value of a field in the output of `virsh dominfo`.
 fn dominfo_field<'t>(info: &'t str, name: &str) -> Option<&'t str> {
     let mut pairs = info.lines().filter_map(|line| line.split_once(':'));
     pairs
         .find(|(own, _)| *own == name)
         .map(|(_, value)| value.trim())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Reply, dominfo_output};
+
+    #[test]
+    fn failed_dominfo_counts_only_with_both_fields() {
+        let failed = |stdout: &str| Reply::Ended {
+            code: Some(1),
+            stdout: stdout.to_owned(),
+            stderr: String::new(),
+        };
+        assert!(dominfo_output(&failed("State: running\nPersistent: yes\n")).is_some());
+        assert!(dominfo_output(&failed("State: running\nPersistent: unknown\n")).is_none());
+        assert!(dominfo_output(&failed("Persistent: yes\n")).is_none());
+    }
 }
