@@ -161,12 +161,6 @@ pub(crate) fn masked_value(source: &SourceFile, span: Span) -> String {
     tag::decode_entities(&masked).unwrap_or(masked)
 }
 
-/// Returns whether a secret overlaps a byte range or starts directly after it.
-pub(crate) fn is_secret_at(source: &SourceFile, range: &Range<usize>) -> bool {
-    let mut secrets = source.secrets().iter();
-    secrets.any(|secret| secret.start <= range.end && range.start < secret.end)
-}
-
 /// Returns the byte ranges of all secrets in a file, using the rules for its file type.
 fn secrets_in_file(source: &SourceFile) -> Vec<Range<usize>> {
     let text = source.text();

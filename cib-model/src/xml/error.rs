@@ -2,7 +2,6 @@
 
 use roxmltree::Error as E;
 
-use crate::secrets;
 use crate::text::{Position, SourceFile, Span, is_printable};
 
 /// An error for text that is not well-formed XML, or that uses unsupported XML features.
@@ -36,10 +35,11 @@ impl RawXmlError {
     /// Converts the error to a message at `span` of `source`, for an error that was found in a corrected copy.
     pub(crate) fn explained_at(&self, span: Span, source: &SourceFile) -> XmlError {
         let found = source.slice(span).chars().next();
-        let (message, redacted) = (message(&self.error, found), redacted_message(&self.error));
-        // Searching a large text for secrets is slow, so skip it if the message quotes nothing.
-        let is_safe = message == redacted || !secrets::is_secret_at(source, &span.range());
-        let message = if is_safe { message } else { redacted };
+        let before = source
+            .text()
+            .get(..span.start() as usize)
+            .unwrap_or_default();
+        let message = message(&self.error, found, before);
         XmlError { message, span }
     }
 
@@ -64,20 +64,12 @@ impl RawXmlError {
     }
 }
 
-/// Returns a message that quotes none of the input, for use where the input may be secret.
-fn redacted_message(error: &roxmltree::Error) -> String {
-    let text = match error {
-        E::UnknownEntityReference(..) => "XML does not define this entity",
-        E::DuplicatedNamespace(..) => "a namespace prefix is declared twice on this element",
-        E::UnknownNamespace(..) => "a namespace prefix is not declared",
-        E::UnexpectedCloseTag(..) => "an end tag is missing or misspelt before this one",
-        E::DuplicatedAttribute(..) => "an attribute is set twice on this element",
-        E::NonXmlChar(..) => "XML does not allow this character",
-        E::InvalidName(_) => "unexpected character, expected a name",
-        E::InvalidChar(..) | E::InvalidChar2(..) => "unexpected character",
-        _ => return message(error, None),
-    };
-    text.to_owned()
+/// Returns whether a tag after this text directly follows another one. In the middle of a text, it can be part of a password.
+fn ends_with_tag(text: &str) -> bool {
+    text.trim_end()
+        .chars()
+        .next_back()
+        .is_none_or(|last| last == '>')
 }
 
 /// Truncates a name from the input to a length that fits in a message.
@@ -87,44 +79,38 @@ fn truncate_name(name: &str) -> &str {
     end.map_or(name, |(end, _)| &name[..end])
 }
 
-/// Describes an unexpected character. The caller supplies it, since the parser reports only its first byte.
+/// Describes an unexpected character, with its code if it is invisible. The parser reports only its first byte.
 fn describe_character(character: Option<char>) -> String {
     match character {
-        Some(c) if c.is_ascii_graphic() => format!("unexpected character `{c}`"),
-        Some(c) if is_printable(c) && !c.is_whitespace() => {
-            format!("unexpected character `{c}` (U+{:04X})", c as u32)
-        }
+        Some(c) if is_printable(c) && !c.is_whitespace() => "unexpected character".to_owned(),
         Some(c) if !c.is_ascii_whitespace() => format!("unexpected character U+{:04X}", c as u32),
         _ => "unexpected space".to_owned(),
     }
 }
 
-fn message(error: &roxmltree::Error, character: Option<char>) -> String {
+/// Describes an error at `character`, which follows the text `before`.
+///
+/// An unescaped password is a common cause, so the message quotes nothing that can be part of a value.
+fn message(error: &roxmltree::Error, character: Option<char>, before: &str) -> String {
     let text = match error {
         E::InvalidXmlPrefixUri(_)
         | E::UnexpectedXmlUri(_)
         | E::UnexpectedXmlnsUri(_)
         | E::InvalidElementNamePrefix(_) => "invalid use of a namespace prefix",
-        E::DuplicatedNamespace(prefix, _) => {
-            let prefix = truncate_name(prefix);
-            return format!("the namespace prefix `{prefix}` is declared twice on this element");
-        }
-        E::UnknownNamespace(prefix, _) => {
-            return format!(
-                "the namespace prefix `{}` is not declared",
-                truncate_name(prefix)
-            );
-        }
+        E::DuplicatedNamespace(..) => "a namespace prefix is declared twice on this element",
+        E::UnknownNamespace(..) => "a namespace prefix is not declared",
         E::UnexpectedCloseTag(expected, found, _) => {
+            let start = before.rfind(&format!("<{expected}")).unwrap_or_default();
+            if !ends_with_tag(before) || !ends_with_tag(&before[..start]) {
+                return "an end tag is missing or misspelt before this one".to_owned();
+            }
             let (expected, found) = (truncate_name(expected), truncate_name(found));
             return format!(
                 "expected `</{expected}>`, found `</{found}>`: an end tag is missing or misspelt"
             );
         }
         E::UnexpectedEntityCloseTag(_) => "an end tag without a start tag",
-        E::UnknownEntityReference(name, _) => {
-            return format!("XML does not define the entity `&{};`", truncate_name(name));
-        }
+        E::UnknownEntityReference(..) => "XML does not define this entity",
         E::MalformedEntityReference(_) => "`&` is not escaped",
         E::EntityResolver(..) => "an entity cannot be read",
         E::EntityReferenceLoop(_) => "entities contain each other too often",

@@ -32,11 +32,9 @@ const LAYERS: [(&str, &str); 5] = [
     ),
 ];
 
-const EXCEPTIONS: [&str; 2] = [
+const EXCEPTIONS: [&str; 1] = [
     // Keeps the earlier paths of the types of `analysis`.
     "cib-model/src/cluster.rs imports compat",
-    // The message of a parser error must not quote a password.
-    "cib-model/src/xml/error.rs imports secrets",
 ];
 
 fn rust_files(folder: &Path) -> Vec<PathBuf> {
