@@ -26,6 +26,8 @@ pub(super) enum OutputError {
     Stream(io::Error),
     #[error("cannot write the report to {0}: this run reads that file")]
     OverwritesInput(String),
+    #[error("--output names {0} twice; give each report its own file")]
+    SameFile(String),
     #[error("cannot write the report to {name}: {reason}")]
     File { name: String, reason: WriteError },
 }

@@ -41,6 +41,11 @@ fn every_report_can_go_to_a_file() {
             printed.stdout
         );
         assert!(sandbox.read("other").starts_with(start), "{command}");
+        assert_eq!(
+            run(&format!("-o twice -o {format}:./twice")).code,
+            2,
+            "{command}"
+        );
         assert_eq!(run("-o cib.xml").code, 2, "{command}");
     }
 }

@@ -89,6 +89,7 @@ pub(super) fn write<F: ValueEnum + Copy + Send + Sync>(
     color: Color,
     render: impl Fn(F, TerminalOptions, &mut dyn Write) -> io::Result<()>,
 ) -> CommandResult<()> {
+    overwrite::check_distinct(&args.output)?;
     for (format, path) in args.files(main) {
         let origins = inputs.iter().map(PathBuf::as_path).chain([Path::new(".")]);
         let settings_files: Vec<_> = origins

@@ -1,5 +1,6 @@
 //! Keeps `--output` from overwriting an input, whether or not that input could be read.
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use super::OutputError;
@@ -9,10 +10,26 @@ use crate::text::sanitize::plain;
 
 /// Fails if an `--output` path would overwrite an input, the baseline or the settings file.
 pub(in crate::cli) fn check(args: &LintArgs, settings: Option<&Path>) -> Result<(), OutputError> {
+    check_distinct(&args.report.output)?;
     let named = args.paths.iter().chain(&args.baseline);
     let named = named.map(PathBuf::as_path).chain(settings);
     let mut reports = args.report.output.iter();
     reports.try_for_each(|(_, path)| check_file(path, named.clone(), &args.settings))
+}
+
+/// Fails if one report would overwrite another.
+pub(in crate::cli) fn check_distinct<F>(reports: &[(F, PathBuf)]) -> Result<(), OutputError> {
+    let mut seen = BTreeSet::new();
+    for (_, path) in reports {
+        // A device such as `/dev/stdout` takes any number of reports.
+        let is_file = path.is_file() || !path.exists();
+        if is_file && !seen.insert(std::path::absolute(path).ok()) {
+            return Err(OutputError::SameFile(
+                plain(&path.to_string_lossy()).into_owned(),
+            ));
+        }
+    }
+    Ok(())
 }
 
 /// Fails if a report would overwrite one of the `named` inputs, a file in them, or the metadata of an agent.
