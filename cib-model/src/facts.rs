@@ -180,7 +180,7 @@ pub struct FenceAgent {
 }
 
 impl FenceAgent {
-    /// Returns whether the agent uses a management board in the node itself, which loses power together with the node.
+    /// Returns whether the agent uses a BMC in the node itself, which loses power together with the node.
     pub fn is_onboard(&self) -> bool {
         self.through == Some(Through::Board)
     }
@@ -196,7 +196,7 @@ impl FenceAgent {
 pub enum Through {
     /// The hypervisor that runs the node as a guest.
     Hypervisor,
-    /// A management board in the node itself.
+    /// A BMC in the node itself.
     Board,
     /// A power distribution unit, a chassis or a switch.
     Switch,

@@ -78,7 +78,7 @@ pub enum Tool {
     Chromium,
     /// The IPMI client that fence agents call.
     Ipmitool,
-    /// A simulator of a management board.
+    /// A simulator of a BMC.
     IpmiSim,
     /// Creates certificates.
     Openssl,

@@ -66,7 +66,7 @@ fn connection_tests(host: &Host<'_>) -> Vec<Item> {
     );
     items.extend(host.board.map(|(device, plug)| {
         let text = format!(
-            "`{}` reaches the management board or power outlet of {}.",
+            "`{}` reaches the BMC or power outlet of {}.",
             device.id,
             host.name()
         );
@@ -315,7 +315,7 @@ fn host_loss_tests(hosts: &[Host<'_>], input: &ChecklistInput<'_>) -> Vec<Item> 
     let mut items = Vec::new();
     if !with.is_empty() {
         let text = format!(
-            "Last, crash a hypervisor ({}) that has no other guests. It can no longer fence its guests, so the second level must fence the hypervisor itself. Do not cut its power instead: a management board would lose its power too, and the second level would fail.{}",
+            "Last, crash a hypervisor ({}) that has no other guests. It can no longer fence its guests, so the second level must fence the hypervisor itself. Do not cut its power instead: a BMC would lose its power too, and the second level would fail.{}",
             names(&with),
             quorum_advice(input)
         );

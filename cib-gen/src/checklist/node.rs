@@ -68,7 +68,7 @@ fn second_level_item(host: &Host<'_>) -> Option<Item> {
     let (device, _) = host.board?;
     let agent = &device.agent;
     let text = format!(
-        "`{agent}` is installed, which fences {} with all its guests. This node can reach the management board or power outlet.",
+        "`{agent}` is installed, which fences {} with all its guests. This node can reach the BMC or power outlet.",
         host.name()
     );
     Some(Item::new(text).verified_by(format!("command -v {agent}"), "its path"))

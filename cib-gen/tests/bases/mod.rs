@@ -163,7 +163,7 @@ pub(crate) fn host_table(host: &str, rest: &str) -> String {
     )
 }
 
-/// Builds the key `second-level` for the management board of a host.
+/// Builds the key `second-level` for the BMC of a host.
 pub(crate) fn board(host: &str) -> String {
     format!(
         "second-level = {{ agent = 'fence_ipmilan', parameters = {{ ip = '{host}-bmc', username = 'u', password_script = '/p' }} }}\n"

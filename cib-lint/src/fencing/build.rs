@@ -331,7 +331,7 @@ fn weakness(weakness: &ModelWeakness<'_, '_>, steps: &[FencingStep<'_, '_>]) -> 
         }
         ModelWeakness::OnlyOnboard(endpoint) => {
             Weakness::with_endpoint("only-onboard", endpoint, |_| {
-                "its management board fails with the power of the node".to_owned()
+                "its BMC fails with the power of the node".to_owned()
             })
         }
         ModelWeakness::SharedEndpoint(endpoint) => {

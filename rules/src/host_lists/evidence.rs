@@ -35,7 +35,7 @@ pub(crate) fn node_names<'c>(cluster: &'c Cluster<'c>) -> NodeNames<'c> {
     NodeNames::new(targets.map(|target| target.name))
 }
 
-/// Returns the name that selects the machine, and its kind: the "address" of a management board, or a "plug".
+/// Returns the name that selects the machine, and its kind: the "address" of a BMC, or a "plug".
 /// Numbers and IP addresses are no names.
 pub(crate) fn machine_name<'c>(
     cluster: &Cluster<'c>,

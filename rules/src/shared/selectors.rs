@@ -1,4 +1,4 @@
-//! Tells apart the boards, switches and accounts that fence devices use.
+//! Tells apart the BMCs, switches and accounts that fence devices use.
 
 use cib_model::Cluster;
 use cib_model::cluster::FenceDevice;

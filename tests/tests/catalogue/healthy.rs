@@ -17,7 +17,7 @@ const EXPECTED_FINDINGS: [(&str, &str, &str); 8] = [
     (
         "clusters-from-scratch",
         "fence-board-shared",
-        "the guide has one management board for two nodes, and one board switches one machine",
+        "the guide has one BMC for two nodes, and one board switches one machine",
     ),
     (
         "hana-gcp",

@@ -14,7 +14,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Some of these agents reach the node over ssh. This fails when the node hangs, and the cluster waits. \
           Others wait for the administrator, or do nothing and report success: the resources then start \
           elsewhere while the node still writes to their data.",
-    remedy: "Fence through something that works without the node: its hypervisor, its management board, its power \
+    remedy: "Fence through something that works without the node: its hypervisor, its BMC, its power \
           supply, or SBD with a watchdog.",
     references: &[references::FENCING],
     bad: &[Example::new(
@@ -57,7 +57,7 @@ fn check(cx: &mut Context<'_>) {
         );
         cx.report(
             Finding::for_device(device, span, message)
-                .help("fence through the hypervisor, a management board, a power supply, or SBD"),
+                .help("fence through the hypervisor, a BMC, a power supply, or SBD"),
         );
     }
 }

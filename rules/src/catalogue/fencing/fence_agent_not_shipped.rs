@@ -17,7 +17,7 @@ pub(crate) const RULE: Rule = Rule {
           such a system. These distributions also omit some agents of fence-agents, such as `fence_pve`, which work \
           only if you install them yourself.",
     remedy: "Use the agent from the fence-agents package for the same hardware: `fence_virsh` or `fence_xvm` for \
-          libvirt domains, `fence_ipmilan` for management boards, `fence_sbd` for SBD.",
+          libvirt domains, `fence_ipmilan` for BMCs, `fence_sbd` for SBD.",
     references: &[references::FENCING],
     bad: &[Example::new(
         "`external/libvirt` on Red Hat Enterprise Linux 9",

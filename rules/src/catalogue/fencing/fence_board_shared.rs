@@ -1,4 +1,4 @@
-//! `fence-board-shared`: a fence device uses one management board for several nodes
+//! `fence-board-shared`: a fence device uses one BMC for several nodes
 
 use cib_model::Cluster;
 use cib_model::cluster::{Endpoint, FenceDevice, Targets, host_name};
@@ -15,12 +15,12 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A fence device uses one management board for several nodes",
-    why: "A management board (IPMI, iLO, DRAC, ...) switches only the machine that contains it, whichever node \
-          must be fenced. Pacemaker uses a device without a target list for every node, because the board \
-          reports a status for any name. If several nodes depend on one board, fencing stops the wrong machine \
+    summary: "A fence device uses one BMC for several nodes",
+    why: "A BMC (IPMI, iLO, DRAC, ...) switches only the machine that contains it, whichever node \
+          must be fenced. Pacemaker uses a device without a target list for every node, because the BMC \
+          reports a status for any name. If several nodes depend on one BMC, fencing stops the wrong machine \
           and reports success: the failed node keeps running while its resources start elsewhere.",
-    remedy: "Create one fence device per node, with the address of its own board and only this node in \
+    remedy: "Create one fence device per node, with the address of its own BMC and only this node in \
           `pcmk_host_list`.",
     references: &[references::FENCING],
     bad: &[Example::new(
@@ -67,14 +67,14 @@ fn check(cx: &mut Context<'_>) {
         let targets = distinct_targets(cluster, device);
         let target = match targets[..] {
             [target] => target,
-            // This is the board of a host, which stops all its guests.
+            // This is the BMC of a host, which stops all its guests.
             [first, ..] if cluster.are_guests_of_one_host(&targets) => first,
             _ => {
                 report_multiple_targets(cx, device, &endpoint, targets.len());
                 continue;
             }
         };
-        // Nearly every board is used by one device, so reserve one entry.
+        // Nearly every BMC is used by one device, so reserve one entry.
         let seen = seen.entry((endpoint.host.clone(), selectors(cluster, device)));
         let seen = seen.or_insert_with(|| Vec::with_capacity(1));
         let taken = seen.iter().find(|(other, taken)| {
@@ -84,7 +84,7 @@ fn check(cx: &mut Context<'_>) {
         });
         if let Some((other, taken)) = taken {
             let message = format!(
-                "the management board {} is used for {} and {}: it switches only the machine that contains it",
+                "the BMC {} is used for {} and {}: it switches only the machine that contains it",
                 quote_value(&endpoint.host),
                 quote_value(taken),
                 quote_value(target)
@@ -93,7 +93,7 @@ fn check(cx: &mut Context<'_>) {
                 Finding::for_device(device, endpoint.span(), message)
                     .related(other.span(), format!("used for {}", quote_value(taken)))
                     .help(format!(
-                        "write the address of the management board of {}",
+                        "write the address of the BMC of {}",
                         quote_value(target)
                     )),
             );
@@ -121,7 +121,7 @@ fn report_multiple_targets(
         return;
     };
     let message = format!(
-        "the fence device {} {extent}, but its management board switches only one machine",
+        "the fence device {} {extent}, but its BMC switches only one machine",
         quote_value(device.id())
     );
     cx.report(
@@ -130,12 +130,12 @@ fn report_multiple_targets(
     );
 }
 
-/// Returns whether the agent controls only the machine that contains the board. An agent with a `list` action manages
+/// Returns whether the agent controls only the machine that contains the BMC. An agent with a `list` action manages
 /// several.
 fn switches_one_machine(cluster: &Cluster<'_>, device: &FenceDevice<'_>) -> bool {
     let lists = !device.lacks(FenceAction::List);
     let is_board = |agent: &FenceAgent| agent.is_onboard() && (!lists || agent.targets.is_some());
-    // With `pcmk_host_argument=ipport`, the host map selects a board for each target.
+    // With `pcmk_host_argument=ipport`, the host map selects a BMC for each target.
     let argument = cluster.device_parameter(device, "pcmk_host_argument");
     let is_selected = argument.is_some_and(|argument| SELECTORS.contains(&argument.value.as_str()));
     device.known.is_some_and(is_board) && !is_selected
@@ -154,7 +154,7 @@ fn distinct_targets<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Vec<
     targets
 }
 
-/// Returns whether the fencer selects the device by its `status` action, which a board answers for any node name.
+/// Returns whether the fencer selects the device by its `status` action, which a BMC answers for any node name.
 fn matches_any_node(cluster: &Cluster<'_>, device: &FenceDevice<'_>) -> bool {
     const TARGET_PARAMETERS: [&str; 3] = ["pcmk_host_list", "pcmk_host_map", "pcmk_host_check"];
     device.targets == Targets::Unknown

@@ -19,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           can be missing, or active on the node that does not answer: it cannot move before this node is \
           fenced. A constraint keeps the device from starting, and so from being monitored, until the resource \
           runs. Pacemaker can still fence with the device. A service that depends on a fence device restarts or stops \
-          whenever the management board or the hypervisor does not answer.",
+          whenever the BMC or the hypervisor does not answer.",
     remedy: "Use an address that does not depend on the cluster, and remove the constraint.",
     references: &[references::FENCING],
     bad: &[Example::new(

@@ -15,7 +15,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     since: "0.1.0",
     summary: "A fence device stops the machine of another node",
-    why: "The agent stops the domain, plug or management board that it is given, and reports success. If this is \
+    why: "The agent stops the domain, plug or BMC that it is given, and reports success. If this is \
           the machine of another node, a healthy node goes down. The failed node keeps running, and its resources \
           start a second time elsewhere. A machine is taken to belong to the node that it is named after, as \
           `vm-node2` or `node2-ipmi.example.com`. Names can mislead, so this is a warning unless the definitions of \
@@ -114,7 +114,7 @@ fn host_list_finding(device: &FenceDevice<'_>, wrong: &WrongTarget<'_>) -> Optio
     Some(finding.help(help).corrected_by(wrong.target.span, meant))
 }
 
-/// Reports the boards and plugs that are named after another node, for agents that do not use libvirt.
+/// Reports the BMCs and plugs that are named after another node, for agents that do not use libvirt.
 fn check_machines<'c>(cx: &mut Context<'c>, device: &FenceDevice<'c>, names: &NodeNames<'c>) {
     let cluster = cx.cluster;
     let Some(agent) = device
@@ -127,7 +127,7 @@ fn check_machines<'c>(cx: &mut Context<'c>, device: &FenceDevice<'c>, names: &No
     for machine in &machines {
         let is_node = cluster.nodes().is_none() || cluster.node(machine.node).is_some();
         let mut labels = Vec::from_iter(machine_name(cluster, device, machine));
-        // `external/ipmi` names the node of its board in `hostname`, which `pcmk_host_list` overrides.
+        // `external/ipmi` names the node of its BMC in `hostname`, which `pcmk_host_list` overrides.
         if let Some(own) = agent.targets.filter(|own| own.syntax == TargetSyntax::Host)
             && let Some(setting) = cluster.device_parameter(device, own.name)
             && machines.len() == 1

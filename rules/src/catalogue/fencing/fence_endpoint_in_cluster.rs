@@ -18,9 +18,9 @@ pub(crate) const RULE: Rule = Rule {
     since: "0.1.0",
     summary: "A fence device connects to a cluster node instead of the hypervisor",
     why: "With a loopback address, the agent connects to the node that runs it. That node is not the \
-          hypervisor or management board of the target. Neither is a node that is itself a guest. The device \
+          hypervisor or BMC of the target. Neither is a node that is itself a guest. The device \
           fails to start, or does not find its target.",
-    remedy: "Write the host name or address of the hypervisor or management board.",
+    remedy: "Write the host name or address of the hypervisor or BMC.",
     references: &[references::FENCING, references::FENCE_VIRT],
     bad: &[Example::new(
         "The loopback address",
@@ -65,9 +65,7 @@ fn check(cx: &mut Context<'_>) {
         }
     }
     for finding in findings {
-        cx.report(
-            finding.help("write the host name or address of the hypervisor or management board"),
-        );
+        cx.report(finding.help("write the host name or address of the hypervisor or BMC"));
     }
 }
 

@@ -16,7 +16,7 @@ pub(crate) const RULE: Rule = Rule {
     summary: "A fence device connects to the node that it fences",
     why: "The host of the device is the name or address of its own target. A failed node does not answer there, so \
           fencing fails. While the node works, the agent talks to the wrong machine.",
-    remedy: "Write the address of the hypervisor, management board or power supply of the node.",
+    remedy: "Write the address of the hypervisor, BMC or power supply of the node.",
     references: &[references::FENCING],
     bad: &[Example::new(
         "The address of the node",
@@ -60,7 +60,7 @@ fn check(cx: &mut Context<'_>) {
             .known_targets()
             .iter()
             .filter(|target| cluster.target_node(target).is_some());
-        // `node1` is `node1.example.com`. The reverse is not certain: `node1.ipmi.example.com` is a board.
+        // `node1` is `node1.example.com`. The reverse is not certain: `node1.ipmi.example.com` is a BMC.
         let target = targets.find(|target| {
             endpoint.is_node(target.name, cx.companions) || endpoint.host == host_name(target.name)
         });
@@ -71,9 +71,8 @@ fn check(cx: &mut Context<'_>) {
         let message = format!(
             "the fence device {id} connects to its own target {name}: a failed node does not answer"
         );
-        let mut help = format!(
-            "write the address of the hypervisor, management board or power supply of {name}"
-        );
+        let mut help =
+            format!("write the address of the hypervisor, BMC or power supply of {name}");
         if cluster.nodes().is_none() {
             help = format!(
                 "{help}; if {name} is that address, write the name of the node in `{}`",
@@ -89,7 +88,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Returns a finding if `port_as_ip` makes the name of a target the address of its board.
+/// Returns a finding if `port_as_ip` makes the name of a target the address of its BMC.
 fn node_name_as_address<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Finding> {
     let flag = cluster.agent_flag(device, &["port_as_ip", "port-as-ip"])?;
     let mut machines = switched_machines(cluster, device).into_iter();
@@ -99,7 +98,7 @@ fn node_name_as_address<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> 
         quote_value(device.id()),
         quote_value(machine.node)
     );
-    let help = "map each node to the address of its management board in `pcmk_host_map`";
+    let help = "map each node to the address of its BMC in `pcmk_host_map`";
     Some(Finding::for_device(device, flag.value.span(), message).help(help))
 }
 

@@ -81,7 +81,7 @@ fn check(cx: &mut Context<'_>) {
             report(cx, device, auth.value.span(), auth.name, Severity::Warning);
         }
         if let Some(flag) = cluster.agent_flag(device, &["ssl_insecure", "ssl-insecure"]) {
-            // Management boards and managers often have a certificate that cannot be checked.
+            // BMCs and managers often have a certificate that cannot be checked.
             report(cx, device, flag.value.span(), flag.name, Severity::Info);
         }
     }

@@ -11,7 +11,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Info,
     since: "0.1.0",
     summary: "The monitor of a fence device does not test the connection",
-    why: "The agent answers `metadata` and `validate-all` without contacting the host or management board. The \
+    why: "The agent answers `metadata` and `validate-all` without contacting the host or BMC. The \
           monitor succeeds even if the password is wrong or the host is gone, and you notice this only when a \
           node must be fenced. Often, such an action is set to hide a monitor that fails, but this failure is \
           a useful warning.",

@@ -155,7 +155,7 @@ fn fences_only_peer(cluster: &Cluster<'_>, device: &FenceDevice<'_>, plug: &str)
 /// names: it lists plugs, or reports the status of its fixed plug.
 fn has_no_target(cluster: &Cluster<'_>, device: &FenceDevice<'_>) -> bool {
     const TARGET_PARAMETERS: [&str; 3] = ["pcmk_host_list", "pcmk_host_map", "pcmk_host_check"];
-    // Management boards have no plugs, and storage agents use keys instead.
+    // BMCs have no plugs, and storage agents use keys instead.
     let has_plugs = |agent: &FenceAgent| {
         !agent.is_onboard() && !agent.storage && !agent.heuristic && !agent.testing
     };

@@ -19,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "When a hypervisor fails, its nodes are lost, and their fence devices get no answer. Pacemaker cannot \
           confirm that the nodes are off, so it does not recover their resources. This is a warning if the \
           other nodes keep quorum and could take over. Otherwise it is advice: the cluster stops anyway.",
-    remedy: "Add a second fencing level that works without the hypervisor: its management board or power outlet, \
+    remedy: "Add a second fencing level that works without the hypervisor: its BMC or power outlet, \
           or SBD. Distribute the nodes so that no hypervisor has half of them or more, or add a quorum device.",
     references: &[references::FENCING],
     bad: &[Example::new(
@@ -125,7 +125,7 @@ fn finding(cluster: &Cluster<'_>, host: &Hypervisor<'_>, others: &[Hypervisor<'_
         (message, "add")
     };
     let mut finding = Finding::new(Subject::new("cluster", ""), host.span, message).help(format!(
-        "{advice} a second fencing level that works without the hypervisor: its management board or power outlet, or SBD"
+        "{advice} a second fencing level that works without the hypervisor: its BMC or power outlet, or SBD"
     ));
     for other in others.iter().take(3) {
         let node = quote_value(&other.dependents[0].name);

@@ -22,7 +22,7 @@ pub(crate) const RULE: Rule = Rule {
     summary: "A target of a fence device is not a cluster node",
     why: "Pacemaker never fences a node of this name, so the entry has no effect. Often, it remains from a \
           node that was removed. Otherwise a node has no fencing, because its name is misspelt or comes after \
-          that of its domain, or because the list names its management board or hypervisor instead.",
+          that of its domain, or because the list names its BMC or hypervisor instead.",
     remedy: "Remove the entry, or the whole device, if its node has left the cluster. Otherwise write the name of \
           the node, and keep the name of its domain: `node1:vm1`. Never give a leftover device to another \
           node: it still stops the old machine.",
@@ -101,7 +101,7 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
-/// Creates the finding for a list that names the board or hypervisor. There is no command: the node is inferred.
+/// Creates the finding for a list that names the BMC or hypervisor. There is no command: the node is inferred.
 fn endpoint_finding<'c>(
     cluster: &Cluster<'c>,
     device: &FenceDevice<'c>,

@@ -1,4 +1,4 @@
-//! `fenced-by-own-board-only`: a node can be fenced only through its own management board
+//! `fenced-by-own-board-only`: a node can be fenced only through its own BMC
 
 use cib_model::facts::FenceAgent;
 
@@ -11,15 +11,15 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Info,
     since: "0.1.0",
-    summary: "A node can be fenced only through its own management board",
-    why: "The board gets its power from the node. If the node loses power, or if its network fails together \
-          with that of the board, the board does not answer. Fencing fails, and the cluster does not recover \
+    summary: "A node can be fenced only through its own BMC",
+    why: "The BMC gets its power from the node. If the node loses power, or if its network fails together \
+          with that of the BMC, the BMC does not answer. Fencing fails, and the cluster does not recover \
           the resources of a node that is down.",
     remedy: "Add a second method in a later fencing level: a power distribution unit (PDU), or SBD with a \
           watchdog.",
     references: &[references::FENCING],
     bad: &[Example::new(
-        "`node1` has only its management board",
+        "`node1` has only its BMC",
         r#"<configuration>
   <nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes>
   <resources>
@@ -57,7 +57,7 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.has_fence_agent(FenceAgent::is_onboard) || is_single_node(cx) {
         return;
     }
-    // `fence-board-shared` reports a board that is configured for several nodes.
+    // `fence-board-shared` reports a BMC that is configured for several nodes.
     let onboard = cluster.nodes_dependent_on_own_bmc();
     let Some(((node, board), others)) = onboard.split_first() else {
         return;
@@ -68,8 +68,8 @@ fn check(cx: &mut Context<'_>) {
         count => format!(", like {count} other nodes"),
     };
     let message = format!(
-        "the node {} can be fenced only through its own management board{also}: without power, the \
-         board does not answer",
+        "the node {} can be fenced only through its own BMC{also}: without power, the \
+         BMC does not answer",
         quote_value(&node.name)
     );
     let subject = Subject::new("node", node.name.as_ref());

@@ -18,7 +18,7 @@ pub(crate) const RULE: Rule = Rule {
           cold start or after the node that runs it has failed, Pacemaker fences the remote node to be sure that it \
           runs nothing. `on-fail=\"fence\"` on a monitor or start also fences a working node. That is only an info, \
           and is not reported for storage and clones, for which guides prescribe it. On a fence device, `fence` and \
-          `standby` are warnings: its monitor fails whenever the management board or the hypervisor does not answer.",
+          `standby` are warnings: its monitor fails whenever the BMC or the hypervisor does not answer.",
     remedy: "Let the connection of a remote node start on at least two cluster nodes. Keep `on-fail=\"fence\"` only where \
              a restart cannot recover the resource.",
     references: &[references::REMOTE, references::OPERATIONS],

@@ -1,4 +1,4 @@
-//! `fencing-level-board-without-power`: a fencing level cuts the power before it uses the management board
+//! `fencing-level-board-without-power`: a fencing level cuts the power before it uses the BMC
 
 use cib_model::cib::Attr;
 use cib_model::facts::Through;
@@ -11,11 +11,11 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Availability,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A fencing level cuts the power before it uses the management board",
-    why: "Pacemaker uses the devices of a level one after the other, in their order. A management \
-          board such as IPMI gets its power from the node. If a power switch comes first, the \
-          board no longer answers, and the level fails although the node is off.",
-    remedy: "Give the board its own level before the level of the power switches, or list it \
+    summary: "A fencing level cuts the power before it uses the BMC",
+    why: "Pacemaker uses the devices of a level one after the other, in their order. A \
+          BMC such as IPMI gets its power from the node. If a power switch comes first, the \
+          BMC no longer answers, and the level fails although the node is off.",
+    remedy: "Give the BMC its own level before the level of the power switches, or list it \
           first.",
     references: &[references::FENCING],
     bad: &[Example::new(
@@ -32,7 +32,7 @@ pub(crate) const RULE: Rule = Rule {
 "#,
     )],
     good: &[Example::new(
-        "The board comes first",
+        "The BMC comes first",
         r#"<configuration>
   <resources>
     <primitive id="ipmi" class="stonith" type="fence_ipmilan"/>
@@ -64,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
         };
         let id = level.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
-            "the fencing level {} uses the board {} after {} has cut its power: the level fails",
+            "the fencing level {} uses the BMC {} after {} has cut its power: the level fails",
             quote_value(id),
             quote_value(board),
             quote_value(switch)
@@ -72,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
         cx.report(
             Finding::new(Subject::new("fencing-level", id), *span, message)
                 .related(*first, "cuts the power")
-                .help("give the board its own level before the power switches"),
+                .help("give the BMC its own level before the power switches"),
         );
     }
 }

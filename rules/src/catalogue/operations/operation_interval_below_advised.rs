@@ -15,10 +15,10 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Info,
     since: "0.1.0",
     summary: "A monitor runs more than twice as often as its agent recommends",
-    why: "Every monitor has a cost: a query, a login to a management board, or a call to an \
+    why: "Every monitor has a cost: a query, a login to a BMC, or a call to an \
           interface with a rate limit. The metadata of the agent contains the interval that its \
           authors recommend. If the interval is much shorter, the monitor itself can slow down a \
-          busy node, or a board may refuse to answer.",
+          busy node, or a BMC may refuse to answer.",
     remedy: "Write the recommended interval, or one that is not much shorter, unless you have \
              tested it under load.",
     references: &[references::OPERATIONS, references::AGENT_API],

@@ -121,18 +121,25 @@ fn misspelt_name_finding(
     let mut edits = cx.cluster.edits();
     edits.set(attr, to);
     let fix = Fix::new(Safety::Unsafe, format!("write {}", quote_value(to)), edits);
-    Some(finding(primitive, attr, &[meant]).fix(fix))
+    Some(finding(primitive, attr, &[meant], "the name is probably misspelt").fix(fix))
 }
 
 fn incomplete_name_finding(primitive: &ResolvedPrimitive<'_>, meant: &[&str]) -> Option<Finding> {
-    Some(finding(primitive, primitive.agent()?, meant))
+    Some(finding(
+        primitive,
+        primitive.agent()?,
+        meant,
+        "the name is incomplete, or the agent is newer than cib-lint",
+    ))
 }
 
-fn finding(primitive: &ResolvedPrimitive<'_>, attr: &Attr<'_>, meant: &[&str]) -> Finding {
-    let message = format!(
-        "{} is unknown: the name is probably misspelt",
-        agents::describe_agent(primitive)
-    );
+fn finding(
+    primitive: &ResolvedPrimitive<'_>,
+    attr: &Attr<'_>,
+    meant: &[&str],
+    reason: &str,
+) -> Finding {
+    let message = format!("{} is unknown: {reason}", agents::describe_agent(primitive));
     let help = format!("did you mean {}?", quote_list(meant, "or"));
     Finding::new(agents::agent_subject(primitive), attr.span(), message).help(help)
 }

@@ -85,6 +85,11 @@ impl<'v> UnknownParameter<'_, 'v, '_> {
         *self.typo.get_or_init(find)
     }
 
+    /// Returns whether the mistake is recognized. Any other name can belong to a newer version of the agent.
+    fn is_explained(&self) -> bool {
+        self.intended_name().is_some() || facts::meta_attribute(self.given.setting.name).is_some()
+    }
+
     fn intended_name(&self) -> Option<&str> {
         let translated = self.equivalent.as_ref().and_then(Equivalent::name);
         translated
@@ -148,9 +153,14 @@ fn check(cx: &mut Context<'_>) {
         let needed =
             (is_shared || info.lacks_parameter).then(|| missing_required_name(cluster, &unknown));
         let finding = if is_shared {
-            finding(given, first, &message_fragment(&given.to), needed.flatten())
+            finding(
+                &unknown,
+                first,
+                &message_fragment(&given.to),
+                needed.flatten(),
+            )
         } else {
-            finding(given, first, &info.words, needed.flatten())
+            finding(&unknown, first, &info.words, needed.flatten())
         };
         let mut finding = add_help_and_fix(cluster, &unknown, finding, &mut valid_names);
         // The value is needed under the intended name, which is only a guess.
@@ -160,10 +170,7 @@ fn check(cx: &mut Context<'_>) {
                     .intended_name()
                     .is_some_and(|it| !is_set(cluster, first, it))
         };
-        // A name that resembles no known one can belong to a newer version of the agent.
-        let is_explained =
-            unknown.intended_name().is_some() || facts::meta_attribute(name).is_some();
-        if !is_shared && finding.fix.is_none() && !is_needed() && is_explained {
+        if !is_shared && finding.fix.is_none() && !is_needed() && unknown.is_explained() {
             let changes = remove_or_move_changes(first.id(), &given.setting);
             finding = changes.into_iter().fold(finding, Finding::change);
         }
@@ -197,16 +204,17 @@ fn message_fragment(users: &[&ResolvedPrimitive<'_>]) -> String {
 }
 
 fn finding(
-    given: &GivenParameter<'_, '_>,
+    unknown: &UnknownParameter<'_, '_, '_>,
     first: &ResolvedPrimitive<'_>,
     words: &str,
     needed: Option<&str>,
 ) -> Finding {
     let (effect, what, severity) = match needed {
         Some(needed) => (", which requires ", quote_value(needed), Severity::Error),
-        None => (": it has no effect", String::new(), Severity::Warning),
+        None if unknown.is_explained() => (": it has no effect", String::new(), Severity::Warning),
+        None => (" in any known version", String::new(), Severity::Warning),
     };
-    let setting = given.setting;
+    let setting = unknown.given.setting;
     let message = [&quote_value(setting.name), words, effect, &what].concat();
     let place = setting.pair.name.as_ref();
     let span = place.map_or(setting.pair.place.tag, Attr::span);

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Simulates a management board with OpenIPMI on 127.0.0.1:623, runs a command, and prints its status and the power state.
+# Simulates a BMC with OpenIPMI on 127.0.0.1:623, runs a command, and prints its status and the power state.
 # Run it in an empty folder, and in new network and PID namespaces.
 set -eu
 ip link set lo up

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Simulates a management board with sushy-tools on 127.0.0.1:8443, runs a command, and prints its status and the power
+# Simulates a BMC with sushy-tools on 127.0.0.1:8443, runs a command, and prints its status and the power
 # state. Run it in an empty folder, and in new network and PID namespaces.
 set -eu
 ip link set lo up
