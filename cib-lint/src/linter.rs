@@ -24,7 +24,7 @@ pub(crate) mod selector;
 pub(crate) mod suppress;
 mod survey;
 pub(crate) mod threads;
-mod trial;
+pub(crate) mod trial;
 
 use cib_model::SourceFile;
 use cib_model::input::{FileId, FileKind};
@@ -42,6 +42,7 @@ use crate::linter::suppress::review::{Origin, Review};
 use crate::linter::threads::Processors;
 use crate::report::links::{FindingId, Links};
 use crate::report::not_checked::{syntax, unjudged};
+use crate::report::suggestion::Suggestions;
 use crate::report::{FileReport, Report, ReportedFinding};
 
 /// Findings, each with the rule that produced it.
@@ -204,6 +205,7 @@ impl Linter {
         if let Some(file) = cib.and_then(|at| files.get_mut(at)) {
             file.findings.reserve(found.iter().map(Vec::len).sum());
         }
+        let mut suggestions = Suggestions::default();
         for (rule, mut finding) in found.into_iter().flatten() {
             let Some(file_index) = at(finding.primary.file) else {
                 continue;
@@ -212,7 +214,11 @@ impl Linter {
             if let (Some(source), Some(file)) = (sources.get(file_index), files.get_mut(file_index))
             {
                 let plural = finding.plural.take();
-                let finding = ReportedFinding::new(rule, finding, secrets, source, source_of);
+                let suggestion = survey.suggestions.get(finding.help.as_deref());
+                let mut finding = ReportedFinding::new(rule, finding, secrets, source, source_of);
+                if let Some(suggestion) = suggestion {
+                    finding.help = Some(suggestions.add(suggestion.redacted(secrets)));
+                }
                 if let (Some(mut plural), Some(links)) = (plural, &mut survey.links) {
                     secrets.hide_in_message(plural.to_mut());
                     links.plurals.insert(FindingId::of(&finding), plural);
@@ -232,7 +238,7 @@ impl Linter {
                 secrets.hide_in_value(time);
             }
             origin.links = survey.links.unwrap_or_default();
-            origin.links.redact_effects(secrets);
+            origin.links.suggestions = suggestions;
         }
     }
 

@@ -3,13 +3,13 @@
 pub(crate) mod broken_fencing;
 pub(crate) mod effect;
 mod fix;
-pub(crate) mod help;
 #[cfg(feature = "html")]
 pub(crate) mod hints;
 pub(crate) mod identity;
 pub(crate) mod links;
 pub(crate) mod not_checked;
 pub(crate) mod profile_hint;
+pub(crate) mod suggestion;
 
 use cib_model::input::FileId;
 use cib_model::secrets::Secrets;
@@ -161,23 +161,12 @@ fn redact(finding: &mut Finding, secrets: &Secrets<'_>) {
     if secrets.is_empty() {
         return;
     }
-    let command = |finding: &Finding| {
-        let help = finding.help.as_deref();
-        help.and_then(|help| help::split(help).command.map(str::to_owned))
-    };
-    let before = command(finding);
     let labels = std::iter::once(&mut finding.primary).chain(&mut finding.related);
     let labels = labels.map(|label| &mut label.text);
     let title = finding.fix.iter_mut().map(|fix| &mut fix.title);
     let texts = [&mut finding.message].into_iter().chain(&mut finding.help);
     for text in texts.chain(labels).chain(title) {
         secrets.hide_in_message(text);
-    }
-    if command(finding) != before
-        && let Some(help) = &mut finding.help
-    {
-        // Drop the command: running it with a masked value would do harm.
-        *help = help::split(help).advice.to_owned();
     }
     secrets.hide_in_value(&mut finding.subject.id);
 }

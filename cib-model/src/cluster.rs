@@ -31,7 +31,7 @@
 
 mod constraints;
 pub(crate) mod effective;
-mod fencing;
+pub(crate) mod fencing;
 mod host;
 mod index;
 pub(crate) mod node_files;

@@ -12,6 +12,7 @@ pub use crate::change::{
 };
 pub use crate::cib::gap::hides_node_values;
 pub use crate::cluster::durations::exceeded_timeout;
+pub use crate::cluster::fencing::coverage::undecided_nodes;
 pub use crate::cluster::host_lists::host_machine_entries;
 pub use crate::cluster::machines::{PlugSource, SwitchedMachine, switched_machines};
 pub use crate::cluster::node_files::{with_files_of, with_votes};
@@ -40,7 +41,7 @@ pub use crate::facts::synonyms::parameter_synonyms;
 pub use crate::input::document::play::Play;
 #[cfg(feature = "readers")]
 pub use crate::input::translation::{
-    acts_on_cluster, lacks_backslash, operations, unsupported_commands,
+    acts_on_cluster, lacks_backslash, operations, sets_up_cluster, unsupported_commands,
 };
 pub use crate::resolved::sbd::sbd_values;
 pub use crate::secrets::exit_reasons::{mask_log_message, secret_values, without_secrets};

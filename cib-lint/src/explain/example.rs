@@ -5,8 +5,9 @@ use cib_model::{SourceFile, Span, facts};
 use cib_rules::{Example, Rule};
 
 use super::syntax::Rewritten;
+use crate::linter::suppress::review::Review;
 use crate::linter::{Config, Linter};
-use crate::report::{FileReport, Location, Report, help};
+use crate::report::{FileReport, Location};
 
 /// The file name of a CIB in the syntax of crm or pcs.
 const REWRITTEN_NAME: &str = "cib.txt";
@@ -38,8 +39,8 @@ pub(super) fn rewritten(
     language: Language,
 ) -> Option<Rewritten> {
     let rewritten = Rewritten::new(&without_markers(example.xml), language)?;
-    let before = lint(rule, example, None, None);
-    let after = lint(rule, example, Some(&rewritten), None);
+    let before = lint(rule, example, None, None).report;
+    let after = lint(rule, example, Some(&rewritten), None).report;
     let is_shown = |mark: Annotation<'_>| mark.sign != '^' || mark.in_text(&rewritten).is_some();
     let is_same = before.findings().count() == after.findings().count()
         && after.files.iter().flat_map(Annotation::all).all(is_shown);
@@ -52,7 +53,7 @@ pub(super) fn with_findings(
     example: &Example,
     cib: Option<&Rewritten>,
 ) -> Vec<ExampleFile> {
-    let report = lint(rule, example, cib, None);
+    let report = lint(rule, example, cib, None).report;
     let marks = report.files.iter().flat_map(Annotation::all);
     let mut marks: Vec<_> = marks
         .filter_map(|mark| cib.map_or(Some(mark), |cib| mark.in_text(cib)))
@@ -87,9 +88,10 @@ pub(super) fn commands(
     language: Language,
 ) -> Vec<String> {
     let command = |tool| {
-        let report = lint(rule, example, cib, Some(tool));
-        let help = report.findings().next()?.help.as_deref()?;
-        help::split(help).command.map(str::to_owned)
+        let review = lint(rule, example, cib, Some(tool));
+        review
+            .command_of(review.report.findings().next()?)
+            .map(str::to_owned)
     };
     let mut commands: Vec<_> = [Language::Crm, Language::Pcs]
         .into_iter()
@@ -107,7 +109,7 @@ pub(super) fn lint(
     example: &Example,
     cib: Option<&Rewritten>,
     commands: Option<Language>,
-) -> Report {
+) -> Review {
     let profiles = example.profiles.iter();
     let linter = Linter::new(Config {
         profiles: profiles.filter_map(|name| facts::profile(name)).collect(),
@@ -119,7 +121,7 @@ pub(super) fn lint(
         rules: vec![rule],
         ..Config::default()
     });
-    linter.lint_cluster(&sources(example, cib.map(|it| it.xml.as_str())))
+    linter.review(&sources(example, cib.map(|it| it.xml.as_str())))
 }
 
 /// Renders each file of an example. A lone configuration needs no name.

@@ -23,7 +23,7 @@ pub(crate) fn has_fix(rule: &'static Rule) -> bool {
 
 fn fixes_an_example(rule: &'static Rule) -> bool {
     rule.bad.iter().any(|bad| {
-        let report = example::lint(rule, bad, None, None);
+        let report = example::lint(rule, bad, None, None).report;
         report.findings().any(|finding| finding.fix.is_some())
     })
 }

@@ -35,6 +35,7 @@ impl Linter {
         &self,
         translation: &Translation,
         found: &mut RuleFindings,
+        survey: &mut CibInfo,
     ) {
         let (mut spans, mut messages) = (HashSet::default(), HashSet::default());
         let mut known = 0;
@@ -47,15 +48,17 @@ impl Linter {
             let Ok(parsed) = alternative.parse() else {
                 continue;
             };
-            let (alone, unused) = (&RelatedFiles::default(), &mut CibInfo::default());
+            let (alone, mut own_survey) = (&RelatedFiles::default(), CibInfo::default());
+            own_survey.omits_commands = survey.omits_commands;
             let to_original_span = |place| alternative.original(place);
             let own = self.lint_derived(
                 &parsed,
                 alone,
                 alternative.language(),
-                unused,
+                &mut own_survey,
                 to_original_span,
             );
+            survey.suggestions.append(own_survey.suggestions);
             found.extend(own.into_iter().filter(|(rule, finding)| {
                 !spans.contains(&(rule.id, finding.primary.span))
                     && !messages.contains(&(rule.id, finding.message.clone()))

@@ -13,6 +13,7 @@ use cib_rules::{Category, Rule, Severity};
 use foldhash::HashSet;
 
 use super::RuleFindings;
+use super::selector::is_own_id;
 use super::trial::{Original, Trial};
 use crate::report::links::{FindingId, Links};
 
@@ -67,20 +68,18 @@ impl<'f> Trials<'f, '_> {
         causes: &[Found<'_>],
         candidates: &[Found<'f>],
     ) -> Option<Vec<Found<'f>>> {
-        let mut edits: Vec<_> = causes
+        let edits: Vec<_> = causes
             .iter()
             .flat_map(|it| correction(it))
             .cloned()
             .collect();
-        edits.sort_by_key(|edit| edit.span);
-        edits.dedup_by(|next, last| next.span.start() < last.span.end());
         self.original
             .try_edits(&edits, |trial| self.resolved_in(trial, causes, candidates))
     }
 
     fn resolved_in(
         &self,
-        trial: &Trial<'_, '_>,
+        trial: &Trial<'_, '_, '_>,
         causes: &[Found<'_>],
         candidates: &[Found<'f>],
     ) -> Option<Vec<Found<'f>>> {
@@ -100,9 +99,11 @@ impl<'f> Trials<'f, '_> {
         }
         // A harmful correction proves nothing: findings also disappear when their resources stop.
         if let [cause] = causes
-            && trial
-                .effect()
-                .is_some_and(|effect| trial.harm(&effect, severity(cause)).is_some())
+            && trial.effect().is_some_and(|effect| {
+                trial
+                    .harm(Some(&effect), |new| new > severity(cause))
+                    .is_some()
+            })
         {
             return None;
         }
@@ -110,7 +111,7 @@ impl<'f> Trials<'f, '_> {
         let safety = self
             .rules
             .iter()
-            .filter(|it| it.category == Category::Safety);
+            .filter(|it| it.category == Category::Safety && !is_own_id(it.id));
         let dangers = trial.findings(&safety.copied().collect::<Vec<_>>());
         (!dangers.iter().filter(is_new).any(endangers_data)).then_some(resolved)
     }

@@ -22,7 +22,9 @@ impl Linter {
         survey
             .unjudged
             .extend(unjudged::operations(source, operations(translation)));
-        survey.unjudged.extend(unjudged::bare_setup(source, parsed));
+        survey
+            .unjudged
+            .extend(unjudged::bare_setup(source, translation, parsed));
         if !parsed.is_script || !self.is_enabled(COMMAND_UNSUPPORTED.id) {
             return Vec::new();
         }

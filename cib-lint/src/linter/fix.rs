@@ -5,14 +5,15 @@ mod verify;
 
 use std::fmt;
 
-use cib_model::SourceFile;
-use cib_model::text::{Edit, apply_edits};
+use cib_model::{SourceFile, parse};
 use cib_rules::{Rule, Safety};
 use overlap::partition_disjoint;
-use verify::Snapshot;
+use verify::FixVerifier;
 
+use crate::linter::Linter;
 use crate::linter::preview::Previews;
-use crate::linter::{Config, Linter};
+use crate::linter::related::RelatedFiles;
+use crate::linter::trial::Original;
 use crate::report::{Report, ReportedFinding, ReportedFix};
 
 /// The maximum number of rounds of linting and fixing.
@@ -42,7 +43,8 @@ pub struct Attempt {
     pub title: String,
     /// The line of its finding, in the text as it was when the fix was tried.
     pub line: u32,
-    /// What a fix that was rejected as [`FixRejection::Disruptive`] would do, such as "restarts `db`".
+    /// What a fix that was rejected as [`FixRejection::Disruptive`] or [`FixRejection::Harmful`] would do, such as
+    /// "restarts `db`".
     pub effect: Option<String>,
 }
 
@@ -66,6 +68,8 @@ pub enum FixRejection {
     Endless,
     /// The fix would act on a service or a node, and only safe fixes were requested. See [`Attempt::effect`].
     Disruptive,
+    /// The fix would take a service down, or enable fencing that is broken. See [`Attempt::effect`].
+    Harmful,
 }
 
 impl Linter {
@@ -74,9 +78,9 @@ impl Linter {
     /// All fixes that do not overlap are applied at once. The result is then linted and fixed again, up to ten times.
     ///
     /// A fix is kept only if the text stays well-formed, its finding is gone, and no rule of the catalogue, enabled or
-    /// not, reports more than before, except for findings milder than the fixed one. With [`Safety::Safe`], the
-    /// fixes together must also leave every service and node alone. Never fails: a text that cannot be parsed is returned
-    /// unchanged.
+    /// not, reports more than before, except for findings milder than the fixed one. It must not take a service down, or
+    /// enable fencing that is broken. With [`Safety::Safe`], the fixes together must also leave every service and node
+    /// alone. Never fails: a text that cannot be parsed is returned unchanged.
     ///
     /// ```
     /// use cib_lint::{Config, Linter, Safety};
@@ -114,7 +118,7 @@ impl Linter {
     ) -> Fixed {
         // Without previews, each fix has the safety that its rule claims. The verifier checks that claim.
         let plain = self.without_previews();
-        let strict = self.with_all_rules().with_previews(Previews::None);
+
         let mut fixed = Fixed {
             source: source.with_text(source.text()),
             report: plain.lint_beside(source, related),
@@ -122,7 +126,7 @@ impl Linter {
             refused: Vec::new(),
         };
         let is_endless = (0..MAX_ROUNDS).all(|_| {
-            let Some(next) = fixed.apply_round(&strict, source, related, least) else {
+            let Some(next) = fixed.apply_round(self, source, related, least) else {
                 return false;
             };
             fixed.report = plain.lint_beside(&next, related);
@@ -152,23 +156,14 @@ impl Linter {
                 .collect::<Vec<_>>(),
         )
     }
-
-    /// Returns a linter with every rule enabled, because a fix must not violate the disabled rules either.
-    fn with_all_rules(&self) -> Self {
-        let mut config: Config = self.config().clone();
-        let wanted = |rule: &&Rule| config.rules.iter().all(|own| own.id != rule.id);
-        let others: Vec<_> = cib_rules::ALL.iter().copied().filter(wanted).collect();
-        config.rules.extend(others);
-        Self::new(config)
-    }
 }
 
 impl Fixed {
     /// Applies one round of non-overlapping fixes. Returns the new text, or `None` if no fix could be applied.
     fn apply_round(
         &mut self,
-        strict: &Linter,
-        original: &SourceFile,
+        linter: &Linter,
+        unfixed: &SourceFile,
         related: &[SourceFile],
         least: Safety,
     ) -> Option<SourceFile> {
@@ -177,19 +172,21 @@ impl Fixed {
         if open.is_empty() {
             return None;
         }
-        let before = Snapshot::new(&self.source, related, strict)?;
+        let (parsed, files) = (parse(&self.source).ok()?, RelatedFiles::read(related));
+        let cluster = linter
+            .config
+            .cluster(&parsed, &files.companions)
+            .with_hosts(&files.hosts);
+        let original = Original {
+            linter,
+            cluster: &cluster,
+            related: &files,
+        };
+        // Each round can be harmless while their sum is not.
+        let undisturbed = (least == Safety::Safe).then_some((unfixed, related));
         while !open.is_empty() {
             let (taken, later) = partition_disjoint(open);
-            let mut verifier = FixVerifier {
-                source: &self.source,
-                undisturbed: (least == Safety::Safe).then_some(original),
-                strict,
-                related,
-                before: &before,
-                accepted: Vec::new(),
-                result: None,
-                refused: Vec::new(),
-            };
+            let mut verifier = FixVerifier::new(original, undisturbed);
             verifier.bisect(&taken);
             self.refused.append(&mut verifier.refused);
             if let Some(next) = verifier.result {
@@ -234,91 +231,6 @@ fn candidates(report: &Report, least: Safety) -> impl Iterator<Item = Candidate<
     offered.filter(move |it| it.fix.safety >= least && it.fix.safety != Safety::Manual)
 }
 
-/// Verifies fixes, and uses bisection to find those that must be rejected.
-struct FixVerifier<'r> {
-    source: &'r SourceFile,
-    /// The text before all rounds, if the fixes must not act on the cluster that runs with it.
-    undisturbed: Option<&'r SourceFile>,
-    strict: &'r Linter,
-    related: &'r [SourceFile],
-    before: &'r Snapshot,
-    accepted: Vec<Candidate<'r>>,
-    /// The text after all accepted fixes.
-    result: Option<SourceFile>,
-    refused: Vec<(Attempt, FixRejection)>,
-}
-
-impl<'r> FixVerifier<'r> {
-    /// Accepts the fixes if they pass together. Otherwise tries each half in turn.
-    fn bisect(&mut self, fixes: &[Candidate<'r>]) {
-        let together = [&self.accepted, fixes].concat();
-        let mut effect = None;
-        let result = self.try_apply(&together).and_then(|result| {
-            effect = self.disruption(&result);
-            effect
-                .is_none()
-                .then_some(result)
-                .ok_or(FixRejection::Disruptive)
-        });
-        match result {
-            Ok(result) => {
-                self.accepted = together;
-                self.result = Some(result);
-            }
-            Err(refusal) => match fixes {
-                [] => {}
-                [one] => self.refused.push((
-                    Attempt {
-                        effect,
-                        ..one.attempt()
-                    },
-                    refusal,
-                )),
-                _ => {
-                    let (first, second) = fixes.split_at(fixes.len() / 2);
-                    self.bisect(first);
-                    self.bisect(second);
-                }
-            },
-        }
-    }
-
-    /// Describes the effect of a fixed text, if that rules it out.
-    fn disruption(&self, result: &SourceFile) -> Option<String> {
-        let effect = self
-            .strict
-            .effect_between(self.undisturbed?, result, self.related)?;
-        effect.summary.filter(|_| effect.is_disruptive)
-    }
-
-    /// Applies these fixes and verifies the result.
-    fn try_apply(&self, fixes: &[Candidate<'r>]) -> Result<SourceFile, FixRejection> {
-        let text = self.source.text();
-        let edits = fixes.iter().flat_map(|candidate| &candidate.fix.edits);
-        let mut edits: Vec<Edit> = edits.cloned().collect();
-        edits.sort_by_key(|edit| edit.span);
-        if !are_valid_edits(&edits, text) {
-            return Err(FixRejection::Misplaced);
-        }
-        let result = self.source.with_text(apply_edits(text, &edits));
-        let after =
-            Snapshot::new(&result, self.related, self.strict).ok_or(FixRejection::Malformed)?;
-        let findings: Vec<_> = fixes.iter().map(|candidate| candidate.finding).collect();
-        self.before.verify(&after, &findings).map(|()| result)
-    }
-}
-
-/// Returns whether the edits are sorted, disjoint and within the text.
-fn are_valid_edits(edits: &[Edit], text: &str) -> bool {
-    let mut done = 0;
-    edits.iter().all(|edit| {
-        let range = edit.span.range();
-        let is_valid = done <= range.start && text.get(range.clone()).is_some();
-        done = range.end;
-        is_valid
-    })
-}
-
 impl fmt::Display for FixRejection {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
@@ -335,6 +247,7 @@ impl fmt::Display for FixRejection {
             }
             Self::NoEffect => "the problem would remain",
             Self::Endless => "each fix leads to another one",
+            Self::Harmful => "it would harm the running cluster",
             Self::Disruptive => "it would disturb the running cluster",
         })
     }

@@ -155,6 +155,9 @@ impl Linter {
         let language = translation.language();
         let completed = related.with_role(translation);
         let related = completed.as_ref().unwrap_or(related);
+        // The next run of Ansible would undo the change of a command.
+        survey.omits_commands = self.config.commands.is_none()
+            && (translation.role().is_some() || Play::of(source).is_some());
         let mut found = self.lint_derived(&parsed, related, language, survey, original);
         if let Some(variables) = translation.role() {
             found.retain_mut(|(rule, finding)| {
@@ -162,13 +165,6 @@ impl Linter {
             });
             for finding in role::ignored_keys(variables) {
                 self.push_if_enabled(&mut findings, reading::ROLE_VARIABLE_IGNORED, finding);
-            }
-        }
-        if self.config.commands.is_none()
-            && (translation.role().is_some() || Play::of(source).is_some())
-        {
-            for (_, finding) in &mut found {
-                role::remove_command(finding);
             }
         }
         if Play::of(source).is_none()
@@ -186,7 +182,7 @@ impl Linter {
                 .collect();
             found.retain(|it| remaining.contains(&finding_key(it, source)));
         }
-        self.add_alternative_findings(translation, &mut found);
+        self.add_alternative_findings(translation, &mut found, survey);
         found.retain(|it| !alternatives::is_between_branches(it, translation));
         findings.extend(found);
         findings

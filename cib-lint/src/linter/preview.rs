@@ -10,18 +10,19 @@ use std::cmp::Reverse;
 use cib_model::change::{Change, Commands};
 use cib_model::diff::{Diff, DiffOptions};
 use cib_model::secrets::Secrets;
-use cib_model::text::{Edit, Language, quote_value};
-use cib_model::{Cluster, Parsed, SourceFile, parse};
+use cib_model::text::{Edit, Language};
+use cib_model::{Cluster, SourceFile, parse};
 use cib_rules::finding::Finding;
 use cib_rules::{Rule, Safety, Severity};
 
 use super::causes::severity;
 use super::related::RelatedFiles;
+use super::survey::CibInfo;
 use super::trial::{Original, Trial};
 use super::{Linter, RuleFindings};
 use crate::report::effect::Effect;
-use crate::report::help;
-use crate::report::links::{FindingId, Links};
+use crate::report::links::FindingId;
+use crate::report::suggestion::Suggestion;
 
 /// The maximum number of simulated previews for one document.
 const MAX_PREVIEWS: usize = 32;
@@ -29,6 +30,7 @@ const MAX_PREVIEWS: usize = 32;
 const MAX_PREVIEW_BYTES: usize = 2 << 20;
 /// The number of bytes that cost as much time as one pair of a node and a primitive in the scheduler.
 const BYTES_PER_PAIR: usize = 60;
+const INCOMPLETE: &str = "the configuration is not complete";
 
 /// The suggestions that an output shows with their commands.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -80,10 +82,10 @@ impl<'p, 'c> Previewer<'p, 'c> {
         }
     }
 
-    /// Completes the help of all findings, and records the effects in `links`.
-    pub(super) fn add_all(mut self, found: &mut [RuleFindings], mut links: Option<&mut Links>) {
+    /// Completes the help of all findings, and records its parts in `survey`.
+    pub(super) fn add_all(mut self, found: &mut [RuleFindings], survey: &mut CibInfo) {
         let linter = self.linter;
-        if linter.previews == Previews::None {
+        if linter.previews == Previews::None || survey.omits_commands {
             return;
         }
         let shown_severity = |entry: &(&'static Rule, Finding)| {
@@ -103,25 +105,33 @@ impl<'p, 'c> Previewer<'p, 'c> {
             if linter.hidden.contains(&id) {
                 continue;
             }
-            let is_consequence = links.as_ref().is_some_and(|it| it.causes.contains_key(&id));
+            let is_consequence = survey
+                .links
+                .as_ref()
+                .is_some_and(|it| it.causes.contains_key(&id));
             let is_shown = linter.previews == Previews::All
                 || shown_severity(found) > Severity::Info && !is_consequence;
             let (own_severity, left) = (severity(found), self.previews_left);
             let finding = &mut found.1;
-            if let Some(effect) = self.add(finding, own_severity, is_shown)
-                && let (Some(links), Some(help)) = (&mut links, &finding.help)
-            {
-                links.effects.insert(help.clone(), effect);
+            if let Some(suggestion) = self.suggest(finding, own_severity, is_shown) {
+                finding.help = Some(survey.suggestions.add(suggestion));
             }
             previewed.extend((self.previews_left < left).then_some(id));
         }
-        if let Some(links) = links.filter(|_| self.is_exhausted) {
+        if self.is_exhausted
+            && let Some(links) = &mut survey.links
+        {
             links.exhausted_by = previewed;
         }
     }
 
-    /// Completes the help of one finding. Returns the effect that it describes.
-    fn add(&mut self, finding: &mut Finding, severity: Severity, is_shown: bool) -> Option<Effect> {
+    /// Returns the suggestion for one finding, and corrects the safety of its fix.
+    fn suggest(
+        &mut self,
+        finding: &mut Finding,
+        severity: Severity,
+        is_shown: bool,
+    ) -> Option<Suggestion> {
         let language = self.commands.language();
         let safe_fix = finding.fix.as_ref().filter(|it| it.safety == Safety::Safe);
         let changes = match &finding.fix {
@@ -154,14 +164,12 @@ impl<'p, 'c> Previewer<'p, 'c> {
             }
         }
         command.take_if(|_| effect.as_ref().is_some_and(|it| it.is_withheld));
-        let summary = effect.as_ref().and_then(|it| it.summary.as_deref());
-        help::append(
-            finding.help.as_mut()?,
-            summary,
-            command.as_deref(),
+        Some(Suggestion::new(
+            finding.help.take()?,
+            command,
             language,
-        );
-        effect
+            effect,
+        ))
     }
 
     /// Returns the effect of changes, or of the `edits` that make them. A command for a finding of this `severity` is
@@ -189,22 +197,14 @@ impl<'p, 'c> Previewer<'p, 'c> {
             return effect;
         };
         self.previews_left = left;
-        let judge = |trial: &Trial<'_, '_>| {
+        let judge = |trial: &Trial<'_, '_, '_>| {
             let effect = trial.effect();
-            if severity.is_some()
-                && let Some(rule) = trial.enables_broken_fencing()
-            {
-                let mut effect = effect.unwrap_or_else(|| self.implied(changes));
-                effect.withhold(&format!(
-                    "is not safe before {} is fixed",
-                    quote_value(rule.id)
-                ));
-                return Some(effect);
-            }
-            let mut effect = effect?;
-            if let Some(harm) = severity.and_then(|it| trial.harm(&effect, it)) {
-                effect.withhold(&harm);
-            }
+            let Some(harm) = severity.and_then(|own| trial.harm(effect.as_ref(), |new| new > own))
+            else {
+                return effect;
+            };
+            let mut effect = effect.unwrap_or_else(|| self.implied(changes).because(INCOMPLETE));
+            effect.withhold(&harm.to_string());
             Some(effect)
         };
         let original = Original {
@@ -217,7 +217,7 @@ impl<'p, 'c> Previewer<'p, 'c> {
             .or_else(|| self.commands.edits_for(changes));
         edits
             .and_then(|edits| original.try_edits(&edits, judge))
-            .unwrap_or_else(|| implied.because("the configuration is not complete"))
+            .unwrap_or_else(|| implied.because(INCOMPLETE))
     }
 
     fn implied(&self, changes: &[Change]) -> Effect {
@@ -238,18 +238,20 @@ impl Linter {
             .config
             .cluster(&parsed, &related.companions)
             .with_hosts(&related.hosts);
-        let effect = self.effect_of(&cluster, &parse(new).ok()?)?;
+        let effect = self.effect_of(
+            &cluster,
+            &self.config.cluster(&parse(new).ok()?, &related.companions),
+        )?;
         Some(effect.redacted(&Secrets::of([old, new])))
     }
 
-    pub(super) fn effect_of(&self, old: &Cluster<'_>, new: &Parsed<'_>) -> Option<Effect> {
+    pub(super) fn effect_of(&self, old: &Cluster<'_>, new: &Cluster<'_>) -> Option<Effect> {
         let mut options = DiffOptions::default();
         (options.pacemaker, options.now) = (self.config.pacemaker, self.config.now);
         options.agents.clone_from(&self.config.agents);
         options.skips_failures = true;
         options.use_files_of(old, old);
-        let diff = Diff::new(old.parsed(), new, &options).ok()?;
-        let new = Cluster::with_agents(new, Some(old.version), &options.agents);
-        Some(Effect::of(&diff, [old, &new]))
+        let diff = Diff::new(old.parsed(), new.parsed(), &options).ok()?;
+        Some(Effect::of(&diff, [old, new]))
     }
 }

@@ -5,8 +5,6 @@ use cib_model::input::{FileId, RoleVariables};
 use cib_rules::finding::Finding;
 use cib_rules::{Label, Subject};
 
-use crate::report::help;
-
 /// Returns the findings for the keys that the role ignores.
 pub(super) fn ignored_keys(role: &RoleVariables) -> impl Iterator<Item = Finding> {
     role.ignored_keys().iter().map(|key| {
@@ -24,11 +22,4 @@ pub(super) fn map_to_variables(finding: &mut Finding, role: &RoleVariables) -> b
     };
     finding.related.retain_mut(map);
     map(&mut finding.primary)
-}
-
-/// Removes the pcs command from the help, because the next run of the role would undo its change.
-pub(super) fn remove_command(finding: &mut Finding) {
-    if let Some(text) = &mut finding.help {
-        text.truncate(help::split(text).advice.len());
-    }
 }

@@ -7,9 +7,8 @@ use super::related::RelatedFiles;
 use super::survey::CibInfo;
 use super::{Config, Linter, RuleFindings, checks, threads, trial};
 use crate::report::broken_fencing::breaks_fencing;
-use crate::report::help;
 use crate::report::links::FindingId;
-use crate::report::not_checked::{Cause, NotChecked};
+use crate::report::not_checked::{Cause, NotChecked, Topic};
 use cib_model::analysis::Upgrade;
 use cib_model::resolved::Model;
 use cib_model::schema::ValidationReport;
@@ -49,12 +48,10 @@ impl Linter {
             move |rule| {
                 (rule.check)(&mut context);
                 let mut found = RuleFindings::new();
-                for finding in context.take_findings() {
-                    let finding = if needs_details {
-                        finding
-                    } else {
-                        help::strip_details(finding)
-                    };
+                for mut finding in context.take_findings() {
+                    if !needs_details {
+                        (finding.help, finding.fix, finding.related) = (None, None, Vec::new());
+                    }
                     found.push((*rule, finding));
                 }
                 found
@@ -83,9 +80,8 @@ impl Linter {
                 }
             }
         }
-        Previewer::new(self, &cluster, related, language)
-            .add_all(&mut found, survey.links.as_mut());
-        findings.extend(self.run_checks(&cluster, related, is_written, survey));
+        Previewer::new(self, &cluster, related, language).add_all(&mut found, survey);
+        findings.extend(self.run_checks(rules, &cluster, related, is_written, survey));
         found.push(findings);
         found
     }
@@ -123,7 +119,8 @@ impl Linter {
                     Cause::Agent,
                     cluster.parsed().source.name(),
                     format!("the parameters of the repository's own agent `{shipped}`"),
-                );
+                )
+                .about(Topic::ShippedAgent);
                 if primitive.known_agent().is_some() && !survey.unjudged.contains(&entry) {
                     survey.unjudged.push(entry);
                 }
@@ -131,9 +128,10 @@ impl Linter {
         }
     }
 
-    /// Runs the team's own checks, and records the values that they cannot decide.
+    /// Runs the team's own checks among `rules`, and records the values that they cannot decide.
     fn run_checks(
         &self,
+        rules: &[&'static Rule],
         cluster: &Cluster<'_>,
         related: &RelatedFiles<'_>,
         is_written: &dyn Fn(Span) -> bool,
@@ -144,7 +142,7 @@ impl Linter {
             .config
             .checks
             .iter()
-            .filter(|it| self.is_enabled(it.rule.id))
+            .filter(|check| rules.iter().any(|rule| rule.id == check.rule.id))
         {
             let model = model.get_or_insert_with(|| Model::new(cluster, is_written));
             let companions = &related.companions;
@@ -161,23 +159,20 @@ impl Linter {
         findings
     }
 
-    /// Runs some rules on an edited copy of a CIB, without advice.
+    /// Runs some rules and own checks for a trial, without causes and previews.
     pub(super) fn rerun(
         &self,
-        parsed: &Parsed<'_>,
+        cluster: &Cluster<'_>,
         related: &RelatedFiles<'_>,
         rules: &[&'static Rule],
     ) -> RuleFindings {
         let Config {
             schema, pacemaker, ..
         } = self.config;
-        let cluster = self
-            .config
-            .cluster(parsed, &related.companions)
-            .with_hosts(&related.hosts);
-        let validation = ValidationReport::new(parsed, schema, pacemaker);
-        let mut context = self.context(&cluster, &validation, related);
-        let mut found = Vec::new();
+        let validation = ValidationReport::new(cluster.parsed(), schema, pacemaker);
+        let mut context = self.context(cluster, &validation, related);
+        let mut found =
+            self.run_checks(rules, cluster, related, &|_| true, &mut CibInfo::default());
         for rule in rules {
             (rule.check)(&mut context);
             found.extend(context.take_findings().into_iter().map(|it| (*rule, it)));

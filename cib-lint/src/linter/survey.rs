@@ -13,6 +13,7 @@ use crate::report::identity::Identity;
 use crate::report::links::Links;
 use crate::report::not_checked::{Cause, NotChecked, syntax, unjudged};
 use crate::report::profile_hint::profile_hint;
+use crate::report::suggestion::Suggestions;
 
 /// The identity of a cluster, and the parts of its CIB that were not checked.
 #[derive(Default)]
@@ -28,6 +29,10 @@ pub(super) struct CibInfo {
     pub(super) rolling_upgrade: Option<RollingUpgrade>,
     /// The causes of the findings. `None` if they are not needed.
     pub(super) links: Option<Links>,
+    /// The parts of the help texts, which can still contain secrets.
+    pub(super) suggestions: Suggestions,
+    /// Whether the help gets no commands.
+    pub(super) omits_commands: bool,
     unread: Vec<(Cause, Span, String)>,
     pub(super) unjudged: Vec<NotChecked>,
 }
@@ -110,6 +115,8 @@ impl CibInfo {
         }
         if linter.is_enabled("node-without-fencing") {
             self.unjudged.extend(unjudged::nodes(file, cluster));
+            self.unjudged
+                .extend(unjudged::fencing(file, cluster, companions));
         }
         self.unjudged.extend(unjudged::script(file, cluster));
         self.unjudged.extend(unjudged::constraints(file, cluster));

@@ -1,14 +1,41 @@
 //! Tries edits on a copy of a CIB, with the same settings and related files, and decides whether they do harm.
 
+use std::collections::BTreeMap;
+use std::fmt;
+
+use cib_model::Cluster;
+use cib_model::input::Companions;
+use cib_model::internal::with_files_of;
 use cib_model::text::{Edit, apply_edits, quote_value};
-use cib_model::{Cluster, Parsed};
 use cib_rules::{Rule, Severity};
 
 use super::causes::severity;
 use super::related::RelatedFiles;
-use super::{Linter, RuleFindings};
+use super::{Config, Linter, RuleFindings};
 use crate::report::broken_fencing::breaks_fencing;
 use crate::report::effect::Effect;
+
+/// Calls `judge` with an edited copy of a cluster. Returns `None` if that is not well-formed.
+pub(crate) fn with_edits<T>(
+    cluster: &Cluster<'_>,
+    config: &Config,
+    edits: &[Edit],
+    judge: impl FnOnce(&Cluster<'_>) -> Option<T>,
+) -> Option<T> {
+    let mut edits = edits.to_vec();
+    edits.sort_by_key(|edit| edit.span);
+    // An edit can lie inside an element that another one removes.
+    edits.dedup_by(|next, last| next.span.start() < last.span.end());
+    let parsed = cluster.parsed();
+    let source = parsed
+        .source
+        .with_text(apply_edits(parsed.source.text(), &edits));
+    let copy = parsed.parse_copy(&source).ok()?;
+    judge(&with_files_of(
+        config.cluster(&copy, &Companions::default()),
+        cluster,
+    ))
+}
 
 /// A cluster as it is, with all that its findings depend on.
 #[derive(Clone, Copy)]
@@ -19,91 +46,119 @@ pub(super) struct Original<'o, 'c> {
 }
 
 /// An edited copy of a cluster.
-pub(super) struct Trial<'t, 'c> {
+pub(super) struct Trial<'t, 'c, 'e> {
     original: Original<'t, 'c>,
-    copy: Parsed<'t>,
+    pub(super) copy: &'t Cluster<'e>,
 }
 
-impl<'c> Original<'_, 'c> {
+/// The reason why edits must be neither suggested nor applied.
+pub(super) enum Harm {
+    /// They enable fencing, which this rule finds broken. A device could switch off the wrong machine.
+    BrokenFencing(&'static Rule),
+    /// A phrase such as "would leave `db` running nowhere".
+    Outage(String),
+    /// The rule with this id has more findings afterwards.
+    Findings(&'static str),
+}
+
+impl Original<'_, '_> {
     /// Calls `judge` with an edited copy. Returns `None` if that is not well-formed.
     pub(super) fn try_edits<T>(
         self,
         edits: &[Edit],
-        judge: impl FnOnce(&Trial<'_, 'c>) -> Option<T>,
+        judge: impl FnOnce(&Trial<'_, '_, '_>) -> Option<T>,
     ) -> Option<T> {
-        let parsed = self.cluster.parsed();
-        let source = parsed
-            .source
-            .with_text(apply_edits(parsed.source.text(), edits));
-        judge(&Trial {
-            original: self,
-            copy: parsed.parse_copy(&source).ok()?,
+        with_edits(self.cluster, &self.linter.config, edits, |copy| {
+            judge(&Trial {
+                original: self,
+                copy,
+            })
         })
+    }
+
+    pub(super) fn findings(self, rules: &[&'static Rule]) -> RuleFindings {
+        self.linter.rerun(self.cluster, self.related, rules)
     }
 }
 
-impl Trial<'_, '_> {
+impl Trial<'_, '_, '_> {
     pub(super) fn findings(&self, rules: &[&'static Rule]) -> RuleFindings {
         self.original
             .linter
-            .rerun(&self.copy, self.original.related, rules)
+            .rerun(self.copy, self.original.related, rules)
     }
 
     /// Returns what the running cluster does. `None` if the configuration is not complete.
     pub(super) fn effect(&self) -> Option<Effect> {
         self.original
             .linter
-            .effect_of(self.original.cluster, &self.copy)
+            .effect_of(self.original.cluster, self.copy)
     }
 
-    /// If the edits enable fencing, returns a rule that finds it broken. A device could switch off the wrong machine.
-    pub(super) fn enables_broken_fencing(&self) -> Option<&'static Rule> {
+    /// Returns the harm of edits with this [`effect`](Self::effect). A new finding is harm if its severity `counts`.
+    pub(super) fn harm(
+        &self,
+        effect: Option<&Effect>,
+        counts: impl Fn(Severity) -> bool,
+    ) -> Option<Harm> {
+        if let Some(rule) = self.enables_broken_fencing() {
+            return Some(Harm::BrokenFencing(rule));
+        }
+        if let Some(outage) = effect.and_then(|effect| effect.unintended_outage.clone()) {
+            return Some(Harm::Outage(outage));
+        }
+        self.rule_with_more_findings(counts).map(Harm::Findings)
+    }
+
+    fn enables_broken_fencing(&self) -> Option<&'static Rule> {
         let cluster = self.original.cluster;
-        if cluster.fencing_enabled() != Some(false)
-            || Cluster::new(&self.copy, Some(cluster.version)).fencing_enabled() == Some(false)
-        {
+        if cluster.fencing_enabled() != Some(false) || self.copy.fencing_enabled() == Some(false) {
             return None;
         }
-        Some(
-            self.findings(cib_rules::ALL)
-                .into_iter()
-                .find(|(rule, finding)| breaks_fencing(cluster, rule, finding))?
-                .0,
-        )
+        let mut findings = self.findings(cib_rules::ALL).into_iter();
+        let (rule, _) = findings.find(|(rule, finding)| breaks_fencing(cluster, rule, finding))?;
+        Some(rule)
     }
 
-    /// Describes how edits with this effect do more harm than their finding of severity `own`.
-    pub(super) fn harm(&self, effect: &Effect, own: Severity) -> Option<String> {
-        if effect.unintended_outage.is_some() || own == Severity::Error {
-            return effect.unintended_outage.clone();
+    fn rule_with_more_findings(&self, counts: impl Fn(Severity) -> bool) -> Option<&'static str> {
+        if !counts(Severity::Error) {
+            return None;
         }
-        // A disabled rule reports harm just as well.
-        let after = self.findings(cib_rules::ALL);
-        let mut rules: Vec<_> = after
-            .iter()
-            .filter(|found| severity(found) > own)
-            .map(|(rule, _)| *rule)
-            .collect();
-        rules.dedup_by_key(|rule| rule.id);
-        rules.first()?;
-        let Original {
-            linter,
-            cluster,
-            related,
-        } = self.original;
-        let before = linter.rerun(cluster.parsed(), related, &rules);
-        let count = |found: &RuleFindings, rule: &Rule| {
-            found
-                .iter()
-                .filter(|it| it.0.id == rule.id && severity(it) > own)
-                .count()
+        let count_by_rule = |findings: RuleFindings| {
+            let mut numbers = BTreeMap::<_, usize>::new();
+            for found in findings.iter().filter(|found| counts(severity(found))) {
+                *numbers.entry(found.0.id).or_default() += 1;
+            }
+            numbers
         };
-        let rule = rules
-            .into_iter()
-            .find(|rule| count(&after, rule) > count(&before, rule))?;
-        Some(format!(
-            "would cause a more severe finding, {}",
-            quote_value(rule.id)
-        ))
+        // A disabled rule reports harm just as well.
+        let mut rules = [cib_rules::ALL, &self.original.linter.config.rules].concat();
+        rules.sort_by_key(|rule| rule.id);
+        rules.dedup_by_key(|rule| rule.id);
+        let after = count_by_rule(self.findings(&rules));
+        if after.is_empty() {
+            return None;
+        }
+        rules.retain(|rule| after.contains_key(rule.id));
+        let before = count_by_rule(self.original.findings(&rules));
+        after
+            .keys()
+            .copied()
+            .find(|id| after.get(id) > before.get(id))
+    }
+}
+
+impl fmt::Display for Harm {
+    /// Writes a phrase that can follow "this".
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::BrokenFencing(rule) => {
+                write!(f, "is not safe before {} is fixed", quote_value(rule.id))
+            }
+            Self::Outage(phrase) => f.write_str(phrase),
+            Self::Findings(id) => {
+                write!(f, "would cause a more severe finding, {}", quote_value(id))
+            }
+        }
     }
 }

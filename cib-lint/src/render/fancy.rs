@@ -13,7 +13,7 @@ use super::common::problems::{MAX_LISTED, Problem, by_urgency, entries, merge_si
 use super::common::summary::{Totals, profile_notes, suppressed_note};
 use crate::linter::suppress::review::{Origin, Review};
 use crate::report::not_checked::lines;
-use crate::report::{Report, ReportedFix, help, hints};
+use crate::report::{Report, ReportedFix, hints};
 use crate::text::sanitize::plain;
 use crate::text::terminal::{Style, words_and_code, wrap_unbroken};
 
@@ -153,20 +153,21 @@ impl<'r> TerminalView<'r> {
         for line in excerpts.draw(problem.first.file, finding) {
             writeln!(out, "{line}")?;
         }
-        let help = finding
-            .help
-            .as_deref()
-            .map(|it| ("help", help::split(it).advice.to_owned()));
+        // A report without its review has no suggestions. A command is then a further line of the help.
+        let mut lines = problem.first.advice().unwrap_or_default().lines();
+        let help = lines.next().map(|line| ("help", line.to_owned()));
         for (label, note) in problem.notes().into_iter().chain(help) {
             writeln!(out, "{}", self.wrap(2, &format!("{label}: {note}")))?;
         }
-        let helps = problem
+        for line in lines {
+            writeln!(out, "    {}", plain(line))?;
+        }
+        let suggestions = problem
             .members()
             .take(MAX_LISTED)
-            .filter_map(|it| it.finding.help.as_deref());
-        let mut steps: Vec<_> = helps
-            .map(help::split)
-            .map(|it| (it.command, it.effect))
+            .filter_map(|entry| entry.suggestion);
+        let mut steps: Vec<_> = suggestions
+            .map(|suggestion| (suggestion.command.as_deref(), suggestion.effect_summary()))
             .collect();
         steps.dedup();
         // An effect without a command would seem to belong to the command before it.

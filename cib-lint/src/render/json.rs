@@ -186,13 +186,17 @@ fn findings<S: Serializer>(
     serializer: S,
 ) -> Result<S::Ok, S::Error> {
     let entries = entries(report, origins);
-    serializer.collect_seq(entries.iter().map(|entry| JsonFinding {
-        cause: entry.cause.map(|index| JsonCause {
-            rule: entries[index].finding.rule.id,
-            index,
-        }),
-        effect: entry.effect,
-        ..JsonFinding::new(entry.file_name, entry.finding, origins.get(entry.file))
+    serializer.collect_seq(entries.iter().map(|entry| {
+        JsonFinding {
+            cause: entry.cause.map(|index| JsonCause {
+                rule: entries[index].finding.rule.id,
+                index,
+            }),
+            effect: entry
+                .suggestion
+                .and_then(|suggestion| suggestion.effect.as_ref()),
+            ..JsonFinding::new(entry.file_name, entry.finding, origins.get(entry.file))
+        }
     }))
 }
 

@@ -27,6 +27,8 @@ pub struct NotChecked {
     pub message: String,
     /// Advice on how to get the part checked, unless the message includes it.
     pub help: Option<String>,
+    /// Entries with the same cause and topic differ only in names, so a terminal shows one of them.
+    pub(crate) topic: Topic,
 }
 
 /// The reason why a part of the input was not checked.
@@ -41,7 +43,7 @@ pub enum Cause {
     Skipped,
     /// The status section reports failures, and the rules about it did not run.
     Status,
-    /// The configuration does not list its nodes.
+    /// The configuration does not list its nodes, or does not tell whether they can be fenced.
     Nodes,
     /// There is no metadata for an agent.
     Agent,
@@ -53,6 +55,21 @@ pub enum Cause {
     Excerpt,
     /// One of the team's own checks needs a value that is unknown.
     Check,
+}
+
+/// What an entry is about, where its cause leaves that open.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Topic {
+    General,
+    Fencing,
+    Constraints,
+    Options,
+    Operations,
+    UnfollowedTasks,
+    IdleTasks,
+    Template,
+    QuotedFile,
+    ShippedAgent,
 }
 
 impl Cause {
@@ -92,7 +109,12 @@ impl NotChecked {
             position: None,
             message: message.to_string(),
             help: None,
+            topic: Topic::General,
         }
+    }
+
+    pub(crate) fn about(self, topic: Topic) -> Self {
+        Self { topic, ..self }
     }
 
     /// Returns the message and the help as one line, for formats that show the location separately.

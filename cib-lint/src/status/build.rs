@@ -45,17 +45,23 @@ pub fn of_files(
 impl StatusReport {
     /// Diagnoses the state that the status section of a CIB records.
     pub fn new(cluster: &Cluster<'_>, options: &StatusOptions) -> Result<Self, StatusError> {
-        Self::with_companions(cluster, &Companions::default(), options)
+        Self::with_companions(
+            cluster,
+            &Companions::default(),
+            &Config::for_release(Some(cluster.version)),
+            options,
+        )
     }
 
     /// Like [`new`](Self::new), and also judges the fencing by `corosync.conf` and the libvirt files.
     pub fn of_project(project: &Project<'_>, options: &StatusOptions) -> Result<Self, StatusError> {
-        Self::with_companions(project.cluster, project.companions, options)
+        Self::with_companions(project.cluster, project.companions, project.config, options)
     }
 
     fn with_companions(
         cluster: &Cluster<'_>,
         companions: &Companions<'_>,
+        config: &Config,
         options: &StatusOptions,
     ) -> Result<Self, StatusError> {
         check_complete(cluster)?;
@@ -86,6 +92,7 @@ impl StatusReport {
         let builder = Builder {
             snapshot: &snapshot,
             forecast: &forecast,
+            config,
             secrets: cluster.secrets(),
         };
         let risks = Risks::find(&investigator, companions);
@@ -148,6 +155,7 @@ pub(crate) fn find_resource<'v>(
 struct Builder<'b, 'v> {
     snapshot: &'b Snapshot<'v>,
     forecast: &'b Forecast<'v>,
+    config: &'b Config,
     secrets: Secrets<'v>,
 }
 
@@ -316,7 +324,13 @@ impl Builder<'_, '_> {
     fn step(&self, root: &Diagnosis<'_>, is_simulated: bool) -> Option<Step> {
         let remedy = root.explanation.remedy.as_ref()?;
         let effect = if is_simulated && !remedy.edits.is_empty() {
-            effect::simulate(self.snapshot, self.forecast, &remedy.edits, root)
+            effect::simulate(
+                self.snapshot,
+                self.forecast,
+                self.config,
+                &remedy.edits,
+                root,
+            )
         } else {
             remedy.effect.clone()
         };

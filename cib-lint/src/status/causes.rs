@@ -286,3 +286,8 @@ impl<'s, 'v> Investigator<'s, 'v> {
             .into_shared(None)
     }
 }
+
+/// Returns the [`Explanation::shared`] of all states that one setting causes.
+pub(super) fn setting_key(setting: cib_model::cib::Setting<'_>) -> String {
+    format!("setting {}", setting.value.span().start())
+}

@@ -1,15 +1,16 @@
 //! Predicts what a remedy causes, by running the scheduler on a CIB with its changes.
 
+use cib_model::Cluster;
 use cib_model::drill::{Drill, PlanAction};
-use cib_model::internal::with_files_of;
-use cib_model::text::{Edit, apply_edits, quote_value};
-use cib_model::{Cluster, parse};
+use cib_model::text::{Edit, quote_value};
 
 use super::State;
 use super::causes::Subject;
 use super::diagnosis::Diagnosis;
 use super::forecast::{Forecast, describe_actions};
 use super::snapshot::Snapshot;
+use crate::linter::Config;
+use crate::linter::trial::with_edits;
 
 /// Describes the actions that the edits add to the forecast. `root` is the problem that they are meant to solve.
 ///
@@ -17,18 +18,23 @@ use super::snapshot::Snapshot;
 pub(super) fn simulate(
     snapshot: &Snapshot<'_>,
     before: &Forecast<'_>,
+    config: &Config,
     edits: &[Edit],
     root: &Diagnosis<'_>,
 ) -> Option<String> {
-    let source = snapshot.cluster.parsed().source;
-    let source = source.with_text(apply_edits(source.text(), &without_overlaps(edits)));
-    let parsed = parse(&source).ok()?;
-    let cluster = with_files_of(
-        Cluster::new(&parsed, Some(snapshot.cluster.version)),
-        snapshot.cluster,
-    );
-    let edited = Snapshot::new(&cluster, snapshot.now);
-    let after = Forecast::new(&edited, &Drill::at(&cluster, snapshot.now, 0));
+    with_edits(snapshot.cluster, config, edits, |cluster| {
+        describe(snapshot, before, cluster, root)
+    })
+}
+
+fn describe(
+    snapshot: &Snapshot<'_>,
+    before: &Forecast<'_>,
+    cluster: &Cluster<'_>,
+    root: &Diagnosis<'_>,
+) -> Option<String> {
+    let edited = Snapshot::new(cluster, snapshot.now);
+    let after = Forecast::new(&edited, &Drill::at(cluster, snapshot.now, 0));
     if after.unknown.is_some() {
         return None;
     }
@@ -65,12 +71,4 @@ pub(super) fn simulate(
 
 fn key<'a>(action: &PlanAction<'a>) -> (&'a str, &'static str, Option<&'a str>, Option<&'a str>) {
     (action.resource, action.kind.name(), action.from, action.to)
-}
-
-/// Sorts the edits, and drops those inside an element that an earlier one removes.
-fn without_overlaps(edits: &[Edit]) -> Vec<Edit> {
-    let mut edits = edits.to_vec();
-    edits.sort_by_key(|it| it.span.start());
-    edits.dedup_by(|next, last| next.span.start() < last.span.end());
-    edits
 }

@@ -1,9 +1,10 @@
 //! The state of a cluster as the numbers and the verdict that monitoring systems need.
 
+use cib_model::cluster::{NodeCondition, NodeKind};
 use cib_model::value::Score;
 
 use super::State;
-use super::causes::{Investigator, Subject};
+use super::causes::{Investigator, Subject, setting_key};
 use super::diagnosis::Diagnosis;
 use super::risks::Risks;
 use super::summary::Outages;
@@ -16,7 +17,7 @@ pub(super) struct Health {
     pub(super) unmanaged: usize,
     /// Whether an alarm concerns a service, a node or quorum, rather than only a fence device or a spare instance.
     pub(super) is_outage: bool,
-    /// The reason why Pacemaker leaves a resource alone, if it does.
+    /// The reason why Pacemaker leaves a resource alone. The maintenance of a node is one of the risks instead.
     pub(super) maintenance: Option<String>,
     /// The fail count of each resource, summed over all nodes.
     pub(super) fail_counts: Vec<(String, Score)>,
@@ -46,7 +47,8 @@ impl Health {
         let services = snapshot.services.iter().filter(|it| !it.is_fence_device());
         let unmanaged = services.filter(|it| investigator.unmanaged(it, false).is_some());
         let mut all = groups.iter().flatten();
-        let maintenance = all.find(|it| it.state == State::Unmanaged);
+        let maintenance =
+            all.find(|it| it.state == State::Unmanaged && !is_node_maintenance(investigator, it));
         let fail_counts = snapshot.services.iter().map(|service| {
             let counts = service.fail_counts.iter();
             let total = counts.fold(Score::ZERO, |sum, (_, count)| sum.plus(*count));
@@ -111,4 +113,11 @@ impl Health {
             ),
         ]
     }
+}
+
+/// Returns whether the cause of a diagnosis is the setting that puts a cluster node into maintenance mode.
+fn is_node_maintenance(investigator: &Investigator<'_, '_>, diagnosis: &Diagnosis<'_>) -> bool {
+    investigator.snapshot.nodes.iter().any(|(node, condition)| {
+        node.kind == NodeKind::Member && matches!(condition, NodeCondition::Maintenance(setting) if diagnosis.explanation.shared == Some(setting_key(*setting)))
+    })
 }

@@ -34,10 +34,12 @@ impl Verdict {
 }
 
 fn concerns(report: &StatusReport) -> Vec<&String> {
-    // The maintenance of a node is also one of the risks.
-    let is_risk = |text: &str| report.risks.iter().any(|it| it.starts_with(text));
-    let maintenance = report.health.maintenance.iter().filter(|it| !is_risk(it));
-    maintenance.chain(&report.risks).collect()
+    report
+        .health
+        .maintenance
+        .iter()
+        .chain(&report.risks)
+        .collect()
 }
 
 fn unread(report: &StatusReport) -> Option<&str> {

@@ -26,6 +26,25 @@ static RISKY: Rule = rule("risky", |cx| {
     });
 });
 
+static BANS_BRAVO: Rule = rule("bans-bravo", |cx| {
+    let node = cx
+        .cluster
+        .cib
+        .locations()
+        .last()
+        .unwrap()
+        .node
+        .as_ref()
+        .unwrap();
+    if node.as_str() != "bravo" {
+        let mut edits = cx.cluster.edits();
+        edits.set(node, "bravo");
+        let finding = Finding::new(Subject::new("node", ""), node.span(), "wrong node")
+            .severity(Severity::Error);
+        cx.report(finding.fix(Fix::new(Safety::Unsafe, "write `bravo`", edits)));
+    }
+});
+
 static MANUAL: Rule = rule("manual", |cx| {
     report_with_fix(cx, "manual", Safety::Manual, |edits, pair| {
         edits.set(pair.value.as_ref().unwrap(), "even");
@@ -468,4 +487,32 @@ proptest! {
         let end = text.floor_char_boundary((start + lost).min(text.len())).max(start);
         assert_fix_invariants(&[&text[..start], stray, &text[end..]].concat());
     }
+}
+
+#[test]
+fn unsafe_fix_takes_no_service_down() {
+    let cib = |other_score: &str| {
+        let text = format!(
+            r#"<configuration>
+<crm_config><cluster_property_set id="o"><nvpair id="f" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
+<nodes><node id="1" uname="alpha"/><node id="2" uname="bravo"/></nodes>
+<resources><primitive id="web" class="systemd" type="nginx"/></resources>
+<constraints>
+<rsc_location id="a" rsc="web" node="alpha" score="{other_score}"/>
+<rsc_location id="b" rsc="web" node="other" score="-INFINITY"/>
+</constraints></configuration>"#
+        );
+        SourceFile::new("cib.xml", text)
+    };
+    let mut config = Config::default();
+    config.rules = vec![&BANS_BRAVO];
+    let linter = Linter::new(config);
+    let fixed = linter.fix(&cib("-INFINITY"), Safety::Unsafe);
+    let (attempt, reason) = &fixed.refused[0];
+    assert_eq!(*reason, FixRejection::Harmful);
+    assert_eq!(
+        attempt.effect.as_deref(),
+        Some("would leave `web` running nowhere")
+    );
+    assert_eq!(linter.fix(&cib("10"), Safety::Unsafe).applied.len(), 1);
 }

@@ -1,7 +1,7 @@
 //! Fence devices: their targets, endpoints and delays.
 
 mod attempt;
-mod coverage;
+pub(crate) mod coverage;
 pub(super) mod device;
 mod eligibility;
 mod executors;

@@ -24,6 +24,7 @@ pub fn with_votes<'c>(mut cluster: Cluster<'c>, companions: &Companions<'_>) -> 
 /// Gives a cluster the facts that another one has from the files of its nodes.
 pub fn with_files_of<'c>(mut cluster: Cluster<'c>, other: &Cluster<'_>) -> Cluster<'c> {
     cluster.node_files = other.node_files.clone();
+    cluster.guest_disks.clone_from(&other.guest_disks);
     cluster
 }
 

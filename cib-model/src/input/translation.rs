@@ -355,6 +355,14 @@ pub fn operations(translation: &Translation) -> &[Span] {
     &translation.operations
 }
 
+/// Returns whether a script or guide runs `pcs cluster setup`.
+pub fn sets_up_cluster(translation: &Translation) -> bool {
+    translation
+        .call_texts
+        .iter()
+        .any(|call| call.nodes_of_setup().is_some())
+}
+
 /// Returns whether an applied script does more than change the configuration, such as a cleanup.
 pub fn acts_on_cluster(translation: &Translation) -> bool {
     translation

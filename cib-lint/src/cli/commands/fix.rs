@@ -12,7 +12,7 @@ use crate::cli::input::{Input, InputFile};
 use crate::cli::output::{self, OutputError, Stream};
 use crate::cli::settings::scope::{ClusterJob, SettingsScope};
 use crate::cli::{EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS};
-use crate::linter::fix::{Attempt, Fixed};
+use crate::linter::fix::{Attempt, FixRejection, Fixed};
 use crate::report::effect::Effect;
 use crate::report::hints::{DIFF, FIX, UNSAFE_FIXES};
 use crate::report::not_checked::lines;
@@ -75,11 +75,14 @@ pub(in crate::cli) fn is_wanted(read: &InputFile) -> bool {
 
 /// Returns copies of the other files of a cluster, if `source` is its only CIB.
 pub(in crate::cli) fn related_to(source: &SourceFile, files: &[InputFile]) -> Vec<SourceFile> {
+    if !FileKind::is_read_as_cib(source) {
+        return Vec::new();
+    }
     let (cibs, others): (Vec<_>, Vec<_>) = files
         .iter()
         .map(|file| &file.source)
         .partition(|file| FileKind::is_read_as_cib(file));
-    if cibs.len() != 1 || !FileKind::is_read_as_cib(source) {
+    if cibs.len() != 1 {
         return Vec::new();
     }
     others
@@ -141,6 +144,7 @@ pub(in crate::cli) fn print_applied(fixed: &Fixed) {
 pub(in crate::cli) fn print_rejected(fixed: &Fixed) {
     for (attempt, refusal) in &fixed.refused {
         let reason = match &attempt.effect {
+            Some(effect) if *refusal == FixRejection::Harmful => format!("this {}", plain(effect)),
             Some(effect) => format!("this {}; it needs --{UNSAFE_FIXES}", plain(effect)),
             None => refusal.to_string(),
         };

@@ -1,94 +1,186 @@
-//! Verifies fixes by comparing the findings before and after them.
+//! Verifies fixes in a trial, and uses bisection to find those that must be rejected.
 
-use std::collections::BTreeMap;
-
+use cib_model::text::Edit;
 use cib_model::xml::Root;
-use cib_model::{Cib, SourceFile, parse};
-use cib_rules::Severity;
+use cib_model::{Cluster, SourceFile, Span};
+use cib_rules::Rule;
+use cib_rules::finding::Finding;
+use foldhash::{HashMap, HashSet};
 
-use super::FixRejection;
-use crate::linter::Linter;
-use crate::report::ReportedFinding;
+use super::{Attempt, Candidate, FixRejection};
+use crate::linter::RuleFindings;
+use crate::linter::causes::severity;
+use crate::linter::trial::{Harm, Original, Trial};
+use crate::report::links::FindingId;
 
-/// The properties of a text that are compared before and after a fix.
-pub(super) struct Snapshot {
-    root: Root,
-    /// `admin_epoch`, `epoch` and `num_updates` as written.
-    version: [Option<String>; 3],
-    /// The number of findings and the highest severity for each rule.
-    by_rule: BTreeMap<&'static str, (usize, Severity)>,
-    /// The number of findings for each [`finding_key`].
-    by_key: BTreeMap<String, usize>,
+/// A reason, with the value for [`Attempt::effect`].
+type Rejection = (FixRejection, Option<String>);
+
+pub(super) struct FixVerifier<'r, 'c> {
+    original: Original<'r, 'c>,
+    /// The text before all rounds and its related files, if the fixes must not act on the cluster that runs with it.
+    undisturbed: Option<(&'r SourceFile, &'r [SourceFile])>,
+    pub(super) accepted: Vec<Candidate<'r>>,
+    /// The text after all accepted fixes.
+    pub(super) result: Option<SourceFile>,
+    pub(super) refused: Vec<(Attempt, FixRejection)>,
 }
 
-impl Snapshot {
-    /// Lints the text and records its properties. Returns `None` if it is not well-formed.
+impl<'r, 'c> FixVerifier<'r, 'c> {
     pub(super) fn new(
-        source: &SourceFile,
-        related: &[SourceFile],
-        linter: &Linter,
-    ) -> Option<Self> {
-        let parsed = parse(source).ok()?;
-        let mut snapshot = Self {
-            root: parsed.root,
-            version: version(&parsed.cib),
-            by_rule: BTreeMap::new(),
-            by_key: BTreeMap::new(),
-        };
-        for finding in linter.lint_beside(source, related).findings() {
-            let of_rule = snapshot.by_rule.entry(finding.rule.id);
-            let (found, worst) = of_rule.or_insert((0, finding.severity));
-            *found += 1;
-            *worst = finding.severity.max(*worst);
-            *snapshot.by_key.entry(finding_key(finding)).or_default() += 1;
+        original: Original<'r, 'c>,
+        undisturbed: Option<(&'r SourceFile, &'r [SourceFile])>,
+    ) -> Self {
+        Self {
+            original,
+            undisturbed,
+            accepted: Vec::new(),
+            result: None,
+            refused: Vec::new(),
         }
-        Some(snapshot)
     }
 
-    /// Checks that the fixes removed these findings and caused no harm.
-    ///
-    /// More findings of a rule are harm, unless all of them are milder than everything that was fixed: a device that
-    /// works again reveals its other problems.
-    pub(super) fn verify(
-        &self,
-        after: &Self,
-        fixed: &[&ReportedFinding],
-    ) -> Result<(), FixRejection> {
-        if (self.root, &self.version) != (after.root, &after.version) {
-            return Err(FixRejection::OtherDocument);
-        }
-        let mildest = fixed.iter().map(|finding| finding.severity).min();
-        for (rule, (found, worst)) in &after.by_rule {
-            let before = self.by_rule.get(rule).map_or(0, |(found, _)| *found);
-            if *found > before && Some(*worst) >= mildest {
-                return Err(FixRejection::MoreFindings(rule));
+    /// Accepts the fixes if they pass together. Otherwise tries each half in turn.
+    pub(super) fn bisect(&mut self, fixes: &[Candidate<'r>]) {
+        let together = [&self.accepted, fixes].concat();
+        match (self.try_apply(&together), fixes) {
+            (Ok(result), _) => {
+                self.accepted = together;
+                self.result = Some(result);
+            }
+            (Err(_), []) => {}
+            (Err((reason, effect)), [one]) => self.refused.push((
+                Attempt {
+                    effect,
+                    ..one.attempt()
+                },
+                reason,
+            )),
+            (Err(_), _) => {
+                let (first, second) = fixes.split_at(fixes.len() / 2);
+                self.bisect(first);
+                self.bisect(second);
             }
         }
-        // A rule may report its next finding only once the first is gone, so compare keys rather than counts per rule.
-        let is_gone = |finding: &&ReportedFinding| {
-            let key = finding_key(finding);
-            after.by_key.get(&key) < self.by_key.get(&key)
-        };
-        if fixed.iter().all(is_gone) {
-            Ok(())
-        } else {
-            Err(FixRejection::NoEffect)
+    }
+
+    fn try_apply(&self, fixes: &[Candidate<'r>]) -> Result<SourceFile, Rejection> {
+        let edits = fixes.iter().flat_map(|candidate| &candidate.fix.edits);
+        let mut edits: Vec<Edit> = edits.cloned().collect();
+        edits.sort_by_key(|edit| edit.span);
+        if !are_valid_edits(&edits, self.original.cluster.parsed().source.text()) {
+            return Err((FixRejection::Misplaced, None));
         }
+        let result = self
+            .original
+            .try_edits(&edits, |trial| Some(self.verify(trial, fixes)));
+        result.unwrap_or(Err((FixRejection::Malformed, None)))
+    }
+
+    fn verify(
+        &self,
+        trial: &Trial<'_, '_, '_>,
+        fixes: &[Candidate<'r>],
+    ) -> Result<SourceFile, Rejection> {
+        if root_and_version(self.original.cluster) != root_and_version(trial.copy) {
+            return Err((FixRejection::OtherDocument, None));
+        }
+        let mut rules: Vec<_> = fixes.iter().map(|fix| fix.finding.rule).collect();
+        rules.sort_by_key(|rule| rule.id);
+        rules.dedup_by_key(|rule| rule.id);
+        let before = self.original.findings(&rules);
+        let resolved = findings_of(fixes, &before);
+
+        // Nobody reads a fix before it is applied, so it may not trade its finding for an equal one. Milder ones are fine:
+        // a device that works again reveals its other problems.
+        let mildest = resolved.iter().copied().map(severity).min();
+        match trial.harm(trial.effect().as_ref(), |new| Some(new) >= mildest) {
+            Some(Harm::Findings(rule)) => return Err((FixRejection::MoreFindings(rule), None)),
+            Some(harm) => {
+                let mut phrase = harm.to_string();
+                self.original.cluster.secrets().hide_in_message(&mut phrase);
+                return Err((FixRejection::Harmful, Some(phrase)));
+            }
+            None => {}
+        }
+        // A rule may report its next finding only once the first is gone, so its total says nothing.
+        let (old, new) = (count_by_id(&before), count_by_id(&trial.findings(&rules)));
+        if resolved
+            .into_iter()
+            .map(id)
+            .any(|id| new.get(&id) >= old.get(&id))
+        {
+            return Err((FixRejection::NoEffect, None));
+        }
+        let result = trial.copy.parsed().source;
+        if let Some((unfixed, related)) = self.undisturbed
+            && let Some(effect) = self
+                .original
+                .linter
+                .effect_between(unfixed, result, related)
+            && effect.is_disruptive
+            && effect.summary.is_some()
+        {
+            return Err((FixRejection::Disruptive, effect.summary));
+        }
+        Ok(result.with_text(result.text()))
     }
 }
 
-fn version(cib: &Cib<'_>) -> [Option<String>; 3] {
-    [&cib.admin_epoch, &cib.epoch, &cib.num_updates]
-        .map(|number| number.as_ref().map(|number| number.as_str().to_owned()))
+/// Returns the findings that offer these fixes, as their rules report them: with secrets, and with their own severity.
+fn findings_of<'f>(
+    fixes: &[Candidate<'_>],
+    all: &'f RuleFindings,
+) -> Vec<&'f (&'static Rule, Finding)> {
+    let keys: HashSet<_> = fixes
+        .iter()
+        .map(|it| {
+            (
+                it.finding.rule.id,
+                it.finding.primary.span,
+                spans(&it.fix.edits),
+            )
+        })
+        .collect();
+    let is_fixed = |(rule, finding): &&(&Rule, Finding)| {
+        finding
+            .fix
+            .as_ref()
+            .is_some_and(|fix| keys.contains(&(rule.id, finding.primary.span, spans(&fix.edits))))
+    };
+    all.iter().filter(is_fixed).collect()
 }
 
-/// Returns a key that identifies a finding regardless of its position.
-fn finding_key(finding: &ReportedFinding) -> String {
-    let ReportedFinding {
-        rule,
-        subject,
-        message,
-        ..
-    } = finding;
-    format!("{} {subject} {message}", rule.id)
+fn spans(edits: &[Edit]) -> Vec<Span> {
+    edits.iter().map(|edit| edit.span).collect()
+}
+
+fn id((rule, finding): &(&Rule, Finding)) -> FindingId {
+    FindingId::new(rule, &finding.subject, &finding.message)
+}
+
+fn count_by_id(findings: &RuleFindings) -> HashMap<FindingId, usize> {
+    let mut counts = HashMap::default();
+    for finding in findings {
+        *counts.entry(id(finding)).or_default() += 1;
+    }
+    counts
+}
+
+fn root_and_version<'c>(cluster: &'c Cluster<'_>) -> (Root, [Option<&'c str>; 3]) {
+    let cib = cluster.cib;
+    let version = [&cib.admin_epoch, &cib.epoch, &cib.num_updates]
+        .map(|number| Some(number.as_ref()?.as_str()));
+    (cluster.parsed().root, version)
+}
+
+/// Returns whether the edits are sorted, disjoint and within the text.
+fn are_valid_edits(edits: &[Edit], text: &str) -> bool {
+    let mut done = 0;
+    edits.iter().all(|edit| {
+        let range = edit.span.range();
+        let is_valid = done <= range.start && text.get(range.clone()).is_some();
+        done = range.end;
+        is_valid
+    })
 }

@@ -46,7 +46,7 @@ impl Review {
         let again = linter.lint_unfiltered(&sources.collect::<Vec<_>>(), true);
         links.exhausted_by.clear();
         for origin in again.origins {
-            links.effects.extend(origin.links.effects);
+            links.suggestions.append(origin.links.suggestions);
             links.exhausted_by.extend(origin.links.exhausted_by);
         }
         for (at, file) in files.into_iter().zip(again.report.files) {

@@ -21,6 +21,7 @@ use crate::linter::Linter;
 use crate::linter::suppress::allow::{Allow, Directives};
 use crate::report::links::FindingId;
 use crate::report::not_checked::{Cause, NotChecked};
+use crate::report::suggestion::Suggestion;
 use crate::report::{FileReport, Report, ReportedFinding};
 
 /// The result of a lint: the open findings, the accepted ones, and the record of what was not checked.
@@ -78,18 +79,21 @@ impl Review {
 
     /// Returns the crm or pcs command that removes a finding; see [`Config::commands`](crate::linter::Config::commands).
     pub fn command_of<'f>(&self, finding: &'f ReportedFinding) -> Option<&'f str> {
-        crate::report::help::split(finding.help.as_deref()?).command
+        let command = self.suggestion_of(finding)?.command.as_deref()?;
+        // The result borrows from the finding, whose help has the command too.
+        finding.help.as_deref()?.rmatches(command).next()
     }
 
     /// Returns what the suggestion for a finding does to the running cluster, such as "restarts `vip`". `None` if no
     /// effect is known.
     pub fn effect_of(&self, finding: &ReportedFinding) -> Option<&str> {
-        self.origins[self.cluster_of(finding)?]
-            .links
-            .effects
-            .get(finding.help.as_ref()?)?
-            .summary
-            .as_deref()
+        self.suggestion_of(finding)?.effect_summary()
+    }
+
+    fn suggestion_of(&self, finding: &ReportedFinding) -> Option<&Suggestion> {
+        self.origins
+            .iter()
+            .find_map(|origin| origin.links.suggestions.get(finding.help.as_deref()))
     }
 
     /// Returns the index of the main file for an open finding of this review.

@@ -1,4 +1,4 @@
-//! Ranks rules by what happens on the bad day.
+//! Ranks rules by the consequence of their findings.
 
 use cib_rules::{Area, Category, Rule};
 
@@ -16,7 +16,7 @@ pub(crate) enum Consequence {
 impl Consequence {
     pub(super) fn of(rule: &Rule) -> Self {
         match (rule.category, rule.area) {
-            _ if rule.id.starts_with("profile-") => Self::Deviation,
+            _ if rule.requires_profile() => Self::Deviation,
             (Category::Schema, _) => Self::Rejected,
             (Category::Safety, _) => Self::DataAtRisk,
             // Maintenance, standby, and what a manual move has left.

@@ -4,7 +4,7 @@ use std::hash::Hash;
 
 use foldhash::HashMap;
 
-use crate::report::{ReportedFinding, help};
+use crate::report::ReportedFinding;
 
 /// Merges the items that have the same key into the first of them, if there are at least `min_size`.
 pub(super) fn merge_by_key<T, K: Hash + Eq>(
@@ -47,14 +47,13 @@ pub(super) fn names(finding: &ReportedFinding) -> impl Iterator<Item = &str> {
     finding.message.split('`').skip(1).step_by(2)
 }
 
-/// Returns a message and the help of its finding without some names.
+/// Returns a message and the advice of its finding without some names.
 pub(super) fn wording(
     message: &str,
-    finding: &ReportedFinding,
+    advice: Option<&str>,
     is_left_out: impl Fn(&str) -> bool,
 ) -> String {
-    let help = help::split(finding.help.as_deref().unwrap_or_default()).advice;
-    let parts = [message, help].map(|text| text.split('`').enumerate());
+    let parts = [message, advice.unwrap_or_default()].map(|text| text.split('`').enumerate());
     let kept = parts
         .into_iter()
         .flatten()

@@ -11,8 +11,8 @@ use foldhash::HashMap;
 use super::consequence::Consequence;
 use super::group::{first_clause, merge_by_key, names, wording};
 use crate::linter::suppress::review::Origin;
-use crate::report::effect::Effect;
 use crate::report::links::FindingId;
+use crate::report::suggestion::Suggestion;
 use crate::report::{Report, ReportedFinding};
 use crate::text::phrases::count;
 
@@ -32,7 +32,7 @@ pub(crate) struct Entry<'r> {
     pub(crate) cause: Option<usize>,
     plural: Option<&'r str>,
     breaks_fencing: bool,
-    pub(crate) effect: Option<&'r Effect>,
+    pub(crate) suggestion: Option<&'r Suggestion>,
 }
 
 /// Returns the findings of a report in order. A finding has no cause if that is not in the report, because it is accepted.
@@ -51,7 +51,7 @@ pub(crate) fn entries<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Entr
                 finding,
                 cause: None,
                 breaks_fencing: links.is_some_and(|it| it.broken_fencing.contains(&id)),
-                effect: links.and_then(|it| it.effects.get(finding.help.as_ref()?)),
+                suggestion: links.and_then(|links| links.suggestions.get(finding.help.as_deref())),
                 plural: links.and_then(|it| Some(&**it.plurals.get(&id)?)),
             });
         }
@@ -64,6 +64,14 @@ pub(crate) fn entries<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Entr
 }
 
 impl<'r> Entry<'r> {
+    /// Returns the help without the command and the effect of its suggestion.
+    pub(crate) fn advice(&self) -> Option<&'r str> {
+        match self.suggestion {
+            Some(suggestion) => Some(&suggestion.advice),
+            None => self.finding.help.as_deref(),
+        }
+    }
+
     /// Returns the name of the subject if the message has it, else the first name in the message.
     fn object(&self) -> Option<&'r str> {
         let subject = names(self.finding).find(|it| *it == self.finding.subject.id);
@@ -74,8 +82,8 @@ impl<'r> Entry<'r> {
     fn wording(&self) -> Option<(Option<&'r str>, String)> {
         let object = self.object()?;
         let text = match self.plural {
-            Some(_) => wording("", self.finding, |_| true),
-            None => wording(&self.finding.message, self.finding, |name| name == object),
+            Some(_) => wording("", self.advice(), |_| true),
+            None => wording(&self.finding.message, self.advice(), |name| name == object),
         };
         Some((self.plural, text))
     }
@@ -131,9 +139,12 @@ pub(crate) fn merge_similar(problems: Vec<Problem<'_>>) -> Vec<Problem<'_>> {
     );
     let loose = |problem: &Problem<'_>| {
         let finding = problem.first.finding;
-        names(finding)
-            .next()
-            .map(|_| (kind(problem), wording(&finding.message, finding, |_| true)))
+        names(finding).next().map(|_| {
+            (
+                kind(problem),
+                wording(&finding.message, problem.first.advice(), |_| true),
+            )
+        })
     };
     let problems = merge_by_key(problems, MIN_LOOSE_GROUP, loose, Problem::merge);
     // Infos are brief, so one for each rule is enough.

@@ -5,7 +5,6 @@ use maud::{Markup, html};
 
 use super::file::Files;
 use crate::render::common::problems::Problem;
-use crate::report::help;
 use crate::text::html::inline_markup;
 use crate::text::sanitize::plain;
 
@@ -20,11 +19,10 @@ pub(super) fn card(problem: &Problem<'_>, rank: usize, files: &Files<'_>) -> Mar
             h3 { b { (severity) } " " (inline_markup(&problem.message())) }
             (files.excerpt(file_index, finding))
             @for (label, note) in problem.notes() { p { b { (label) ":" } " " (inline_markup(&note)) } }
-            @if let Some(help) = &finding.help {
-                @let help = help::split(help);
-                p { (advice(finding.rule, help.advice)) }
-                @if let Some(command) = help.command { pre { (command) } }
-                @if let Some(effect) = help.effect { p { b { "this:" } " " (inline_markup(effect)) } }
+            @if let Some(text) = problem.first.advice() { p { (advice(rule, text)) } }
+            @if let Some(suggestion) = problem.first.suggestion {
+                @if let Some(command) = &suggestion.command { pre { (command) } }
+                @if let Some(effect) = suggestion.effect_summary() { p { b { "this:" } " " (inline_markup(effect)) } }
             }
             @if !finding.primary.text.is_empty() {
                 p.place { "line " (line) ": " (inline_markup(&finding.primary.text)) }

@@ -12,7 +12,7 @@ use crate::linter::suppress::review::Review;
 use crate::render::common::fleet;
 use crate::render::common::problems::Problem;
 use crate::render::common::summary::{Totals, profile_notes, scope, suppressed_note};
-use crate::report::{Report, help, hints};
+use crate::report::{Report, hints};
 use crate::show;
 use crate::status::{self, StatusReport};
 use crate::text::html::inline_markup;
@@ -152,8 +152,8 @@ pub(super) fn priorities(problems: &[Problem<'_>], names_files: bool) -> Markup 
                             span class=(severity) { (severity) } " "
                             a href={ "#finding-" (rank) } { (inline_markup(&problem.message())) }
                             @if names_files { " (" (plain(problem.first.file_name)) ")" }
-                            @if let Some(help) = &problem.first.finding.help {
-                                p.place { (advice(problem.first.finding.rule, help::split(help).advice)) }
+                            @if let Some(text) = problem.first.advice() {
+                                p.place { (advice(problem.first.finding.rule, text)) }
                             }
                         }
                     }

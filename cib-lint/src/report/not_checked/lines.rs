@@ -52,23 +52,17 @@ pub(crate) fn unchecked_lines(entries: &[NotChecked]) -> Vec<String> {
     lines
 }
 
-/// Returns one line for the entries of a cause that start with the same words, and so differ only in names.
+/// Returns one line for each topic among the entries of a cause.
 #[cfg(feature = "cli")]
 fn lines_of(entries: &[NotChecked], cause: super::Cause) -> Vec<String> {
-    const WORDS: usize = 3;
     let mut groups: Vec<(&NotChecked, usize)> = Vec::new();
     for entry in entries
         .iter()
         .filter(|entry| entry.cause == cause && entry.position.is_none())
     {
-        let start = |message| {
-            str::split(message, ' ')
-                .take(WORDS)
-                .take_while(|word| !word.starts_with('`'))
-        };
         match groups
             .iter_mut()
-            .find(|(first, _)| start(&first.message).eq(start(&entry.message)))
+            .find(|(first, _)| first.topic == entry.topic)
         {
             Some((_, more)) => *more += 1,
             None => groups.push((entry, 0)),

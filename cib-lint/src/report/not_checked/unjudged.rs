@@ -6,12 +6,12 @@ use cib_model::cib::Setting;
 use cib_model::cluster::{Membership, ResolvedPrimitive};
 use cib_model::facts;
 use cib_model::input::{Companions, FileId, HostFiles, Translation};
-use cib_model::internal::Play;
+use cib_model::internal::{Play, sets_up_cluster, undecided_nodes};
 use cib_model::text::{quote_value, truncated_list};
 use cib_model::value::DateTime;
 use cib_model::{Cluster, Parsed, SourceFile, Span};
 
-use super::{Cause, NotChecked};
+use super::{Cause, NotChecked, Topic};
 
 /// The maximum number of names in a message. The rest is counted.
 const MAX_NAMES: usize = 3;
@@ -23,6 +23,30 @@ pub(crate) fn nodes(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
         let help = "check the output of `cibadmin --query`";
         entry(file, cluster, Cause::Nodes, message.to_owned(), help)
     })
+}
+
+/// Returns an entry for the nodes whose fencing a complete configuration leaves open.
+pub(crate) fn fencing(
+    file: &str,
+    cluster: &Cluster<'_>,
+    companions: &Companions<'_>,
+) -> Option<NotChecked> {
+    if !cluster.knows_resources() || cluster.fence_devices().is_empty() {
+        return None;
+    }
+    let names: BTreeSet<_> = undecided_nodes(cluster, companions)
+        .into_iter()
+        .map(str::to_owned)
+        .collect();
+    if names.is_empty() {
+        return None;
+    }
+    let message = format!(
+        "whether {} can be fenced, which the file does not tell",
+        list(&names)
+    );
+    let help = "`cib-lint fencing` shows the devices";
+    Some(entry(file, cluster, Cause::Nodes, message, help).about(Topic::Fencing))
 }
 
 /// Returns an entry if a script defines resources, but may be only a part of their configuration.
@@ -46,18 +70,21 @@ pub(crate) fn script(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
 }
 
 /// Returns an entry if a script or play only sets up a cluster, and leaves its fencing to a later step.
-pub(crate) fn bare_setup(source: &SourceFile, parsed: &Parsed<'_>) -> Option<NotChecked> {
-    let sets_up = Play::of(source).map_or_else(
-        || source.text().contains("pcs cluster setup"),
-        |play| play.has_setup,
-    );
+pub(crate) fn bare_setup(
+    source: &SourceFile,
+    translation: &Translation,
+    parsed: &Parsed<'_>,
+) -> Option<NotChecked> {
+    let sets_up =
+        Play::of(source).map_or_else(|| sets_up_cluster(translation), |play| play.has_setup);
     (sets_up && parsed.cib.resources().next().is_none()).then(|| NotChecked {
         help: Some("check the output of `cibadmin --query`".to_owned()),
         ..NotChecked::new(
             Cause::Excerpt,
             source.name(),
-            "the fencing of the new cluster, for which the file defines no device".to_owned(),
+            "the fencing of the new cluster, for which the file defines no device",
         )
+        .about(Topic::Fencing)
     })
 }
 
@@ -75,6 +102,7 @@ pub(crate) fn constraints(file: &str, cluster: &Cluster<'_>) -> Option<NotChecke
                 message.to_owned(),
                 "check the output of `cibadmin --query`",
             )
+            .about(Topic::Constraints)
         },
     )
 }
@@ -98,6 +126,7 @@ pub(crate) fn variable_options(file: &str, cluster: &Cluster<'_>) -> Option<NotC
             message,
             "check the output of `cibadmin --query`",
         )
+        .about(Topic::Options)
     })
 }
 
@@ -105,8 +134,14 @@ pub(crate) fn variable_options(file: &str, cluster: &Cluster<'_>) -> Option<NotC
 pub(crate) fn operations(source: &SourceFile, calls: &[Span]) -> Option<NotChecked> {
     if let Some(play) = Play::of(source) {
         // A new cluster has no services to disturb.
-        return task_entry(source, play, calls, "the effect on the running cluster of")
-            .filter(|_| !play.has_setup);
+        return task_entry(
+            source,
+            play,
+            calls,
+            Topic::Operations,
+            "the effect on the running cluster of",
+        )
+        .filter(|_| !play.has_setup);
     }
     let lines: BTreeSet<_> = calls
         .iter()
@@ -119,7 +154,7 @@ pub(crate) fn operations(source: &SourceFile, calls: &[Span]) -> Option<NotCheck
     );
     (!lines.is_empty()).then(|| NotChecked {
         help: Some("simulate the script with `cib-lint diff`".to_owned()),
-        ..NotChecked::new(Cause::Excerpt, source.name(), message)
+        ..NotChecked::new(Cause::Excerpt, source.name(), message).about(Topic::Operations)
     })
 }
 
@@ -132,18 +167,26 @@ pub(crate) fn tasks(source: &SourceFile) -> Vec<NotChecked> {
         source,
         play,
         &play.unfollowed,
+        Topic::UnfollowedTasks,
         "the cluster as a whole, because cib-lint cannot follow",
     );
     let idle = task_entry(
         source,
         play,
         &play.idle_tasks,
+        Topic::IdleTasks,
         "the tasks that do not run with these variables:",
     );
     unfollowed.into_iter().chain(idle).collect()
 }
 
-fn task_entry(source: &SourceFile, play: &Play, tasks: &[Span], lead: &str) -> Option<NotChecked> {
+fn task_entry(
+    source: &SourceFile,
+    play: &Play,
+    tasks: &[Span],
+    topic: Topic,
+    lead: &str,
+) -> Option<NotChecked> {
     let mut places = BTreeSet::new();
     for task in tasks {
         let (name, file) = play.file_at(task.start());
@@ -158,6 +201,7 @@ fn task_entry(source: &SourceFile, play: &Play, tasks: &[Span], lead: &str) -> O
             source.name(),
             format!("{lead} {}", truncated_list(places.into_iter(), MAX_NAMES)),
         )
+        .about(topic)
     })
 }
 
@@ -172,11 +216,11 @@ pub(crate) fn templates(
     const HOST: &str = "the settings of a template with conditions or loops are not checked";
     const QUOTED: &str = "the libvirt, DRBD or SBD settings in it are not checked";
     let excerpts = companions.corosync.iter().filter(|conf| conf.is_excerpt());
-    let excerpts = excerpts.map(|conf| (conf.file, Cause::Excerpt, COROSYNC));
+    let excerpts = excerpts.map(|conf| (conf.file, Cause::Excerpt, Topic::Template, COROSYNC));
     let templates = hosts
         .templates
         .iter()
-        .map(|file| (*file, Cause::Partial, HOST));
+        .map(|file| (*file, Cause::Partial, Topic::Template, HOST));
     let quotes_host_file = |source: &SourceFile| {
         let mut markers = ["meta-disk ", "after-sb-0pri ", "SBD_DEVICE=", "auth_tcp"].iter();
         markers.any(|it| source.text().contains(it)) && Translation::reads(source)
@@ -185,17 +229,25 @@ pub(crate) fn templates(
         .iter()
         .enumerate()
         .filter(|(_, source)| quotes_host_file(source));
-    let quoting = quoting.map(|(at, _)| (FileId::Companion(at), Cause::Partial, QUOTED));
+    let quoting = quoting.map(|(at, _)| {
+        (
+            FileId::Companion(at),
+            Cause::Partial,
+            Topic::QuotedFile,
+            QUOTED,
+        )
+    });
     let templates = templates.chain(quoting);
-    let entries = excerpts
-        .chain(templates)
-        .filter_map(|(file, cause, message)| match file {
-            FileId::Companion(index) => Some(NotChecked {
-                help: Some("check the file from a node".to_owned()),
-                ..NotChecked::new(cause, sources.get(index)?.name(), message)
-            }),
-            FileId::Cib => None,
-        });
+    let entries =
+        excerpts
+            .chain(templates)
+            .filter_map(|(file, cause, topic, message)| match file {
+                FileId::Companion(index) => Some(NotChecked {
+                    help: Some("check the file from a node".to_owned()),
+                    ..NotChecked::new(cause, sources.get(index)?.name(), message).about(topic)
+                }),
+                FileId::Cib => None,
+            });
     let mut entries: Vec<_> = entries.collect();
     entries.dedup();
     entries

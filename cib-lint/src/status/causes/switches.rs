@@ -4,6 +4,7 @@ use cib_model::cib::{Attr, Setting};
 use cib_model::text::quote_value;
 use cib_model::value::{Boolean, Role, Scalar as _};
 
+use super::setting_key;
 use super::{Explanation, Investigator, Subject};
 use crate::status::Cause;
 use crate::status::remedy::Remedy;
@@ -50,7 +51,7 @@ impl<'v> Investigator<'_, 'v> {
         Explanation {
             is_intended: true,
             // A minified CIB has all settings on one line.
-            shared: Some(format!("setting {}", setting.value.span().start())),
+            shared: Some(setting_key(setting)),
             line,
             ..explanation.with_remedy(remedy)
         }
@@ -102,7 +103,7 @@ impl<'v> Investigator<'_, 'v> {
         let summary = cause(&id);
         let message = format!("{}{source}, so {consequence}", cause("it"));
         Some(Explanation {
-            shared: Some(format!("setting {}", setting.value.span().start())),
+            shared: Some(setting_key(setting)),
             line,
             ..Explanation::new(Cause::Maintenance, summary, message).with_remedy(remedy)
         })

@@ -238,3 +238,22 @@ impl<'c> Cluster<'c> {
         limited.is_none_or(|device| self.can_be_fenced_by(&node.name, device) != Some(false))
     }
 }
+
+/// Returns nodes with the verdict [`FencingVerdict::Undecided`]. In a very large cluster, there can be more.
+pub fn undecided_nodes<'v>(cluster: &'v Cluster<'_>, companions: &Companions<'_>) -> Vec<&'v str> {
+    /// The size of the largest supported cluster. Each node can take as long as there are devices.
+    const MAX_NODES: usize = 32;
+    if cluster.fencing_enabled() == Some(false) {
+        return Vec::new();
+    }
+    let mut nodes = Vec::from_iter(cluster.nodes().unwrap_or_default());
+    nodes.retain(|node| matches!(node.kind, NodeKind::Member | NodeKind::Remote));
+    // Start with the nodes that no device names.
+    nodes.sort_by_cached_key(|node| cluster.devices_known_to_target(&node.name).next().is_some());
+    nodes.truncate(MAX_NODES);
+    nodes.retain(|node| {
+        cluster.verdict(cluster.fencing_steps(node).as_deref(), node, companions)
+            == FencingVerdict::Undecided
+    });
+    nodes.into_iter().map(|node| &*node.name).collect()
+}
