@@ -241,7 +241,7 @@ fn fencing_that_a_variable_decides_is_named() {
         assert_eq!(
             result
                 .stderr
-                .contains("not checked: whether `a` and `b` can be fenced"),
+                .contains("not checked: whether `a`, `b` can be fenced"),
             is_named,
             "{result:?}"
         );
