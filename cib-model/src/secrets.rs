@@ -238,6 +238,8 @@ struct Search<'t> {
     found: Vec<Range<usize>>,
     /// The offset up to which the text may still belong to a value in an earlier malformed tag.
     malformed_end: usize,
+    /// The end of the last well-formed tag with a secret.
+    secret_tag_end: Option<usize>,
     /// The ids of the nvpairs that an nvpair with a secret name refers to.
     secret_ids: HashSet<String>,
     cache: CheckCache<'t>,
@@ -249,6 +251,7 @@ impl<'t> Search<'t> {
             text,
             found: Vec::new(),
             malformed_end: 0,
+            secret_tag_end: None,
             secret_ids: HashSet::new(),
             cache: CheckCache::default(),
         }
@@ -307,6 +310,13 @@ impl<'t> Search<'t> {
 
     /// Returns the offset from which a malformed tag may contain a secret.
     fn malformed_secret_start(&self, tag: &Tag, words: &str) -> Option<usize> {
+        // A secret that contains `"/><` ends its own tag, and starts this one.
+        if self
+            .secret_tag_end
+            .is_some_and(|end| end + 1 == tag.name.start)
+        {
+            return Some(tag.name.start);
+        }
         let is_secret = words.starts_with("<!ENTITY")
             || NameCheck::new(self.text, tag, &self.cache).may_be_secret(words)
             || has_secret_word(words);
@@ -330,6 +340,13 @@ impl<'t> Search<'t> {
             self.found
                 .extend(values.map(|value| range_to_mask(self.text, value)));
         }
+        let has_secret = self
+            .found
+            .last()
+            .is_some_and(|found| (tag.name.start..tag.end).contains(&found.start));
+        if has_secret {
+            self.secret_tag_end = Some(tag.end);
+        }
         let rest = tag.end..end;
         // Only whitespace should follow a tag with a secret. Other text suggests that a quote in the secret ended the
         // tag early.
@@ -337,7 +354,15 @@ impl<'t> Search<'t> {
         // In quoted mail, the `>` prefix of the next line can end a multi-line tag early.
         let continues =
             || after.contains('=') && has_secret_word(&self.text[tag.name.start..tag.end]);
-        if !is_between_lines(after) && (is_secret || continues()) {
+        if !is_between_lines(after)
+            && (is_secret
+                || (has_secret
+                    && after
+                        .lines()
+                        .next()
+                        .is_some_and(|line| line.contains(['"', '\''])))
+                || continues())
+        {
             self.found.push(rest);
         } else {
             self.scan_text(rest);

@@ -453,3 +453,18 @@ fn detects_unprintable_character_at_any_position() {
         }
     }
 }
+
+#[test]
+fn masks_secret_that_ends_its_own_tag() {
+    for markup in ["\">", "\"/>", "\"/><"] {
+        assert_hides_marker(&format!(
+            r#"<nvpair name="passwd" value="MAR{markup}KER"/>"#
+        ));
+        assert_hides_marker(&format!(
+            r#"<nvpair value="MAR{markup}KER" name="passwd"/>"#
+        ));
+        assert_hides_marker(&format!(
+            r#"<nvpair name="uri" value="https://u:MAR{markup}KER@h/"/>"#
+        ));
+    }
+}
