@@ -107,8 +107,7 @@ impl CibInfo {
             .config
             .target_release()
             .map(|target| RollingUpgrade::of(cluster, companions, target, linter.config.platform));
-        self.unjudged
-            .extend(unjudged::variable_options(file, cluster));
+        self.unjudged.extend(unjudged::variables(file, cluster));
         if !linter.is_enabled("resource-failed") {
             let status = unjudged::status(file, cluster, linter.config.now);
             self.unjudged.extend(status);

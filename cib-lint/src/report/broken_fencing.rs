@@ -6,6 +6,10 @@ use cib_rules::{Area, Category, Rule, Severity};
 
 /// Returns whether a finding shows that fencing would fail, or might switch off the wrong machine.
 pub(crate) fn breaks_fencing(cluster: &Cluster<'_>, rule: &Rule, finding: &Finding) -> bool {
+    // The cluster fences a node that it has never seen, and no device was checked for it.
+    if rule.id == "corosync-node-not-in-cib" {
+        return true;
+    }
     let subject = &finding.subject;
     let needs_fencing_enabled =
         subject.kind == "option" || rule.id == "shared-storage-without-fencing";

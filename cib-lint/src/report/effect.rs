@@ -86,7 +86,7 @@ impl Effect {
         clauses.extend(clause(
             "restarts or reloads",
             &deferred,
-            " once the cluster manages it again",
+            " once the cluster manages it again, which can restart what depends on it",
         ));
         clauses.extend(clause("unfences", &unfenced, ""));
 

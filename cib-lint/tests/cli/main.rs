@@ -39,6 +39,7 @@ mod never_silent;
 mod not_checked;
 mod old_cluster;
 mod one_loader;
+mod open_fencing;
 mod output;
 mod own_checks;
 mod packaged;

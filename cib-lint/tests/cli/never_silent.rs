@@ -230,20 +230,3 @@ proptest! {
         prop_assert!(result.stdout.contains("[fencing-disabled]") || is_named, "{}", result.stderr);
     }
 }
-
-#[test]
-fn fencing_that_a_variable_decides_is_named() {
-    for (map, is_named) in [("a:$X;b:$X", true), ("a:i-01;b:i-02", false)] {
-        let script = format!(
-            "pcs cluster setup c a b\npcs stonith create f fence_aws region=eu-west-1 pcmk_host_map=\"{map}\"\n"
-        );
-        let result = Sandbox::new(&[("a.sh", script.as_bytes())]).run(&["a.sh"]);
-        assert_eq!(
-            result
-                .stderr
-                .contains("not checked: whether `a`, `b` can be fenced"),
-            is_named,
-            "{result:?}"
-        );
-    }
-}

@@ -122,7 +122,7 @@ fn announces_restart_after_maintenance() {
     let [effect, _] = suggestion(&cib(&[NETMASK, maintenance]), "parameter-deprecated", "pcs");
     assert_eq!(
         effect,
-        "restarts or reloads `vip` once the cluster manages it again"
+        "restarts or reloads `vip` once the cluster manages it again, which can restart what depends on it"
     );
 }
 

@@ -19,6 +19,8 @@ pub(crate) enum Gap {
     Schema,
     /// The nodes may have attributes and utilization, and the cluster ACLs. `pcs config` omits all three.
     NodeValues,
+    /// The commands that create fence devices may not run.
+    FenceDevices,
 }
 
 impl Gap {

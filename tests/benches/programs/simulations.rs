@@ -23,7 +23,8 @@ pub(super) fn add_rows(table: &Table, folder: &Path) -> Outcome<()> {
         table.row(
             "  monitoring",
             "cib-lint",
-            &["status", "--format=prometheus"],
+            // An unknown result exits with 3, and is then not measured.
+            &["status", "--format=nagios"],
             &new,
         );
         if part == 10 {

@@ -193,6 +193,14 @@ fn fix_file(
     // Do not mix messages into a report on stderr, which a program may parse.
     if stream == Stream::Stdout && !scope.args.quiet {
         fix::print_applied(&fixed);
+        if !fixed.applied.is_empty()
+            && let Some(effect) = scope
+                .linter
+                .effect_between(&read.source, &fixed.source, related)
+            && effect.is_disruptive
+        {
+            output::print_message(&fix::describe_effect(&read.source, &effect));
+        }
     }
     fix::print_rejected(&fixed);
     Ok(fixed.source)

@@ -5,7 +5,7 @@ use crate::cli::CommandResult;
 use crate::cli::args::{Color, FencingArgs, FencingFormat};
 use crate::cli::output;
 use crate::fencing::{self, FencingReport, Timeouts};
-use crate::report::not_checked::lines;
+use crate::report::not_checked::{lines, unjudged};
 use crate::text::sanitize::plain;
 
 /// Runs `cib-lint fencing`. A node that cannot be fenced gives exit status 1.
@@ -13,6 +13,12 @@ pub(in crate::cli) fn run(args: &FencingArgs, color: Color) -> CommandResult {
     report::run(&args.cluster, |project, mut not_checked| {
         not_checked.extend(project.unjudged(&["stonith"]));
         let (cluster, companions) = (project.cluster, project.companions);
+        not_checked.extend(unjudged::variables(project.source.name(), cluster));
+        not_checked.extend(unjudged::unseen_nodes(
+            project.source.name(),
+            cluster,
+            companions,
+        ));
         let report = if args
             .report
             .formats(args.format)

@@ -217,7 +217,7 @@ pub(in crate::cli) fn diff(
 }
 
 /// Describes what all fixes of a file do to the running cluster.
-fn describe_effect(file: &SourceFile, effect: &Effect) -> String {
+pub(in crate::cli) fn describe_effect(file: &SourceFile, effect: &Effect) -> String {
     let text = match (&effect.summary, &effect.reason) {
         (Some(summary), None) => format!("this {summary}"),
         (None, None) => "this starts, stops and moves no service".to_owned(),

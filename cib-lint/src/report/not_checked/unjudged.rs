@@ -25,13 +25,13 @@ pub(crate) fn nodes(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
     })
 }
 
-/// Returns an entry for the nodes whose fencing a complete configuration leaves open.
+/// Returns an entry for the nodes whose fencing the configuration leaves open.
 pub(crate) fn fencing(
     file: &str,
     cluster: &Cluster<'_>,
     companions: &Companions<'_>,
 ) -> Option<NotChecked> {
-    if !cluster.knows_resources() || cluster.fence_devices().is_empty() {
+    if cluster.fence_devices().is_empty() {
         return None;
     }
     let names: BTreeSet<_> = undecided_nodes(cluster, companions)
@@ -47,6 +47,38 @@ pub(crate) fn fencing(
     );
     let help = "`cib-lint fencing` shows the devices";
     Some(entry(file, cluster, Cause::Nodes, message, help).about(Topic::Fencing))
+}
+
+/// Returns an entry for the nodes that only `corosync.conf` has.
+#[cfg(feature = "cli")]
+pub(crate) fn unseen_nodes(
+    file: &str,
+    cluster: &Cluster<'_>,
+    companions: &Companions<'_>,
+) -> Option<NotChecked> {
+    let mut names = BTreeSet::new();
+    for conf in &companions.corosync {
+        for member in conf.members() {
+            if let Some(name) = member.name()
+                && cluster.node(name.value).is_none()
+            {
+                names.insert(name.value.to_owned());
+            }
+        }
+    }
+    let message = format!(
+        "the fencing of {}, which only corosync.conf lists",
+        list(&names)
+    );
+    (!names.is_empty()).then(|| {
+        entry(
+            file,
+            cluster,
+            Cause::Nodes,
+            message,
+            "use the same nodes in both files",
+        )
+    })
 }
 
 /// Returns an entry if a script defines resources, but may be only a part of their configuration.
@@ -107,13 +139,25 @@ pub(crate) fn constraints(file: &str, cluster: &Cluster<'_>) -> Option<NotChecke
     )
 }
 
-/// Returns an entry if a script sets cluster options to values that are not known.
-pub(crate) fn variable_options(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
-    let options = facts::cluster_options()
+/// Returns an entry if a script sets cluster options or parameters of fence devices to values that are not known.
+pub(crate) fn variables(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
+    if !cluster.parsed().is_script {
+        return None;
+    }
+    let mut settings: Vec<_> = facts::cluster_options()
         .iter()
-        .filter(|_| cluster.parsed().is_script);
-    let settings = options.filter_map(|option| cluster.option(option.name));
+        .filter_map(|option| cluster.option(option.name))
+        .collect();
+    for device in cluster.fence_devices() {
+        settings.extend(
+            cluster
+                .parameters_given_to(&device.resource)
+                .iter()
+                .filter(|setting| !facts::is_secret(setting.name)),
+        );
+    }
     let names: BTreeSet<_> = settings
+        .into_iter()
         .filter(Setting::is_hidden)
         .map(|setting| setting.name.to_owned())
         .collect();

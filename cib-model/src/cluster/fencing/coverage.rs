@@ -3,6 +3,7 @@
 use super::attempt::{FencingStep, StepDevice, any, stopping_steps};
 use super::weakness::{Weakness, required_bmc};
 use super::{Endpoint, FenceDevice};
+use crate::cib::gap::Gap;
 use crate::cluster::{Cluster, ClusterNode, NodeKind};
 use crate::input::Companions;
 
@@ -155,7 +156,7 @@ impl<'c> Cluster<'c> {
         } else if self.fencing_enabled() == Some(false) {
             FencingVerdict::Disabled
         } else {
-            self.verdict(steps.as_deref(), node, companions)
+            self.certain_verdict(steps.as_deref(), node, companions)
         };
         let steps = steps.unwrap_or_default();
         NodeFencing {
@@ -179,6 +180,25 @@ impl<'c> Cluster<'c> {
         let steps = self.fencing_steps(node)?;
         let verdict = || self.verdict(Some(&steps), node, &Companions::default());
         required_bmc(&steps).filter(|_| verdict() == FencingVerdict::Covered)
+    }
+
+    /// Like [`verdict`](Self::verdict), but undecided if a script may disable fencing, or skip a device.
+    fn certain_verdict(
+        &self,
+        steps: Option<&[FencingStep<'_, 'c>]>,
+        node: &ClusterNode<'c>,
+        companions: &Companions<'_>,
+    ) -> FencingVerdict {
+        let verdict = self.verdict(steps, node, companions);
+        let is_open = self.parsed().has_gap(Gap::FenceDevices)
+            || self
+                .option("fencing-enabled")
+                .is_some_and(|setting| setting.is_hidden());
+        if is_open && verdict.can_be_fenced() == Some(true) {
+            FencingVerdict::Undecided
+        } else {
+            verdict
+        }
     }
 
     pub(super) fn verdict(
@@ -252,7 +272,7 @@ pub fn undecided_nodes<'v>(cluster: &'v Cluster<'_>, companions: &Companions<'_>
     nodes.sort_by_cached_key(|node| cluster.devices_known_to_target(&node.name).next().is_some());
     nodes.truncate(MAX_NODES);
     nodes.retain(|node| {
-        cluster.verdict(cluster.fencing_steps(node).as_deref(), node, companions)
+        cluster.certain_verdict(cluster.fencing_steps(node).as_deref(), node, companions)
             == FencingVerdict::Undecided
     });
     nodes.into_iter().map(|node| &*node.name).collect()

@@ -68,7 +68,11 @@ impl<'c> Cluster<'c> {
         };
         let is_presumed = can_fence.is_none() && self.target_condition(device).is_some();
         let is_target = can_fence.or(is_presumed.then_some(true));
-        let able = all([Some(!is_stopped), is_target, reaches]);
+        let has_open_role = self.parsed().is_script
+            && self
+                .meta(&device.resource, "target-role")
+                .is_some_and(|role| role.is_hidden());
+        let able = all([(!has_open_role).then_some(!is_stopped), is_target, reaches]);
         Eligibility {
             is_watchdog: false,
             can_fence,

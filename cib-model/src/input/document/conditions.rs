@@ -80,6 +80,21 @@ impl Contents {
         }
     }
 
+    /// Returns whether a script can configure the cluster, and yet skip the creation of a fence device.
+    pub(in crate::input) fn may_skip_fence_device(&self) -> bool {
+        let (devices, others): (Vec<_>, Vec<_>) = self
+            .parts
+            .iter()
+            .zip(&self.conditions)
+            .partition(|(part, _)| part.creates_fence_device());
+        // A condition of all other commands, such as their host, says nothing about fencing.
+        let mut common = others
+            .first()
+            .map_or_else(Vec::new, |(_, own)| (*own).clone());
+        common.retain(|condition| others.iter().all(|(_, own)| own.contains(condition)));
+        !self.is_guide && devices.iter().any(|(_, own)| !implies(&common, own))
+    }
+
     /// Returns, for each branch with a value that need not be replaced, the parts without the uncertain replacements.
     pub(in crate::input) fn without_uncertain_changes(&self) -> impl Iterator<Item = Vec<&Part>> {
         let parts = move || self.parts.iter().zip(&self.conditions);
@@ -135,6 +150,11 @@ impl Part {
             ["resource" | "stonith", verb, ..] if verb != "level" => "resources",
             _ => "configuration",
         }
+    }
+
+    fn creates_fence_device(&self) -> bool {
+        matches!(self, Self::Call(call) if call.subcommands().starts_with(&["stonith", "create"]))
+            || self.texts().any(|text| text.contains("stonith:"))
     }
 
     fn replaces(&self) -> bool {

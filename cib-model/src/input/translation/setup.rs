@@ -10,6 +10,9 @@ use crate::text::SourceFile;
 
 /// Adds the nodes to the only draft of a text whose commands were all read, and removes the gaps that it cannot have.
 pub(super) fn complete(source: &SourceFile, contents: &Contents, draft: &mut Draft) {
+    if contents.may_skip_fence_device() {
+        draft.gaps.push(Gap::FenceDevices);
+    }
     let all = tree::walk(&draft.configuration);
     // Without a resource, this is only the first step.
     if !is_followed(source, contents)
@@ -47,13 +50,17 @@ pub(super) fn complete(source: &SourceFile, contents: &Contents, draft: &mut Dra
         return;
     }
     let has_known_ids = !ids.iter().any(|id| values::is_unknown(id));
+    let has_open_level = all.iter().any(|element| {
+        element.tag() == "fencing-level" && element.text("devices").is_some_and(values::is_unknown)
+    });
     let place = nodes
         .first()
         .map(SpannedText::span)
         .or(draft.commands.first().copied())
         .unwrap_or(draft.configuration.span());
     draft.gaps.retain(|gap| match gap {
-        Gap::Options | Gap::Resources => false,
+        Gap::Options => false,
+        Gap::Resources => has_open_level,
         Gap::Constraints => !has_known_ids,
         Gap::Nodes => nodes.is_empty(),
         _ => true,
