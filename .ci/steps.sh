@@ -43,6 +43,8 @@ run_steps() {
     for name; do
         printf '\n== %s\n' "$name"
         start=$SECONDS
+        CIB_STEP_SKIPS=$(mktemp)
+        export CIB_STEP_SKIPS
         # In an `if` or before `||`, bash would ignore `set -e` inside the step.
         set +e
         (
@@ -52,6 +54,8 @@ run_steps() {
         status=$?
         set -e
         result=passed
+        [[ ! -s $CIB_STEP_SKIPS ]] || result="passed, but $(wc -l <"$CIB_STEP_SKIPS") NOT CHECKED"
+        rm -f "$CIB_STEP_SKIPS"
         ((status == 0)) || result=FAILED failed=1
         summary+=("$(summary_line "$name" $((SECONDS - start)) "$result")")
         echo "== ${summary[-1]}"

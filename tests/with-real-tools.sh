@@ -44,5 +44,5 @@ export CIB_NOT_CHECKED_FILE
 trap 'rm -f "$CIB_NOT_CHECKED_FILE"' EXIT
 status=0
 cargo test --no-fail-fast "$@" || status=$?
-sort -u "$CIB_NOT_CHECKED_FILE"
+sort -u "$CIB_NOT_CHECKED_FILE" | tee -a "${CIB_STEP_SKIPS:-/dev/null}"
 exit "$status"

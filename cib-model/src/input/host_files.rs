@@ -322,10 +322,24 @@ impl<'h, 'c> DrbdResource<'h, 'c> {
         sections.find_map(|(file, section)| Some((file, section.find(keyword)?)))
     }
 
-    /// Returns the option `allow-two-primaries` if it is on.
+    /// Returns the option `allow-two-primaries` if it is on: for this connection, or for any one of a whole resource.
+    ///
+    /// ```
+    /// use cib_model::{SourceFile, input::HostFiles};
+    ///
+    /// let text = "resource r { connection { host a; host b; net { allow-two-primaries yes; } } }";
+    /// let files = [SourceFile::new("r.res", text)];
+    /// assert!(HostFiles::read(&files).drbd_resources()[0].allows_two_primaries().is_some());
+    /// ```
     pub fn allows_two_primaries(&self) -> Option<(FileId, &'h Statement<'c>)> {
-        self.option("allow-two-primaries")
-            .filter(|(_, option)| option.text() != "no")
+        let if_on = |view: Self| {
+            view.option("allow-two-primaries")
+                .filter(|(_, option)| option.text() != "no")
+        };
+        match self.connection {
+            Some(_) => if_on(*self),
+            None => self.connections().find_map(if_on),
+        }
     }
 
     /// Iterates over the resource as each of its connections sees it. Without any, DRBD connects two hosts implicitly.
