@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use cib_model::facts::corosync_sections;
 use cib_model::facts::is_secret;
-use cib_model::internal::{hides_node_values, sbd_values};
+use cib_model::internal::{hides_node_attributes, sbd_values};
 use cib_model::resolved::corosync_values;
 use cib_model::resolved::{Model, Object, Origin, Typed, Value, Values};
 use cib_model::secrets::has_secret;
@@ -44,7 +44,7 @@ pub fn json(
             "complete": {
                 "options": cluster.knows_options(),
                 "nodes": cluster.nodes().is_some(),
-                "node_attributes": cluster.nodes().is_some() && !hides_node_values(cluster.parsed()),
+                "node_attributes": cluster.nodes().is_some() && !hides_node_attributes(cluster.parsed()),
                 "resources": cluster.knows_resources(),
                 "constraints": cluster.knows_constraints(),
             },

@@ -10,7 +10,7 @@ pub use crate::change::{
     patch::render_patch,
     script::{crm_script, pcs_script},
 };
-pub use crate::cib::gap::hides_node_values;
+pub use crate::cib::gap::{hides_capacities, hides_node_attributes};
 pub use crate::cluster::durations::exceeded_timeout;
 pub use crate::cluster::fencing::coverage::undecided_nodes;
 pub use crate::cluster::host_lists::host_machine_entries;

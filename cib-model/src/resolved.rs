@@ -30,7 +30,7 @@ pub use corosync::corosync_values;
 use resources::Resolver;
 pub use values::{Origin, Value, Values};
 
-use crate::cib::gap::hides_node_values;
+use crate::cib::gap::hides_node_attributes;
 use crate::cluster::rules::evaluate::Subject;
 use crate::cluster::{Cluster, ClusterNode, NodeKind};
 use crate::text::Span;
@@ -159,7 +159,7 @@ fn node<'c>(cluster: &'c Cluster<'c>, node: &'c ClusterNode<'c>) -> Object<'c> {
         NodeKind::Leftover => "leftover",
     };
     object.define("type", kind);
-    if hides_node_values(cluster.parsed()) {
+    if hides_node_attributes(cluster.parsed()) {
         object.params.is_partial = true;
         return object;
     }

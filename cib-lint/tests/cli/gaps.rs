@@ -55,3 +55,32 @@ fn constraints_without_resources_get_a_note() {
     let ran = Sandbox::new(&[("paste.txt", orders)]).run(&["paste.txt"]);
     assert!(ran.stderr.contains("not checked: loops"), "{ran:?}");
 }
+
+#[test]
+fn attributes_and_capacities_are_omitted_separately() {
+    const CONFIG: &str = "Pacemaker Nodes:
+ n1 n2
+Resources:
+ Resource: a (class=ocf provider=pacemaker type=Dummy)
+  Utilization: cpu=4
+ Resource: b (class=ocf provider=pacemaker type=Dummy)
+Colocation Constraints:
+  a with b (score:INFINITY) (node-attribute:site) (id:c)
+Cluster Properties:
+ placement-strategy: balanced
+";
+    for (shown, expected) in [
+        ("", [false, false]),
+        ("Node Attributes:\n n1: rack=1\n", [true, false]),
+        ("Node Utilization:\n n1: cpu=2\n", [false, true]),
+    ] {
+        let text = [CONFIG, shown].concat();
+        let ran = Sandbox::new(&[("pcs.txt", text.as_bytes())]).run(&["--format=json", "pcs.txt"]);
+        let rules = ["colocation-attribute-undefined", "demand-above-capacity"];
+        assert_eq!(
+            rules.map(|rule| ran.stdout.contains(rule)),
+            expected,
+            "{ran:?}"
+        );
+    }
+}

@@ -17,8 +17,10 @@ pub(crate) enum Gap {
     Ids,
     /// The schema version is unknown.
     Schema,
-    /// The nodes may have attributes and utilization, and the cluster ACLs. `pcs config` omits all three.
-    NodeValues,
+    /// The nodes may have attributes. Only pcs 0.9 includes them in `pcs config`.
+    NodeAttributes,
+    /// The nodes may have utilization.
+    NodeCapacities,
     /// The commands that create fence devices may not run.
     FenceDevices,
 }
@@ -33,7 +35,18 @@ impl Gap {
     ];
 }
 
-/// Returns whether the input lists nodes, but not their attributes and utilization.
-pub fn hides_node_values(parsed: &super::Parsed<'_>) -> bool {
-    parsed.has_gap(Gap::NodeValues)
+/// Returns whether the input omits the attributes of its nodes.
+pub fn hides_node_attributes(parsed: &super::Parsed<'_>) -> bool {
+    parsed.has_gap(Gap::NodeAttributes)
+}
+
+/// Returns whether the input omits the utilization of its nodes.
+pub fn hides_capacities(parsed: &super::Parsed<'_>) -> bool {
+    parsed.has_gap(Gap::NodeCapacities)
+}
+
+/// Returns whether the input omits either. It is then the output of pcs, which also omits ACLs.
+#[cfg(feature = "simulation")]
+pub(crate) fn hides_node_values(parsed: &super::Parsed<'_>) -> bool {
+    hides_node_attributes(parsed) || hides_capacities(parsed)
 }

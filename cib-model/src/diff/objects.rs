@@ -9,7 +9,7 @@ pub(crate) mod values;
 
 use std::collections::BTreeMap;
 
-use crate::cib::gap::hides_node_values;
+use crate::cib::gap::{hides_capacities, hides_node_attributes, hides_node_values};
 use crate::cib::{Attr, AttributeSet};
 use crate::cluster::{BOOTSTRAP_OPTIONS, Cluster};
 use crate::text::Span;
@@ -266,14 +266,15 @@ impl Builder<'_, '_> {
                 .kind
                 .as_ref()
                 .filter(|it| !matches!(it.as_str(), "member" | "normal"));
-            if hides_node_values(self.cluster.parsed()) {
-                object.omitted = vec![
-                    PropertyKind::Definition,
-                    PropertyKind::Parameter,
-                    PropertyKind::Utilization,
-                ];
-                self.objects.push(object);
-                continue;
+            let parsed = self.cluster.parsed();
+            if hides_node_values(parsed) {
+                object.omitted.push(PropertyKind::Definition);
+            }
+            if hides_node_attributes(parsed) {
+                object.omitted.push(PropertyKind::Parameter);
+            }
+            if hides_capacities(parsed) {
+                object.omitted.push(PropertyKind::Utilization);
             }
             object.define_attribute("type", kind);
             object.define_attribute("description", node.description.as_ref());

@@ -1,7 +1,7 @@
 //! Handles the sections that one of the two configurations lacks.
 
 use super::{Change, ChangeKind, ObjectKind};
-use crate::cib::gap::Gap;
+use crate::cib::gap::{Gap, hides_node_values};
 use crate::cib::{Attr, Node, Parsed};
 use crate::cluster::Cluster;
 use crate::text::hash::HashMap;
@@ -82,7 +82,15 @@ pub(crate) fn apply<'a>(old: &Parsed<'a>, new: &Parsed<'a>) -> Parsed<'a> {
         let name = old_node.uname.as_ref().map(Attr::as_str);
         let position = *positions.entry(name).or_insert(nodes.len());
         match nodes.get_mut(position) {
-            Some(node) if new.has_gap(Gap::NodeValues) => node.clone_from(old_node),
+            Some(node) if hides_node_values(new) => {
+                let shown = std::mem::replace(node, old_node.clone());
+                if !new.has_gap(Gap::NodeAttributes) {
+                    node.instance_attributes = shown.instance_attributes;
+                }
+                if !new.has_gap(Gap::NodeCapacities) {
+                    node.utilization = shown.utilization;
+                }
+            }
             // The status section refers to the id, which crm and pcs output can omit.
             Some(node) => node.id.clone_from(&old_node.id),
             None if new.has_gap(Gap::Nodes) || new.cib.nodes().next().is_none() => {

@@ -3,6 +3,7 @@
 use cib_model::Cluster;
 use cib_model::cib::Setting;
 use cib_model::cluster::{ClusterResource, ResourceElement};
+use cib_model::internal::hides_capacities;
 use cib_model::value::{Amount, Boolean, Scalar as _};
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
@@ -96,8 +97,11 @@ struct MaxCapacities<'c> {
 }
 
 impl<'c> MaxCapacities<'c> {
-    /// Returns `None` if the nodes are unknown.
+    /// Returns `None` if the nodes or their capacities are unknown.
     fn from_cluster(cluster: &Cluster<'c>) -> Option<Self> {
+        if hides_capacities(cluster.parsed()) {
+            return None;
+        }
         let mut largest = Self {
             by_attribute: HashMap::new(),
             unknown: HashSet::new(),

@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 
 use super::FenceDevice;
+use crate::cib::gap::hides_node_attributes;
 use crate::cib::query::setting::is_hidden;
 use crate::cib::{Attr, Cib, FencingLevel};
 use crate::cluster::constraints::pattern::{Pattern, Patterns};
@@ -171,6 +172,9 @@ impl<'c> Cluster<'c> {
         let levels = |entry: &TargetLevels<'c>| entry.iter().map(|(_, level)| *level).collect();
         if let Some(entry) = self.topology.by_name.get(&*lowercase_key(&node.name)) {
             return Some(levels(entry));
+        }
+        if !self.topology.by_attribute.is_empty() && hides_node_attributes(self.parsed()) {
+            return None;
         }
         let patterns = &self.topology.patterns;
         let matching = patterns.matching(&node.name);

@@ -1,5 +1,6 @@
 //! Permanent node attributes, which are stored in `<nodes>`.
 
+use crate::cib::gap::hides_node_attributes;
 use crate::cib::query::setting::is_hidden;
 use crate::cib::{AttributeSet, NvPair, Setting};
 use crate::cluster::settings::LayeredSets;
@@ -57,7 +58,7 @@ impl<'c> Cluster<'c> {
         }
         let mut listed = self.permanent_attributes(node);
         let is_hidden = listed.any(|(known, value)| known == name && is_hidden(value));
-        (!is_hidden).then_some(false)
+        (!is_hidden && !hides_node_attributes(self.parsed())).then_some(false)
     }
 
     /// Returns the names and values in all permanent attribute sets of a node, regardless of precedence.

@@ -1,6 +1,7 @@
 //! The attributes of a node as input for rules. A value is unknown if it depends on the running cluster.
 
 use super::evaluate::{AttributeValue, Environment, Subject};
+use crate::cib::gap::hides_node_attributes;
 use crate::cib::{Attr, NodeState, Rule};
 use crate::cluster::{Cluster, ClusterNode, NodeKind};
 use crate::value::DateTime;
@@ -73,7 +74,9 @@ impl<'c> Cluster<'c> {
             && match attributes {
                 AttributeScope::All => false,
                 AttributeScope::Permanent => {
-                    self.nodes().is_some() && self.node_attribute(node, name).is_none()
+                    self.nodes().is_some()
+                        && !hides_node_attributes(self.parsed())
+                        && self.node_attribute(node, name).is_none()
                 }
                 AttributeScope::Recorded(_) => self.recorded_attribute(node, name).is_none(),
             };

@@ -3,7 +3,7 @@
 use super::resources::UnitMap;
 use super::{Model, PlacementStrategy};
 use crate::cib::Setting;
-use crate::cib::gap::hides_node_values;
+use crate::cib::gap::hides_capacities;
 use crate::cluster::Cluster;
 use crate::drill::outcome::NotKnown;
 use crate::value::{Amount, Scalar as _};
@@ -73,7 +73,7 @@ pub(super) fn check_shown<'v>(cluster: &Cluster<'_>) -> Result<(), NotKnown<'v>>
         .option("placement-strategy")
         .is_some_and(|strategy| strategy.value.as_str() != "default");
     if uses_capacities
-        && hides_node_values(cluster.parsed())
+        && hides_capacities(cluster.parsed())
         && cluster
             .primitives()
             .iter()

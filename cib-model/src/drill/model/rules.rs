@@ -7,7 +7,7 @@ use super::resources::UnitMap;
 use super::setters::{self, AttributeSetter};
 use super::unknown::{unconditional_value, with_rule_id};
 use super::{DynamicLocation, ModelNode, promotion_attribute};
-use crate::cib::gap::hides_node_values;
+use crate::cib::gap::hides_node_attributes;
 use crate::cib::{Attr, Condition, Rule};
 use crate::cluster::rules::evaluate::{AttributeValue, Environment, Subject, Undecided};
 use crate::cluster::{Cluster, ClusterNode};
@@ -158,7 +158,7 @@ impl<'v, 'c> RuleEvaluator<'v, 'c> {
             let reason = format!("a rule asks for `{name}`, which an agent sets while it runs");
             return Err(NotKnown::new(reason));
         }
-        if value.map_or(hides_node_values(self.cluster.parsed()), |it| {
+        if value.map_or(hides_node_attributes(self.cluster.parsed()), |it| {
             it.is_hidden()
         }) {
             return Err(NotKnown::new(format!(

@@ -159,8 +159,8 @@ impl DraftBuilder {
     }
 
     pub(super) fn finish(mut self) -> Draft {
-        if self.is_output && !self.nodes.has_values() {
-            self.add_gap(Gap::NodeValues);
+        if self.is_output {
+            self.gaps.extend(self.nodes.gaps());
         }
         for node in std::mem::take(&mut self.nodes).finish() {
             self.store.add_to_section("nodes", node);

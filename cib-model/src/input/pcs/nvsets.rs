@@ -1,7 +1,6 @@
 //! Parses nvsets in pcs output. Up to pcs 0.10.13 a set is one line; later releases list the pairs below the set's id.
 
 use super::builder::DraftBuilder;
-use super::config::nodes::NodeSetKind;
 use super::config::rules;
 use super::lex::outline::Entry;
 use super::lex::split::{Annotations, trimmed_from, words};
@@ -90,11 +89,6 @@ pub(super) fn push_pairs(
     let own_id = annotations.get("id");
     let (pairs, rest) = pairs::parse(if own_id.is_some() { &text } else { line });
     for pair in &pairs {
-        if set.tag() == "utilization" {
-            builder
-                .nodes
-                .note_reference(NodeSetKind::Utilization, &pair.0);
-        }
         let mut element = pairs::new_nvpair(pair, id);
         if let Some(id) = own_id {
             element.set("id", id.span(), id.clone());

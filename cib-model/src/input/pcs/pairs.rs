@@ -1,7 +1,6 @@
 //! Parses name-value pairs, such as `ip=192.0.2.1 options="a b"`.
 
 use super::builder::DraftBuilder;
-use super::config::nodes::NodeSetKind;
 use super::lex::lines::is_blank;
 use super::lex::split::{trimmed, trimmed_from};
 use crate::input::draft::{Element, SpannedText, values};
@@ -74,9 +73,6 @@ pub(super) fn set_attribute(
 ) {
     if !is_ncname(name) {
         return builder.report_unreadable(&SpannedText::replaced(name, span), "`NAME=VALUE`");
-    }
-    if matches!(name, "node-attribute" | "score-attribute") {
-        builder.nodes.note_reference(NodeSetKind::Attributes, value);
     }
     element.set(name, span, attribute_value(value));
 }

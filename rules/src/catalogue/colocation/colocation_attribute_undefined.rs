@@ -2,6 +2,7 @@
 
 use cib_model::cib::Attr;
 use cib_model::cluster::ClusterNode;
+use cib_model::internal::hides_node_attributes;
 use cib_model::value::Score;
 use foldhash::{HashMap, HashMapExt as _};
 
@@ -69,6 +70,9 @@ fn check(cx: &mut Context<'_>) {
     let Some(nodes) = cluster.nodes() else {
         return;
     };
+    if hides_node_attributes(cluster.parsed()) {
+        return;
+    }
     let mut has: HashMap<&str, bool> = HashMap::new();
     for colocation in cluster.cib.colocations() {
         let Some(attribute) = &colocation.node_attribute else {

@@ -1,6 +1,5 @@
 //! Parses the fencing levels in `pcs config` output.
 
-use super::nodes::NodeSetKind;
 use crate::input::draft::values::join_devices;
 use crate::input::draft::{Element, SpannedText};
 use crate::input::pcs::builder::DraftBuilder;
@@ -41,7 +40,6 @@ pub(in crate::input::pcs) fn read(entry: &Entry, builder: &mut DraftBuilder) {
             "regexp" => element.set("target-pattern", target.span(), target.clone()),
             "attribute" => {
                 if let Some((name, value)) = target.split_once('=') {
-                    builder.nodes.note_reference(NodeSetKind::Attributes, &name);
                     element.set("target-attribute", name.span(), name);
                     element.set("target-value", value.span(), value);
                 }

@@ -1,16 +1,14 @@
 //! Parses nodes with their attributes and utilization. Only pcs 0.9 includes these values in `pcs config`.
 
-use std::collections::BTreeSet;
-
+use crate::cib::gap::Gap;
 use crate::input::draft::{Element, SpannedText};
 use crate::input::pcs::builder::DraftBuilder;
 use crate::input::pcs::lex::outline::Entry;
 use crate::input::pcs::lex::split::words;
 use crate::input::pcs::nvsets;
-use crate::text::Span;
 
 /// The kind of an nvset on a node.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(in crate::input::pcs) enum NodeSetKind {
     Attributes,
     Utilization,
@@ -31,8 +29,6 @@ pub(in crate::input::pcs) struct Nodes {
     names: Vec<SpannedText>,
     /// The nvsets that pcs shows, each with its node name.
     sets: Vec<(String, Element)>,
-    /// The node attribute and utilization names that the configuration refers to.
-    referenced: BTreeSet<(NodeSetKind, String)>,
 }
 
 impl Nodes {
@@ -46,16 +42,18 @@ impl Nodes {
         }
     }
 
-    /// Records that the configuration refers to a node attribute or utilization name. Ignores built-in attributes such
-    /// as `#uname`.
-    pub(in crate::input::pcs) fn note_reference(&mut self, kind: NodeSetKind, name: &SpannedText) {
-        if !name.text().starts_with('#') {
-            self.referenced.insert((kind, name.text().to_owned()));
+    /// Returns a gap for each kind of set that the output does not show.
+    pub(in crate::input::pcs) fn gaps(&self) -> Vec<Gap> {
+        let mut gaps = Vec::new();
+        for (kind, gap) in [
+            (NodeSetKind::Attributes, Gap::NodeAttributes),
+            (NodeSetKind::Utilization, Gap::NodeCapacities),
+        ] {
+            if self.sets.iter().all(|(_, set)| set.tag() != kind.tag()) {
+                gaps.push(gap);
+            }
         }
-    }
-
-    pub(in crate::input::pcs) fn has_values(&self) -> bool {
-        !self.sets.is_empty()
+        gaps
     }
 
     /// Returns a `<node>` element for each node.
@@ -70,14 +68,6 @@ impl Nodes {
         node.set("uname", name.span(), name.clone());
         for (_, set) in own {
             node.push(set.clone());
-        }
-        for kind in [NodeSetKind::Attributes, NodeSetKind::Utilization] {
-            // Add the unknown values last, so that the values that pcs shows take precedence.
-            let referenced = self.referenced.iter().filter(|(known, _)| *known == kind);
-            let names: Vec<_> = referenced.map(|(_, name)| name.as_str()).collect();
-            if !names.is_empty() {
-                node.push(unknown_nvset(kind, &names));
-            }
         }
         node
     }
@@ -99,13 +89,4 @@ pub(in crate::input::pcs) fn read(
         nvsets::push_pairs(&mut set, &rest, &id, builder);
         builder.nodes.sets.push((node.to_owned(), set));
     }
-}
-
-/// Returns an nvset in which each of `names` has an unknown value.
-fn unknown_nvset(kind: NodeSetKind, names: &[&str]) -> Element {
-    let mut set = Element::new(kind.tag(), Span::NONE).with_default_id(kind.tag());
-    for name in names {
-        nvsets::push_unknown_pair(&mut set, name);
-    }
-    set
 }
