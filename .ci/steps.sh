@@ -21,7 +21,7 @@ fi
 # Installs Debian packages.
 apt_install() {
     apt-get --quiet update
-    DEBIAN_FRONTEND=noninteractive apt-get --quiet --yes --no-install-recommends install "$@"
+    DEBIAN_FRONTEND=noninteractive apt-get --quiet -o DPkg::Lock::Timeout=300 --yes --no-install-recommends install "$@"
 }
 
 summary=()
