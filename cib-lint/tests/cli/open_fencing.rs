@@ -28,11 +28,28 @@ fn fencing_that_a_variable_decides_is_unknown() {
             true,
         ),
         (format!("{DEVICE}\npcs stonith level add 1 a $X"), true),
+        (format!("{DEVICE}\npcs stonith level add $X a f"), true),
+        (
+            format!("{DEVICE}\npcs constraint location f rule score=-INFINITY '#uname' ne $X"),
+            true,
+        ),
+        (format!("{DEVICE}\npcs stonith level add 1 $X f"), true),
+        (
+            format!("{DEVICE}\npcs stonith level add 1 regexp%$X f"),
+            true,
+        ),
+        (
+            format!("{DEVICE}\npcs stonith level add 1 'regexp%[ab]' f"),
+            false,
+        ),
         (format!("if [ -n \"$X\" ]; then\n{DEVICE}\nfi"), true),
     ] {
         let sandbox = Sandbox::new(&[("a.sh", script(&commands).as_bytes())]);
         let (lint, table) = (sandbox.run(&["a.sh"]), sandbox.run(&["fencing", "a.sh"]));
-        assert!(!lint.stdout.contains("error["), "{commands}: {lint:?}");
+        assert!(
+            !lint.stdout.contains("error[") && !lint.stdout.contains("unknown-target"),
+            "{commands}: {lint:?}"
+        );
         assert_eq!(
             lint.stderr.contains("not checked: whether `a`"),
             is_open,

@@ -12,6 +12,7 @@ use crate::cluster::{Cluster, ClusterNode};
 use crate::text::Span;
 use crate::text::hash::HashMap;
 use crate::value::Integer;
+use crate::value::placeholder::is_unknown;
 
 /// The fencing levels, grouped by target and sorted by index as in the fencer.
 #[derive(Debug, Default)]
@@ -29,6 +30,8 @@ pub(crate) struct Topology<'c> {
     /// All levels, grouped by identical target attributes.
     target_groups: Vec<Vec<&'c FencingLevel<'c>>>,
     by_target_key: HashMap<TargetKey<'c>, usize>,
+    /// Whether any level has a placeholder as its target or index. In a script, it may then apply to every node.
+    has_placeholder: bool,
 }
 
 /// The attributes that specify a level's target: the lowercase name, then the pattern, attribute and value.
@@ -44,6 +47,11 @@ impl<'c> Topology<'c> {
         topology.by_device.reserve(levels);
         topology.by_target_key.reserve(levels);
         for level in cib.fencing_levels() {
+            topology.has_placeholder |= has_placeholder_target(level)
+                || level
+                    .index
+                    .as_ref()
+                    .is_some_and(|index| is_unknown(index.as_str()));
             for (name, _) in level.device_names() {
                 let levels = topology.by_device.entry(name).or_default();
                 if levels.last().is_none_or(|last| !std::ptr::eq(*last, level)) {
@@ -97,6 +105,17 @@ impl<'c> Topology<'c> {
         });
         self.pattern_entries.get_mut(at)
     }
+}
+
+fn has_placeholder_target(level: &FencingLevel<'_>) -> bool {
+    let names = [&level.target, &level.target_attribute, &level.target_value];
+    let pattern = level.target_pattern.as_ref().map_or("", Attr::as_str);
+    // In a pattern, `[ab]` is no placeholder.
+    is_unknown(&pattern.replace('[', ""))
+        || names
+            .into_iter()
+            .flatten()
+            .any(|name| is_unknown(name.as_str()))
 }
 
 /// Returns a level's `target-attribute` and `target-value`.
@@ -169,6 +188,9 @@ impl<'c> Cluster<'c> {
         if self.topology.target_groups.is_empty() {
             return Some(Vec::new());
         }
+        if self.topology.has_placeholder && self.parsed().is_script {
+            return None;
+        }
         let levels = |entry: &TargetLevels<'c>| entry.iter().map(|(_, level)| *level).collect();
         if let Some(entry) = self.topology.by_name.get(&*lowercase_key(&node.name)) {
             return Some(levels(entry));
@@ -240,6 +262,9 @@ impl<'c> Cluster<'c> {
     /// unknown.
     pub fn meant_by(&self, level: &FencingLevel<'c>) -> Option<Vec<&ClusterNode<'c>>> {
         let nodes = self.nodes()?;
+        if self.parsed().is_script && has_placeholder_target(level) {
+            return None;
+        }
         if let Some(name) = &level.target {
             return Some(self.node(name.as_str()).into_iter().collect());
         }

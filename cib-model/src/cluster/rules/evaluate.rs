@@ -6,6 +6,7 @@ use super::compare::compare;
 use crate::cib::{Attr, Condition, Expression, Operation, RscExpression, Rule};
 use crate::cluster::{Cluster, ClusterResource, ResolvedPrimitive};
 use crate::text::Span;
+use crate::value::placeholder::is_unknown;
 use crate::value::{DateTime, Duration, Scalar as _, Version};
 
 /// The first release in which a resource expression without a provider matches OCF agents.
@@ -124,7 +125,13 @@ impl<'c> Cluster<'c> {
             .split('%')
             .skip(1)
             .any(|it| it.starts_with(|c: char| c.is_ascii_digit()));
-        if has_submatch || name.as_str() == "#role" {
+        let has_variable = self.parsed().is_script
+            && expression
+                .value
+                .iter()
+                .chain([name])
+                .any(|text| is_unknown(text.as_str()));
+        if has_submatch || has_variable || name.as_str() == "#role" {
             return Err(unsupported);
         }
         let actual = match lookup(name.as_str()) {
