@@ -39,7 +39,7 @@ use crate::change::definition::words::Tool;
 use crate::change::difference::ElementPair;
 use crate::change::element::Element;
 use crate::change::patch::render_patch;
-use crate::cib::gap::hides_node_values;
+use crate::cib::gap::hides_node_attributes;
 use crate::cib::{Parsed, parse};
 use crate::cluster::Cluster;
 use crate::diff::changes::compare_templates;
@@ -136,7 +136,7 @@ struct Planner<'p> {
 impl Planner<'_> {
     fn plan(&self, new: &Parsed<'_>) -> Result<Plan, PlanError> {
         let old = self.old.parsed();
-        if hides_node_values(old) || old.is_script {
+        if hides_node_attributes(old) || old.is_script {
             return Err(incomplete(old.source));
         }
         let old_tree = Tree::of(old).ok_or_else(|| incomplete(old.source))?;
@@ -208,7 +208,7 @@ impl Planner<'_> {
         // A changed template comes first, or each of its primitives would override it.
         let mut templates = compare_templates(self.old, &new);
         templates.retain(|change| {
-            change.kind != ChangeKind::Removed && !hides_node_values(new.parsed())
+            change.kind != ChangeKind::Removed && !hides_node_attributes(new.parsed())
         });
         let base = source.merge(old, &templates);
         let text = base.to_source(self.old.parsed());

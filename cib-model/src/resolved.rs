@@ -159,10 +159,7 @@ fn node<'c>(cluster: &'c Cluster<'c>, node: &'c ClusterNode<'c>) -> Object<'c> {
         NodeKind::Leftover => "leftover",
     };
     object.define("type", kind);
-    if hides_node_attributes(cluster.parsed()) {
-        object.params.is_partial = true;
-        return object;
-    }
+    object.params.is_partial = hides_node_attributes(cluster.parsed());
     let sets = cluster.attribute_sets(node).iter().collect();
     object
         .params

@@ -71,7 +71,7 @@ Cluster Properties:
 ";
     for (shown, expected) in [
         ("", [false, false]),
-        ("Node Attributes:\n n1: rack=1\n", [true, false]),
+        ("Node Attributes:\n n1: rack=1\n", [false, false]),
         ("Node Utilization:\n n1: cpu=2\n", [false, true]),
     ] {
         let text = [CONFIG, shown].concat();

@@ -17,7 +17,7 @@ pub(crate) enum Gap {
     Ids,
     /// The schema version is unknown.
     Schema,
-    /// The nodes may have attributes. Only pcs 0.9 includes them in `pcs config`.
+    /// The nodes may have further attributes, and the cluster ACLs. Only pcs 0.9 prints attributes, and not always all.
     NodeAttributes,
     /// The nodes may have utilization.
     NodeCapacities,
@@ -35,7 +35,7 @@ impl Gap {
     ];
 }
 
-/// Returns whether the input omits the attributes of its nodes.
+/// Returns whether the input may omit attributes of its nodes.
 pub fn hides_node_attributes(parsed: &super::Parsed<'_>) -> bool {
     parsed.has_gap(Gap::NodeAttributes)
 }
@@ -43,10 +43,4 @@ pub fn hides_node_attributes(parsed: &super::Parsed<'_>) -> bool {
 /// Returns whether the input omits the utilization of its nodes.
 pub fn hides_capacities(parsed: &super::Parsed<'_>) -> bool {
     parsed.has_gap(Gap::NodeCapacities)
-}
-
-/// Returns whether the input omits either. It is then the output of pcs, which also omits ACLs.
-#[cfg(feature = "simulation")]
-pub(crate) fn hides_node_values(parsed: &super::Parsed<'_>) -> bool {
-    hides_node_attributes(parsed) || hides_capacities(parsed)
 }

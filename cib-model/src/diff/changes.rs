@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::objects::{self, Object, ObjectKind, PropertyKind, Renames, Value};
 use super::sections::is_text;
-use crate::cib::gap::{Gap, hides_node_values};
+use crate::cib::gap::{Gap, hides_node_attributes};
 use crate::cluster::{Cluster, ClusterResource};
 use crate::text::Span;
 use crate::text::hash::{HashMap, HashSet};
@@ -193,7 +193,7 @@ fn comparable<'v>(
     let lists_nodes =
         |cluster: &Cluster<'_>| cluster.nodes().is_some() && cluster.cib.nodes().next().is_some();
     let has_nodes = lists_nodes(old) && lists_nodes(new);
-    let is_from_pcs = hides_node_values(old.parsed()) || hides_node_values(new.parsed());
+    let is_from_pcs = hides_node_attributes(old.parsed()) || hides_node_attributes(new.parsed());
     // `pcs config` lists only the nodes that run corosync.
     let remotes = old.cib.nodes().chain(new.cib.nodes()).filter(|node| {
         node.kind

@@ -9,7 +9,7 @@ pub(crate) mod values;
 
 use std::collections::BTreeMap;
 
-use crate::cib::gap::{hides_capacities, hides_node_attributes, hides_node_values};
+use crate::cib::gap::{hides_capacities, hides_node_attributes};
 use crate::cib::{Attr, AttributeSet};
 use crate::cluster::{BOOTSTRAP_OPTIONS, Cluster};
 use crate::text::Span;
@@ -267,11 +267,8 @@ impl Builder<'_, '_> {
                 .as_ref()
                 .filter(|it| !matches!(it.as_str(), "member" | "normal"));
             let parsed = self.cluster.parsed();
-            if hides_node_values(parsed) {
-                object.omitted.push(PropertyKind::Definition);
-            }
             if hides_node_attributes(parsed) {
-                object.omitted.push(PropertyKind::Parameter);
+                object.omitted = vec![PropertyKind::Definition, PropertyKind::Parameter];
             }
             if hides_capacities(parsed) {
                 object.omitted.push(PropertyKind::Utilization);

@@ -1,7 +1,7 @@
 //! Handles the sections that one of the two configurations lacks.
 
 use super::{Change, ChangeKind, ObjectKind};
-use crate::cib::gap::{Gap, hides_node_values};
+use crate::cib::gap::Gap;
 use crate::cib::{Attr, Node, Parsed};
 use crate::cluster::Cluster;
 use crate::text::hash::HashMap;
@@ -82,9 +82,9 @@ pub(crate) fn apply<'a>(old: &Parsed<'a>, new: &Parsed<'a>) -> Parsed<'a> {
         let name = old_node.uname.as_ref().map(Attr::as_str);
         let position = *positions.entry(name).or_insert(nodes.len());
         match nodes.get_mut(position) {
-            Some(node) if hides_node_values(new) => {
+            Some(node) if new.has_gap(Gap::NodeAttributes) => {
                 let shown = std::mem::replace(node, old_node.clone());
-                if !new.has_gap(Gap::NodeAttributes) {
+                if !shown.instance_attributes.is_empty() {
                     node.instance_attributes = shown.instance_attributes;
                 }
                 if !new.has_gap(Gap::NodeCapacities) {

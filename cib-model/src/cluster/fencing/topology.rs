@@ -195,7 +195,13 @@ impl<'c> Cluster<'c> {
         if let Some(entry) = self.topology.by_name.get(&*lowercase_key(&node.name)) {
             return Some(levels(entry));
         }
-        if !self.topology.by_attribute.is_empty() && hides_node_attributes(self.parsed()) {
+        if hides_node_attributes(self.parsed())
+            && self
+                .topology
+                .by_attribute
+                .keys()
+                .any(|(name, _)| self.may_omit_attribute(node, name))
+        {
             return None;
         }
         let patterns = &self.topology.patterns;

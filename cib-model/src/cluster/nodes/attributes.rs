@@ -19,6 +19,11 @@ impl<'c> Cluster<'c> {
         LayeredSets::new(self.attribute_sets(node), None, &self.references).all(&self.references)
     }
 
+    /// Returns whether the node can have this attribute although the input does not show it.
+    pub(crate) fn may_omit_attribute(&self, node: &ClusterNode<'_>, name: &str) -> bool {
+        hides_node_attributes(self.parsed()) && self.node_attribute(node, name).is_none()
+    }
+
     /// Returns the sets with the permanent attributes of a node.
     pub(crate) fn attribute_sets(&self, node: &ClusterNode<'_>) -> &'c [AttributeSet<'c>] {
         let element = self.nodes.element(&node.name);
@@ -58,7 +63,7 @@ impl<'c> Cluster<'c> {
         }
         let mut listed = self.permanent_attributes(node);
         let is_hidden = listed.any(|(known, value)| known == name && is_hidden(value));
-        (!is_hidden && !hides_node_attributes(self.parsed())).then_some(false)
+        (!is_hidden && !self.may_omit_attribute(node, name)).then_some(false)
     }
 
     /// Returns the names and values in all permanent attribute sets of a node, regardless of precedence.

@@ -160,7 +160,10 @@ impl DraftBuilder {
 
     pub(super) fn finish(mut self) -> Draft {
         if self.is_output {
-            self.gaps.extend(self.nodes.gaps());
+            self.add_gap(Gap::NodeAttributes);
+            if !self.nodes.has_capacities() {
+                self.add_gap(Gap::NodeCapacities);
+            }
         }
         for node in std::mem::take(&mut self.nodes).finish() {
             self.store.add_to_section("nodes", node);

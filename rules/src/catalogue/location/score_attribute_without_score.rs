@@ -2,6 +2,7 @@
 
 use cib_model::cib::{Attr, Setting};
 use cib_model::cluster::NodeKind;
+use cib_model::internal::hides_node_attributes;
 use cib_model::value::{Scalar as _, Score};
 use cib_model::{Span, Version};
 use foldhash::{HashSet, HashSetExt as _};
@@ -98,7 +99,9 @@ fn check(cx: &mut Context<'_>) {
                     cx.report(invalid_score_finding(id, &node.name, value));
                 }
             }
-            let bans = is_listed && cluster.version < NO_BAN_SINCE;
+            let bans = is_listed
+                && cluster.version < NO_BAN_SINCE
+                && !hides_node_attributes(cluster.parsed());
             if let (Some(node), true) = (lacking, bans) {
                 let message = format!(
                     "the location constraint {} takes its score from {}, which {} does not have: the node is banned",

@@ -1,6 +1,5 @@
 //! Parses nodes with their attributes and utilization. Only pcs 0.9 includes these values in `pcs config`.
 
-use crate::cib::gap::Gap;
 use crate::input::draft::{Element, SpannedText};
 use crate::input::pcs::builder::DraftBuilder;
 use crate::input::pcs::lex::outline::Entry;
@@ -42,18 +41,10 @@ impl Nodes {
         }
     }
 
-    /// Returns a gap for each kind of set that the output does not show.
-    pub(in crate::input::pcs) fn gaps(&self) -> Vec<Gap> {
-        let mut gaps = Vec::new();
-        for (kind, gap) in [
-            (NodeSetKind::Attributes, Gap::NodeAttributes),
-            (NodeSetKind::Utilization, Gap::NodeCapacities),
-        ] {
-            if self.sets.iter().all(|(_, set)| set.tag() != kind.tag()) {
-                gaps.push(gap);
-            }
-        }
-        gaps
+    pub(in crate::input::pcs) fn has_capacities(&self) -> bool {
+        self.sets
+            .iter()
+            .any(|(_, set)| set.tag() == NodeSetKind::Utilization.tag())
     }
 
     /// Returns a `<node>` element for each node.
