@@ -208,6 +208,8 @@ struct Assumed {
     quorum: bool,
     promotion_scores: bool,
     node_attributes: bool,
+    /// The assumption about the sets that pcs does not print.
+    sets: Option<&'static str>,
 }
 
 /// One bad consequence of an event.

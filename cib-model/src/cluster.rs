@@ -229,7 +229,10 @@ impl<'c> Cluster<'c> {
         let primitives = resources::resolve_primitives(cib, &references, agents);
         let mut nodes = Nodes::new(cib, &primitives);
         nodes.are_listed &= !parsed.has_gap(Gap::Nodes);
-        let devices = fencing::collect_devices(&primitives, version);
+        let mut devices = fencing::collect_devices(&primitives, version);
+        if !nodes.are_listed {
+            nodes.add_named(fencing::named_nodes::find(parsed, &mut devices));
+        }
         let options = options::ordered_property_sets(cib, &references);
         let option_values = SettingsByName::new(&options, &references);
         let executors = devices.iter().map(|_| OnceLock::new()).collect();
@@ -303,6 +306,12 @@ impl<'c> Cluster<'c> {
 
     /// Returns whether the document has the complete `<resources>` section, so that a missing resource does not exist.
     pub fn knows_resources(&self) -> bool {
+        self.knows_fence_devices() && !self.parsed.has_gap(Gap::Services)
+    }
+
+    /// Returns whether the document has all fence devices, even if it may lack other resources.
+    #[doc(hidden)]
+    pub fn knows_fence_devices(&self) -> bool {
         self.has_complete_section(Gap::Resources, |c| c.resources.is_some())
     }
 
@@ -315,7 +324,12 @@ impl<'c> Cluster<'c> {
     /// Returns whether the document shows how its resources are grouped, cloned and constrained. A script can do that
     /// without having all resources.
     pub(crate) fn knows_relations(&self) -> bool {
-        self.knows_constraints() && (self.knows_resources() || self.parsed.is_script)
+        self.knows_orders() && (self.knows_resources() || self.parsed.is_script)
+    }
+
+    /// Returns whether the document has all constraints, with the true order within their sets.
+    pub(crate) fn knows_orders(&self) -> bool {
+        self.knows_constraints() && !self.parsed.has_gap(Gap::SetOrder)
     }
 
     /// Returns whether a section is present and complete.

@@ -39,6 +39,7 @@ pub(crate) mod sections;
 pub(crate) mod state;
 mod status;
 mod traps;
+mod unprinted;
 
 pub use causes::Cause;
 use causes::relations::Relations;
@@ -55,6 +56,7 @@ use state::StateFilter;
 pub use traps::{Trap, TrapKind};
 
 use crate::cib::Parsed;
+use crate::cib::gap::assumption;
 use crate::cluster::Cluster;
 use crate::cluster::node_files::NodeFiles;
 use crate::drill::reconfigure::Reconfiguration;
@@ -169,7 +171,7 @@ impl Diff {
             .filter_map(|it| it.operation.as_ref())
             .collect();
         let has_status = !old_cluster.node_statuses().is_empty();
-        diff.add_assumptions(new, &operations, has_status);
+        diff.add_assumptions([old, new], &operations, has_status);
         let has_attributes = steps.last().is_some_and(|it| it.has_attributes);
         let is_stepwise = steps.len() > 1 || !operations.is_empty() || has_attributes && has_status;
         if diff.changes.is_empty() && !comparison.is_reordered && !is_stepwise {
@@ -244,7 +246,12 @@ impl Diff {
         Ok(diff)
     }
 
-    fn add_assumptions(&mut self, new: &Parsed<'_>, operations: &[&Operation], has_status: bool) {
+    fn add_assumptions(
+        &mut self,
+        [old, new]: [&Parsed<'_>; 2],
+        operations: &[&Operation],
+        has_status: bool,
+    ) {
         if !self.changes.is_empty()
             && new
                 .cib
@@ -253,6 +260,9 @@ impl Diff {
                 .any(|scoped| scoped.rule().date_expressions().next().is_some())
         {
             self.assumptions.push("what rules with dates do at other times is not checked; try those times with --now");
+        }
+        if !self.changes.is_empty() && (assumption(old).is_some() || assumption(new).is_some()) {
+            self.assumptions.push("assumed: there is no second set of options or parameters, which pcs would not print");
         }
         self.assumptions.extend(
             operations

@@ -30,6 +30,8 @@ mod calls;
 pub(crate) mod comments;
 pub(crate) mod companions;
 #[cfg(feature = "readers")]
+mod corosync_setup;
+#[cfg(feature = "readers")]
 mod crmsh;
 pub(crate) mod decode;
 pub(crate) mod detect;

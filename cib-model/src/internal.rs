@@ -10,12 +10,16 @@ pub use crate::change::{
     patch::render_patch,
     script::{crm_script, pcs_script},
 };
-pub use crate::cib::gap::{hides_capacities, hides_node_attributes};
+pub use crate::cib::gap::{
+    assumption, has_uncertain_devices, hides_capacities, hides_node_attributes, hides_set_order,
+};
 pub use crate::cluster::durations::exceeded_timeout;
 pub use crate::cluster::fencing::coverage::undecided_nodes;
+pub use crate::cluster::fencing::named_nodes::{fencing_members, fencing_node, fencing_nodes};
 pub use crate::cluster::host_lists::host_machine_entries;
 pub use crate::cluster::machines::{PlugSource, SwitchedMachine, switched_machines};
 pub use crate::cluster::node_files::{with_files_of, with_votes};
+pub use crate::cluster::platform::set_corosync_release;
 #[cfg(feature = "readers")]
 pub use crate::cluster::platform::tool_releases;
 pub use crate::cluster::plug_defect::{PlugDefect, plug_defect};
@@ -37,11 +41,14 @@ pub use crate::facts::command_forms::ToolReleases;
 pub use crate::facts::fence_values::{ValueCheck, has_machine_list};
 pub use crate::facts::replication::is_drbd_constraint;
 pub use crate::facts::synonyms::parameter_synonyms;
+pub use crate::input::companions::GENERATED_COROSYNC;
 #[cfg(feature = "readers")]
 pub use crate::input::document::play::Play;
 #[cfg(feature = "readers")]
 pub use crate::input::translation::{
-    acts_on_cluster, lacks_backslash, operations, sets_up_cluster, unsupported_commands,
+    Mistake, acts_on_cluster,
+    generated::{GeneratedFiles, generated_files},
+    lacks_backslash, mistakes, operations, sets_up_cluster, unsupported_commands,
 };
 pub use crate::resolved::sbd::sbd_values;
 pub use crate::secrets::exit_reasons::{mask_log_message, secret_values, without_secrets};

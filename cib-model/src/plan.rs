@@ -39,7 +39,7 @@ use crate::change::definition::words::Tool;
 use crate::change::difference::ElementPair;
 use crate::change::element::Element;
 use crate::change::patch::render_patch;
-use crate::cib::gap::hides_node_attributes;
+use crate::cib::gap::is_pcs_output;
 use crate::cib::{Parsed, parse};
 use crate::cluster::Cluster;
 use crate::diff::changes::compare_templates;
@@ -136,7 +136,7 @@ struct Planner<'p> {
 impl Planner<'_> {
     fn plan(&self, new: &Parsed<'_>) -> Result<Plan, PlanError> {
         let old = self.old.parsed();
-        if hides_node_attributes(old) || old.is_script {
+        if is_pcs_output(old) || old.is_script {
             return Err(incomplete(old.source));
         }
         let old_tree = Tree::of(old).ok_or_else(|| incomplete(old.source))?;
@@ -207,9 +207,8 @@ impl Planner<'_> {
         let notes = Selection::new(self.old, &new, self.options)?.notes;
         // A changed template comes first, or each of its primitives would override it.
         let mut templates = compare_templates(self.old, &new);
-        templates.retain(|change| {
-            change.kind != ChangeKind::Removed && !hides_node_attributes(new.parsed())
-        });
+        templates
+            .retain(|change| change.kind != ChangeKind::Removed && !is_pcs_output(new.parsed()));
         let base = source.merge(old, &templates);
         let text = base.to_source(self.old.parsed());
         let changes = Selection::new(&self.cluster(&read(&text)?.0), &new, self.options)?.changes;

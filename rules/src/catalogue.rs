@@ -537,6 +537,8 @@ mod rules {
 
 mod schema {
     pub(super) mod allow_without_effect;
+    pub(super) mod cib_never_pushed;
+    pub(super) mod command_id_unknown;
     pub(super) mod command_not_checked;
     pub(super) mod command_unsupported;
     pub(super) mod conflicting_attributes;
@@ -634,6 +636,12 @@ pub static COMMAND_NOT_CHECKED: &Rule = &schema::command_not_checked::RULE;
 
 /// The rule for a command that the present or the target release of pcs or crmsh rejects.
 pub static COMMAND_UNSUPPORTED: &Rule = &schema::command_unsupported::RULE;
+
+/// The rule for a command that names a resource or node which a new cluster does not have.
+pub static COMMAND_ID_UNKNOWN: &Rule = &schema::command_id_unknown::RULE;
+
+/// The rule for a copy of the CIB whose changes do not reach the cluster.
+pub static CIB_NEVER_PUSHED: &Rule = &schema::cib_never_pushed::RULE;
 
 /// The rule for a variable or key that the Ansible role `ha_cluster` ignores.
 pub static ROLE_VARIABLE_IGNORED: &Rule = &schema::role_variable_ignored::RULE;

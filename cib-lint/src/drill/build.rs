@@ -8,7 +8,7 @@ mod unaffected;
 use cib_model::analysis;
 use cib_model::cluster::{ClusterResource, NodeKind, ResourceElement};
 use cib_model::drill::{Drill, Event, NotKnown};
-use cib_model::internal::{Judgement, acts_without, hides_node_attributes};
+use cib_model::internal::{Judgement, acts_without, assumption, hides_node_attributes};
 use cib_model::secrets::Secrets;
 use cib_model::value::DateTime;
 use cib_model::value::{Boolean, Scalar as _};
@@ -256,6 +256,7 @@ impl DrillReport {
         self.events = played;
         self.assumed = Assumed {
             node_attributes: hides_node_attributes(cluster.parsed()),
+            sets: assumption(cluster.parsed()),
             quorum: acts_without(drill, &[]).is_none(),
             promotion_scores: Judgement::new(drill).is_ok_and(|it| it.assumes_promotion_scores()),
         };

@@ -279,7 +279,8 @@ fn notes(report: &DrillReport, rows: &[EventRow<'_>]) -> Vec<String> {
         (has_event(EventKind::ResourceFails), FAILED_FOR_GOOD),
     ];
     let assumptions = assumptions.iter().filter(|it| it.0);
-    let assumptions: Vec<_> = assumptions.map(|it| it.1).collect();
+    let mut assumptions: Vec<_> = assumptions.map(|it| it.1).collect();
+    assumptions.extend(report.assumed.sets);
     if !assumptions.is_empty() {
         notes.push(format!("Assumed: {}.", prose_list(assumptions, "and")));
     }

@@ -125,6 +125,7 @@ fn report(nodes: &str, services: &str, running: &str, events: &[(&str, &str)]) -
             quorum: true,
             promotion_scores: true,
             node_attributes: false,
+            sets: None,
         },
         doubt: None,
         unsettled: None,

@@ -15,12 +15,13 @@ use cib_model::cluster::{
 use cib_model::corosync::EvenSplit;
 use cib_model::facts::Through;
 use cib_model::input::{Companions, HostFiles};
+use cib_model::internal::{fencing_members, fencing_nodes};
 use cib_model::secrets::password_in_uri;
 use cib_model::value::Duration;
 use cib_model::{Cluster, SourceFile, Version};
 use truncate::{ListDetail, nodes_needing_full_lists};
 
-use super::labels::{CANNOT_WORK, CONDITION, FINDING, LEVEL_STOPS_NOTHING};
+use super::labels::{CANNOT_WORK, CONDITION, FINDING, LEVEL_STOPS_NOTHING, UNLISTED};
 use super::{
     Coverage, Delay, Device, Endpoint, Fault, FencedNode, FencingReport, Half, IdleDevice, Kind,
     Outcome, Split, Tie, Way, Weakness,
@@ -29,7 +30,7 @@ use crate::linter::Config;
 use crate::linter::project::Project;
 
 /// Returns the fencing report for each file of a cluster, in order. An entry is `None` if the file is not a CIB, cannot
-/// be parsed, or lists no nodes. For other settings, use [`Project::load_each`].
+/// be parsed, or neither lists nor names its nodes. For other settings, use [`Project::load_each`].
 pub fn of_files(sources: &[SourceFile], pacemaker: Option<Version>) -> Vec<Option<FencingReport>> {
     Project::load_each(sources, &Config::for_release(pacemaker), |project| {
         FencingReport::of_project(project)
@@ -41,16 +42,19 @@ impl FencingReport {
     ///
     /// Of the related files, `corosync.conf` determines which partition keeps quorum in a split.
     pub fn new(cluster: &Cluster<'_>, companions: &Companions<'_>) -> Option<Self> {
+        cluster.nodes()?;
         Self::build(cluster, companions, HostFiles::NONE, ListDetail::Whole)
     }
 
     /// Builds the report for a table or picture. It shortens the lists of nodes that can run a device, which are
     /// quadratic in the size of the cluster.
     pub fn for_display(cluster: &Cluster<'_>, companions: &Companions<'_>) -> Option<Self> {
+        cluster.nodes()?;
         Self::build(cluster, companions, HostFiles::NONE, ListDetail::Short)
     }
 
-    /// Like [`FencingReport::new`], but also uses the files of the nodes.
+    /// Like [`FencingReport::new`], but also uses the files of the nodes, and without a list, the nodes that the
+    /// document names.
     pub(crate) fn of_project(project: &Project<'_>) -> Option<Self> {
         Self::build(
             project.cluster,
@@ -85,11 +89,11 @@ impl FencingReport {
             fencing.verdict = doubts.verdict(&fencing);
             fenced_node(&fencing, cluster, (&findings, &hypervisors), lists)
         };
-        let nodes = cluster.nodes()?.iter();
-        let mut nodes: Vec<FencedNode> = nodes.map(|node| fenced(node, lists)).collect();
+        let all = fencing_nodes(cluster)?;
+        let mut nodes: Vec<FencedNode> = all.iter().map(|node| fenced(node, lists)).collect();
         if lists == ListDetail::Short {
             let counted = nodes_needing_full_lists(&nodes);
-            for (at, (filled, node)) in nodes.iter_mut().zip(cluster.nodes()?).enumerate() {
+            for (at, (filled, node)) in nodes.iter_mut().zip(all).enumerate() {
                 if counted.contains(&at) {
                     *filled = fenced(node, ListDetail::Whole);
                 }
@@ -154,6 +158,7 @@ fn fenced_node<'c>(
             .chain(hypervisor.cloned())
             .chain(cluster.fencing_condition(fencing).map(condition))
             .chain(findings.map(|text| Weakness::new(FINDING, text.clone())))
+            .chain(cluster.nodes().is_none().then(unlisted))
             .collect(),
     }
 }
@@ -342,6 +347,11 @@ fn weakness(weakness: &ModelWeakness<'_, '_>, steps: &[FencingStep<'_, '_>]) -> 
     }
 }
 
+fn unlisted() -> Weakness {
+    let text = "the nodes are not listed: the cluster may have others";
+    Weakness::new(UNLISTED, text.to_owned())
+}
+
 /// Describes the condition on which a device without a host list fences a node.
 fn condition((device, condition): (&FenceDevice<'_>, TargetCondition)) -> Weakness {
     let id = device.id();
@@ -435,7 +445,7 @@ fn quorum_in_even_split(companions: &Companions<'_>) -> Option<Tie> {
 /// Analyzes one split of the cluster into two halves; for two nodes, it is the only one. With an odd number of nodes,
 /// the larger half has quorum, so there is nothing to report unless quorum is ignored.
 fn split(cluster: &Cluster<'_>, tie: Option<Tie>) -> Option<Split> {
-    let members = cluster.members()?;
+    let members = fencing_members(cluster)?;
     if cluster.fencing_enabled() == Some(false) {
         return None;
     }

@@ -22,6 +22,9 @@ pub(super) const CONDITION: &str = "condition";
 /// The kind of weakness that repeats a finding of the lint.
 pub(super) const FINDING: &str = "finding";
 
+/// The kind of weakness of each node in a document that does not list its nodes, but only names some.
+pub(super) const UNLISTED: &str = "unlisted";
+
 /// The problem of a device whose agent or parameter is missing, or whose parameter or plug is rejected.
 pub(super) const CANNOT_WORK: &str = "cannot work as configured";
 
@@ -55,10 +58,13 @@ pub(super) fn title(report: &FencingReport) -> String {
 /// Returns the summary line, such as "3 of 4 nodes can be fenced, 1 CANNOT BE FENCED (node4)".
 pub(crate) fn summary(report: &FencingReport) -> String {
     let tally = report.tally();
+    let mut weaknesses = report.nodes.iter().flat_map(|node| &node.weaknesses);
+    let is_unlisted = weaknesses.any(|weakness| weakness.kind == UNLISTED);
+    let noun = if is_unlisted { "named node" } else { "node" };
     let mut parts = vec![format!(
         "{} of {} can be fenced",
         tally.fenced,
-        count(tally.nodes, "node")
+        count(tally.nodes, noun)
     )];
     match report
         .nodes
@@ -76,6 +82,9 @@ pub(crate) fn summary(report: &FencingReport) -> String {
         let gaps: Vec<String> = report.gaps().map(|node| node.name.clone()).collect();
         let gaps = short_list(&gaps, 8);
         parts.push(format!("{} {NOT_FENCED} ({gaps})", tally.not_fenced));
+    }
+    if is_unlisted {
+        parts.push("other nodes unknown".to_owned());
     }
     parts.join(", ")
 }

@@ -6,7 +6,7 @@ mod layout;
 
 use layout::{Block, Cell, Widths, add_lines};
 
-use super::labels::{self, CONDITION, FINDING, NOT_FENCED};
+use super::labels::{self, CONDITION, FINDING, NOT_FENCED, UNLISTED};
 use super::{Coverage, Device, FencedNode, FencingReport, Split, Timeouts, Way};
 use crate::text::terminal::{Page, Style};
 
@@ -117,7 +117,7 @@ fn block(node: &FencedNode) -> Block {
     let weak_points = node
         .weaknesses
         .iter()
-        .filter(|weakness| !is_gap && ![CONDITION, FINDING].contains(&weakness.kind))
+        .filter(|weakness| !is_gap && ![CONDITION, FINDING, UNLISTED].contains(&weakness.kind))
         .map(|weakness| Cell::styled(labels::line(&weakness.text), Style::Doubtful));
     Block {
         name: Cell::styled(

@@ -39,6 +39,13 @@ impl Linter {
     ) {
         let (mut spans, mut messages) = (HashSet::default(), HashSet::default());
         let mut known = 0;
+        // The quorum settings of the commands apply to all alternatives. Those of the role do not apply to its tasks.
+        let no_files = RelatedFiles::default();
+        let generated = match translation.role() {
+            None => no_files.with_generated(translation),
+            Some(_) => None,
+        };
+        let related = generated.as_ref().unwrap_or(&no_files);
         for alternative in translation.alternatives() {
             for (rule, finding) in &found[known..] {
                 spans.insert((rule.id, finding.primary.span));
@@ -48,12 +55,12 @@ impl Linter {
             let Ok(parsed) = alternative.parse() else {
                 continue;
             };
-            let (alone, mut own_survey) = (&RelatedFiles::default(), CibInfo::default());
+            let mut own_survey = CibInfo::default();
             own_survey.omits_commands = survey.omits_commands;
             let to_original_span = |place| alternative.original(place);
             let own = self.lint_derived(
                 &parsed,
-                alone,
+                related,
                 alternative.language(),
                 &mut own_survey,
                 to_original_span,

@@ -1,9 +1,11 @@
 //! Checks the commands of a script themselves, apart from the configuration that they build.
 
 use cib_model::input::{Companions, Translation};
-use cib_model::internal::{ToolReleases, operations, tool_releases, unsupported_commands};
+use cib_model::internal::{
+    Mistake, ToolReleases, mistakes, operations, tool_releases, unsupported_commands,
+};
 use cib_model::{Parsed, SourceFile};
-use cib_rules::reading::COMMAND_UNSUPPORTED;
+use cib_rules::reading::{CIB_NEVER_PUSHED, COMMAND_ID_UNKNOWN, COMMAND_UNSUPPORTED};
 
 use super::read_errors::syntax_finding;
 use super::survey::CibInfo;
@@ -11,7 +13,7 @@ use super::{Linter, RuleFindings};
 use crate::report::not_checked::unjudged;
 
 impl Linter {
-    /// Returns the commands that the target or the present release rejects, and records those that nothing checks.
+    /// Returns the commands that fail or have no effect, and records those that nothing checks.
     pub(super) fn check_commands(
         &self,
         source: &SourceFile,
@@ -25,6 +27,23 @@ impl Linter {
         survey
             .unjudged
             .extend(unjudged::bare_setup(source, translation, parsed));
+        let mut findings = self.find_unsupported_commands(translation, parsed);
+        for (mistake, error) in mistakes(translation) {
+            let rule = match mistake {
+                Mistake::UnknownId => COMMAND_ID_UNKNOWN,
+                Mistake::NeverPushed => CIB_NEVER_PUSHED,
+            };
+            self.push_if_enabled(&mut findings, rule, syntax_finding(error));
+        }
+        findings
+    }
+
+    /// Returns the commands that the target or the present release rejects.
+    fn find_unsupported_commands(
+        &self,
+        translation: &Translation,
+        parsed: &Parsed<'_>,
+    ) -> RuleFindings {
         if !parsed.is_script || !self.is_enabled(COMMAND_UNSUPPORTED.id) {
             return Vec::new();
         }

@@ -5,7 +5,7 @@ use crate::linter::selector::RuleSelector;
 use crate::linter::suppress::allow::Allow;
 use cib_model::facts::{Agent, Platform, Profile, Schema};
 use cib_model::input::Companions;
-use cib_model::internal::with_votes;
+use cib_model::internal::{set_corosync_release, with_votes};
 use cib_model::text::Language;
 use cib_model::value::DateTime;
 use cib_model::{Cluster, Parsed, Version};
@@ -120,7 +120,7 @@ impl Config {
         let cluster = Cluster::with_agents(parsed, self.pacemaker, &self.agents)
             .with_platform(self.current_platform);
         for conf in &companions.corosync {
-            conf.set_cluster_release(self.corosync, cluster.corosync_generation());
+            set_corosync_release(conf, self.corosync, &cluster);
         }
         with_votes(cluster, companions)
     }

@@ -2,14 +2,14 @@
 //! recovered, and any other text through its translation.
 
 use super::read_errors::{foreign_document, map_to_original, syntax_finding};
-use super::related::RelatedFiles;
+use super::related::{RelatedFiles, map_to_text};
 use super::survey::CibInfo;
 use super::{Config, Linter, RuleFindings, alternatives, continuation, role, threads};
 use crate::linter::selector::is_own_id;
 use crate::report::not_checked::Cause;
 use cib_model::cib::WellFormed;
 use cib_model::input::{FileId, Translation};
-use cib_model::internal::Play;
+use cib_model::internal::{Play, generated_files};
 use cib_model::schema::ValidationReport;
 use cib_model::secrets::Secrets;
 use cib_model::text::Language;
@@ -153,16 +153,13 @@ impl Linter {
         findings.extend(self.check_commands(source, translation, &parsed, survey));
         let original = |place| translation.original(place);
         let language = translation.language();
-        let completed = related.with_role(translation);
+        let completed = related.with_generated(translation);
         let related = completed.as_ref().unwrap_or(related);
         // The next run of Ansible would undo the change of a command.
         survey.omits_commands = self.config.commands.is_none()
             && (translation.role().is_some() || Play::of(source).is_some());
         let mut found = self.lint_derived(&parsed, related, language, survey, original);
         if let Some(variables) = translation.role() {
-            found.retain_mut(|(rule, finding)| {
-                role::map_to_variables(finding, variables) || is_own_id(rule.id)
-            });
             for finding in role::ignored_keys(variables) {
                 self.push_if_enabled(&mut findings, reading::ROLE_VARIABLE_IGNORED, finding);
             }
@@ -183,6 +180,11 @@ impl Linter {
             found.retain(|it| remaining.contains(&finding_key(it, source)));
         }
         self.add_alternative_findings(translation, &mut found, survey);
+        if let Some(generated) = generated_files(translation) {
+            found.retain_mut(|(rule, finding)| {
+                map_to_text(finding, generated) || is_own_id(rule.id)
+            });
+        }
         found.retain(|it| !alternatives::is_between_branches(it, translation));
         findings.extend(found);
         findings

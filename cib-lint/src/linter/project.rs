@@ -79,13 +79,14 @@ impl Project<'_> {
         results.collect()
     }
 
-    /// Returns what a report on the configuration does not cover: failures in the status section, and the parameters of
-    /// unknown agents of these classes, such as `ocf`.
+    /// Returns what a report on the configuration does not cover: failures in the status section, the parameters of
+    /// unknown agents of these classes, such as `ocf`, and the assumptions about the input.
     pub fn unjudged(&self, agent_classes: &[&str]) -> Vec<NotChecked> {
         let file = self.source.name();
         let status = unjudged::status(file, self.cluster, self.config.now);
         let agents = unjudged::agents(file, self.cluster, agent_classes);
-        status.into_iter().chain(agents).collect()
+        let assumed = unjudged::assumed(file, self.cluster);
+        status.into_iter().chain(agents).chain(assumed).collect()
     }
 
     /// Returns the line of [`source`](Self::source) for a span of the cluster. `None` if the file only implies that part.
@@ -138,7 +139,7 @@ impl<'l> Loader<'l> {
         };
         let parsed = trimmed.as_ref().map_or(parsed, parse);
         let parsed = parsed.map_err(|it| self.malformed(source, it.span, &it.message))?;
-        let completed = translation.and_then(|it| related.with_role(it));
+        let completed = translation.and_then(|it| related.with_generated(it));
         let RelatedFiles {
             companions, hosts, ..
         } = completed.as_ref().unwrap_or(&related);

@@ -1,7 +1,10 @@
 //! Parses the files that accompany a CIB.
 
-use cib_model::SourceFile;
-use cib_model::input::{Companions, HostFiles, Translation};
+use cib_model::input::{Companions, FileId, HostFiles, Translation};
+use cib_model::internal::{GeneratedFiles, generated_files};
+use cib_model::{SourceFile, Span};
+use cib_rules::Label;
+use cib_rules::finding::Finding;
 
 /// The parsed files that accompany a CIB.
 #[derive(Default)]
@@ -20,14 +23,25 @@ impl<'c> RelatedFiles<'c> {
         }
     }
 
-    /// Adds the files that the Ansible role writes. Returns `None` for other input.
-    pub(super) fn with_role(&self, translation: &'c Translation) -> Option<RelatedFiles<'_>> {
-        let role = translation.role()?;
+    /// Adds the files that the commands or the Ansible role write. Returns `None` if there are none.
+    pub(super) fn with_generated(&self, translation: &'c Translation) -> Option<RelatedFiles<'_>> {
+        let generated = generated_files(translation)?;
         let mut files = Self::read(self.sources);
-        if let Some(companions) = role.complete(&files.companions) {
+        if let Some(companions) = generated.complete(&files.companions) {
             files.companions = companions;
         }
-        role.complete_hosts(&mut files.hosts);
+        generated.complete_hosts(&mut files.hosts);
         Some(files)
     }
+}
+
+/// Moves the labels in generated files to the text that describes them. Returns false if the finding has no span there.
+pub(super) fn map_to_text(finding: &mut Finding, generated: &GeneratedFiles) -> bool {
+    let map = |label: &mut Label| {
+        let place = generated.locate(label.file, label.span);
+        (label.file, label.span) = place.unwrap_or((FileId::Cib, Span::new(0, 0)));
+        place.is_some()
+    };
+    finding.related.retain_mut(map);
+    map(&mut finding.primary)
 }

@@ -117,8 +117,10 @@ impl CibInfo {
             self.unjudged
                 .extend(unjudged::fencing(file, cluster, companions));
         }
+        self.unjudged.extend(unjudged::assumed(file, cluster));
         self.unjudged.extend(unjudged::script(file, cluster));
         self.unjudged.extend(unjudged::constraints(file, cluster));
+        self.unjudged.extend(unjudged::set_order(file, cluster));
         if linter.is_enabled("parameter-unknown") {
             let agents = unjudged::agents(file, cluster, &["ocf", "stonith"]);
             self.unjudged.extend(agents);

@@ -55,6 +55,8 @@ pub enum Cause {
     Excerpt,
     /// One of the team's own checks needs a value that is unknown.
     Check,
+    /// The input cannot show something, so the checks have assumed what is usual.
+    Assumed,
 }
 
 /// What an entry is about, where its cause leaves that open.
@@ -91,6 +93,7 @@ impl Cause {
             Self::Partial => "partial",
             Self::Excerpt => "excerpt",
             Self::Check => "check",
+            Self::Assumed => "assumed",
         }
     }
 
@@ -122,6 +125,7 @@ impl NotChecked {
         let lead = match self.cause {
             Cause::Input | Cause::Skipped => "",
             Cause::Syntax => "could not be read: ",
+            Cause::Assumed => "assumed: ",
             Cause::Command | Cause::Partial => "read in part: ",
             Cause::Status | Cause::Nodes | Cause::Agent | Cause::Excerpt | Cause::Check => {
                 "not checked: "

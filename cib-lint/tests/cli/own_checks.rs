@@ -175,12 +175,6 @@ fn checks_see_effective_values() {
 fn unknown_values_are_not_checked() {
     let script = "#!/bin/sh\npcs resource create vip IPaddr2 ip=$IP op monitor interval=$I\n";
     let switched = "#!/bin/sh\npcs resource create a Dummy op monitor interval=5 enabled=$ON\n";
-    // pcs does not show that `b` may refer to the operations of `a`.
-    let shared = "Resources:
- Resource: a (class=ocf provider=heartbeat type=Dummy)
-  Operations: monitor interval=10s (a-monitor)
- Resource: b (class=ocf provider=heartbeat type=Dummy)
-";
     let role = "ha_cluster_cluster_name: c\nha_cluster_totem:\n  options:\n    - name: join\n      value: 60\n";
     let scores = "node 1: n1\nprimitive a ocf:heartbeat:Dummy\nprimitive b ocf:heartbeat:Dummy\ncolocation c {{ score }}: a b\n";
     for (text, body) in [
@@ -193,10 +187,6 @@ fn unknown_values_are_not_checked() {
         (script, "agent = 'fence_kdump'\ncount = 1"),
         (script, "corosync.totem.token = 3000"),
         (scores, "kind = 'colocation'\nobject.score = 0"),
-        (
-            shared,
-            "resource = 'b'\noperations.monitor.interval = { max = 60 }",
-        ),
         (role, "corosync.quorum.two_node = 1"),
         (COROSYNC, STICKY),
     ] {
@@ -204,6 +194,29 @@ fn unknown_values_are_not_checked() {
         sandbox.write("input", text);
         assert_eq!(verdict(&sandbox, "input"), "?", "{body}");
     }
+}
+
+#[test]
+fn pcs_output_is_assumed_to_show_all_operations() {
+    let output = "Resources:
+ Resource: a (class=ocf provider=heartbeat type=Dummy)
+  Operations: monitor interval=10s (a-monitor)
+ Resource: b (class=ocf provider=heartbeat type=Dummy)
+";
+    let body = "agent = 'ocf:*'\noperations.monitor.interval = { max = 60 }";
+    let sandbox = sandbox(&check(body));
+    sandbox.write("input", output);
+    assert_eq!(verdict(&sandbox, "input"), "b");
+}
+
+#[test]
+fn platform_gives_default_of_token() {
+    let sandbox = sandbox(&check("corosync.totem.token = { min = 3000 }"));
+    sandbox.write("corosync.conf", COROSYNC.replace("  token: 3000\n", ""));
+    assert_eq!(verdict(&sandbox, "corosync.conf"), "?");
+    assert_eq!(verdict(&sandbox, "--platform rhel-9 corosync.conf"), "");
+    assert_ne!(verdict(&sandbox, "--platform sles-15 corosync.conf"), "");
+    assert_ne!(verdict(&sandbox, "--platform sles-15 corosync.conf"), "?");
 }
 
 #[test]

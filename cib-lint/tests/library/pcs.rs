@@ -74,7 +74,7 @@ fn accounts_for_operations_that_pcs_adds() {
 
 #[test]
 fn omitted_parts_cause_no_findings() {
-    // A set that pcs does not show may have the parameter, and the nodes may have the attribute and the memory.
+    // The nodes may have the attribute and the memory. A second set of parameters is assumed not to exist.
     let text = "Cluster Name: x
 Pacemaker Nodes:
  node1 node2
@@ -95,11 +95,8 @@ Cluster Properties: cib-bootstrap-options
   stonith-enabled=true
 ";
     let rules: BTreeSet<_> = findings(text).into_iter().map(|(rule, _)| rule).collect();
-    for rule in [
-        "parameter-missing",
-        "demand-above-capacity",
-        "fencing-level-unknown-target",
-    ] {
+    assert!(rules.contains("parameter-missing"), "{rules:?}");
+    for rule in ["demand-above-capacity", "fencing-level-unknown-target"] {
         assert!(!rules.contains(rule), "{rules:?}");
     }
 }

@@ -9,6 +9,7 @@ use crate::cluster::{Cluster, ClusterResource};
 use crate::secrets::has_secret;
 use crate::text::hash::HashMap;
 use crate::text::{Edit, Language, is_printable, shell_word};
+use crate::value::placeholder::is_unknown;
 use crate::value::{Duration, Scalar as _};
 
 /// Generates the crm or pcs commands that apply changes to one configuration.
@@ -92,6 +93,12 @@ impl<'v, 'c> Commands<'v, 'c> {
         let (removals, others): (Vec<_>, Vec<_>) = changes.iter().partition(is_removal);
         // A command shows only a placeholder for a secret, so it cannot move one.
         if !removals.is_empty() && others.iter().copied().any(sets_secret) {
+            return None;
+        }
+        // The shell of the user does not know the variable.
+        let names_variable =
+            |change: &Change| matches!(change, Change::Location { node, .. } if is_unknown(node));
+        if changes.iter().any(names_variable) {
             return None;
         }
         if self.language != Language::Xml && changes.iter().any(|it| self.has_conflict(it)) {

@@ -9,10 +9,17 @@ pub(crate) enum Gap {
     Options,
     /// There may be other resources.
     Resources,
+    /// There may be other resources, but no other fence devices.
+    Services,
     /// There may be other constraints.
     Constraints,
-    /// Resources may have further parameter sets besides the one in the input.
+    /// pcs has printed only the first set of parameters, meta-attributes and utilization of each resource. Further sets
+    /// are rare, so checks assume that there are none. Only a comparison must allow for them.
     Sets,
+    /// Like [`Self::Sets`], for the sets of cluster options.
+    OptionSets,
+    /// The members of an order set are in alphabetical order, as pcs 0.11.6 to 0.12.2 print them whatever their order is.
+    SetOrder,
     /// The real ids may differ from those in the input, so references may appear to dangle.
     Ids,
     /// The schema version is unknown.
@@ -21,8 +28,10 @@ pub(crate) enum Gap {
     NodeAttributes,
     /// The nodes may have utilization.
     NodeCapacities,
-    /// The commands that create fence devices may not run.
+    /// The commands that create fence devices may not run, or the devices may differ from those in the input.
     FenceDevices,
+    /// The configuration has only some statements of its text, so its fence devices do not show what the nodes are.
+    Alternative,
 }
 
 impl Gap {
@@ -33,6 +42,27 @@ impl Gap {
         Self::Resources,
         Self::Constraints,
     ];
+}
+
+/// Returns whether the input is the output of `pcs config` or a similar query.
+pub(crate) fn is_pcs_output(parsed: &super::Parsed<'_>) -> bool {
+    parsed.has_gap(Gap::NodeAttributes)
+}
+
+/// Returns what checks assume about the parts that the input cannot show, as a clause.
+pub fn assumption(parsed: &super::Parsed<'_>) -> Option<&'static str> {
+    (parsed.has_gap(Gap::Sets) || parsed.has_gap(Gap::OptionSets))
+        .then_some("there is no second set of options or parameters (pcs prints only the first)")
+}
+
+/// Returns whether the cluster may lack a fence device that the input has.
+pub fn has_uncertain_devices(parsed: &super::Parsed<'_>) -> bool {
+    parsed.has_gap(Gap::FenceDevices)
+}
+
+/// Returns whether the input may have changed the order within an order set.
+pub fn hides_set_order(parsed: &super::Parsed<'_>) -> bool {
+    parsed.has_gap(Gap::SetOrder)
 }
 
 /// Returns whether the input may omit attributes of its nodes.

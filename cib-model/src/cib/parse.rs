@@ -196,6 +196,11 @@ impl Parsed<'_> {
         self.gaps.contains(&gap)
     }
 
+    /// Returns whether the document may lack resources although it has their section.
+    pub(crate) fn may_lack_resources(&self) -> bool {
+        self.has_gap(Gap::Resources) || self.has_gap(Gap::Services)
+    }
+
     /// Returns the values of all `id` attributes in the document. A new element must not use any of them.
     ///
     /// This includes unknown elements, and `id` attributes that are plain text in the schema.

@@ -7,6 +7,7 @@ mod eligibility;
 mod executors;
 mod index;
 pub(super) mod libvirt;
+pub(crate) mod named_nodes;
 mod split;
 mod topology;
 mod weakness;
@@ -269,11 +270,18 @@ impl<'c> Cluster<'c> {
     }
 
     /// Returns the nodes of a two-node cluster in which only the device delays decide a fence race: fencing is enabled,
-    /// and there is no `priority-fencing-delay`.
+    /// and there is no `priority-fencing-delay`. If the document lists no nodes, uses those that it names.
     pub fn split_of_two(&self) -> Option<[&ClusterNode<'c>; 2]> {
-        let by_delays =
-            self.fencing_enabled() == Some(true) && self.priority_fencing_delay() == Duration::ZERO;
-        by_delays.then(|| self.two_members())?
+        // A script that creates fence devices would also set these options.
+        let has_default = self.parsed.is_script && self.option("fencing-enabled").is_none();
+        let is_enabled = has_default || self.fencing_enabled() == Some(true);
+        let delay = self.option("priority-fencing-delay");
+        let has_priority = delay.is_some_and(|delay| delay.is_hidden())
+            || self.priority_fencing_delay() > Duration::ZERO;
+        if !is_enabled || has_priority {
+            return None;
+        }
+        named_nodes::fencing_members(self)?.try_into().ok()
     }
 
     /// Returns the minimum and maximum delay before a device fences a node, from `pcmk_delay_base` and

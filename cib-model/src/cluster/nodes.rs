@@ -65,7 +65,12 @@ const MAX_REPLICAS: u32 = 10_000;
 /// The nodes of a cluster, indexed by name.
 #[derive(Debug, Default)]
 pub(crate) struct Nodes<'c> {
+    /// The nodes that the document defines, followed by those that it only names.
     all: Vec<ClusterNode<'c>>,
+    /// The number of nodes that the document defines.
+    defined: usize,
+    /// Whether the document does not list its nodes, but names at least two cluster nodes.
+    are_named: bool,
     by_name: HashMap<Cow<'c, str>, usize>,
     /// The `<node>` element for each lowercase name. Empty if no node has attributes or utilization, as in most
     /// clusters.
@@ -132,7 +137,26 @@ impl<'c> Nodes<'c> {
         let members = nodes.all.iter().enumerate();
         let members = members.filter(|(_, node)| node.kind == NodeKind::Member);
         nodes.members = members.map(|(index, _)| index).collect();
+        nodes.defined = nodes.all.len();
         nodes
+    }
+
+    /// Adds the cluster nodes that a document without a list of nodes names.
+    pub(crate) fn add_named(&mut self, named: Vec<ClusterNode<'c>>) {
+        let has_names = !named.is_empty();
+        for node in named {
+            if self.index_of(&node.name).is_none() {
+                self.members.push(self.all.len());
+                self.add(node);
+            }
+        }
+        // A script for one node says nothing about the others.
+        self.are_named = has_names && self.members.len() >= 2;
+    }
+
+    /// Returns the nodes that the document lists, or else those that it defines or names.
+    pub(crate) fn listed_or_named(&self) -> Option<&[ClusterNode<'c>]> {
+        (self.are_listed || self.are_named).then_some(&self.all)
     }
 
     /// Adds a node, or updates its kind if it is already known: a node that a resource defines may also be in
@@ -151,8 +175,9 @@ impl<'c> Nodes<'c> {
         }
     }
 
+    /// Returns the nodes that the document defines.
     pub(crate) fn all(&self) -> &[ClusterNode<'c>] {
-        &self.all
+        &self.all[..self.defined]
     }
 
     /// Returns the indexes of the cluster nodes.
@@ -174,7 +199,7 @@ impl<'c> Nodes<'c> {
     }
 
     pub(crate) fn named(&self, name: &str) -> Option<&ClusterNode<'c>> {
-        self.all.get(self.index_of(name)?)
+        self.all().get(self.index_of(name)?)
     }
 
     /// Returns the index of the node with this name, ignoring case.

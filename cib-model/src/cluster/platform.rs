@@ -1,7 +1,7 @@
 //! The distribution of a cluster, as stated or as its Pacemaker build shows, and the releases of its other software.
 
 use super::Cluster;
-use crate::corosync::Generation;
+use crate::corosync::{CorosyncConf, Generation};
 #[cfg(feature = "readers")]
 use crate::facts::command_forms::ToolReleases;
 use crate::facts::{self, Platform};
@@ -13,6 +13,18 @@ pub fn tool_releases(cluster: &Cluster<'_>) -> Option<ToolReleases> {
     cluster
         .surely_runs(cluster.version)
         .then(|| ToolReleases::new(cluster.version, cluster.platform()))
+}
+
+/// Records which corosync reads a file: the release that the user has stated, or else that of the cluster's platform.
+pub fn set_corosync_release(
+    conf: &CorosyncConf<'_>,
+    stated: Option<Version>,
+    cluster: &Cluster<'_>,
+) {
+    let pacemaker = cluster
+        .surely_runs(cluster.version)
+        .then_some(cluster.version);
+    conf.set_platform(stated, cluster.corosync_generation(), pacemaker);
 }
 
 impl Cluster<'_> {

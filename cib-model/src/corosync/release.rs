@@ -5,6 +5,8 @@ use crate::value::Version;
 
 const COROSYNC_2: Version = Version::new(2, 0, 0);
 const COROSYNC_3: Version = Version::new(3, 0, 0);
+/// Enterprise Linux 8.4 and Debian 11 moved to corosync 3.1 together with this release of Pacemaker.
+const PACEMAKER_WITH_COROSYNC_3_1: Version = Version::new(2, 0, 5);
 
 /// A major version of corosync.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -22,6 +24,8 @@ pub enum Generation {
 pub(super) struct ClusterRelease {
     stated: Option<Version>,
     of_platform: Generation,
+    /// Whether the platform's corosync has the longer default token of 3.1. `None` if that is not known.
+    pub(super) has_long_token: Option<bool>,
 }
 
 impl CorosyncConf<'_> {
@@ -29,9 +33,21 @@ impl CorosyncConf<'_> {
     ///
     /// The platform is known only after the CIB is parsed, so this takes `&self`. Only the first call has an effect.
     pub fn set_cluster_release(&self, stated: Option<Version>, of_platform: Generation) {
+        self.set_platform(stated, of_platform, None);
+    }
+
+    /// Like [`set_cluster_release`](Self::set_cluster_release), and also records the platform's release of Pacemaker.
+    pub(crate) fn set_platform(
+        &self,
+        stated: Option<Version>,
+        of_platform: Generation,
+        pacemaker: Option<Version>,
+    ) {
+        let pacemaker = pacemaker.filter(|_| of_platform == Generation::Current);
         self.cluster_release.get_or_init(|| ClusterRelease {
             stated,
             of_platform,
+            has_long_token: pacemaker.map(|release| release >= PACEMAKER_WITH_COROSYNC_3_1),
         });
     }
 

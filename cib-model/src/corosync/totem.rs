@@ -16,6 +16,8 @@ pub enum Transport {
 
 /// The release that raised the default of `token`.
 const LONGER_TOKEN_SINCE: Version = Version::new(3, 1, 0);
+const SHORT_TOKEN: u64 = 1000;
+const LONG_TOKEN: u64 = 3000;
 
 impl CorosyncConf<'_> {
     /// Returns the effective transport. An unknown value counts as the default.
@@ -47,11 +49,19 @@ impl CorosyncConf<'_> {
         token.saturating_add(beyond.saturating_mul(coefficient))
     }
 
-    /// Returns the default of `token`: 1000 before corosync 3.1, and 3000 in later releases.
+    /// Returns the default of `token`. If the release is not known, that is the default of the newest.
     pub(crate) fn default_token(&self) -> u64 {
-        let is_short = self.generation() == Generation::Older
-            || self.release().is_some_and(|it| it < LONGER_TOKEN_SINCE);
-        if is_short { 1000 } else { 3000 }
+        self.known_default_token().unwrap_or(LONG_TOKEN)
+    }
+
+    /// Returns the default of `token` if the release or the platform decides it.
+    pub(crate) fn known_default_token(&self) -> Option<u64> {
+        let is_long = match self.release() {
+            _ if self.generation() == Generation::Older => false,
+            Some(release) => release >= LONGER_TOKEN_SINCE,
+            None => self.cluster_release.get()?.has_long_token?,
+        };
+        Some(if is_long { LONG_TOKEN } else { SHORT_TOKEN })
     }
 
     /// Returns the effective cipher and hash algorithms.

@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use super::objects::{self, Object, ObjectKind, PropertyKind, Renames, Value};
 use super::sections::is_text;
-use crate::cib::gap::{Gap, hides_node_attributes};
+use super::unprinted::Unprinted;
+use crate::cib::gap::is_pcs_output;
 use crate::cluster::{Cluster, ClusterResource};
 use crate::text::Span;
 use crate::text::hash::{HashMap, HashSet};
@@ -98,8 +99,8 @@ impl Change {
 
 #[derive(Default)]
 pub(crate) struct Comparison {
-    /// The parameter sets of the old and the new configuration that the other one cannot show.
-    unprinted: [Vec<Span>; 2],
+    /// The parts of the old and the new configuration that the other one cannot show.
+    unprinted: [Unprinted; 2],
     pub(crate) changes: Vec<Change>,
     pub(crate) not_compared: Vec<String>,
     /// Whether the resources that both have are in a different order.
@@ -157,7 +158,7 @@ fn compare_objects(
         .map(|it| ((it.kind, new_id(it)), it))
         .collect();
     let mut comparison = Comparison {
-        unprinted: [unprinted_sets(old, new), unprinted_sets(new, old)],
+        unprinted: [Unprinted::new(old, new), Unprinted::new(new, old)],
         ..Comparison::default()
     };
     let mut seen = HashSet::default();
@@ -193,7 +194,7 @@ fn comparable<'v>(
     let lists_nodes =
         |cluster: &Cluster<'_>| cluster.nodes().is_some() && cluster.cib.nodes().next().is_some();
     let has_nodes = lists_nodes(old) && lists_nodes(new);
-    let is_from_pcs = hides_node_attributes(old.parsed()) || hides_node_attributes(new.parsed());
+    let is_from_pcs = is_pcs_output(old.parsed()) || is_pcs_output(new.parsed());
     // `pcs config` lists only the nodes that run corosync.
     let remotes = old.cib.nodes().chain(new.cib.nodes()).filter(|node| {
         node.kind
@@ -209,19 +210,6 @@ fn comparable<'v>(
         ObjectKind::Node => has_nodes && !(is_from_pcs && remotes.contains(&object.id)),
         _ => true,
     }
-}
-
-/// Returns the further parameter sets of the primitives, if `other` is from a pcs that prints only the first.
-fn unprinted_sets(cluster: &Cluster<'_>, other: &Cluster<'_>) -> Vec<Span> {
-    if !other.parsed().has_gap(Gap::Sets) {
-        return Vec::new();
-    }
-    cluster
-        .cib
-        .primitives()
-        .flat_map(|primitive| primitive.instance_attributes.iter().skip(1))
-        .map(|set| set.place.whole)
-        .collect()
 }
 
 /// Returns the top-level resources of `cluster` that `other` has too, in document order.
@@ -286,9 +274,9 @@ impl Comparison {
                 .into_iter()
                 .chain(new_value)
                 .any(|it| it.is_masked);
-            // A masked secret is known to exist. A masked meta-attribute is one that pcs output may or may not omit.
+            // A masked secret is known to exist. A masked meta-attribute may be a placeholder for none.
             let may_be_equal =
-                old_value.is_some() && new_value.is_some() || key.0 == PropertyKind::Meta;
+                (old_value.is_some() && new_value.is_some()) || key.0 == PropertyKind::Meta;
             let is_omitted =
                 both().any(|it| it.omitted.contains(&key.0) && !it.properties.contains_key(key));
             let is_default = old.is_some()
@@ -301,20 +289,22 @@ impl Comparison {
             if is_default {
                 continue;
             }
-            let is_in =
-                |sets: &[Span], value: &Value| sets.iter().any(|set| set.union(value.span) == *set);
-            let is_unprinted = old.is_some()
-                && new.is_some()
-                && match (old_value, new_value) {
-                    (Some(value), None) => is_in(&self.unprinted[0], value),
-                    (None, Some(value)) => is_in(&self.unprinted[1], value),
-                    _ => false,
-                };
+            let [in_old, in_new] = &self.unprinted;
+            let is_unprinted = match (old.zip(new), old_value, new_value) {
+                (Some((old, _)), Some(value), None) => in_old.contains(old, key.0, value),
+                (Some((_, new)), None, Some(value)) => in_new.contains(new, key.0, value),
+                (_, Some(old), Some(new)) => {
+                    in_old.explains(&key.1, old, new) || in_new.explains(&key.1, new, old)
+                }
+                _ => false,
+            };
             if is_omitted || is_unprinted {
-                self.not_compared.push(format!(
-                    "`{}` of `{}`, which pcs does not print",
-                    key.1, object.id
-                ));
+                let owner = match &*object.id {
+                    "" => format!("the {}", object.kind.name()),
+                    id => format!("`{id}`"),
+                };
+                self.not_compared
+                    .push(format!("`{}` of {owner}, which pcs does not print", key.1));
             } else if is_masked && may_be_equal {
                 if old.is_some() && new.is_some() {
                     self.not_compared.push(format!(

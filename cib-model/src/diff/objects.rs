@@ -140,6 +140,8 @@ pub(super) struct Object {
     pub(super) properties: BTreeMap<(PropertyKind, String), Value>,
     /// The kinds of properties that the input may omit.
     pub(super) omitted: Vec<PropertyKind>,
+    /// Whether a primitive refers to the operations of another.
+    pub(super) borrows_operations: bool,
     /// The meta-attributes for which a parent or the resource defaults override Pacemaker's default.
     pub(super) inherited: Vec<&'static str>,
 }
@@ -154,6 +156,7 @@ impl Object {
             references: Vec::new(),
             properties: BTreeMap::new(),
             omitted: Vec::new(),
+            borrows_operations: false,
             inherited: Vec::new(),
         }
     }

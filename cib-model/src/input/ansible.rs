@@ -153,6 +153,9 @@ fn build_cib(
     if !nodes.are_complete || has_unknown_levels {
         draft.gaps.push(Gap::Nodes);
     }
+    if has_unknown_levels {
+        draft.gaps.push(Gap::FenceDevices);
+    }
     if scope.is_complete()
         && !is_excerpt
         && diagnostics.errors.is_empty()

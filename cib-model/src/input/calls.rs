@@ -7,7 +7,7 @@ mod releases;
 pub(crate) mod tools;
 mod wrappers;
 
-pub(crate) use copies::{changed_copy, pushed_copies};
+pub(crate) use copies::{changed_copy, exported_copy, may_load_copy, pushed_copies, used_copies};
 pub(crate) use effect::{Effect, is_configure, is_edit, is_reset, operands};
 pub(crate) use prose::is_sentence;
 pub(crate) use releases::CallText;

@@ -20,6 +20,9 @@ pub enum FileId {
     Companion(usize),
 }
 
+/// The id of the `corosync.conf` that is generated from commands or variables. It is not one of the input files.
+pub const GENERATED_COROSYNC: FileId = FileId::Companion(usize::MAX);
+
 /// The parsed corosync and libvirt files that accompany a CIB.
 #[derive(Debug, Default)]
 pub struct Companions<'c> {

@@ -41,6 +41,12 @@ impl CrmText {
             .iter()
             .any(|line| line.text().contains("dc-version"))
     }
+
+    /// Returns whether the text is the whole output of crm, which starts with the nodes.
+    fn is_dump(&self) -> bool {
+        let is_node = |line: &SpannedText| line.text().trim_start().starts_with("node ");
+        self.is_output() && self.lines.iter().any(is_node)
+    }
 }
 
 /// How certain it is that the lines of a [`CrmText`] are meant for crm.

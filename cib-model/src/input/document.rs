@@ -7,7 +7,9 @@
 mod blocks;
 mod conditions;
 mod continuation;
+mod copies;
 mod corosync;
+mod examples;
 mod format;
 mod html;
 mod invocation;
@@ -27,11 +29,12 @@ pub(super) use format::Format;
 pub(super) use invocation::Invocation;
 pub(super) use readable::contents;
 
-use super::calls::{Call, CallText};
+use super::calls::{Call, CallText, Program};
+use super::corosync_setup::is_setup;
 use super::crmsh::CrmText;
 use super::draft::{Repairs, SpannedText};
-use super::skipped::{SkippedCall, find_mentions};
-use crate::text::hash::HashMap;
+use super::skipped::{Reason, SkippedCall, find_mentions};
+use crate::text::hash::{HashMap, HashSet};
 use crate::text::{SourceFile, Span, SyntaxError};
 
 /// A piece of a file that has one origin, such as a code block or a here-document.
@@ -79,6 +82,25 @@ pub(super) enum Part {
     PcsOutput(Vec<SpannedText>),
 }
 
+impl Part {
+    /// Returns the span of the call, or of the first line.
+    fn span(&self) -> Span {
+        let lines = match self {
+            Self::Call(call) => return call.span,
+            Self::Crm(text) => &text.lines,
+            Self::PcsOutput(lines) => lines,
+        };
+        lines.first().map_or(Span::NONE, SpannedText::span)
+    }
+}
+
+/// A call that can change `corosync.conf`.
+#[derive(Debug)]
+pub(super) struct CorosyncCall {
+    pub(super) call: Call,
+    conditions: Vec<Condition>,
+}
+
 /// The contents of a file. A template has one for each combination of its branches.
 #[derive(Debug, Default)]
 pub(super) struct Contents {
@@ -88,6 +110,14 @@ pub(super) struct Contents {
     conditions: Vec<Vec<Condition>>,
     /// For each copy of the CIB: the indexes of the parts that have changed it since its last push.
     unpushed: HashMap<String, Vec<usize>>,
+    /// The copies that a command other than a push may have loaded since their last change.
+    used_copies: HashSet<String>,
+    /// The copy that `export CIB_file=...` has selected.
+    exported_copy: Option<String>,
+    /// The spans of a guide's optional sections and commented-out blocks.
+    examples: Vec<Span>,
+    /// The calls that can change `corosync.conf`, in the order in which they run.
+    pub(super) corosync_calls: Vec<CorosyncCall>,
     /// The lines of each `corosync.conf`.
     pub(super) corosync: Vec<Vec<Span>>,
     /// The fragments of CIB XML.
@@ -125,6 +155,28 @@ impl Contents {
         })
     }
 
+    /// Returns the calls of `pcs cluster setup`.
+    pub(super) fn setups(&self) -> impl Iterator<Item = &Call> {
+        let calls = self.corosync_calls.iter().map(|call| &call.call);
+        calls.filter(|call| is_setup(call))
+    }
+
+    /// Returns whether the text has what a call loads: guides print the file, and scripts build it with `pcs -f`.
+    pub(super) fn shows_file(&self, skipped: &SkippedCall) -> bool {
+        match skipped.program {
+            Program::Crm => self.parts.iter().any(|part| matches!(part, Part::Crm(_))),
+            Program::Pcs => self
+                .calls()
+                .any(|call| call.arguments.iter().any(|word| word.text() == "-f")),
+        }
+    }
+
+    /// Returns the skipped calls whose changes are not known from other parts of the text.
+    pub(super) fn unread_calls(&self) -> impl Iterator<Item = &SkippedCall> {
+        let skipped = self.skipped.iter();
+        skipped.filter(|call| call.reason != Reason::File || !self.shows_file(call))
+    }
+
     /// Returns whether the file has crm or pcs commands or output. A call without operands is not enough.
     pub(super) fn has_configuration(&self) -> bool {
         self.parts.iter().any(|part| match part {
@@ -145,12 +197,9 @@ pub(super) fn split(source: &SourceFile, format: Format) -> Vec<Contents> {
     let mut all: Vec<_> = variants.map(|it| split_text(&it, format, true)).collect();
     for contents in &mut all {
         for (part, conditions) in contents.parts.iter().zip(&mut contents.conditions) {
-            let start = match part {
-                Part::Call(call) => Some(call.span),
-                Part::Crm(text) => text.lines.first().map(SpannedText::span),
-                Part::PcsOutput(_) => None,
-            };
-            conditions.extend_from_slice(template.conditions_at(start.map_or(0, Span::start)));
+            if !matches!(part, Part::PcsOutput(_)) {
+                conditions.extend_from_slice(template.conditions_at(part.span().start()));
+            }
         }
     }
     if let Some(first) = all.first_mut() {
@@ -197,6 +246,9 @@ fn split_text(text: &SpannedText, format: Format, is_template: bool) -> Contents
             .unwrap_or_else(|| whole(BlockKind::Data)),
     };
     let is_optional = is_template || !matches!(format, Format::Plain | Format::Script);
+    if format.is_guide() {
+        contents.examples = examples::find(&blocks, format);
+    }
     for block in blocks {
         if block.kind == BlockKind::Code
             && block.text.text().contains("ha_cluster_")
@@ -212,6 +264,7 @@ fn split_text(text: &SpannedText, format: Format, is_template: bool) -> Contents
             blocks::read(&block, is_optional, &mut contents);
         }
     }
+    contents.keep_first_steps();
     contents
 }
 

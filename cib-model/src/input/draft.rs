@@ -3,6 +3,7 @@
 pub(super) mod element;
 pub(super) mod repairs;
 pub(super) mod spanned_text;
+pub(super) mod unapplied;
 pub(super) mod values;
 pub(super) mod writer;
 
@@ -10,6 +11,7 @@ pub(super) use element::Element;
 pub(super) use repairs::{Repair, Repairs};
 pub(super) use spanned_text::SpannedText;
 
+use super::corosync_setup::CorosyncSetup;
 use crate::cib::gap::Gap;
 use crate::text::{Span, SyntaxError};
 
@@ -30,6 +32,33 @@ pub(crate) struct Draft {
     pub(crate) commands: Vec<Span>,
     /// The spans of all other lines that were read or rejected, such as tool output.
     pub(crate) output: Vec<Span>,
+    /// The ids that commands change although no earlier one creates them. Each has an entry in `ignored`.
+    pub(crate) unknown_ids: Vec<SpannedText>,
+    /// The valid commands that cannot have their intended effect.
+    pub(crate) mistakes: Vec<(Mistake, SyntaxError)>,
+    /// The settings of corosync that the text makes or shows.
+    pub(in crate::input) corosync: Option<CorosyncSetup>,
+    pub(crate) kind: DraftKind,
+}
+
+/// The relation of a configuration to the cluster that its text describes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum DraftKind {
+    /// The cluster may have this configuration.
+    Possible,
+    /// A tool has printed the whole configuration of the cluster.
+    Dump,
+    /// The text only shows these statements. They are checked, but the cluster does not get them.
+    Example,
+}
+
+/// The reason why a valid command cannot have its intended effect.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Mistake {
+    /// It names a resource or node that the new cluster does not have.
+    UnknownId,
+    /// It changes a copy of the CIB that no command loads into the cluster.
+    NeverPushed,
 }
 
 impl Draft {
@@ -43,6 +72,10 @@ impl Draft {
             damage: None,
             commands: Vec::new(),
             output: Vec::new(),
+            unknown_ids: Vec::new(),
+            mistakes: Vec::new(),
+            corosync: None,
+            kind: DraftKind::Possible,
         }
     }
 
@@ -52,5 +85,6 @@ impl Draft {
         self.ignored.append(&mut other.ignored);
         self.commands.append(&mut other.commands);
         self.output.append(&mut other.output);
+        self.mistakes.append(&mut other.mistakes);
     }
 }

@@ -16,7 +16,7 @@ mod pairs;
 
 use builder::DraftBuilder;
 pub(super) use commands::batch::{apply_all, is_rule};
-pub(super) use commands::call::Arguments;
+pub(super) use commands::call::{Arguments, split_at_keywords};
 pub(super) use commands::validation::check_arguments;
 pub(super) use commands::{apply_to, parse_move};
 pub(crate) use detect::{is_level, is_output_line};
@@ -27,9 +27,13 @@ use lex::lines::Line;
 use lex::outline::Entry;
 
 use crate::cib::gap::Gap;
+use crate::input::calls::Call;
 use crate::input::document::{Contents, Part};
-use crate::input::draft::{Draft, Element, Repair, Repairs, SpannedText};
+use crate::input::draft::{Draft, DraftKind, Element, Repair, Repairs, SpannedText};
 use crate::text::Span;
+use crate::text::hash::HashSet;
+
+const FIRST_HEADING: &str = "Cluster Name:";
 
 /// Returns whether a text is all or part of the output of `pcs config`. `lines` are its lines without log messages.
 pub(crate) fn is_output<'t>(text: &str, lines: impl Iterator<Item = &'t str>) -> bool {
@@ -37,37 +41,26 @@ pub(crate) fn is_output<'t>(text: &str, lines: impl Iterator<Item = &'t str>) ->
 }
 
 /// Reads the pcs parts of a file: commands, output, or both. Each draft after the first has further definitions of
-/// resources that already exist.
+/// resources that already exist, another cluster, or excerpts beside a whole output.
 pub(super) fn read(parts: &[&Part], contents: &Contents, repairs: &mut Repairs) -> Vec<Draft> {
     let (mut calls, mut outputs) = (Vec::new(), Vec::new());
     for part in parts {
         match part {
             Part::Call(call) => calls.push(call),
-            Part::PcsOutput(lines) => outputs.push(lex::lines::read_lines(lines, repairs)),
+            Part::PcsOutput(lines) => outputs.push(&lines[..]),
             Part::Crm(_) => {}
         }
     }
     let mut states = commands::replay(&calls, contents.is_guide).into_iter();
     let mut drafts = Vec::new();
     if !outputs.is_empty() {
-        let is_excerpt = contents.is_structured && parts.len() > 1;
-        let is_repeated = outputs.len() > 1;
-        let mut builder = read_output(outputs, repairs);
-        if contents.is_structured {
-            // The authors of guides shorten and reformat output, which is not a mistake in the configuration.
-            builder.ignored.append(&mut builder.unread);
+        let mut all = combine(&outputs, states.next(), contents, repairs);
+        if contents.is_structured && parts.len() > 1 {
+            drafts = read_dumps(&outputs, &calls, contents);
+            all.gaps.extend(Gap::OF_EXCERPT);
+            all.kind = DraftKind::Possible;
         }
-        if is_repeated {
-            builder.remove_repeated();
-        }
-        if let Some(state) = states.next() {
-            merged::merge(state, &mut builder);
-        }
-        let mut draft = builder.finish();
-        draft
-            .gaps
-            .extend(Gap::OF_EXCERPT.into_iter().filter(|_| is_excerpt));
-        drafts.push(draft);
+        drafts.push(all);
     }
     for state in states {
         let mut draft = state.finish();
@@ -77,8 +70,60 @@ pub(super) fn read(parts: &[&Part], contents: &Contents, repairs: &mut Repairs) 
     drafts
 }
 
+/// Returns the last whole output of each cluster in a guide, starting with the last cluster, which gets the commands.
+fn read_dumps(outputs: &[&[SpannedText]], calls: &[&Call], contents: &Contents) -> Vec<Draft> {
+    let (mut dumps, mut names) = (Vec::new(), HashSet::default());
+    for output in outputs.iter().rev() {
+        let mut lines = output.iter().map(|line| line.text().trim());
+        let Some(name) = lines.find(|line| line.starts_with(FIRST_HEADING)) else {
+            continue;
+        };
+        if names.contains(name) {
+            continue;
+        }
+        let calls = if dumps.is_empty() { calls } else { &[] };
+        let state = commands::replay(calls, contents.is_guide)
+            .into_iter()
+            .next();
+        let draft = combine(&[output], state, contents, &mut Repairs::default());
+        if draft.kind == DraftKind::Dump {
+            names.insert(name);
+            dumps.push(draft);
+        }
+    }
+    dumps
+}
+
+/// Combines outputs, of which the later ones take precedence, with the result of commands.
+fn combine(
+    outputs: &[&[SpannedText]],
+    commands: Option<DraftBuilder>,
+    contents: &Contents,
+    repairs: &mut Repairs,
+) -> Draft {
+    let lines = outputs
+        .iter()
+        .map(|lines| lex::lines::read_lines(lines, repairs));
+    let mut builder = read_output(lines.collect(), contents, repairs);
+    if contents.is_structured {
+        // The authors of guides shorten and reformat output, which is not a mistake in the configuration.
+        builder.ignored.append(&mut builder.unread);
+    }
+    if outputs.len() > 1 {
+        builder.remove_repeated();
+    }
+    if let Some(commands) = commands {
+        merged::merge(commands, &mut builder);
+    }
+    builder.finish()
+}
+
 /// Reads the outputs of one or more pcs queries.
-fn read_output(outputs: Vec<Vec<Line>>, repairs: &mut Repairs) -> DraftBuilder {
+fn read_output(
+    outputs: Vec<Vec<Line>>,
+    contents: &Contents,
+    repairs: &mut Repairs,
+) -> DraftBuilder {
     let lines: Vec<_> = outputs.iter().flatten().collect();
     let span = lines.first().map(|line| line.text.span());
     let is_flat = lines.len() > 3 && lines.iter().all(|line| line.indent == 0);
@@ -90,11 +135,12 @@ fn read_output(outputs: Vec<Vec<Line>>, repairs: &mut Repairs) -> DraftBuilder {
     let sections: Vec<_> = sections
         .map(|(heading, lines)| (heading, lex::outline::build_tree(indent_parts(lines))))
         .collect();
-    let shared = sections
-        .iter()
-        .flat_map(|(_, entries)| config::operations::agents_with_operations(entries));
     let start = span.unwrap_or(Span::new(0, 0));
-    let mut builder = DraftBuilder::new(start, shared.collect());
+    let mut builder = DraftBuilder::new(start);
+    let starts_whole = first
+        .as_ref()
+        .is_some_and(|line| line.text().starts_with(FIRST_HEADING));
+    builder.is_unedited = starts_whole && !contents.is_structured;
     if let Some(first) = first.filter(|_| is_flat) {
         builder.report_unreadable(&first, "lines with their indentation");
     }
@@ -115,7 +161,8 @@ fn read_output(outputs: Vec<Vec<Line>>, repairs: &mut Repairs) -> DraftBuilder {
     }
     let has = |start: &str| headings.iter().any(|heading| heading.starts_with(start));
     // With both the first and the last heading, the output is complete, so a missing section is known to be empty.
-    if has("Cluster Name:") && has("Cluster Properties:") && !is_flat && !is_cut {
+    if has(FIRST_HEADING) && has("Cluster Properties:") && !is_flat && !is_cut {
+        builder.kind = DraftKind::Dump;
         for section in ["resources", "constraints", "fencing-topology"] {
             builder.store.section(section, start);
         }
@@ -185,6 +232,8 @@ fn read_section(
     let span = heading.span();
     match section {
         Section::Other => {}
+        Section::CorosyncNodes => config::quorum::read_nodes(entries, &mut builder.corosync),
+        Section::Quorum => config::quorum::read(entries, &mut builder.corosync),
         Section::Nodes => builder.nodes.add(entries),
         Section::NodeSets(of) => config::nodes::read(of, entries, builder),
         Section::Resources => {

@@ -19,18 +19,22 @@
 //! 6. List the spans that were read in [`Draft::commands`] and [`Draft::output`]. No other text is shown in excerpts.
 
 mod assembly;
-
+pub(crate) mod generated;
+mod placeholders;
 pub(super) mod role;
 pub(super) mod setup;
+mod unknown_ids;
+
+pub use super::draft::Mistake;
+use generated::GeneratedFiles;
 
 use super::calls::CallText;
 use super::draft::writer::SourceMap;
-use super::draft::{Draft, Element, Repairs, SpannedText};
+use super::draft::{Draft, DraftKind, Element, Repairs, SpannedText};
 use super::embedded::{EmbeddedCorosync, sibling_objects};
 use crate::cib::gap::Gap;
 use crate::cib::{Parsed, parse};
 use crate::facts::command_forms::ToolReleases;
-use crate::input::draft::values;
 use crate::input::{ansible, document, paste, pcs, script};
 use crate::text::{Language, SourceFile, Span, SyntaxError};
 use crate::xml::{XmlError, root};
@@ -58,6 +62,11 @@ pub struct Translation {
     operations: Vec<Span>,
     /// Whether the text is more than a configuration file, so that even its comments can contain secrets.
     has_commands: bool,
+    /// Whether the text runs `pcs cluster setup`.
+    has_setup: bool,
+    kind: DraftKind,
+    mistakes: Vec<(Mistake, SyntaxError)>,
+    generated: Option<Box<GeneratedFiles>>,
     role: Option<Box<role::RoleVariables>>,
     /// The steps of an applied script, and what they assume about the tools.
     pub(crate) steps: Vec<script::Step>,
@@ -135,28 +144,10 @@ impl Translation {
         environment: script::Environment<'_>,
         locate: script::Locate<'_>,
     ) -> Option<Self> {
-        let of = |root: &Element| {
-            let written = super::draft::writer::write(root);
-            Self {
-                source: SourceFile::new(script.name(), written.text),
-                source_map: written.source_map,
-                gaps: base.gaps.clone(),
-                unread: Vec::new(),
-                ignored: Vec::new(),
-                damage: None,
-                language: Language::Pcs,
-                statements: Vec::new(),
-                role: None,
-                steps: Vec::new(),
-                assumptions: Vec::new(),
-                alternatives: Vec::new(),
-                branches: Vec::new(),
-                corosync: Vec::new(),
-                secrets: Vec::new(),
-                call_texts: Vec::new(),
-                operations: Vec::new(),
-                has_commands: true,
-            }
+        let of = |root: Element| Self {
+            gaps: base.gaps.clone(),
+            has_commands: true,
+            ..Self::written(script, Language::Pcs, &root)
         };
         let applied = script::apply(script, base, environment, locate)?;
         Some(Self {
@@ -165,7 +156,7 @@ impl Translation {
             unread: applied.unread,
             statements: applied.statements,
             assumptions: applied.assumptions,
-            ..of(&applied.root)
+            ..of(applied.root)
         })
     }
 
@@ -184,12 +175,8 @@ impl Translation {
         })
     }
 
-    pub(crate) fn new(original: &SourceFile, language: Language, draft: Draft) -> Self {
-        let mut gaps = draft.gaps;
-        if has_placeholder_node(&draft.configuration) && !gaps.contains(&Gap::Nodes) {
-            gaps.push(Gap::Nodes);
-        }
-        let written = super::draft::writer::write(&draft.configuration);
+    pub(crate) fn new(original: &SourceFile, language: Language, mut draft: Draft) -> Self {
+        placeholders::mark_unknown_nodes(&mut draft);
         let (mut unread, mut ignored) = (draft.unread, draft.ignored);
         let mut statements = draft.commands;
         statements.extend(draft.output);
@@ -197,18 +184,34 @@ impl Translation {
         statements.sort_unstable();
         unread.sort_by_key(|error| error.span);
         ignored.sort_by_key(|error| error.span);
+        let generated = draft
+            .corosync
+            .map(|setup| GeneratedFiles::new(Some(setup.write()), None));
         Self {
-            source: SourceFile::new(original.name(), written.text),
-            source_map: written.source_map,
-            gaps,
+            gaps: draft.gaps,
             unread,
             ignored,
             statements,
-            role: None,
-            steps: Vec::new(),
-            assumptions: Vec::new(),
             damage: draft.damage,
+            kind: draft.kind,
+            mistakes: draft.mistakes,
+            generated: generated.map(Box::new),
+            ..Self::written(original, language, &draft.configuration)
+        }
+    }
+
+    /// Creates a translation that has only its XML.
+    fn written(original: &SourceFile, language: Language, root: &Element) -> Self {
+        let written = super::draft::writer::write(root);
+        Self {
+            source: SourceFile::new(original.name(), written.text),
+            source_map: written.source_map,
+            gaps: Vec::new(),
+            unread: Vec::new(),
+            ignored: Vec::new(),
+            damage: None,
             language,
+            statements: Vec::new(),
             alternatives: Vec::new(),
             branches: Vec::new(),
             corosync: Vec::new(),
@@ -216,6 +219,13 @@ impl Translation {
             call_texts: Vec::new(),
             operations: Vec::new(),
             has_commands: false,
+            has_setup: false,
+            kind: DraftKind::Possible,
+            mistakes: Vec::new(),
+            generated: None,
+            role: None,
+            steps: Vec::new(),
+            assumptions: Vec::new(),
         }
     }
 
@@ -295,12 +305,15 @@ impl Translation {
     }
 
     /// Returns an error if the text has [`alternatives`](Self::alternatives), for callers that need one configuration.
+    /// Examples and excerpts beside that configuration do not count.
     pub fn ambiguity(&self) -> Option<SyntaxError> {
+        let mut alternatives = self.alternatives.iter();
+        let other = alternatives.find(|other| other.kind != DraftKind::Example)?;
         Some(SyntaxError {
             message: "the file has several alternative configurations".to_owned(),
             help: "apply one of them to a test cluster, then use the output of `cibadmin --query`"
                 .to_owned(),
-            span: self.alternatives.first()?.start(),
+            span: other.start(),
         })
     }
 
@@ -357,10 +370,12 @@ pub fn operations(translation: &Translation) -> &[Span] {
 
 /// Returns whether a script or guide runs `pcs cluster setup`.
 pub fn sets_up_cluster(translation: &Translation) -> bool {
-    translation
-        .call_texts
-        .iter()
-        .any(|call| call.nodes_of_setup().is_some())
+    translation.has_setup
+}
+
+/// Returns the valid commands that cannot have their intended effect, in source order.
+pub fn mistakes(translation: &Translation) -> &[(Mistake, SyntaxError)] {
+    &translation.mistakes
 }
 
 /// Returns whether an applied script does more than change the configuration, such as a cleanup.
@@ -377,17 +392,6 @@ pub(super) const ADD_BACKSLASH: &str = "add a space and a backslash to the end o
 /// Returns whether an error is about a line that should continue the one before.
 pub fn lacks_backslash(error: &SyntaxError) -> bool {
     error.help == ADD_BACKSLASH
-}
-
-/// Returns whether any node name is a placeholder, such as a shell or template variable.
-fn has_placeholder_node(element: &Element) -> bool {
-    let name = match element.tag() {
-        "node" => element.value("uname"),
-        "rsc_location" => element.value("node"),
-        _ => None,
-    };
-    name.is_some_and(|name| values::is_unknown(name.text()))
-        || element.elements().any(has_placeholder_node)
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! Selects the differences that a plan applies.
 
 use super::{PlanError, PlanOptions};
-use crate::cib::gap::{Gap, hides_node_attributes};
+use crate::cib::gap::{Gap, is_pcs_output};
 use crate::cluster::Cluster;
 use crate::diff::state::StateFilter;
 use crate::diff::{
@@ -72,9 +72,7 @@ fn reduce(change: &mut Change, new: &Cluster<'_>, notes: &mut Vec<String>) -> bo
             .retain(|it| it.property != PropertyKind::Definition),
         (_, ChangeKind::Added | ChangeKind::Removed) => return true,
         // pcs may not print the id of a constraint.
-        (object, ChangeKind::Renamed)
-            if object.is_constraint() && hides_node_attributes(new.parsed()) =>
-        {
+        (object, ChangeKind::Renamed) if object.is_constraint() && is_pcs_output(new.parsed()) => {
             return false;
         }
         _ => {}

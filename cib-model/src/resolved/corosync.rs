@@ -49,9 +49,7 @@ fn default_in(conf: &CorosyncConf<'_>, name: &str, newest: &str) -> Option<Strin
     let generation = conf.generation();
     let is_older = generation == Generation::Older;
     match name {
-        "totem.token" => {
-            (is_older || conf.release().is_some()).then(|| conf.default_token().to_string())
-        }
+        "totem.token" => conf.known_default_token().map(|token| token.to_string()),
         "totem.transport" if is_older => Some("udp".to_owned()),
         "totem.transport" | "totem.secauth" if generation != Generation::Current => None,
         "totem.crypto_cipher" => Some(conf.crypto().0.to_owned()),

@@ -3,14 +3,12 @@
 use std::iter::successors;
 
 use super::{Object, Origin, Value, ValueType, Values};
-use crate::cib::gap::Gap;
 use crate::cib::{Attr, AttributeSet, Operation, Template};
 use crate::cluster::rules::evaluate::Subject;
 use crate::cluster::{
     Cluster, ClusterResource, DEFAULT_TIMEOUT, OnFail, ResolvedPrimitive, ResourceElement,
 };
 use crate::facts::{self, MetaKind, ParameterKind};
-use crate::value::placeholder::NOT_SHOWN;
 use crate::value::{Duration, Scalar as _, Timeout};
 
 pub(super) struct Resolver<'c> {
@@ -70,11 +68,8 @@ impl<'c> Resolver<'c> {
             Origin::Own,
         );
         object.params = self.parameters(primitive, &chain);
+        object.lacks_parts = lacks_template(cluster, resource);
         let operations = cluster.operations(primitive).into_iter();
-        let (stand_ins, operations): (Vec<_>, Vec<_>) =
-            operations.partition(|it| it.id().starts_with(NOT_SHOWN));
-        object.lacks_parts = !stand_ins.is_empty() || lacks_template(cluster, resource);
-        let operations = operations.into_iter();
         object.parts = operations
             .map(|it| self.operation(resource, primitive, it))
             .collect();
@@ -122,8 +117,7 @@ impl<'c> Resolver<'c> {
         chain: &[&'c ClusterResource<'c>],
     ) -> Values<'c> {
         let mut values = self.inherited(chain, parameter_sets, |it| &it.instance_attributes);
-        values.is_partial |= self.cluster.parsed().has_gap(Gap::Sets)
-            && !primitive.primitive.instance_attributes.is_empty();
+        values.is_partial |= self.cluster.hides_parameters(primitive);
         let agent = primitive.checked_agent();
         let written: Vec<_> = values.by_name.keys().copied().collect();
         let parameters = agent.iter().flat_map(|it| &it.parameters);

@@ -98,7 +98,8 @@ impl<'d, 'a> Validation<'d, 'a> {
         }
         let is_configuration = text.document.root().tag() == "configuration";
         let is_whole = text.root == Root::Cib || is_configuration;
-        let knows_all_ids = is_whole && !text.has_gap(Gap::Resources);
+        let knows_all_ids =
+            is_whole && !text.has_gap(Gap::Resources) && !text.has_gap(Gap::Services);
         let mut ids = self.ids;
         if text.has_gap(Gap::Ids) {
             ids.forget_references("id-ref");

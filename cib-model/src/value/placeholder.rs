@@ -3,12 +3,22 @@
 /// The text that replaces a masked value.
 pub(crate) const HIDDEN: &str = "****";
 
+/// The start of a masked value that is followed by its text, such as `$NODE`. See [`hidden_text`].
+pub(crate) const HIDDEN_TEXT: &str = "****=";
+
 /// The start of the id of an element that stands for something that pcs does not print.
 pub(crate) const NOT_SHOWN: &str = "not-shown";
 
 /// Returns whether a value was replaced by asterisks, as `crm_report` does with passwords.
 pub(crate) fn is_masked(value: &str) -> bool {
-    value.len() >= HIDDEN.len() && value.bytes().all(|byte| byte == b'*')
+    (value.len() >= HIDDEN.len() && value.bytes().all(|byte| byte == b'*'))
+        || hidden_text(value).is_some()
+}
+
+/// Returns the text with placeholders that a reader has kept in a masked value.
+pub(crate) fn hidden_text(value: &str) -> Option<&str> {
+    let text = value.strip_prefix(HIDDEN_TEXT)?;
+    (!text.starts_with('*') && is_unknown(text)).then_some(text)
 }
 
 /// Returns whether a value is masked or contains a placeholder: `******`, `{{ ip }}`, `$VIP`, `${VIP}`, `$1`,

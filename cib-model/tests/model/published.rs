@@ -134,7 +134,7 @@ fn placeholders_are_unknown_not_invalid() {
             (0, false)
         );
         let location = format!("node 1: a\nlocation l r 100: {name}\n");
-        assert_eq!(validate_text(&location), (0, false));
+        assert_eq!(validate_text(&location), (0, true));
     }
     assert_eq!(validate_text("node 1: a\nlocation l r 100: b\n"), (0, true));
     assert_eq!(

@@ -7,7 +7,9 @@ use std::net::IpAddr;
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, NodeKind, OnOwnTarget, Plug, Target};
 use cib_model::facts::Through;
-use cib_model::internal::{PlugSource, SwitchedMachine, switched_machines};
+use cib_model::internal::{
+    PlugSource, SwitchedMachine, fencing_node, fencing_nodes, switched_machines,
+};
 
 use crate::node_names::NodeNames;
 
@@ -23,9 +25,9 @@ pub(crate) struct WrongTarget<'c> {
     pub(crate) witnesses: Vec<&'static str>,
 }
 
-/// Returns the names of the nodes or, if the document lists none, of all targets.
+/// Returns the names of the nodes that the document lists or names.
 pub(crate) fn node_names<'c>(cluster: &'c Cluster<'c>) -> NodeNames<'c> {
-    if let Some(nodes) = cluster.nodes() {
+    if let Some(nodes) = fencing_nodes(cluster) {
         return NodeNames::new(nodes.iter().map(|node| &*node.name));
     }
     let targets = cluster
@@ -190,8 +192,6 @@ impl<'c> WrongTarget<'c> {
 }
 
 fn is_banned<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>, name: &str) -> bool {
-    let member = cluster
-        .node(name)
-        .filter(|node| node.kind == NodeKind::Member);
+    let member = fencing_node(cluster, name).filter(|node| node.kind == NodeKind::Member);
     member.is_some_and(|node| cluster.may_use(device, node) == Some(false))
 }

@@ -62,7 +62,12 @@ pub(crate) fn has_quorum_device(cx: &Context<'_>) -> bool {
 pub(crate) fn two_node_fence_race<'c>(cx: &Context<'c>) -> Option<[NodeFencing<'c, 'c>; 2]> {
     let members = cx.cluster.split_of_two()?;
     let fencing = || members.map(|node| cx.cluster.fencing_of(node));
-    (!has_quorum_device(cx)).then(fencing)
+    // The CIB names only two nodes, but corosync has more.
+    let is_larger = cx.cluster.nodes().is_none()
+        && corosync_confs(cx)
+            .iter()
+            .any(|conf| conf.members().len() > 2);
+    (!is_larger && !has_quorum_device(cx)).then(fencing)
 }
 
 impl Finding {

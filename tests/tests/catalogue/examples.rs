@@ -284,7 +284,10 @@ fn fixes_resolve_their_finding_and_add_none() {
                 let before = counts_by_rule(&linter(ALL, example).lint(source));
                 for (other, found) in counts_by_rule(&linter(ALL, example).lint(&alone.source)) {
                     let had = before.get(other).copied().unwrap_or_default();
-                    assert!(found <= had, "{title}: {other} finds more");
+                    // Without a list of nodes, only a valid host list shows which nodes share a hypervisor.
+                    let is_revealed =
+                        other == "fence-shared-hypervisor" && rule.id.starts_with("hostlist-");
+                    assert!(found <= had || is_revealed, "{title}: {other} finds more");
                 }
             }
         }

@@ -13,6 +13,7 @@ pub(in crate::cli) fn run(args: &FencingArgs, color: Color) -> CommandResult {
     report::run(&args.cluster, |project, mut not_checked| {
         not_checked.extend(project.unjudged(&["stonith"]));
         let (cluster, companions) = (project.cluster, project.companions);
+        not_checked.extend(unjudged::nodes(project.source.name(), cluster));
         not_checked.extend(unjudged::variables(project.source.name(), cluster));
         not_checked.extend(unjudged::unseen_nodes(
             project.source.name(),

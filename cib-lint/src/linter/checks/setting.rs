@@ -173,10 +173,10 @@ impl Setting {
             for (span, values) in corosync_values(conf, &self.name) {
                 let mut reading = Reading::of(label.clone(), &values, &self.name, span);
                 reading.file = conf.file;
-                // The role lets pcs write the file, which adds settings such as `two_node`.
+                // pcs writes the file, which adds settings such as `two_node`.
                 if conf.file == RoleVariables::COROSYNC_FILE {
                     reading.values.retain(Value::is_configured);
-                    reading.gap = Some("may be set when the role creates `corosync.conf`");
+                    reading.gap = Some("may be set when pcs creates `corosync.conf`");
                 }
                 readings.push(reading);
             }

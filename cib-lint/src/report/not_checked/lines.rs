@@ -30,6 +30,7 @@ pub(crate) fn unchecked_lines(entries: &[NotChecked]) -> Vec<String> {
         Cause::Agent,
         Cause::Excerpt,
         Cause::Partial,
+        Cause::Assumed,
     ];
     let mut lines: Vec<_> = causes
         .into_iter()

@@ -6,7 +6,9 @@ use cib_model::cib::Setting;
 use cib_model::cluster::{Membership, ResolvedPrimitive};
 use cib_model::facts;
 use cib_model::input::{Companions, FileId, HostFiles, Translation};
-use cib_model::internal::{Play, sets_up_cluster, undecided_nodes};
+use cib_model::internal::{
+    Play, assumption, fencing_members, hides_set_order, sets_up_cluster, undecided_nodes,
+};
 use cib_model::text::{quote_value, truncated_list};
 use cib_model::value::DateTime;
 use cib_model::{Cluster, Parsed, SourceFile, Span};
@@ -18,11 +20,24 @@ const MAX_NAMES: usize = 3;
 
 /// Returns an entry if there are fence devices, but no list of nodes to compare their targets with.
 pub(crate) fn nodes(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
-    (cluster.nodes().is_none() && !cluster.fence_devices().is_empty()).then(|| {
-        let message = "whether every node can be fenced, because the nodes are not listed";
-        let help = "check the output of `cibadmin --query`";
-        entry(file, cluster, Cause::Nodes, message.to_owned(), help)
-    })
+    if cluster.nodes().is_some() || cluster.fence_devices().is_empty() {
+        return None;
+    }
+    let mut message =
+        "whether every node can be fenced, because the nodes are not listed".to_owned();
+    if let Some(members) = fencing_members(cluster) {
+        let names = members.iter().map(|node| node.name.to_string()).collect();
+        message = format!("{message} (assumed: {})", list(&names));
+    }
+    let help = "check the output of `cibadmin --query`";
+    Some(entry(file, cluster, Cause::Nodes, message, help))
+}
+
+/// Returns an entry for what the checks assume because pcs does not print it.
+pub(crate) fn assumed(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
+    let message = assumption(cluster.parsed())?.to_owned();
+    let help = "`cibadmin --query` shows all";
+    Some(entry(file, cluster, Cause::Assumed, message, help))
 }
 
 /// Returns an entry for the nodes whose fencing the configuration leaves open.
@@ -31,7 +46,8 @@ pub(crate) fn fencing(
     cluster: &Cluster<'_>,
     companions: &Companions<'_>,
 ) -> Option<NotChecked> {
-    if cluster.fence_devices().is_empty() {
+    // Without any resource, the file is not about fencing.
+    if cluster.resources().is_empty() {
         return None;
     }
     let names: BTreeSet<_> = undecided_nodes(cluster, companions)
@@ -56,11 +72,12 @@ pub(crate) fn unseen_nodes(
     cluster: &Cluster<'_>,
     companions: &Companions<'_>,
 ) -> Option<NotChecked> {
+    let nodes = cib_model::internal::fencing_nodes(cluster).unwrap_or_default();
     let mut names = BTreeSet::new();
     for conf in &companions.corosync {
         for member in conf.members() {
             if let Some(name) = member.name()
-                && cluster.node(name.value).is_none()
+                && !nodes.iter().any(|node| node.is_named(name.value))
             {
                 names.insert(name.value.to_owned());
             }
@@ -83,11 +100,13 @@ pub(crate) fn unseen_nodes(
 
 /// Returns an entry if a script defines resources, but may be only a part of their configuration.
 pub(crate) fn script(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
+    let resources = if cluster.knows_fence_devices() {
+        "missing resources"
+    } else {
+        "missing resources and fence devices"
+    };
     let groups = [
-        (
-            cluster.knows_resources(),
-            "missing resources and fence devices",
-        ),
+        (cluster.knows_resources(), resources),
         (cluster.knows_options(), "the options that it does not set"),
         (cluster.knows_constraints(), "missing constraints"),
     ];
@@ -137,6 +156,16 @@ pub(crate) fn constraints(file: &str, cluster: &Cluster<'_>) -> Option<NotChecke
             .about(Topic::Constraints)
         },
     )
+}
+
+/// Returns an entry if the order within a set of resources is not known.
+pub(crate) fn set_order(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
+    hides_set_order(cluster.parsed()).then(|| {
+        let message =
+            "the order of resources, because pcs 0.11.6 to 0.12.2 sort the members of a set";
+        let help = "check the output of `cibadmin --query`";
+        entry(file, cluster, Cause::Excerpt, message.to_owned(), help).about(Topic::Constraints)
+    })
 }
 
 /// Returns an entry if a script sets cluster options or parameters of fence devices to values that are not known.

@@ -85,7 +85,7 @@ pub fn sources_mounted_twice<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<MountedTwi
 
 /// Returns the devices with a local file system that two resources may mount on different nodes.
 pub fn devices_mounted_twice<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<MountedTwice<'v, 'c>> {
-    if !cluster.knows_constraints() || cluster.has_one_node() {
+    if !cluster.knows_orders() || cluster.has_one_node() {
         return Vec::new();
     }
     let mut mounts = mounts_by_source(cluster);
@@ -141,7 +141,7 @@ pub(super) fn loosely_colocated_addresses<'v, 'c>(
 
 /// Returns the addresses that wait for a promotion but are not colocated with the promoted instance.
 pub fn addresses_apart<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<AddressApart<'v, 'c>> {
-    if !cluster.knows_constraints() || cluster.has_one_node() {
+    if !cluster.knows_orders() || cluster.has_one_node() {
         return Vec::new();
     }
     let colocations = LazyCell::new(|| ColocationGraph::new(cluster));

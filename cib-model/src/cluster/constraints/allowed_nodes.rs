@@ -271,7 +271,7 @@ impl<'c> Cluster<'c> {
         on: &ResourceConstraints<'c>,
         index: usize,
     ) -> PlacementScore<'c> {
-        match self.nodes().unwrap_or_default().get(index) {
+        match self.nodes.listed_or_named().unwrap_or_default().get(index) {
             Some(node) => self.placement_with_constraints(on, node),
             None => PlacementScore {
                 score: None,

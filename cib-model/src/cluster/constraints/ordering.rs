@@ -1,5 +1,6 @@
 //! Resolves the sets, tags and templates of order constraints.
 
+use crate::cib::gap::hides_set_order;
 use crate::cib::{Attr, Order, ResourceSet};
 use crate::cluster::{Cluster, ClusterResource};
 use crate::text::Span;
@@ -299,10 +300,16 @@ impl<'c> Cluster<'c> {
         }
         let kind = set.kind.as_ref().map(|kind| parse_kind(kind.as_str()));
         let is_sequential = set.sequential.as_ref();
+        // An order that pcs may have invented must not cause a finding.
+        let ids = set
+            .references
+            .iter()
+            .map(|member| member.id.as_ref().map(Attr::as_str));
+        let is_order_known = !hides_set_order(self.parsed) || !ids.is_sorted();
         let needs_all = set.require_all.as_ref();
         Some(OrderSet {
             kind: kind.unwrap_or_else(|| order.binding()),
-            is_sequential: is_sequential.is_none_or(|it| it.get() == Ok(true)),
+            is_sequential: is_order_known && is_sequential.is_none_or(|it| it.get() == Ok(true)),
             needs_all: needs_all.is_none_or(|it| it.get() == Ok(true)),
             actions,
         })

@@ -212,7 +212,7 @@ impl<'c> Cluster<'c> {
         let alike = alike.map(|(at, _)| at).take(SAMPLE_SIZE);
         let mut sample: Vec<_> = alike.chain(named_nodes.iter().copied()).collect();
         sample.sort_unstable();
-        let nodes = self.nodes().unwrap_or_default();
+        let nodes = self.nodes.listed_or_named().unwrap_or_default();
         let nodes = sample.into_iter().filter_map(|at| nodes.get(at));
         nodes.filter(|node| node.kind == NodeKind::Member).collect()
     }

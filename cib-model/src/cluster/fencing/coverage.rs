@@ -240,7 +240,7 @@ impl<'c> Cluster<'c> {
                 FencingVerdict::OnlyByItself
             }
             // The document may lack a device, or the option that enables watchdog fencing.
-            Some(false) if !self.knows_resources() || !self.knows_options() => {
+            Some(false) if !self.knows_fence_devices() || !self.knows_options() => {
                 FencingVerdict::Undecided
             }
             Some(false) => FencingVerdict::Uncovered,

@@ -46,7 +46,7 @@ impl<'c> Cluster<'c> {
     ) -> Eligibility {
         let Some(device) = device else {
             let is_watchdog = name == WATCHDOG && self.has_watchdog_fencing();
-            let is_known = is_watchdog || self.knows_resources();
+            let is_known = is_watchdog || self.knows_fence_devices();
             return Eligibility {
                 is_watchdog,
                 can_fence: Some(is_watchdog),

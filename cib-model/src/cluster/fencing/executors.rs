@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 
 use super::FenceDevice;
 use super::attempt::any;
+use super::named_nodes::fencing_nodes;
 use crate::cluster::constraints::allowed_nodes::NodeSet;
 use crate::cluster::{Cluster, ClusterNode, NodeKind};
 
@@ -64,7 +65,7 @@ impl Executors {
 impl<'c> Cluster<'c> {
     /// Returns each cluster node with whether it may execute the device (`None` if that is unknown).
     ///
-    /// The iterator is empty if the nodes are unknown. Remote and guest nodes never execute fence devices.
+    /// If the document lists no nodes, uses those that it names, if any. Remote and guest nodes never execute fence devices.
     pub fn runners(
         &self,
         device: &FenceDevice<'c>,
@@ -83,7 +84,7 @@ impl<'c> Cluster<'c> {
         device: &FenceDevice<'c>,
         node: &ClusterNode<'_>,
     ) -> [Option<bool>; 2] {
-        if self.nodes().is_none() {
+        if fencing_nodes(self).is_none() {
             return [None; 2];
         }
         let runners = self.cached_executors(device);
@@ -146,7 +147,7 @@ impl<'c> Cluster<'c> {
 
     /// Builds a subset from these nodes, ignoring any that are not cluster nodes.
     pub(super) fn member_subset(&self, members: &[&ClusterNode<'_>]) -> MemberSubset {
-        let all = self.nodes().unwrap_or_default();
+        let all = fencing_nodes(self).unwrap_or_default();
         let mut indexes = NodeSet::empty(all.len());
         for member in members {
             if let Some(index) = self.member_index(member) {
@@ -160,7 +161,7 @@ impl<'c> Cluster<'c> {
     /// Returns the index of a node in the node list if it is a cluster node.
     fn member_index(&self, node: &ClusterNode<'_>) -> Option<usize> {
         let index = self.nodes.index_of(&node.name)?;
-        let known = self.nodes()?.get(index)?;
+        let known = fencing_nodes(self)?.get(index)?;
         (known.kind == NodeKind::Member).then_some(index)
     }
 
@@ -203,13 +204,13 @@ impl<'c> Cluster<'c> {
     }
 
     fn is_member(&self, index: usize) -> bool {
-        let node = self.nodes().and_then(|nodes| nodes.get(index));
+        let node = fencing_nodes(self).and_then(|nodes| nodes.get(index));
         node.is_some_and(|node| node.kind == NodeKind::Member)
     }
 
     /// Returns the indexes of the cluster nodes in the node list, or an empty slice if the nodes are unknown.
     fn member_indexes(&self) -> &[usize] {
-        let known = self.nodes().is_some();
+        let known = fencing_nodes(self).is_some();
         if known { self.nodes.members() } else { &[] }
     }
 
@@ -217,7 +218,7 @@ impl<'c> Cluster<'c> {
     pub(in crate::cluster) fn indexed_members(
         &self,
     ) -> impl Iterator<Item = (usize, &ClusterNode<'c>)> {
-        let nodes = self.nodes().unwrap_or_default().iter().enumerate();
+        let nodes = fencing_nodes(self).unwrap_or_default().iter().enumerate();
         nodes.filter(|(_, node)| node.kind == NodeKind::Member)
     }
 }

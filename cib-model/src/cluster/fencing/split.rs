@@ -2,6 +2,7 @@
 
 use super::attempt::{all, any, stopping_steps};
 use super::executors::MemberSubset;
+use super::named_nodes::fencing_members;
 use crate::cluster::{Cluster, ClusterNode, NoQuorumPolicy};
 use crate::text::hash::HashSet;
 use crate::value::Duration;
@@ -57,7 +58,7 @@ impl<'c> Cluster<'c> {
     ///
     /// Returns `None` if the nodes are unknown, or one partition would be empty.
     pub fn split(&self, one: &[&ClusterNode<'_>]) -> Option<Split<'_, 'c>> {
-        let members = self.members()?;
+        let members = fencing_members(self)?;
         let total = members.len();
         let names: HashSet<_> = one
             .iter()

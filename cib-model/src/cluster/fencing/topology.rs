@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 
 use super::FenceDevice;
+use super::named_nodes::{fencing_node, fencing_nodes};
 use crate::cib::gap::hides_node_attributes;
 use crate::cib::query::setting::is_hidden;
 use crate::cib::{Attr, Cib, FencingLevel};
@@ -265,14 +266,14 @@ impl<'c> Cluster<'c> {
     }
 
     /// Returns the nodes that a level targets by name, pattern or attribute, ignoring other levels. `None` if that is
-    /// unknown.
+    /// unknown. If the document lists no nodes, uses those that it names.
     pub fn meant_by(&self, level: &FencingLevel<'c>) -> Option<Vec<&ClusterNode<'c>>> {
-        let nodes = self.nodes()?;
+        let nodes = fencing_nodes(self)?;
         if self.parsed().is_script && has_placeholder_target(level) {
             return None;
         }
         if let Some(name) = &level.target {
-            return Some(self.node(name.as_str()).into_iter().collect());
+            return Some(fencing_node(self, name.as_str()).into_iter().collect());
         }
         let Some(pattern) = &level.target_pattern else {
             let (name, value) = target_attribute(level)?;
@@ -283,7 +284,7 @@ impl<'c> Cluster<'c> {
         match Pattern::from_regex(pattern.as_str()) {
             // Patterns are case-sensitive, unlike node names.
             Pattern::Name(name) => {
-                let node = self.node(&name).filter(|node| node.name == name);
+                let node = fencing_node(self, &name).filter(|node| node.name == name);
                 Some(node.into_iter().collect())
             }
             pattern => filter_nodes(nodes, |node| pattern.matches(&node.name)),

@@ -4,6 +4,7 @@ mod bmc;
 pub(super) mod hypervisor;
 
 use super::attempt::{FencingStep, StepDevice};
+use super::named_nodes::fencing_members;
 use super::{Endpoint, FenceDevice};
 use crate::cib::Attr;
 use crate::cluster::{Cluster, ClusterNode, ResolvedPrimitive};
@@ -152,7 +153,7 @@ impl<'c> Cluster<'c> {
     /// Finds an endpoint that every fencing path of every cluster node depends on.
     fn find_common_endpoint(&self) -> Option<(Through, String)> {
         let mut found: Option<Endpoint<'c>> = None;
-        for member in self.members()? {
+        for member in fencing_members(self)? {
             let steps = self.fencing_steps(member)?;
             let same = |endpoint: &Endpoint<'c>| {
                 found

@@ -1,7 +1,6 @@
 //! Clone properties: uniqueness, promotion and instance counts.
 
 use crate::cib::Setting;
-use crate::cib::gap::Gap;
 use crate::cluster::{Cluster, ClusterResource};
 use crate::value::{Boolean, Integer, Scalar as _, Version};
 
@@ -61,7 +60,7 @@ impl<'c> Cluster<'c> {
         let outermost = self.outermost(of);
         // A resource in an excerpt may be inside a clone in the full configuration.
         let is_whole =
-            outermost.is_clone() || !self.parsed.has_gap(Gap::Resources) || self.knows_relations();
+            outermost.is_clone() || !self.parsed.may_lack_resources() || self.knows_relations();
         is_whole
             && self.is_promotable(of) == Some(false)
             && !self.has_invalid_or_misspelled_flag(&outermost, "promotable")

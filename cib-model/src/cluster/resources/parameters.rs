@@ -118,15 +118,23 @@ impl<'c> Cluster<'c> {
 
     /// Returns the required parameters that a primitive lacks, as groups of alternatives under their current names.
     ///
-    /// The list is empty if the agent is unknown and no copy, or the document may omit some of the primitive's attribute sets.
+    /// The list is empty if the agent is unknown and no copy, or the input shows that it omits some of the primitive's attribute sets.
     pub fn missing_parameters<'v>(&self, of: &'v ResolvedPrimitive<'c>) -> Vec<Vec<&'v str>> {
         let Some(agent) = of.checked_agent() else {
             return Vec::new();
         };
-        if self.parsed.has_gap(Gap::Sets) && !of.primitive.instance_attributes.is_empty() {
+        if self.hides_parameters(of) {
             return Vec::new();
         }
         agent.missing(of.all_parameters().iter().map(|setting| setting.name))
+    }
+
+    /// Returns whether a primitive probably has parameters that pcs has not printed: the set that it has printed has
+    /// a score or a rule, which are of use only beside another set.
+    pub(crate) fn hides_parameters(&self, of: &ResolvedPrimitive<'_>) -> bool {
+        let mut sets = of.primitive.instance_attributes.iter();
+        self.parsed.has_gap(Gap::Sets)
+            && sets.any(|set| set.score.is_some() || !set.rules.is_empty())
     }
 
     /// Returns the parameters that rules read with `value-source="param"`. Pacemaker uses these even if the agent does

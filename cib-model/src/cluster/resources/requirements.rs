@@ -5,7 +5,6 @@ use std::cell::LazyCell;
 use regex_lite::Regex;
 
 use crate::cib::Setting;
-use crate::cib::gap::Gap;
 use crate::cluster::{Cluster, ClusterResource, ResolvedPrimitive, ResourceElement};
 use crate::connection::types::has_type;
 use crate::facts::{self, AgentRequirement, Demand, Within};
@@ -138,7 +137,7 @@ impl<'c> Cluster<'c> {
         let is_bundled = matches!(top.element, ResourceElement::Bundle(_));
         // The clone of a resource in an excerpt may be elsewhere.
         if is_bundled && demand != Demand::Promotable
-            || !top.is_clone() && self.parsed.has_gap(Gap::Resources)
+            || !top.is_clone() && self.parsed.may_lack_resources()
         {
             return None;
         }
@@ -184,7 +183,7 @@ impl<'c> Cluster<'c> {
     /// Checks a requirement on a parameter. Returns `None` if the result is unknown.
     fn check_parameter(&self, demand: Demand, of: &ResolvedPrimitive<'c>) -> Option<Verdict<'c>> {
         match demand {
-            Demand::Parameter(name) if !self.parsed.has_gap(Gap::Sets) => {
+            Demand::Parameter(name) if !self.hides_parameters(of) => {
                 let setting = of.parameter(name);
                 let is_empty = |it: Setting<'_>| !it.conditional && it.value.as_str().is_empty();
                 Some(Verdict::unmet_if(setting.is_none_or(is_empty), setting))

@@ -7,7 +7,6 @@ use super::{Builder, Object, ObjectKind, PropertyKind, Value, text};
 use crate::cib::{Attr, Bundle, Operation};
 use crate::cluster::{ClusterResource, ResolvedPrimitive, ResourceElement};
 use crate::text::hash::HashSet;
-use crate::value::placeholder::NOT_SHOWN;
 
 impl<'c> Builder<'_, 'c> {
     pub(super) fn add_resources(&mut self) {
@@ -121,6 +120,8 @@ impl<'c> Builder<'_, 'c> {
             utilization.chain(&primitive.utilization),
         );
         self.add_operations(&mut object, self.cluster.operations(resolved));
+        let mut lists = primitive.operations.iter();
+        object.borrows_operations = lists.any(|list| list.id_ref.is_some());
         object
     }
 
@@ -148,10 +149,6 @@ impl<'c> Builder<'_, 'c> {
     ) {
         let mut by_name: BTreeMap<String, Vec<Value>> = BTreeMap::new();
         for operation in operations {
-            if operation.id().starts_with(NOT_SHOWN) {
-                object.omitted.push(PropertyKind::Operation);
-                continue;
-            }
             let name = operation_key(
                 operation.action(),
                 operation.role.as_ref().map(Attr::as_str),

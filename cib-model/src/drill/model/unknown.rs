@@ -1,6 +1,7 @@
 //! Detects configuration features that the drill cannot simulate, so that it never guesses a result.
 
 use super::Model;
+use crate::cib::gap::hides_set_order;
 use crate::cib::{Rule, Setting};
 use crate::cluster::{Cluster, ClusterResource};
 use crate::drill::outcome::NotKnown;
@@ -39,8 +40,19 @@ pub(super) fn check_supported<'v>(cluster: &'v Cluster<'_>) -> Result<(), NotKno
     if cluster.nodes().is_none() || cluster.members().is_none_or(|it| it.is_empty()) {
         return Err(NotKnown::new("the configuration lists no nodes"));
     }
-    if !cluster.knows_resources() || !cluster.knows_constraints() || !cluster.knows_options() {
-        return Err(NotKnown::new("the configuration is not complete"));
+    for (is_known, objects) in [
+        (cluster.knows_resources(), "resources"),
+        (cluster.knows_constraints(), "constraints"),
+        (cluster.knows_options(), "cluster options"),
+    ] {
+        if !is_known {
+            return Err(NotKnown::new(format!("the input may lack some {objects}")));
+        }
+    }
+    if hides_set_order(cluster.parsed()) {
+        return Err(NotKnown::new(
+            "pcs may have sorted the resources of an order set",
+        ));
     }
     check_role_names(cluster)?;
     // Later releases can stop such a resource when they convert the schema.

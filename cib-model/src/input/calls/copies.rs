@@ -1,8 +1,11 @@
 //! Recognizes the commands that work on a copy of the CIB: a file or a shadow CIB.
 
-use super::{Program, is_listed, is_printer};
+use super::{Program, ignores_arguments, is_listed, is_printer};
 use crate::input::draft::SpannedText;
 use crate::input::shell::base_name;
+
+/// The environment variables that make the tools work on a copy.
+const VARIABLES: &str = "CIB_file CIB_shadow";
 
 /// Returns the name of the copy that a call changes instead of the cluster. `at` is the index of the program name.
 pub(crate) fn changed_copy(words: &[SpannedText], at: usize, program: Program) -> Option<String> {
@@ -13,7 +16,7 @@ pub(crate) fn changed_copy(words: &[SpannedText], at: usize, program: Program) -
     let mut variables = words[..at]
         .iter()
         .filter_map(|it| it.text().split_once('='));
-    let variable = variables.find(|(name, _)| is_listed("CIB_file CIB_shadow", name));
+    let variable = variables.find(|(name, _)| is_listed(VARIABLES, name));
     let option = words[at..]
         .windows(2)
         .find(|it| is_listed(options, it[0].text()));
@@ -35,6 +38,46 @@ pub(crate) fn pushed_copies(words: &[SpannedText]) -> impl Iterator<Item = Strin
         .iter()
         .filter(move |_| is_push)
         .map(|it| copy_name(it.text()))
+}
+
+/// Returns the copy that `export CIB_file=...` selects, or `Some(None)` for the command that selects the cluster again.
+#[expect(clippy::option_option, reason = "the inner value replaces a field")]
+pub(crate) fn exported_copy(words: &[SpannedText]) -> Option<Option<String>> {
+    let (program, arguments) = words.split_first()?;
+    for word in arguments.iter().map(SpannedText::text) {
+        let (name, value) = word.split_once('=').unwrap_or((word, word));
+        match program.text() {
+            _ if !is_listed(VARIABLES, name) => {}
+            "export" if !value.is_empty() => return Some(Some(copy_name(value))),
+            "export" | "unset" => return Some(None),
+            _ => {}
+        }
+    }
+    None
+}
+
+/// Returns the words that can name a copy, unless the command only changes, reads or deletes it.
+pub(crate) fn used_copies(words: &[SpannedText]) -> impl Iterator<Item = String> {
+    let is_harmless = |(at, word): (usize, &SpannedText)| {
+        let name = base_name(word);
+        is_listed("rm diff crm_verify crm_simulate cib-lint", name)
+            || (at == 0 && ignores_arguments(name))
+            || Program::from_name(name).is_some()
+    };
+    let is_use = may_load_copy(words) || !words.iter().enumerate().any(is_harmless);
+    let words = if is_use { words } else { &[] };
+    words.iter().map(|word| copy_name(word.text()))
+}
+
+/// Returns whether a command can load a file or a shadow CIB into the cluster.
+pub(crate) fn may_load_copy(words: &[SpannedText]) -> bool {
+    let is_loader = |word| {
+        is_listed(
+            "cib-push push commit load cibadmin crm_shadow",
+            base_name(word),
+        )
+    };
+    words.iter().any(is_loader) && !is_printer(base_name(&words[0]))
 }
 
 /// Returns a file name without its folder and braces, so that `./$NEW` equals `${NEW}`.

@@ -1,6 +1,6 @@
 //! The text of a call, and whether a release of pcs or crmsh rejects it.
 
-use super::{Program, is_listed};
+use super::Program;
 use crate::facts::command_forms::ToolReleases;
 use crate::input::draft::{SpannedText, values};
 use crate::text::{SyntaxError, quote_value};
@@ -40,31 +40,6 @@ impl CallText {
 
     pub(crate) fn contains(&self, words: &str) -> bool {
         self.text.text().contains(words)
-    }
-
-    /// Returns the nodes of `pcs cluster setup`, or none if they are not certain. `None` for another call.
-    pub(crate) fn nodes_of_setup(&self) -> Option<Vec<SpannedText>> {
-        const FLAGS: &str = "--name --start --enable --force --wait --local --no-keys-sync";
-        self.text.text().strip_prefix("cluster setup ")?;
-        let words = crate::input::shell::words::split(&self.text).ok()?;
-        // With pcs 0.9, the value of another option would look like a node.
-        let is_certain = words
-            .iter()
-            .map(SpannedText::text)
-            .all(|word| !word.starts_with('-') || word.contains('=') || is_listed(FLAGS, word));
-        let first = if self.contains("--name") { 2 } else { 3 };
-        let mut nodes = Vec::new();
-        for word in words.iter().skip(first).take_while(|word| {
-            !word.text().starts_with('-') && !is_listed("transport totem quorum", word.text())
-        }) {
-            if !is_certain || values::is_open(word.text()) {
-                return Some(Vec::new());
-            }
-            if !word.text().contains('=') {
-                nodes.push(word.split_once(',').map_or(word.clone(), |(name, _)| name));
-            }
-        }
-        Some(nodes)
     }
 
     /// Returns an error for each form that these releases reject. `is_device` is `None` for an unknown resource.

@@ -8,7 +8,9 @@ use super::{AclSyntax, Context, CrmText, Cursor, Section, Trust, is_prose, parse
 use crate::cib::gap::Gap;
 use crate::input::calls::{Call, Program, is_configure, is_reset};
 use crate::input::document::{Contents, Part};
-use crate::input::draft::{Draft, Element, Repair, Repairs, SpannedText, values};
+use crate::input::draft::{
+    Draft, DraftKind, Element, Repair, Repairs, SpannedText, unapplied, values,
+};
 use crate::input::shell::words;
 use crate::input::translation::lacks_backslash;
 use crate::text::{Span, SyntaxError, quote_value};
@@ -50,7 +52,7 @@ pub(in crate::input) fn read(
             _ => Origin::Other,
         },
         has_complete_options: false,
-        is_partial: false,
+        doubts: Vec::new(),
     };
     for part in parts {
         match part {
@@ -60,7 +62,7 @@ pub(in crate::input) fn read(
         }
     }
     let is_excerpt = if contents.is_structured {
-        !is_output || parts.len() > 1
+        !is_output || (parts.len() > 1 && !texts().any(CrmText::is_dump))
     } else {
         has_calls && !is_output
     };
@@ -96,14 +98,16 @@ struct Reader<'r> {
     syntax: AclSyntax,
     /// Whether the text has a cluster option set with an id. crm prints sets that way, so it contains all options.
     has_complete_options: bool,
-    /// Whether part of the text could not be read, so that the configuration may be incomplete.
-    is_partial: bool,
+    /// The parts of the configuration that may be incomplete, because a statement was not applied.
+    doubts: Vec<Gap>,
 }
 
 impl Reader<'_> {
     fn read_text(&mut self, text: &CrmText) {
         let commands = split_commands(text, self.repairs);
-        self.is_partial |= !commands.unread.is_empty();
+        for error in &commands.unread {
+            self.doubt_line(text, error);
+        }
         self.draft.commands.extend(commands.rejected);
         self.draft.output.extend(commands.actions);
         let is_in_prose = text.trust == Trust::Prose;
@@ -135,6 +139,23 @@ impl Reader<'_> {
             self.read_command(&cut, false);
             self.has_complete_options = false;
         }
+    }
+
+    /// Records what a line that is no command can have been meant for.
+    fn doubt_line(&mut self, text: &CrmText, error: &SyntaxError) {
+        let lines = &text.lines;
+        let after = lines.partition_point(|line| line.span().start() <= error.span.start());
+        match lines[..after].last() {
+            Some(line) if !lacks_backslash(error) && !line.text().trim_end().ends_with('\\') => {
+                self.doubt(line);
+            }
+            // The line is only a part of its statement.
+            _ => self.doubts.extend([Gap::Resources, Gap::Constraints]),
+        }
+    }
+
+    fn doubt(&mut self, statement: &SpannedText) {
+        self.doubts.extend(unapplied::gaps_of(statement.text()));
     }
 
     fn read_call(&mut self, call: &Call) {
@@ -192,7 +213,9 @@ impl Reader<'_> {
         };
         let open = take_open_words(&mut words);
         self.draft.ignored.extend(open.map(values::open_word_note));
-        self.is_partial |= open.is_some();
+        if open.is_some() {
+            self.doubt(command);
+        }
         match self.apply_words(
             &words,
             command,
@@ -283,7 +306,7 @@ impl Reader<'_> {
         if is_applied || is_reset {
             return;
         }
-        self.is_partial = true;
+        self.doubt(&SpannedText::join(words));
         self.draft.ignored.push(SyntaxError {
             message: format!(
                 "cib-lint ignores the command {}: it checks the configuration without this change",
@@ -315,7 +338,7 @@ impl Reader<'_> {
     }
 
     fn reject(&mut self, command: &SpannedText, mut error: SyntaxError, is_doubtful: bool) {
-        self.is_partial = true;
+        self.doubt(command);
         if is_at_open_word(command, error.span) {
             return self.draft.ignored.push(values::open_word_note(error.span));
         }
@@ -339,21 +362,27 @@ impl Reader<'_> {
             .filter(|it| !self.builder.has(*it))
             .collect();
         let (mut configuration, [mut errors, undefined]) = self.builder.finish();
-        self.is_partial |= references::resolve(&mut configuration);
-        let is_whole = self.has_complete_options && !self.is_partial;
+        if references::resolve(&mut configuration) {
+            self.doubts.extend([Gap::Resources, Gap::Constraints]);
+        }
         // crm prints nodes first and options after resources and constraints, so a text with both is a complete dump.
-        if is_whole && has_nodes {
+        if self.has_complete_options && has_nodes {
+            self.draft.kind = DraftKind::Dump;
             for section in absent {
                 configuration.child_or_new(section.tag(), configuration.span());
             }
         }
-        errors.extend(undefined.into_iter().filter(|_| is_whole));
+        if self.has_complete_options && self.doubts.is_empty() {
+            errors.extend(undefined);
+        }
         let mut gaps = vec![Gap::Ids, Gap::Schema];
-        if !is_whole {
-            gaps.extend([Gap::Resources, Gap::Constraints]);
+        for gap in self.doubts {
+            if !gaps.contains(&gap) {
+                gaps.push(gap);
+            }
         }
         if !self.has_complete_options {
-            gaps.push(Gap::Options);
+            gaps.extend(unapplied::ANYTHING);
         }
         if is_excerpt {
             gaps.push(Gap::Nodes);

@@ -4,7 +4,8 @@
 //! the cluster can keep the earlier value, so that configuration is checked too.
 
 use super::{Contents, Part};
-use crate::input::calls::is_listed;
+use crate::input::calls::{Call, is_listed};
+use crate::input::corosync_setup::Runs;
 use crate::input::draft::SpannedText;
 use crate::input::shell::Jump;
 use crate::text::hash::{HashMap, HashSet};
@@ -39,6 +40,7 @@ impl Contents {
             if let Some(Condition::Pushed(copy)) = conditions.last() {
                 let changes = self.unpushed.entry(copy.clone()).or_default();
                 changes.push(self.conditions.len());
+                self.used_copies.remove(copy);
             }
             // A script saves definitions in order to load them.
             let applies = |condition: &&Condition| {
@@ -78,6 +80,22 @@ impl Contents {
             conditions.retain(|it| !matches!(it, Condition::Pushed(_)));
             conditions.extend_from_slice(of_push);
         }
+    }
+
+    /// Returns the calls that change `corosync.conf`, each with whether it runs whenever the first one does.
+    pub(in crate::input) fn corosync_changes(&self) -> impl Iterator<Item = (&Call, Runs)> {
+        let first = self.corosync_calls.first();
+        let given = first.map_or(&[][..], |first| &first.conditions);
+        let calls = self.corosync_calls.iter();
+        let steps = calls.filter(|own| !self.is_example(own.call.span));
+        steps.map(move |own| {
+            let runs = if implies(given, &own.conditions) {
+                Runs::Certainly
+            } else {
+                Runs::Possibly
+            };
+            (&own.call, runs)
+        })
     }
 
     /// Returns whether a script can configure the cluster, and yet skip the creation of a fence device.

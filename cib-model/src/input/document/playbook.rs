@@ -37,7 +37,7 @@ const MODULE_PARAMETERS: [&str; 5] = ["creates=", "removes=", "chdir=", "executa
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Usage {
     Shell,
-    /// The module `command`, which uses no shell: a line break only separates words.
+    /// The module `command`, which uses no shell: a line break only separates words, and a `;` ends no list of nodes.
     Command,
     Other,
 }
@@ -358,7 +358,13 @@ fn block(text: SpannedText, usage: Usage) -> Block {
             .iter()
             .any(|it| word.starts_with(it) && !word.contains("{{"))
         {
-            script.push(&text.slice(at..end));
+            let is_list = word.starts_with("pcmk_") && !word.contains(['"', '\'', '\\']);
+            let word = text.slice(at..end);
+            if usage == Usage::Command && is_list {
+                script.push(&word.replace(";", "\\;"));
+            } else {
+                script.push(&word);
+            }
         }
         let separator = text.slice(end..next);
         if usage == Usage::Command && separator.text() == "\n" {

@@ -47,7 +47,12 @@ pub(in crate::input) fn contents(source: &SourceFile) -> Option<Vec<Contents>> {
             || contents.skipped.iter().any(|skipped| {
                 skipped.reason.is_error() || matches!(skipped.reason, Reason::Form | Reason::Module)
             });
+        let sets_quorum = contents.corosync_calls.iter().any(|call| {
+            let mut words = call.call.arguments.iter().map(|word| word.text());
+            words.any(|word| word.starts_with("quorum") || word.starts_with("--qnetd"))
+        });
         contents.has_configuration()
+            || sets_quorum
             || contents
                 .role_variables
                 .iter()

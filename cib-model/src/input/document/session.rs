@@ -39,7 +39,7 @@ impl Lead {
 }
 
 /// Returns whether a line starts with a call of crm or pcs, or with a here-document.
-fn is_call(line: &str) -> bool {
+pub(super) fn is_call(line: &str) -> bool {
     let mut words = line.split_whitespace().skip_while(|it| *it == "sudo");
     let first = words
         .next()

@@ -106,6 +106,14 @@ impl Element {
         })
     }
 
+    /// Returns the children that are raw XML.
+    pub(crate) fn raw_xml(&self) -> impl Iterator<Item = &str> {
+        self.children.iter().filter_map(|child| match child {
+            Child::Element(_) => None,
+            Child::Xml(xml) => Some(xml.text()),
+        })
+    }
+
     pub(crate) fn elements_mut(&mut self) -> impl Iterator<Item = &mut Self> {
         self.children.iter_mut().filter_map(|child| match child {
             Child::Element(child) => Some(child),

@@ -2,10 +2,13 @@
 
 use crate::input::draft::SpannedText;
 use crate::text::{Span, SyntaxError};
-use crate::value::placeholder::HIDDEN;
+use crate::value::placeholder::{HIDDEN, HIDDEN_TEXT};
 pub(crate) use crate::value::placeholder::{
     is_unknown, placeholder_length, placeholder_or_command_length,
 };
+
+/// The parameters of fence devices that list nodes.
+pub(crate) const NODE_LISTS: [&str; 3] = ["pcmk_host_list", "pcmk_host_map", "hostlist"];
 
 /// Returns the value for an nvpair. A redacted value or placeholder becomes [`HIDDEN`] without a span, so rules ignore
 /// it.
@@ -15,6 +18,39 @@ pub(crate) fn nvpair_value(written: &SpannedText) -> SpannedText {
     } else {
         written.clone()
     }
+}
+
+/// Like [`nvpair_value`], but a hidden list of nodes keeps its text, because a placeholder equals itself.
+pub(crate) fn value_for(name: &str, written: &SpannedText) -> SpannedText {
+    if !NODE_LISTS.contains(&name) || !is_unknown(written.text()) || written.text().starts_with('*')
+    {
+        return nvpair_value(written);
+    }
+    let mut value = SpannedText::synthetic(HIDDEN_TEXT);
+    value.push(&without_braces(written));
+    value
+}
+
+/// Writes `${NODE}` as `$NODE`, where that means the same.
+pub(crate) fn without_braces(written: &SpannedText) -> SpannedText {
+    let text = written.text();
+    let is_name_part = |c: char| c.is_ascii_alphanumeric() || c == '_';
+    let (mut plain, mut copied) = (SpannedText::default(), 0);
+    for (at, _) in text.match_indices("${") {
+        let start = at + "${".len();
+        let after_name = text[start..].trim_start_matches(is_name_part);
+        let end = text.len() - after_name.len();
+        if let Some(rest) = after_name.strip_prefix('}')
+            && end > start
+            && !rest.starts_with(is_name_part)
+        {
+            plain.push(&written.slice(copied..at + 1));
+            plain.push(&written.slice(start..end));
+            copied = end + 1;
+        }
+    }
+    plain.push(&written.slice(copied..text.len()));
+    plain
 }
 
 /// Returns whether a word can stand for any arguments: `$OPTIONS`, `{{ name }}={{ value }}`, `[options]` or `...`.

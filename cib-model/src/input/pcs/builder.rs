@@ -3,11 +3,11 @@
 use std::collections::HashSet;
 
 use super::config::nodes::Nodes;
-use super::config::operations;
 use super::lex::outline::Entry;
 use super::pairs;
 use crate::cib::gap::Gap;
-use crate::input::draft::{Draft, Element, SpannedText};
+use crate::input::corosync_setup::CorosyncSetup;
+use crate::input::draft::{Draft, DraftKind, Element, SpannedText};
 use crate::input::store::Store;
 use crate::input::store::nvsets::{Pair, update_nvset};
 use crate::text::{Span, SyntaxError};
@@ -17,20 +17,24 @@ use crate::text::{Span, SyntaxError};
 pub(super) struct DraftBuilder {
     start: Span,
     pub(super) nodes: Nodes,
-    /// The agents whose operations may be shared between resources through `id-ref`.
-    shared: HashSet<String>,
     /// The ids of the resources seen so far. pcs can show a resource more than once.
     resources: HashSet<String>,
     pub(super) store: Store,
     gaps: Vec<Gap>,
     /// Whether pcs has printed the text, rather than being called with it.
     is_output: bool,
+    /// Whether the text is a whole output on its own, and so probably as pcs has printed it.
+    pub(super) is_unedited: bool,
     pub(super) unread: Vec<SyntaxError>,
     pub(super) ignored: Vec<SyntaxError>,
     /// The spans of the commands that were read or rejected, in order.
     pub(super) commands: Vec<Span>,
     /// The spans of the output lines that were read or rejected.
     pub(super) output: Vec<Span>,
+    pub(super) unknown_ids: Vec<SpannedText>,
+    /// The nodes and quorum settings of corosync, as far as the output shows them.
+    pub(super) corosync: CorosyncSetup,
+    pub(super) kind: DraftKind,
 }
 
 impl Default for DraftBuilder {
@@ -38,33 +42,30 @@ impl Default for DraftBuilder {
         Self {
             start: Span::new(0, 0),
             nodes: Nodes::default(),
-            shared: HashSet::new(),
             resources: HashSet::new(),
             store: Store::default(),
             gaps: vec![Gap::Ids, Gap::Schema],
             is_output: false,
+            is_unedited: false,
             unread: Vec::new(),
             ignored: Vec::new(),
             commands: Vec::new(),
             output: Vec::new(),
+            unknown_ids: Vec::new(),
+            corosync: CorosyncSetup::default(),
+            kind: DraftKind::Possible,
         }
     }
 }
 
 impl DraftBuilder {
     /// Creates the builder for the output of pcs.
-    pub(super) fn new(start: Span, shared: HashSet<String>) -> Self {
+    pub(super) fn new(start: Span) -> Self {
         Self {
             start,
-            shared,
             is_output: true,
             ..Self::default()
         }
-    }
-
-    /// Returns whether a resource that is shown without operations may refer to those of another resource.
-    pub(super) fn may_share_operations(&self, resource: &Entry) -> bool {
-        operations::agent_key(resource).is_some_and(|agent| self.shared.contains(&agent))
     }
 
     /// Records a resource id, and returns whether it is new. pcs shows a fence device both in its group and in the
@@ -176,6 +177,10 @@ impl DraftBuilder {
             gaps: self.gaps,
             unread: self.unread,
             damage: None,
+            unknown_ids: self.unknown_ids,
+            mistakes: Vec::new(),
+            corosync: self.corosync.sets_quorum().then_some(self.corosync),
+            kind: self.kind,
         }
     }
 }

@@ -8,6 +8,7 @@ pub(super) mod locations;
 pub(super) mod nodes;
 pub(super) mod operand;
 pub(super) mod operations;
+pub(super) mod quorum;
 pub(super) mod relations;
 mod resource_sets;
 pub(super) mod resources;

@@ -17,6 +17,7 @@ pub(super) fn merge(commands: DraftBuilder, output: &mut DraftBuilder) {
     output.unread.extend(commands.unread);
     output.ignored.extend(commands.ignored);
     output.commands.extend(commands.commands);
+    output.unknown_ids.extend(commands.unknown_ids);
     let store = &mut output.store;
     // The output adds its own nodes later.
     let mut shown = std::mem::replace(store, commands.store).into_sections();

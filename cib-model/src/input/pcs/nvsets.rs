@@ -4,11 +4,9 @@ use super::builder::DraftBuilder;
 use super::config::rules;
 use super::lex::outline::Entry;
 use super::lex::split::{Annotations, trimmed_from, words};
-use super::pairs;
-use crate::cib::gap::Gap;
+use super::pairs::{self, Pair};
+use crate::input::draft::values::NODE_LISTS;
 use crate::input::draft::{Element, SpannedText};
-use crate::text::Span;
-use crate::value::placeholder::HIDDEN;
 
 /// The label that pcs prints for each kind of nvset, and its XML tag.
 const NVSET_LABELS: [(&str, &str); 8] = [
@@ -42,10 +40,6 @@ pub(super) fn read(entry: &Entry, owner: &str, builder: &mut DraftBuilder) -> Op
         );
         set.set("id", first.span(), first);
     }
-    if *tag == "instance_attributes" && !entry.children.is_empty() {
-        // pcs 0.10.14 and later show only the first set of each kind.
-        builder.add_gap(Gap::Sets);
-    }
     for line in &entry.children {
         if rules::is_rule(line) {
             set.push(rules::read(line, &id, builder));
@@ -60,21 +54,7 @@ pub(super) fn read(entry: &Entry, owner: &str, builder: &mut DraftBuilder) -> Op
             push_pairs(&mut set, &line.text, &id, builder);
         }
     }
-    // A score implies that there are other sets, which pcs does not show, so this set may not apply.
-    if set.value("score").is_some() {
-        set.push(rules::unknown_rule());
-    }
     Some(set.with_default_id(id))
-}
-
-/// Adds an nvpair with an unknown value, for a name that may be set although pcs does not show it.
-pub(super) fn push_unknown_pair(set: &mut Element, name: &str) {
-    let pair = Element::new("nvpair", Span::NONE).with_default_id(name);
-    let name = SpannedText::synthetic(name);
-    set.push(
-        pair.with("name", name)
-            .with("value", SpannedText::synthetic(HIDDEN)),
-    );
 }
 
 /// Parses the pairs on a line and adds them to an nvset.
@@ -89,7 +69,11 @@ pub(super) fn push_pairs(
     let own_id = annotations.get("id");
     let (pairs, rest) = pairs::parse(if own_id.is_some() { &text } else { line });
     for pair in &pairs {
-        let mut element = pairs::new_nvpair(pair, id);
+        let quoted = builder
+            .is_unedited
+            .then(|| with_own_quotes(pair, line))
+            .flatten();
+        let mut element = pairs::new_nvpair(quoted.as_ref().unwrap_or(pair), id);
         if let Some(id) = own_id {
             element.set("id", id.span(), id.clone());
         }
@@ -98,6 +82,17 @@ pub(super) fn push_pairs(
     if let Some(rest) = rest {
         builder.report_unreadable(&rest, "`NAME=VALUE`");
     }
+}
+
+/// Returns a list of nodes with its quotes if they belong to the value: pcs adds quotes only for a space or `=`.
+fn with_own_quotes((name, value): &Pair, line: &SpannedText) -> Option<Pair> {
+    if !NODE_LISTS.contains(&name.text()) || value.is_empty() || value.text().contains([' ', '=']) {
+        return None;
+    }
+    let quoted = format!("{}=\"{}\"", name.text(), value.text());
+    let start = line.text().find(&quoted)?;
+    let value = line.slice(start + name.text().len() + 1..start + quoted.len());
+    Some((name.clone(), value))
 }
 
 /// Creates the nvpair for a parameter whose value is stored by `cibsecret`. The line can also have the value and an id.

@@ -6,7 +6,7 @@ use super::expansion::Context;
 use super::loops::{self, Loops, MAX_REPEATED_KIB};
 use super::nesting::Nesting;
 use super::variables::{Assignments, Variables};
-use super::{Command, Line, Separator, Syntax, line_end, quoting, words};
+use super::{Command, Line, Separator, Syntax, line_end, quoting, semicolon, words};
 use crate::input::draft::{SpannedText, values};
 use crate::text::{Span, SyntaxError};
 
@@ -236,6 +236,11 @@ span: self.span(0..0),
                 length
             } else if c == '\\' && !is_broken_continuation(rest) {
                 rest.chars().take(2).map(char::len_utf8).sum()
+            } else if c == ';'
+                && let Some((length, error)) = semicolon::rest_of_list(self.script, start..self.at)
+            {
+                command.error.get_or_insert(error);
+                length
             } else if self.at > start && (c.is_whitespace() || ";&|()<>\\".contains(c)) {
                 break;
             } else {

@@ -63,15 +63,15 @@ pub(in crate::input) fn new_nvpair((name, value): &Pair, set: &str) -> Element {
     Element::new("nvpair", name.span())
         .with_default_id(id)
         .with("name", name.clone())
-        .with("value", value_unless_masked(value))
+        .with("value", value_unless_masked(name, value))
 }
 
 /// Returns the value, or an unknown value if it is masked. A value that starts with `****` counts as masked, even if
 /// its end is visible.
-fn value_unless_masked(value: &SpannedText) -> SpannedText {
+fn value_unless_masked(name: &SpannedText, value: &SpannedText) -> SpannedText {
     if value.text().starts_with("****") {
         SpannedText::synthetic(crate::value::placeholder::HIDDEN)
     } else {
-        values::nvpair_value(value)
+        values::value_for(name.text(), value)
     }
 }

@@ -1,12 +1,12 @@
 //! Runs the readers on the contents of a file, and combines their results.
 
-use super::Translation;
+use super::{Translation, setup};
 use crate::cib::gap::Gap;
 use crate::facts;
 use crate::input::calls::Program;
 use crate::input::document::{Contents, Part};
-use crate::input::draft::{Draft, Repair, Repairs};
-use crate::input::skipped::{Reason, SkippedCall};
+use crate::input::draft::{Draft, DraftKind, Mistake, Repair, Repairs};
+use crate::input::skipped::Reason;
 use crate::input::store::{resources_in, tree};
 use crate::input::{ansible, crmsh, embedded, pcs};
 use crate::text::hash::HashSet;
@@ -24,9 +24,11 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
     let (mut corosync, mut secrets) = (Vec::new(), Vec::new());
     let is_template = variants.len() > 1;
     let (mut call_texts, mut operations, mut has_commands) = (Vec::new(), Vec::new(), false);
+    let mut has_setup = false;
     for mut contents in variants {
-        drafts.extend(read(source, &mut contents, &mut notes));
         secrets.extend(secret_values(&contents));
+        drafts.extend(read(source, &mut contents, &mut notes));
+        has_setup |= contents.setups().next().is_some();
         has_commands |= contents.has_calls || contents.is_structured;
         call_texts.append(&mut contents.call_texts);
         operations.append(&mut contents.operations);
@@ -58,6 +60,8 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
     for errors in [&mut notes.unread, &mut notes.ignored] {
         errors.dedup_by_key(|it| it.span);
     }
+    notes.mistakes.sort_by_key(|(_, error)| error.span);
+    notes.mistakes.dedup_by_key(|(_, error)| error.span);
     notes.statements.dedup();
     branches.sort_unstable();
     blocks.sort_unstable();
@@ -68,6 +72,7 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
     if let Some(main) = main {
         (notes.source, notes.source_map) = (main.source, main.source_map);
         (notes.gaps, notes.language) = (main.gaps, main.language);
+        notes.generated = main.generated;
     }
     Translation {
         alternatives,
@@ -77,6 +82,7 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
         call_texts,
         operations,
         has_commands,
+        has_setup,
         ..notes
     }
 }
@@ -94,79 +100,40 @@ fn limit_error() -> SyntaxError {
 /// Returns the configurations in one variant of a file, and adds its diagnostics to `notes`.
 fn read(source: &SourceFile, contents: &mut Contents, notes: &mut Draft) -> Vec<(Language, Draft)> {
     let mut repairs = std::mem::take(&mut contents.repairs);
-    let (language, mut drafts) =
-        read_parts(contents.parts.iter().collect(), contents, &mut repairs);
-    for text in &contents.role_variables {
-        drafts.extend(ansible::read_example(text).map(|it| (Language::Pcs, it)));
-    }
-    drafts.extend(
-        contents
-            .xml
-            .iter()
-            .filter_map(|it| Some((language, embedded::cib_fragment(it, notes)?))),
-    );
-    if drafts.len() > 1 {
-        for (_, draft) in &mut drafts {
-            draft.gaps.extend(Gap::OF_EXCERPT);
-        }
-    }
-    // Guides print the file that they load, and scripts build it with `pcs -f`.
-    let shows_file = |skipped: &SkippedCall| match skipped.program {
-        Program::Crm => contents.parts.iter().any(|it| matches!(it, Part::Crm(_))),
-        Program::Pcs => contents
-            .calls()
-            .any(|call| call.arguments.iter().any(|it| it.text() == "-f")),
+    note_skipped_calls(contents, notes);
+    let unpushed = if setup::is_followed(source, contents) {
+        contents.unpushed_copies(source)
+    } else {
+        Vec::new()
     };
-    let mut is_all_read = contents.errors.is_empty();
-    for skipped in contents
-        .skipped
-        .iter()
-        .filter(|it| it.reason != Reason::File || !shows_file(it))
-    {
-        is_all_read &= skipped.reason == Reason::Unsupported;
-        notes.commands.push(skipped.command);
-        let errors = if skipped.reason.is_error() {
-            &mut notes.unread
-        } else {
-            &mut notes.ignored
-        };
-        errors.push(skipped.error.clone());
-    }
-    if let [(_, draft)] = &mut drafts[..]
-        && is_all_read
-        && contents.has_calls
-        && has_own_constraints(draft)
-    {
-        draft.gaps.retain(|gap| *gap != Gap::Constraints);
-    }
-    if let [(_, draft)] = &mut drafts[..]
-        && is_all_read
-        && contents
-            .skipped
-            .iter()
-            .all(|call| call.reason == Reason::File && call.program == Program::Pcs)
-    {
-        super::setup::complete(source, contents, draft);
-    }
-    for (count, parts) in contents.without_uncertain_changes().enumerate() {
-        if count == MAX_CONFIGURATIONS {
-            notes.unread.push(limit_error());
-            break;
+    // The cluster gets neither examples nor what is never pushed, but their mistakes are reported too.
+    let unapplied = contents.unapplied_parts(&unpushed);
+    let mut examples = Vec::new();
+    if !unapplied.is_empty() {
+        examples = read_configurations(source, contents, &[], &mut repairs, notes);
+        for (_, draft) in &mut examples {
+            draft.kind = DraftKind::Example;
+            // An example need not use the names of this cluster.
+            draft.mistakes.clear();
         }
-        let (_, others) = read_parts(parts, contents, &mut Repairs::default());
-        // The first reading has all diagnostics.
-        let bare = |(language, draft): (Language, Draft)| {
-            let configuration = draft.configuration;
-            (
-                language,
-                Draft {
-                    configuration,
-                    ..Draft::empty()
-                },
-            )
-        };
-        drafts.extend(others.into_iter().map(bare));
+        contents.remove_parts(&unapplied);
     }
+    let mut drafts = read_configurations(source, contents, &examples, &mut repairs, notes);
+    if let Some((_, main)) = drafts.first_mut()
+        && unapplied.is_empty()
+        && !unpushed.is_empty()
+    {
+        main.gaps.push(Gap::FenceDevices);
+    }
+    let errors = unpushed.into_iter().map(|copy| copy.error);
+    notes
+        .mistakes
+        .extend(errors.map(|error| (Mistake::NeverPushed, error)));
+    let language = drafts
+        .first()
+        .map_or(Language::Crm, |(language, _)| *language);
+    drafts.extend(read_earlier_values(contents, notes));
+    drafts.extend(examples);
     notes.unread.append(&mut contents.errors);
     if contents.is_structured || contents.calls().next().is_some() {
         repairs.forget(Repair::Skipped);
@@ -182,12 +149,112 @@ fn read(source: &SourceFile, contents: &mut Contents, notes: &mut Draft) -> Vec<
     drafts
 }
 
-/// Runs the crm and pcs readers. Returns the language of most parts, and the configurations, starting with the main one.
+fn note_skipped_calls(contents: &Contents, notes: &mut Draft) {
+    for skipped in contents.unread_calls() {
+        notes.commands.push(skipped.command);
+        let errors = if skipped.reason.is_error() {
+            &mut notes.unread
+        } else {
+            &mut notes.ignored
+        };
+        errors.push(skipped.error.clone());
+    }
+}
+
+/// Reads all parts and fragments, and decides what each configuration may lack. The main one comes first.
+fn read_configurations(
+    source: &SourceFile,
+    contents: &Contents,
+    examples: &[(Language, Draft)],
+    repairs: &mut Repairs,
+    notes: &mut Draft,
+) -> Vec<(Language, Draft)> {
+    let mut drafts = read_parts(contents.parts.iter().collect(), contents, repairs);
+    if drafts.is_empty()
+        && let Some(call) = contents.corosync_calls.first()
+    {
+        let language = match call.call.program {
+            Program::Crm => Language::Crm,
+            Program::Pcs => Language::Pcs,
+        };
+        drafts.push((language, Draft::empty()));
+    }
+    let language = drafts
+        .first()
+        .map_or(Language::Crm, |(language, _)| *language);
+    for text in &contents.role_variables {
+        drafts.extend(ansible::read_example(text).map(|draft| (Language::Pcs, draft)));
+    }
+    for xml in &contents.xml {
+        drafts.extend(embedded::cib_fragment(xml, notes).map(|draft| (language, draft)));
+    }
+    let Some(((_, main), others)) = drafts.split_first_mut() else {
+        return drafts;
+    };
+    for (_, other) in others
+        .iter_mut()
+        .filter(|(_, it)| it.kind != DraftKind::Dump)
+    {
+        other.gaps.extend(Gap::OF_EXCERPT);
+        other.gaps.push(Gap::Alternative);
+        if main.kind == DraftKind::Dump {
+            other.kind = DraftKind::Example;
+        }
+    }
+    if main.kind != DraftKind::Dump && !others.is_empty() {
+        main.gaps.extend(Gap::OF_EXCERPT);
+    }
+    let mut reasons = contents.unread_calls().map(|skipped| skipped.reason);
+    let is_all_read = contents.errors.is_empty() && reasons.all(|it| it == Reason::Unsupported);
+    if others.is_empty() && is_all_read && contents.has_calls && has_own_constraints(main) {
+        main.gaps.retain(|gap| *gap != Gap::Constraints);
+    }
+    if contents.may_skip_fence_device() {
+        main.gaps.push(Gap::FenceDevices);
+    }
+    let rest = setup::Rest {
+        alternatives: others.iter().map(|(_, draft)| draft).collect(),
+        examples: examples.iter().map(|(_, draft)| draft).collect(),
+    };
+    setup::complete(source, contents, main, &rest);
+    drafts
+}
+
+/// Returns the configurations that remain if the commands that may not run leave earlier values in place.
+fn read_earlier_values(contents: &Contents, notes: &mut Draft) -> Vec<(Language, Draft)> {
+    let mut drafts = Vec::new();
+    let mut gaps = Draft::empty().gaps;
+    gaps.push(Gap::Alternative);
+    gaps.extend(
+        contents
+            .may_skip_fence_device()
+            .then_some(Gap::FenceDevices),
+    );
+    for (count, parts) in contents.without_uncertain_changes().enumerate() {
+        if count == MAX_CONFIGURATIONS {
+            notes.unread.push(limit_error());
+            break;
+        }
+        for (language, draft) in read_parts(parts, contents, &mut Repairs::default()) {
+            // The first reading has all diagnostics.
+            let bare = Draft {
+                configuration: draft.configuration,
+                gaps: gaps.clone(),
+                ..Draft::empty()
+            };
+            drafts.push((language, bare));
+        }
+    }
+    drafts
+}
+
+/// Runs the crm and pcs readers. Returns the configurations, starting with a whole output, or else with that of the tool
+/// that has most statements.
 fn read_parts(
     parts: Vec<&Part>,
     contents: &Contents,
     repairs: &mut Repairs,
-) -> (Language, Vec<(Language, Draft)>) {
+) -> Vec<(Language, Draft)> {
     let is_crm = |part: &&Part| match part {
         Part::Call(call) => call.program == Program::Crm,
         Part::Crm(_) => true,
@@ -199,13 +266,18 @@ fn read_parts(
         (Language::Pcs, pcs::read(&pcs, contents, repairs)),
     ];
     tools.sort_by_key(|(_, drafts)| {
-        std::cmp::Reverse(drafts.first().map(|it| it.commands.len() + it.output.len()))
+        let rank = |main: &Draft| {
+            (
+                main.kind == DraftKind::Dump,
+                main.commands.len() + main.output.len(),
+            )
+        };
+        std::cmp::Reverse(drafts.first().map(rank))
     });
-    let language = tools[0].0;
     let drafts = tools
         .into_iter()
         .flat_map(|(language, all)| all.into_iter().map(move |it| (language, it)));
-    (language, drafts.collect())
+    drafts.collect()
 }
 
 /// Returns whether a script has the constraints of its resources: it orders or colocates some of them, and no others.

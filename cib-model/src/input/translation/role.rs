@@ -1,13 +1,12 @@
 //! Translates the variables of the Ansible role `ha_cluster`, which describe a `corosync.conf` and an SBD file besides the CIB.
 
+use super::generated::GeneratedFiles;
 use super::{Translation, assembly};
-use crate::corosync::CorosyncConf;
-use crate::host::SbdConfig;
 use crate::input::ansible::{self, NamedValue, RoleDraft};
-use crate::input::companions::{Companions, FileId, InFile};
+use crate::input::companions::{Companions, FileId, GENERATED_COROSYNC};
 use crate::input::document::{self, Format};
 use crate::input::draft::SpannedText;
-use crate::input::host_files::{HostFiles, OnHost};
+use crate::input::host_files::HostFiles;
 use crate::text::{Language, SourceFile, Span, SyntaxError};
 
 /// The parts of the variables of the Ansible role `ha_cluster` that a CIB cannot express.
@@ -23,10 +22,7 @@ use crate::text::{Language, SourceFile, Span, SyntaxError};
 /// ```
 #[derive(Debug)]
 pub struct RoleVariables {
-    /// The generated `corosync.conf`, and its text with the spans of the variables.
-    corosync: Option<(SourceFile, SpannedText)>,
-    /// The same for `/etc/sysconfig/sbd`.
-    sbd: Option<(SourceFile, SpannedText)>,
+    pub(super) files: GeneratedFiles,
     ignored_keys: Vec<SyntaxError>,
     /// The spans of the keys and values that were read.
     pub(crate) shown: Vec<Span>,
@@ -35,8 +31,7 @@ pub struct RoleVariables {
 
 impl RoleVariables {
     /// The id of the generated `corosync.conf`, which is not one of the input files.
-    pub const COROSYNC_FILE: FileId = FileId::Companion(usize::MAX);
-    const SBD_FILE: FileId = FileId::Companion(usize::MAX - 1);
+    pub const COROSYNC_FILE: FileId = GENERATED_COROSYNC;
 
     /// Returns the keys and values that the role ignores without a message, in source order.
     pub fn ignored_keys(&self) -> &[SyntaxError] {
@@ -46,31 +41,13 @@ impl RoleVariables {
     /// Returns the related files with the `corosync.conf` that the role writes. Returns `None` if the variables do not
     /// determine that file, or if `given` has a real one.
     pub fn complete<'c>(&'c self, given: &Companions<'c>) -> Option<Companions<'c>> {
-        let (source, _) = self
-            .corosync
-            .as_ref()
-            .filter(|_| given.corosync.is_empty())?;
-        Some(Companions {
-            corosync: vec![InFile {
-                file: Self::COROSYNC_FILE,
-                it: CorosyncConf::parse(source),
-            }],
-            daemons: copy(&given.daemons),
-            domains: copy(&given.domains),
-            malformed: copy(&given.malformed),
-        })
+        self.files.complete(given)
     }
 
     /// Adds the SBD file that the role writes, unless `hosts` has a real one.
     #[doc(hidden)]
     pub fn complete_hosts<'c>(&'c self, hosts: &mut HostFiles<'c>) {
-        if let Some((source, _)) = self.sbd.as_ref().filter(|_| hosts.sbd.is_empty()) {
-            hosts.sbd.push(OnHost {
-                file: Self::SBD_FILE,
-                host: "",
-                it: SbdConfig::parse(source),
-            });
-        }
+        self.files.complete_hosts(hosts);
     }
 
     /// Maps a span of the generated `corosync.conf` to the variables. Returns `None` for settings that pcs adds.
@@ -82,22 +59,8 @@ impl RoleVariables {
     /// settings that the role or pcs adds.
     #[doc(hidden)]
     pub fn locate(&self, file: FileId, span: Span) -> Option<(FileId, Span)> {
-        let generated = match file {
-            Self::COROSYNC_FILE => &self.corosync,
-            Self::SBD_FILE => &self.sbd,
-            _ => return Some((file, span)),
-        };
-        let (_, text) = generated.as_ref().filter(|_| !span.is_none())?;
-        let span = text.slice(span.range()).span();
-        (!span.is_none()).then_some((FileId::Cib, span))
+        self.files.locate(file, span)
     }
-}
-
-fn copy<T: Clone>(files: &[InFile<T>]) -> Vec<InFile<T>> {
-    let copies = files
-        .iter()
-        .map(|value| InFile::new(value.file, T::clone(value)));
-    copies.collect()
 }
 
 impl Translation {
@@ -128,8 +91,7 @@ impl Translation {
             diagnostics.shown.extend(&translation.statements);
         }
         translation.role = Some(Box::new(RoleVariables {
-            corosync: corosync.map(|it| (SourceFile::new("corosync.conf", it.text()), it)),
-            sbd: sbd.map(|it| (SourceFile::new("sbd", it.text()), it)),
+            files: GeneratedFiles::new(corosync, sbd),
             ignored_keys: diagnostics.ignored,
             shown: diagnostics.shown,
             values: diagnostics.values,

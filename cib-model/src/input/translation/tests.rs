@@ -26,13 +26,9 @@ fn sample_translation() -> (SourceFile, Translation) {
     let mut configuration = Element::new("configuration", span("primitive"));
     configuration.push(resources);
     let draft = Draft {
-        ignored: Vec::new(),
         configuration,
         gaps: vec![Gap::Ids],
-        unread: Vec::new(),
-        damage: None,
-        commands: Vec::new(),
-        output: Vec::new(),
+        ..Draft::empty()
     };
     let translation = Translation::new(&original, Language::Crm, draft);
     (original, translation)
@@ -72,13 +68,9 @@ fn escapes_any_character() {
     let root = Element::new("configuration", Span::new(0, 1))
         .with("description", SpannedText::replaced(value, Span::new(0, 1)));
     let draft = Draft {
-        ignored: Vec::new(),
         configuration: root,
         gaps: Vec::new(),
-        unread: Vec::new(),
-        damage: None,
-        commands: Vec::new(),
-        output: Vec::new(),
+        ..Draft::empty()
     };
     let translation = Translation::new(&original, Language::Crm, draft);
     let parsed = translation.parse().unwrap();

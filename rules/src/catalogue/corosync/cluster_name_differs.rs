@@ -60,7 +60,8 @@ fn check(cx: &mut Context<'_>) {
     let (Some(setting), Some(entry)) = (cx.cluster.option("cluster-name"), named) else {
         return;
     };
-    let is_unknown = setting.conditional || setting.is_hidden() || entry.value.is_empty();
+    let is_unknown =
+        setting.conditional || setting.is_hidden() || entry.value.is_empty() || entry.is_hidden();
     if is_unknown || setting.value.as_str() == entry.value {
         return;
     }

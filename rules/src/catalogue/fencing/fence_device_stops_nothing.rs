@@ -4,6 +4,7 @@ use std::cell::LazyCell;
 
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, Weakness};
+use cib_model::internal::fencing_nodes;
 use foldhash::HashSet;
 
 use crate::prelude::*;
@@ -96,7 +97,12 @@ fn check(cx: &mut Context<'_>) {
 
 /// Returns the devices that cannot stop a node, but are the only fencing that the node has.
 fn sole_heuristic_devices<'c>(cluster: &Cluster<'c>) -> HashSet<&'c str> {
-    let nodes = cluster.fencing().into_iter().flatten();
+    let nodes = if cluster.nodes().is_some() || cluster.knows_fence_devices() {
+        fencing_nodes(cluster).unwrap_or_default()
+    } else {
+        &[]
+    };
+    let nodes = nodes.iter().map(|node| cluster.fencing_of(node));
     let weaknesses = nodes.flat_map(|node| node.weaknesses);
     let devices = weaknesses.filter_map(|weakness| match weakness {
         Weakness::FencesNothing(device) => Some(device.id()),

@@ -95,7 +95,7 @@ fn check(cx: &mut Context<'_>) {
                 .corrected_by(option.value.span(), "true");
         }
         // Only a warning if the other devices can still fence every node.
-        if !cx.has_unfenceable_node() && cluster.knows_resources() && cluster.knows_options() {
+        if !cx.has_unfenceable_node() && cluster.knows_fence_devices() && cluster.knows_options() {
             finding = finding.severity(Severity::Warning);
         }
         cx.report(finding);
@@ -105,7 +105,9 @@ fn check(cx: &mut Context<'_>) {
 /// Returns whether no node can use the device, and it is not intended for a node that joins later.
 fn is_banned_everywhere<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> bool {
     let mut runners = cluster.runners(device).peekable();
-    cluster.knows_constraints()
+    // A script that bans a device everywhere is not undone by another file.
+    let has_all_bans = cluster.parsed().is_script && cluster.is_symmetric() != Some(false);
+    (cluster.knows_constraints() || has_all_bans)
         && runners.peek().is_some()
         && runners.all(|(_, may)| may == Some(false))
         && !is_for_future_members(cluster, device)

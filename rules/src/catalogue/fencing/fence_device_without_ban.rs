@@ -5,6 +5,7 @@ use std::cell::LazyCell;
 use cib_model::Cluster;
 use cib_model::change::Change;
 use cib_model::cluster::{FenceDevice, OnOwnTarget, is_host_list_character};
+use cib_model::internal::fencing_nodes;
 use foldhash::HashSet;
 
 use crate::prelude::*;
@@ -64,7 +65,9 @@ const LIBVIRT_AGENTS: [&str; 2] = ["external/libvirt", "fence_virsh"];
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    if !cluster.knows_constraints() {
+    // A script with the devices of several nodes usually has their bans, too.
+    let is_fencing_script = cluster.parsed().is_script && fencing_nodes(cluster).is_some();
+    if !cluster.knows_constraints() && !is_fencing_script {
         return;
     }
     let colocated = cx.colocations();

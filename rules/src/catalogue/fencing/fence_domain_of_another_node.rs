@@ -2,7 +2,7 @@
 
 use cib_model::cluster::{FenceDevice, FencedDomain, Plug, host_name};
 use cib_model::facts::TargetSyntax;
-use cib_model::internal::{PlugSource, switched_machines};
+use cib_model::internal::{PlugSource, fencing_node, switched_machines};
 
 use crate::host_lists::evidence::{WrongTarget, machine_name, may_switch_host, node_names};
 use crate::node_names::NodeNames;
@@ -189,7 +189,7 @@ fn check_domains(cx: &mut Context<'_>) {
         if machine.domain.eq_ignore_ascii_case(machine.node) {
             continue;
         }
-        let exact = cluster.node(machine.domain).map(|node| &*node.name);
+        let exact = fencing_node(cluster, machine.domain).map(|node| &*node.name);
         let Some(other) = exact.or_else(|| guests.other_in(machine.domain, machine.node)) else {
             continue;
         };

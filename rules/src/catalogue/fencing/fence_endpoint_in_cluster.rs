@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use cib_model::cluster::{FenceDevice, FencedDomain};
 use cib_model::facts::Through;
+use cib_model::internal::{fencing_node, fencing_nodes};
 use cib_model::libvirt::is_loopback;
 
 use crate::prelude::*;
@@ -104,11 +105,11 @@ fn check_guest_endpoint<'c>(
         .endpoint(device)
         .filter(|it| it.through == Through::Hypervisor)?;
     let by_address = || {
-        let mut nodes = cx.cluster.nodes()?.iter();
+        let mut nodes = fencing_nodes(cx.cluster)?.iter();
         nodes.find(|node| endpoint.is_node(&node.name, cx.companions))
     };
     let node = if cx.companions.corosync.is_empty() {
-        cx.cluster.node(&endpoint.host)?
+        fencing_node(cx.cluster, &endpoint.host)?
     } else {
         by_address()?
     };

@@ -3,7 +3,7 @@
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, Target, Targets, host_name};
 use cib_model::facts::FenceAgent;
-use cib_model::internal::switched_machines;
+use cib_model::internal::{fencing_members, switched_machines};
 
 use crate::host_lists::evidence::may_switch_host;
 use crate::prelude::*;
@@ -147,7 +147,7 @@ fn fences_only_peer(cluster: &Cluster<'_>, device: &FenceDevice<'_>, plug: &str)
         .runners(device)
         .filter(|(_, may)| *may != Some(false));
     let may: Vec<_> = may.map(|(node, _)| node).collect();
-    let is_pair = cluster.members().is_some_and(|members| members.len() == 2);
+    let is_pair = fencing_members(cluster).is_some_and(|members| members.len() == 2);
     is_pair && matches!(may[..], [only] if !only.is_named(plug))
 }
 

@@ -161,7 +161,9 @@ fn intended_node<'n>(
     name: &str,
 ) -> Option<&'n str> {
     let similar = || suggest_name(name, nodes.iter().map(|node| &*node.name));
-    let node = same_host(nodes, name).or_else(similar)?;
+    let node = same_host(nodes, name)
+        .or_else(similar)
+        .or_else(|| unfenced_lookalike(cluster, nodes, name))?;
     let mut alike = cluster
         .fence_devices()
         .iter()
@@ -169,6 +171,30 @@ fn intended_node<'n>(
     alike
         .all(|other| other.target(node).is_none())
         .then_some(node)
+}
+
+/// Returns the only node without a fence device that differs from `name` in one letter before its number: `qa-db1`
+/// for `qs-db1`. Other names with such a difference, as `db-a` and `db-b`, are those of different nodes.
+fn unfenced_lookalike<'n>(
+    cluster: &Cluster<'_>,
+    nodes: &'n [ClusterNode<'_>],
+    name: &str,
+) -> Option<&'n str> {
+    let number = name.rfind(|c: char| c.is_ascii_digit())?;
+    let is_lookalike = |node: &&ClusterNode<'_>| {
+        let pairs = node.name.bytes().zip(name.bytes()).enumerate();
+        let different: Vec<_> = pairs.filter(|(_, (one, other))| one != other).collect();
+        let is_one_letter = matches!(different[..], [(at, (one, other))]
+            if at < number && one.is_ascii_alphabetic() && other.is_ascii_alphabetic());
+        node.name.len() == name.len()
+            && is_one_letter
+            && cluster.has_device_for(&node.name) == Some(false)
+    };
+    let mut lookalikes = nodes.iter().filter(is_lookalike);
+    match (lookalikes.next(), lookalikes.next()) {
+        (Some(only), None) => Some(&only.name),
+        _ => None,
+    }
 }
 
 /// Returns whether the name of the target also selects the machine that the device stops.

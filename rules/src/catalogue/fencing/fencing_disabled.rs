@@ -1,6 +1,7 @@
 //! `fencing-disabled`: fencing is disabled
 
 use cib_model::change::Change;
+use cib_model::internal::has_uncertain_devices;
 use cib_model::value::{Boolean, Scalar as _};
 
 use crate::prelude::*;
@@ -78,18 +79,19 @@ fn check(cx: &mut Context<'_>) {
             node: node.to_owned(),
         });
     }
+    let finding = finding.help(format!(
+        "configure a fence device for every node, test it, and set `{}` to `true`",
+        setting.name
+    ));
+    // The fix would become a command, which stops all resources where the script has skipped the devices.
+    if has_uncertain_devices(cx.cluster.parsed()) {
+        return cx.report(finding);
+    }
     let mut edits = cx.cluster.edits();
     edits.set(setting.value, "true");
     let title = format!(
         "set `{}` to `true`, once every node has a fence device",
         setting.name
     );
-    cx.report(
-        finding
-            .help(format!(
-                "configure a fence device for every node, test it, and set `{}` to `true`",
-                setting.name
-            ))
-            .fix(Fix::new(Safety::Manual, title, edits)),
-    );
+    cx.report(finding.fix(Fix::new(Safety::Manual, title, edits)));
 }

@@ -51,7 +51,7 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
     let needed = cluster.fencing_enabled() == Some(true) && !cluster.has_watchdog_fencing();
-    if !needed || !cluster.knows_resources() || !cluster.fence_devices().is_empty() {
+    if !needed || !cluster.knows_fence_devices() || !cluster.fence_devices().is_empty() {
         return;
     }
     let option = cluster.option("fencing-enabled");

@@ -6,7 +6,7 @@ use std::cell::Cell;
 use cib_model::cluster::{
     ClusterNode, Connection, FenceDevice, FencingVerdict, NodeFencing, NodeKind, StepDevice, Target,
 };
-use cib_model::internal::missing_agent;
+use cib_model::internal::{fencing_nodes, missing_agent};
 
 use crate::prelude::*;
 use crate::shared::suggestions::SuggestionBudget;
@@ -68,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
         return;
     }
     let mut suggestions = SuggestionBudget::new();
-    for node in cluster.nodes().unwrap_or_default() {
+    for node in fencing_nodes(cluster).unwrap_or_default() {
         // Devices without a list of targets are tried for every node. Each broken one has an error of its own.
         let tried = Cell::new(0);
         let is_one_of_many = |device: &StepDevice<'_, '_>| {

@@ -68,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
                 .sbd_fence_devices()
                 .filter_map(|device| other_disks(cluster, config, device)),
         );
-        if cluster.knows_resources()
+        if cluster.knows_fence_devices()
             && cluster.knows_options()
             && cluster.sbd_fence_devices().next().is_none()
         {

@@ -57,7 +57,7 @@ fn check(cx: &mut Context<'_>) {
     let Some((_, setting)) = cluster.watchdog_timeout() else {
         return;
     };
-    let alone = cluster.has_watchdog_fencing() && cluster.knows_resources();
+    let alone = cluster.has_watchdog_fencing() && cluster.knows_fence_devices();
     let Some([one, other]) = cluster.two_members().filter(|_| alone) else {
         return;
     };

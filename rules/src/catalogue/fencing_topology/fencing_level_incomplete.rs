@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use cib_model::cluster::{ClusterNode, FencingStep, StepDevice};
 use cib_model::facts::Through;
+use cib_model::internal::fencing_nodes;
 
 use crate::prelude::*;
 
@@ -92,7 +93,7 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.has_fence_agent(|agent| agent.libvirt || agent.through == Some(Through::Switch)) {
         return;
     }
-    for node in cluster.nodes().unwrap_or_default() {
+    for node in fencing_nodes(cluster).unwrap_or_default() {
         let steps = cluster.fencing_steps(node).unwrap_or_default();
         for through in [Through::Switch, Through::Hypervisor] {
             cx.report_if(incomplete_attempt(node, &steps, through));

@@ -68,7 +68,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    if !cluster.knows_resources() {
+    if !cluster.knows_fence_devices() {
         return;
     }
     let mut suggestions = SuggestionBudget::new();

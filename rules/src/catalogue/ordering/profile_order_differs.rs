@@ -3,6 +3,7 @@
 use cib_model::cib::{Attr, Order};
 use cib_model::cluster::ClusterResource;
 use cib_model::facts::ConstraintKind;
+use cib_model::internal::hides_set_order;
 use cib_model::value::{Boolean, Scalar as _};
 use foldhash::HashSet;
 
@@ -67,8 +68,10 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let Some(recommendations) = Recommendations::new(cx).filter(|_| cluster.knows_constraints())
-    else {
+    if !cluster.knows_constraints() || hides_set_order(cluster.parsed()) {
+        return;
+    }
+    let Some(recommendations) = Recommendations::new(cx) else {
         return;
     };
     for advice in recommendations.constraints(ConstraintKind::Order) {

@@ -1,5 +1,6 @@
 //! `qnetd-on-member`: a quorum device on a cluster node
 
+use cib_model::internal::fencing_members;
 use cib_model::libvirt::is_loopback;
 
 use crate::prelude::*;
@@ -81,7 +82,9 @@ fn check(cx: &mut Context<'_>) {
             name.or_else(|| links.find(|address| is_host(address.value)))
         });
         let own = own.next();
-        if own.is_none() && !is_loopback(host.value) {
+        let nodes = fencing_members(cx.cluster).unwrap_or_default();
+        let is_in_cib = members.is_empty() && nodes.iter().any(|node| is_host(&node.name));
+        if own.is_none() && !is_in_cib && !is_loopback(host.value) {
             continue;
         }
         let message = format!(

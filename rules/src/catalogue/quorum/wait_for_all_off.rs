@@ -1,7 +1,10 @@
 //! `wait-for-all-off`: `wait_for_all` is off in a two-node cluster
 
+use cib_model::corosync::EvenSplit;
+use cib_model::internal::{GENERATED_COROSYNC, fencing_members};
+
 use crate::prelude::*;
-use crate::shared::corosync::corosync_confs;
+use crate::shared::corosync::{ConfFile, corosync_confs};
 
 pub(crate) const RULE: Rule = Rule {
     id: "wait-for-all-off",
@@ -50,7 +53,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(entry) = conf.value("quorum.wait_for_all") else {
             continue;
         };
-        if entry.number() != Some(0) || !conf.is_two_node() {
+        if entry.number() != Some(0) || !(conf.is_two_node() || gets_two_node(cx, conf)) {
             continue;
         }
         let message = "`wait_for_all` is off: a node that starts alone has quorum at once and \
@@ -62,4 +65,12 @@ fn check(cx: &mut Context<'_>) {
         }
         cx.report(finding);
     }
+}
+
+/// Returns whether pcs or crm will set `two_node` in a file for which the text does not list the nodes.
+fn gets_two_node(cx: &Context<'_>, conf: &ConfFile<'_>) -> bool {
+    conf.file == GENERATED_COROSYNC
+        && conf.members().is_empty()
+        && conf.even_split() == Some(EvenSplit::Neither)
+        && fencing_members(cx.cluster).is_some_and(|members| members.len() == 2)
 }

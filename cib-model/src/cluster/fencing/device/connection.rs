@@ -4,7 +4,6 @@ use std::net::IpAddr;
 
 use super::shipping::missing_agent;
 use crate::cib::Setting;
-use crate::cib::gap::Gap;
 use crate::cluster::Cluster;
 use crate::cluster::fencing::FenceDevice;
 use crate::connection::{Defect, defects_with, placeholders};
@@ -74,7 +73,7 @@ impl<'c> Cluster<'c> {
     pub fn connection_defects(&self, device: &FenceDevice<'c>) -> Vec<(Setting<'c>, Defect)> {
         let all = device.resource.all_parameters().iter();
         let names: Vec<_> = all.clone().map(|setting| setting.name).collect();
-        let names = (!self.parsed.has_gap(Gap::Sets)).then_some(&names[..]);
+        let names = (!self.hides_parameters(&device.resource)).then_some(&names[..]);
         let (conditional, certain): (Vec<_>, Vec<_>) = all.partition(|setting| setting.conditional);
         let mut found = Vec::new();
         for settings in conditional.chunks(1).chain([&certain[..]]) {

@@ -2,6 +2,7 @@
 
 use crate::cib::Location;
 use crate::cluster::constraints::placement::ResourceConstraints;
+use crate::cluster::fencing::named_nodes::fencing_nodes;
 use crate::cluster::fencing::{FenceDevice, Target};
 use crate::cluster::{Cluster, ClusterNode, NodeKind, PlacementScore};
 use crate::value::Score;
@@ -61,7 +62,7 @@ impl<'c> Cluster<'c> {
         let preferred = draws.map_or(OnOwnTarget::Free, |reason| {
             OnOwnTarget::Preferred(reason.location)
         });
-        if self.nodes().is_none() {
+        if fencing_nodes(self).is_none() {
             // If the other nodes are unknown, only `INFINITY` is certain to win.
             return Some(match score {
                 Score::ZERO => OnOwnTarget::Free,

@@ -2,7 +2,6 @@
 
 use super::machines::PlugSource;
 use crate::cib::Setting;
-use crate::cib::gap::Gap;
 use crate::cluster::Cluster;
 use crate::cluster::fencing::FenceDevice;
 use crate::facts;
@@ -45,7 +44,7 @@ pub fn plug_defect<'c>(
         PlugSource::Fixed(setting) if !setting.is_hidden() => setting.value.as_str(),
         PlugSource::Listed(plug) => plug.name,
         // The host map may be in a set that the text does not show.
-        PlugSource::NodeName if cluster.parsed.has_gap(Gap::Sets) => return None,
+        PlugSource::NodeName if cluster.hides_parameters(&device.resource) => return None,
         PlugSource::NodeName => cluster.node(node).map_or(node, |node| &node.name),
         PlugSource::NotListed(_) => return Some(PlugDefect::NotListed),
         PlugSource::Fixed(_) | PlugSource::Nothing | PlugSource::Unknown => return None,

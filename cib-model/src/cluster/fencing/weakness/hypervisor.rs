@@ -52,7 +52,7 @@ impl<'c> Cluster<'c> {
                 && stopping_paths(&steps).iter().all(uses_libvirt)
                 && self.fencing_enabled() != Some(false)
                 && match self.verdict(Some(&steps), &node, &Companions::default()) {
-                    FencingVerdict::Covered => true,
+                    FencingVerdict::Covered => self.nodes().is_some() || self.knows_fence_devices(),
                     // Without the nodes, the text is only a part, and a second level may be elsewhere.
                     FencingVerdict::Undecided => self.nodes().is_some(),
                     _ => false,

@@ -2,8 +2,9 @@
 
 use super::{Reader, is_prose};
 use crate::input::calls::{self, Call, CallText, Effect, Program, Target, Wrappers, tools};
+use crate::input::corosync_setup::concerns_corosync;
 use crate::input::crmsh::{self, CrmText, Trust};
-use crate::input::document::{BlockKind, Condition, Invocation, Part};
+use crate::input::document::{BlockKind, Condition, CorosyncCall, Invocation, Part};
 use crate::input::draft::{Repair, SpannedText};
 use crate::input::paste;
 use crate::input::shell::{self, Command, Separator};
@@ -103,16 +104,12 @@ impl Reader<'_> {
             let wrapper = calls::remote_target(before).or_else(|| calls::unknown_wrapper(before));
             self.conditions.extend(wrapper.map(Condition::Named));
         }
-        let scope = command
-            .words
-            .iter()
-            .find_map(|word| word.text().strip_prefix("scope="));
-        for copy in calls::pushed_copies(&command.words) {
-            self.contents.record_push(&copy, scope, &self.conditions);
-        }
+        self.contents
+            .follow_copies(&command.words, &self.conditions);
         match target {
             Some(Target::Program(at, program)) => {
                 let copy = calls::changed_copy(&command.words, at, program);
+                let copy = copy.or_else(|| self.contents.exported_copy.clone());
                 self.conditions.extend(copy.map(Condition::Pushed));
                 let mut arguments = command.words.split_off(at + 1);
                 if command.name() == "xargs" {
@@ -282,6 +279,14 @@ impl Reader<'_> {
             self.contents
                 .operations
                 .extend((effect == Effect::Acts).then(|| call.name.span()));
+            if effect == Effect::Acts && concerns_corosync(&call) {
+                let mut conditions = self.conditions.clone();
+                // `corosync.conf` has no copy.
+                conditions.retain(|condition| !matches!(condition, Condition::Pushed(_)));
+                self.contents
+                    .corosync_calls
+                    .push(CorosyncCall { call, conditions });
+            }
             return;
         }
         if let Some(error) = command.error {

@@ -64,7 +64,7 @@ impl Arguments {
 }
 
 /// Splits words at keywords. Returns the words before the first keyword, and each keyword with the words after it.
-pub(super) fn split_at_keywords<'w>(
+pub(in crate::input) fn split_at_keywords<'w>(
     words: &'w [SpannedText],
     keywords: &[&str],
 ) -> (&'w [SpannedText], Vec<(&'w SpannedText, &'w [SpannedText])>) {

@@ -166,9 +166,9 @@ impl Replay {
         let unknown = ids
             .iter()
             .find(|id| !self.states.iter().any(|it| it.store.has(id.text())));
-        state_at(&mut self.states, index)
-            .ignored
-            .extend(unknown.map(not_created_error));
+        let state = state_at(&mut self.states, index);
+        state.ignored.extend(unknown.map(not_created_error));
+        state.unknown_ids.extend(unknown.cloned());
         index
     }
 }

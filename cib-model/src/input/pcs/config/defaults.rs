@@ -24,7 +24,17 @@ pub(in crate::input::pcs) fn read_cluster_options(
         set.set("id", name.span(), name.clone());
         pairs::set_attributes_from_line(&mut set, &after_words(id, 1), builder);
         // In this format, pcs shows only the first option set.
-        builder.add_gap(Gap::Options);
+        builder.add_gap(Gap::OptionSets);
+        // A set with another id can be that of an agent, or apply only at certain times.
+        let is_main_option = |entry: &Entry| {
+            let names = ["dc-version=", "stonith-enabled=", "fencing-enabled="];
+            names.iter().any(|name| entry.text.text().starts_with(name))
+        };
+        let is_main_set = name.text() == default_id
+            || (entries.iter().any(is_main_option) && !entries.iter().any(rules::is_rule));
+        if !is_main_set {
+            builder.add_gap(Gap::Options);
+        }
     }
     for entry in entries {
         if rules::is_rule(entry) {
@@ -42,7 +52,7 @@ pub(in crate::input::pcs) fn read_cluster_options(
                 // releases.
                 let is_el8 = pair.0.text() == "dc-version" && pair.1.text().contains(".el8");
                 if is_el8 && builder.has_gap(Gap::Sets) {
-                    builder.add_gap(Gap::Options);
+                    builder.add_gap(Gap::OptionSets);
                 }
                 set.push(pairs::new_nvpair(&pair, default_id));
             }

@@ -1,14 +1,10 @@
 //! Parses the operations of a resource in `pcs config` output.
 
-use std::collections::HashSet;
-
 use crate::input::draft::{Element, SpannedText};
 use crate::input::pcs::builder::DraftBuilder;
 use crate::input::pcs::lex::outline::Entry;
 use crate::input::pcs::lex::split::{Annotations, trimmed_from};
 use crate::input::pcs::pairs::{self, Pair};
-use crate::text::Span;
-use crate::value::placeholder::NOT_SHOWN;
 
 /// The attributes of `<op>`. Other names are parameters or meta-attributes, and pcs does not show which.
 pub(in crate::input) const ATTRIBUTES: [&str; 9] = [
@@ -59,46 +55,6 @@ fn parse_single_line(line: &SpannedText, owner: &str, builder: &mut DraftBuilder
     let pairs = parse_pairs(&trimmed_from(&text, end), builder);
     let id = annotations.all().next().map(|(_, id)| id);
     new_operation(&text.slice(0..end), &pairs, id, owner)
-}
-
-/// Returns placeholder monitors for a resource that may refer to the operations of another, which pcs does not show.
-pub(in crate::input::pcs) fn placeholder_operations() -> Element {
-    let mut operations = Element::new("operations", Span::NONE);
-    for (role, interval) in [
-        (None, "10s"),
-        // Every schema accepts the old role names.
-        (Some("Master"), "11s"),
-        (Some("Slave"), "12s"),
-    ] {
-        let mut monitor = Element::new("op", Span::NONE).with_default_id(NOT_SHOWN);
-        let role = role.map(|role| ("role", role));
-        let known = [("name", "monitor"), ("interval", interval)];
-        for (name, value) in known.into_iter().chain(role) {
-            monitor.set(name, Span::NONE, SpannedText::synthetic(value));
-        }
-        operations.push(monitor);
-    }
-    operations
-}
-
-/// Returns the agents of the resources that have operations. Other resources with the same agent may refer to those.
-pub(in crate::input::pcs) fn agents_with_operations(entries: &[Entry]) -> HashSet<String> {
-    let all = entries.iter().flat_map(Entry::walk);
-    let having = all.filter(|entry| entry.child("Operations").is_some());
-    having.filter_map(agent_key).collect()
-}
-
-/// Returns the `class`, `provider` and `type` pairs of a resource entry as a sorted string, for use as a key.
-pub(in crate::input::pcs) fn agent_key(resource: &Entry) -> Option<String> {
-    let (_, details) = resource.text.text().split_once(" (")?;
-    let words = details.trim_end_matches(')').split(' ');
-    let is_agent = |word: &&str| {
-        let name = word.split('=').next().unwrap_or_default();
-        matches!(name, "class" | "provider" | "type")
-    };
-    let mut words: Vec<_> = words.filter(is_agent).collect();
-    words.sort_unstable();
-    Some(words.join(" "))
 }
 
 fn parse_pairs(line: &SpannedText, builder: &mut DraftBuilder) -> Vec<Pair> {

@@ -74,6 +74,9 @@ pub(in crate::input::pcs) fn read(entry: &Entry, tag: &'static str, builder: &mu
             _ => pairs::set_attributes_from_line(&mut constraint, &part.text, builder),
         }
     }
+    if tag == "rsc_order" && constraint.elements().any(may_be_sorted) {
+        builder.add_gap(Gap::SetOrder);
+    }
     if tag == "rsc_location" {
         // pcs shows neither the node nor the score, so the constraint cannot be reconstructed.
         return builder.add_gap(Gap::Constraints);
@@ -81,6 +84,12 @@ pub(in crate::input::pcs) fn read(entry: &Entry, tag: &'static str, builder: &mu
     builder
         .store
         .add_to_section("constraints", constraint.with_default_id(id_prefix(tag)));
+}
+
+/// Returns whether the order of a set's members matters, and is alphabetical.
+fn may_be_sorted(set: &Element) -> bool {
+    let ids: Vec<_> = set.elements().map(Element::effective_id).collect();
+    ids.len() > 1 && ids.is_sorted() && !matches!(set.text("sequential"), Some("0" | "false"))
 }
 
 fn parse_resource_set(entry: &Entry, id: &SpannedText, builder: &mut DraftBuilder) -> Element {

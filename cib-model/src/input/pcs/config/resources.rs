@@ -62,12 +62,6 @@ pub(in crate::input::pcs) fn read(entry: &Entry, builder: &mut DraftBuilder) -> 
             }
         }
     }
-    if tag == "primitive"
-        && entry.child("Operations").is_none()
-        && builder.may_share_operations(entry)
-    {
-        resource.push(operations::placeholder_operations());
-    }
     Some(resource)
 }
 
@@ -84,12 +78,10 @@ fn parse_child(
     tag: &str,
     builder: &mut DraftBuilder,
 ) -> Option<Child> {
-    if let Some(mut set) = nvsets::read(part, id.text(), builder) {
-        // `interleave` may be in another set, which pcs does not show.
-        let is_meta = set.tag() == "meta_attributes" && !part.children.is_empty();
-        let mut shown = part.children.iter().map(|line| line.text.text());
-        if is_meta && tag == "clone" && !shown.any(|line| line.starts_with("interleave=")) {
-            nvsets::push_unknown_pair(&mut set, "interleave");
+    if let Some(set) = nvsets::read(part, id.text(), builder) {
+        if !part.children.is_empty() {
+            // pcs 0.10.14 and later print the pairs below the set, and show only the first set of each kind.
+            builder.add_gap(Gap::Sets);
         }
         // pcs shows a legacy `<master>` as a clone, with a made-up set of meta-attributes that has no id.
         let is_made_up =

@@ -6,8 +6,10 @@ use crate::input::pcs::config::relations::Relation;
 /// A section of `pcs config` output.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(in crate::input::pcs) enum Section {
-    /// Information that is not from the CIB, but from corosync or the machine where pcs ran.
+    /// Information that is not from the CIB, but from the machine where pcs ran.
     Other,
+    CorosyncNodes,
+    Quorum,
     Nodes,
     /// Node attributes or node utilization.
     NodeSets(NodeSetKind),
@@ -24,7 +26,7 @@ pub(in crate::input::pcs) enum Section {
 
 const HEADINGS: [(&str, Section); 23] = [
     ("Cluster Name", Section::Other),
-    ("Corosync Nodes", Section::Other),
+    ("Corosync Nodes", Section::CorosyncNodes),
     ("Pacemaker Nodes", Section::Nodes),
     ("Resources", Section::Resources),
     ("Stonith Devices", Section::Resources),
@@ -52,7 +54,7 @@ const HEADINGS: [(&str, Section); 23] = [
     ("Operations Defaults", Section::OperationDefaults),
     ("Cluster Properties", Section::Options),
     ("Tags", Section::Tags),
-    ("Quorum", Section::Other),
+    ("Quorum", Section::Quorum),
     (
         "Node Attributes",
         Section::NodeSets(NodeSetKind::Attributes),

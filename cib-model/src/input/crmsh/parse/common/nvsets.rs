@@ -109,10 +109,10 @@ pub(in crate::input) fn parse_nvpair(word: &SpannedText, set: &str) -> Element {
     }
     pair.set_span(name.span());
     let id = format!("{set}-{}", name.text());
-    pair.set("name", name.span(), name);
+    pair.set("name", name.span(), name.clone());
     if let Some(value) = value {
         let span = value.span();
-        pair.set("value", span, values::nvpair_value(&value));
+        pair.set("value", span, values::value_for(name.text(), &value));
     }
     pair.with_default_id(id)
 }

@@ -1,0 +1,99 @@
+//! Follows the copies of the CIB that commands change, and finds those that never reach the cluster.
+
+use super::{Condition, Contents, Part};
+use crate::input::calls::{self, Program};
+use crate::input::draft::SpannedText;
+use crate::text::{SourceFile, SyntaxError, quote_value};
+
+/// A copy whose last changes no command loads into the cluster.
+pub(in crate::input) struct UnpushedCopy {
+    /// The indexes of the parts that make these changes.
+    pub(super) parts: Vec<usize>,
+    pub(in crate::input) error: SyntaxError,
+}
+
+impl Contents {
+    /// Records that a command selects a copy for later ones, or may load one. `of_command` are its conditions.
+    pub(super) fn follow_copies(&mut self, words: &[SpannedText], of_command: &[Condition]) {
+        if let Some(copy) = calls::exported_copy(words) {
+            self.exported_copy = copy;
+            return;
+        }
+        if self.unpushed.is_empty() {
+            return;
+        }
+        let mut used: Vec<_> = calls::used_copies(words).collect();
+        used.retain(|copy| self.unpushed.contains_key(copy));
+        // A function or a pipe can pass the copy under another name.
+        if used.is_empty() && calls::may_load_copy(words) {
+            used.extend(self.unpushed.keys().cloned());
+        }
+        self.used_copies.extend(used);
+        let scope = words
+            .iter()
+            .find_map(|word| word.text().strip_prefix("scope="));
+        for copy in calls::pushed_copies(words) {
+            self.record_push(&copy, scope, of_command);
+        }
+    }
+
+    /// Returns the copies that are never pushed, in source order. A text that does not work on a cluster has none,
+    /// because the file is its result.
+    pub(in crate::input) fn unpushed_copies(&self, source: &SourceFile) -> Vec<UnpushedCopy> {
+        let is_on_copy =
+            |own: &[Condition]| own.iter().any(|it| matches!(it, Condition::Pushed(_)));
+        let mut parts = self.parts.iter().zip(&self.conditions);
+        let has_cluster = self.setups().next().is_some()
+            || self
+                .call_texts
+                .iter()
+                .any(|call| call.contains("cluster cib"))
+            || parts.any(|(part, own)| matches!(part, Part::Call(_)) && !is_on_copy(own));
+        let mut copies = Vec::new();
+        for (name, parts) in &self.unpushed {
+            let (Some(first), Some(last)) = (parts.first(), parts.last()) else {
+                continue;
+            };
+            let rest = source.text().get(self.parts[*last].span().range().end..);
+            // A guide can name the push in a sentence.
+            let is_told = self.is_guide && rest.is_some_and(|rest| rest.contains("push"));
+            if has_cluster && !is_told && !self.used_copies.contains(name) {
+                copies.push(UnpushedCopy {
+                    parts: parts.clone(),
+                    error: never_pushed(name, &self.parts[*first]),
+                });
+            }
+        }
+        copies.sort_by_key(|copy| copy.error.span);
+        copies
+    }
+}
+
+fn never_pushed(name: &str, first_change: &Part) -> SyntaxError {
+    let mut help =
+        "load the copy into the cluster after its last change, or change the cluster itself"
+            .to_owned();
+    let mut span = first_change.span();
+    if let Part::Call(call) = first_change {
+        span = call.subcommands_span();
+        let option = call
+            .arguments
+            .windows(2)
+            .find(|pair| pair[0].text() == "-f");
+        if let (Program::Pcs, Some([_, path])) = (call.program, option) {
+            span = path.span();
+            help = format!(
+                "add `pcs cluster cib-push {} --config` after the last change to the file",
+                path.text()
+            );
+        }
+    }
+    SyntaxError {
+        message: format!(
+            "the copy {} of the CIB is never pushed: its changes do not reach the cluster",
+            quote_value(name)
+        ),
+        help,
+        span,
+    }
+}
