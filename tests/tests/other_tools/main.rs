@@ -4,6 +4,7 @@ mod coverage;
 mod crm_text;
 mod crmsh;
 mod drbdadm;
+mod forms;
 mod mistakes;
 mod pasted;
 mod pcs_text;

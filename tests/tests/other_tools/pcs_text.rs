@@ -1,6 +1,7 @@
 //! Checks that every finding in the pcs output of a configuration is also found in its XML.
 //!
-//! `pcs config` omits much of a configuration, so its output may have fewer findings, but never more. Each run shows a
+//! `pcs config` omits much of a configuration, so its output may have fewer findings. It has more only if the
+//! cluster has what pcs does not print, such as a second set of parameters. Each run shows a
 //! sample of real configurations with the installed pcs, or all of them with `CIB_FULL=1`, and compares saved output
 //! from many releases.
 
@@ -20,7 +21,9 @@ use cib_tests::run::{Invocation, RunOutput};
 use cib_tests::sample_size::is_full;
 use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
+use roxmltree::Document;
 
+use super::forms::reasons::is_unprinted;
 use super::shown::{CachedPrinter, FindingCounts, count_findings, parallel_filter_map, sample};
 
 /// Rules that may report a finding only in the pcs output, and why that is correct.
@@ -103,6 +106,8 @@ fn output_of_many_releases_adds_no_findings() {
         };
         let mut more = extra_findings(&found, &expected);
         more.retain(|rule, _| !is_known_difference(rule));
+        // The commands omit `stonith-enabled=false`, so its default is assumed.
+        more.retain(|rule, _| *rule != "fence-race" || !name.contains("cmd"));
         assert!(more.is_empty(), "{name}: {more:?}");
         let less = extra_findings(&expected, &found);
         let kept = found.values().sum::<usize>();
@@ -145,13 +150,17 @@ fn installed_pcs_output_adds_no_findings() {
         let reason = reason.map_or("something that it needs", |(_, reason)| reason);
         println!("{rule} finds {count} less: pcs does not show {reason}");
     }
-    let more = compared.iter().flat_map(|it| {
-        let more = it
-            .more
-            .iter()
-            .filter(|(rule, _)| !is_known_difference(rule));
-        more.map(move |(rule, count)| format!("{}: {count} {rule}", it.name))
-    });
+    // The lint assumes that a cluster has nothing that pcs does not print, and says so.
+    let more = compared
+        .iter()
+        .filter(|it| !it.has_unprinted)
+        .flat_map(|it| {
+            let more = it
+                .more
+                .iter()
+                .filter(|(rule, _)| !is_known_difference(rule));
+            more.map(move |(rule, count)| format!("{}: {count} {rule}", it.name))
+        });
     let more: Vec<_> = more.collect();
     assert!(more.is_empty(), "found in the text alone: {more:#?}");
     assert!(compared.len() * 10 > files.len() * 9, "too few were shown");
@@ -163,6 +172,7 @@ fn installed_pcs_output_adds_no_findings() {
 
 struct Comparison {
     name: String,
+    has_unprinted: bool,
     in_xml: usize,
     more: BTreeMap<&'static str, usize>,
     less: BTreeMap<&'static str, usize>,
@@ -182,9 +192,11 @@ pub(super) fn showed_whole_configuration(ran: &RunOutput) -> bool {
 fn compare_xml_and_pcs_findings(pcs: &CachedPrinter, file: &CorpusFile) -> Option<Comparison> {
     let name = file.path.file_stem()?.to_string_lossy().into_owned();
     let text = pcs.show(file)?;
-    let in_xml = count_findings(&name, &String::from_utf8(file.bytes.clone()).ok()?);
+    let xml = std::str::from_utf8(&file.bytes).ok()?;
+    let in_xml = count_findings(&name, xml);
     let in_text = count_findings(&name, &text);
     Some(Comparison {
+        has_unprinted: Document::parse(xml).ok()?.descendants().any(is_unprinted),
         in_xml: in_xml.values().sum(),
         more: extra_findings(&in_text, &in_xml),
         less: extra_findings(&in_xml, &in_text),

@@ -83,13 +83,13 @@ pub(super) fn count_findings(name: &str, text: &str) -> FindingCounts {
 }
 
 /// Removes the status section, which crm and pcs output lacks and which some rules need.
-fn without_status(text: &str) -> String {
+pub(super) fn without_status(text: &str) -> String {
     let end_tag = "</status>";
     let section = text.find("<status").zip(text.rfind(end_tag));
     let Some((start, end)) = section else {
         return text.to_owned();
     };
-    [&text[..start], &text[end + end_tag.len()..]].concat()
+    [&text[..start], "<status/>", &text[end + end_tag.len()..]].concat()
 }
 
 /// Runs an installed tool that prints configurations, and caches its output.
@@ -119,6 +119,13 @@ impl CachedPrinter {
             releases: [tool, Tool::Cibadmin].map(|tool| release(tool).unwrap().stdout),
             texts,
         }
+    }
+
+    /// Keeps the output apart from that of the tool's other commands.
+    pub(super) fn cached_as(mut self, name: &str) -> Self {
+        self.texts.push(name);
+        fs::create_dir_all(&self.texts).unwrap();
+        self
     }
 
     /// Returns the tool's output for a configuration, or `None` if it cannot show it.
@@ -151,9 +158,9 @@ impl CachedPrinter {
 }
 
 /// Applies `work` to each configuration in parallel, and collects the results.
-pub(super) fn parallel_filter_map<T: Send>(
-    files: &[&CorpusFile],
-    work: impl Fn(&CorpusFile) -> Option<T> + Sync,
+pub(super) fn parallel_filter_map<F: Sync, T: Send>(
+    files: &[&F],
+    work: impl Fn(&F) -> Option<T> + Sync,
 ) -> Vec<T> {
     let done = Mutex::new(Vec::new());
     let threads = thread::available_parallelism().map_or(1, usize::from);
