@@ -72,6 +72,7 @@ fn check(cx: &mut Context<'_>) {
             .map(|name| cluster.resolve_constraint_target(name.as_str()))
             .collect();
         let is_single = matches!(known[..], [Some(ConstraintTarget::Resource(_))]);
+        let is_parallel = set.sequential.as_ref().is_some_and(|it| it.get() != Ok(true));
         let id = order.id.as_ref();
         let name = id.map_or("", Attr::as_str);
         let (why, help) = if is_single {
@@ -82,7 +83,7 @@ fn check(cx: &mut Context<'_>) {
                     quote_value(name)
                 ),
             )
-        } else if known.len() > 1 {
+        } else if known.len() > 1 && is_parallel {
             (
                 "its only set has `sequential=\"false\"`",
                 "add another set, or remove `sequential=\"false\"`".to_owned(),
