@@ -2,7 +2,7 @@
 //!
 //! Sources: libvirt's docs/daemons.rst (socket activation, the daemons), docs/remote.rst (transports, certificates),
 //! docs/uri.rst (`virt-ssh-helper` since 6.8, netcat before). Since libvirt 5.6, systemd holds the sockets of the daemons,
-//! and their own settings and flags for listening have no effect.
+//! their own settings for listening have no effect, and `--listen` is an error (src/remote/remote_daemon.c).
 
 use std::net::IpAddr;
 
@@ -124,7 +124,7 @@ fn socket_item(host: &Host<'_>, transport: &str) -> Item {
         .map(|name| format!("{name}-{transport}.socket"))
         .collect();
     let text = format!(
-        "systemd listens for libvirt with {}; the second one is for hosts where one daemon serves all drivers. With these sockets (libvirt 5.6 and later), `listen_{transport}`, `{transport}_port`, `-l` and `--listen` have no effect.",
+        "systemd listens for libvirt with {}; the second one is for hosts where one daemon serves all drivers. With these sockets (libvirt 5.6 and later), `listen_{transport}` and `{transport}_port` have no effect. Remove `-l` and `--listen` from the arguments of the daemon: it refuses to start with them.",
         quoted_alternatives(&sockets)
     );
     let port = host.uri.port.as_ref().map_or_else(String::new, |port| {

@@ -108,7 +108,7 @@ fn render_conf(host: &Host<'_>, listener: Listener) -> String {
 fn key_item(host: &Host<'_>) -> Item {
     let key = key_file(host);
     let text = format!(
-        "The key is the same here and on every node, and only root can read it. Create it once: `dd if=/dev/urandom of={} bs=4096 count=1`.",
+        "The key is the same here and on every node, and only root can read it. Create it once: `head -c 4096 /dev/urandom | install -D -m 600 /dev/stdin {}`.",
         quoted(key)
     );
     Item::new(text).verified_by(
