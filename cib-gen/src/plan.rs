@@ -138,6 +138,7 @@ pub(crate) fn build_plan(
         }
         note_base(spec, cluster, &devices, topology, &mut notes);
     }
+    devices::virsh::note_ssh_options(&devices, cluster, &mut notes);
     notes.extend(devices::ban::note_only_node(&membership, &devices));
     notes.extend(existing::foreign::note_uncovered_nodes(
         &membership,
@@ -172,7 +173,6 @@ fn note_base(
 ) {
     devices::ban::note_overruled_constraints(cluster, devices, notes);
     delay::note_removed(cluster, devices, notes);
-    devices::parameters::note_prompts(cluster, devices, notes);
     let stale = existing::stale::stale_devices(cluster, devices);
     existing::foreign::note_foreign_devices(cluster, devices, topology, &stale, notes);
     let mut left = existing::stale::stale_levels(spec, cluster, devices);

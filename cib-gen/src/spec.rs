@@ -8,6 +8,7 @@ pub(crate) mod migration;
 mod name;
 mod quorum;
 mod sbd;
+pub(crate) mod ssh_options;
 pub(crate) mod time;
 
 use std::collections::HashSet;
@@ -19,9 +20,6 @@ pub(crate) use file::wrong_file::DOMAINS;
 pub use guest::{Guest, Monitor};
 pub use hypervisor::Hypervisor;
 pub(crate) use hypervisor::address::ADDRESS;
-pub(crate) use hypervisor::connection::{
-    DEFAULT_URI, are_generated_ssh_options, legacy_ssh_options,
-};
 pub use hypervisor::second_level::SecondLevel;
 pub use hypervisor::uri::Encryption;
 pub(crate) use hypervisor::uri::same_hypervisor;

@@ -8,7 +8,7 @@ use super::{direct, domain, listener, virtd};
 use crate::agent::Agent;
 use crate::diagnostic::text::{quoted_alternatives, quoted_list_with_per_line_hint};
 use crate::probe::command::quoted;
-use crate::spec::DEFAULT_URI;
+use crate::spec::ssh_options::{self, DEFAULT_URI};
 
 pub(super) fn hypervisor_section(host: &Host<'_>, input: &ChecklistInput<'_>) -> Section {
     let title = format!("Hypervisor {}: {}", host.name(), host.hypervisor.uri);
@@ -24,6 +24,7 @@ pub(super) fn hypervisor_section(host: &Host<'_>, input: &ChecklistInput<'_>) ->
     }
     if host.agent() == Agent::Virsh {
         items.extend(default_uri_item(host));
+        items.extend(language_item(host));
     }
     if !host.targets.is_empty() {
         items.push(persistence_item(host));
@@ -77,6 +78,31 @@ fn default_uri_item(host: &Host<'_>) -> Option<Item> {
             format!("uri_default = \"{uri}\""),
         )
     })
+}
+
+/// Returns the item for the language of `virsh`, unless `ssh_options` certainly sets it.
+fn language_item(host: &Host<'_>) -> Option<Item> {
+    let is_set = host.devices.iter().all(|device| {
+        let options = device.parameter("ssh_options");
+        options.is_some_and(ssh_options::select_english)
+    });
+    let (requirement, command) = match (is_set, host.hypervisor.uses_sudo()) {
+        (true, false) => return None,
+        (true, true) => (
+            "sudo keeps `LC_ALL`, as it does by default",
+            "LC_ALL=C sudo -n virsh list --all",
+        ),
+        (false, true) => ("`virsh` answers in English", "sudo -n virsh list --all"),
+        (false, false) => ("`virsh` answers in English", "virsh list --all"),
+    };
+    let text = format!(
+        "{requirement}. With a translated `virsh`, `fence_virsh` reports success and leaves the guest running."
+    );
+    let prints = format!(
+        "an English table, if `{}` runs it in a login over ssh",
+        host.user()
+    );
+    Some(Item::new(text).verified_by(command, prints))
 }
 
 /// Returns the item that requires persistent domains. A transient one (`virDomainCreateXML`) disappears when destroyed,

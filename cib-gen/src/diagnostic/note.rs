@@ -349,6 +349,18 @@ pub enum Note {
         /// The node names.
         nodes: Vec<String>,
     },
+    /// Existing `fence_virsh` devices get `LC_ALL=C` in their `ssh_options`.
+    #[non_exhaustive]
+    LanguageSet {
+        /// The ids of the fence devices.
+        devices: Vec<String>,
+    },
+    /// cib-gen cannot add `LC_ALL=C` to the `ssh_options` of these `fence_virsh` devices.
+    #[non_exhaustive]
+    LanguageNotSet {
+        /// The ids of the fence devices.
+        devices: Vec<String>,
+    },
 }
 
 impl Note {
@@ -399,6 +411,7 @@ impl Note {
                 | Self::WouldBeRefused { .. }
                 | Self::WouldChange { .. }
                 | Self::MayFenceOldHost { .. }
+                | Self::LanguageNotSet { .. }
                 | Self::NoSchema
                 | Self::Unguarded
                 | Self::NewSchema { .. }
@@ -485,6 +498,8 @@ impl Note {
             Self::Overwritten { device, changes } => format!("in `{device}`, {}", changes.join(", ")),
             Self::MayFenceOldHost { device, node, host } => format!("`{node}` has left `{host}`, but `{device}` still fences it: if this device switches `{host}`, the node counts as fenced while it runs"),
             Self::StaysOff { nodes } => format!("a migrating guest stays off after fencing, until you start it on one hypervisor: {}", abbreviated_list(nodes)),
+            Self::LanguageSet { devices } => format!("`ssh_options` gets `LC_ALL=C` in {}: with a translated `virsh`, fencing would leave the guest running", abbreviated_list(devices)),
+            Self::LanguageNotSet { devices } => format!("`ssh_options` lacks `LC_ALL=C` in {}: with a translated `virsh`, fencing reports success and leaves the guest running; add `--adopt`, or set the variable for the shell that your options start", abbreviated_list(devices)),
             Self::NothingToChange => "nothing to change: do not run `cibadmin --replace`".to_owned(),
         }
     }

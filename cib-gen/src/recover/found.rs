@@ -17,13 +17,13 @@ use crate::base::ids;
 use crate::diagnostic::error::{Error, Input, Problem};
 use crate::diagnostic::note::Note;
 use crate::plan::{DELAY, DELAY_MAX, FENCING_TIMEOUT, is_named_for_host};
-use crate::spec::hypervisor::{address, parameters};
+use crate::spec::hypervisor::address;
+use crate::spec::hypervisor::parameters::{self, KEPT_PASSWORD};
 use crate::spec::time::{
     check_delay, check_delay_max, check_fencing_timeout, check_priority_delay,
 };
 use crate::spec::{
-    Encryption, Guest, Hypervisor, NO_QUORUM_POLICY, Policy, Spec, are_generated_ssh_options,
-    migration,
+    Encryption, Guest, Hypervisor, NO_QUORUM_POLICY, Policy, Spec, migration, ssh_options,
 };
 
 const PRIORITY: &str = "priority-fencing-delay";
@@ -111,7 +111,7 @@ impl ExistingDevice<'_, '_> {
             });
         }
         let monitor = recover_monitor(self.device);
-        let hypervisor = Hypervisor {
+        let mut hypervisor = Hypervisor {
             uri,
             agent: self.agent,
             layout: if is_for_migration {
@@ -123,6 +123,7 @@ impl ExistingDevice<'_, '_> {
             monitor: monitor.clone(),
             second_level: None,
         };
+        share_xvm_host(&mut hypervisor, spec);
         let refused = |error: Error| error.to_string();
         let mut spec = spec.clone();
         let known = spec.hypervisors.iter();
@@ -182,7 +183,7 @@ impl ExistingDevice<'_, '_> {
         let mut settings = self.cluster.parameters_of(self.device);
         settings.retain(|setting| {
             !way::is_in_uri(uri, self.agent, setting)
-                && !are_generated_ssh_options(setting.value.as_str())
+                && !ssh_options::are_generated(setting.value.as_str())
                 && !is_noop_action(setting)
                 && parameters::check_name(self.agent, setting.name).is_ok()
         });
@@ -196,6 +197,12 @@ impl ExistingDevice<'_, '_> {
         if self.agent == Agent::Virt && !self.has_transport() {
             let (name, value) = address::CHANNEL;
             others.push((name.to_owned(), value.to_owned()));
+        }
+        for secret in &secrets {
+            // The agent needs a login, so the specification must say that the device has one.
+            if parameters::is_kept_password(self.agent.name(), secret.name, KEPT_PASSWORD) {
+                others.push((secret.name.to_owned(), KEPT_PASSWORD.to_owned()));
+            }
         }
         others.sort();
         let secrets = secrets.iter().map(|own| own.name.to_owned());
@@ -225,6 +232,17 @@ fn node_spelling(name: &str, cluster: &Cluster<'_>) -> String {
     let mut names = bans.chain(levels).chain(listed.map(|target| target.name));
     let found = names.find(|own| own.eq_ignore_ascii_case(name));
     found.unwrap_or(name).to_owned()
+}
+
+/// Gives a `fence_xvm` device the URI of an earlier one that asks the same `fence_virtd`. No parameter names the host.
+fn share_xvm_host(hypervisor: &mut Hypervisor, spec: &Spec) {
+    let mut earlier = spec.hypervisors.iter();
+    if hypervisor.agent == Agent::Xvm
+        && let Some(same) =
+            earlier.find(|other| other.agent == Agent::Xvm && other.shares_daemon_with(hypervisor))
+    {
+        hypervisor.uri.clone_from(&same.uri);
+    }
 }
 
 /// Whether both fit into one `[[hypervisor]]` table. A shared device needs its own table, unless its guests migrate.

@@ -175,7 +175,7 @@ fn parse_spec(text: &str, encryption: Encryption) -> Result<Spec, Error> {
             uri: table.uri.into_inner(),
             agent,
             layout,
-            parameters: validate_parameters(&table.parameters, |name| {
+            parameters: validate_parameters(agent.name(), &table.parameters, |name| {
                 super::hypervisor::parameters::check_name(agent, name).map(drop)
             })?,
             monitor: monitor.clone(),

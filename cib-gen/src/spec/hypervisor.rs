@@ -1,7 +1,7 @@
 //! The hypervisors of a specification.
 
 pub(crate) mod address;
-pub(super) mod connection;
+mod connection;
 mod direct;
 mod distinct;
 pub(crate) mod parameters;

@@ -18,3 +18,4 @@ mod secrets;
 mod sequences;
 mod switched;
 mod verdict;
+mod virsh;

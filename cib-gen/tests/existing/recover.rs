@@ -265,6 +265,31 @@ guests = [
 }
 
 #[test]
+fn xvm_devices_of_one_daemon_share_a_hypervisor() {
+    let xvm = |id: &str, node: &str, key: &str| {
+        let parameters = [("port", node), ("pcmk_host_list", node), ("key_file", key)];
+        device(id, &parameters, "").replace("external/libvirt", "fence_xvm")
+    };
+    let devices = [
+        xvm("xvm-a", "a", "/one"),
+        xvm("fence-vm2", "b", "/two"),
+        xvm("xvm-c", "c", "/one"),
+        xvm("fence-vm4", "d", "/two"),
+    ];
+    let base = cib([ON, &nodes(&["a", "b", "c", "d"]), &devices.concat(), ""]);
+    let found = spec(&toml(&base));
+    let guests = found.guests().iter();
+    let placement: Vec<_> = guests
+        .map(|guest| (&*guest.node, found.hypervisors()[guest.hypervisor].host()))
+        .collect();
+    let (one, two) = ("xvm-a.invalid", "fence-vm2.invalid");
+    assert_eq!(placement, [("a", one), ("c", one), ("b", two), ("d", two)]);
+    let source = SourceFile::new("base", base);
+    let merged = generate(&found.adopting(), &ClusterContext::of(&source)).unwrap();
+    assert!(merged.plan.devices.iter().all(|device| device.exists));
+}
+
+#[test]
 fn omits_and_notes_secrets() {
     let parameters = [
         ("hostlist", "a"),

@@ -245,7 +245,7 @@ fn ssh_options_require_expected_prompt() {
         "the parameter `ssh_options` lacks the prompt that the agent waits for"
     );
     assert!(
-        help.contains(r#"`-x -t '/bin/bash -c "LIBVIRT_DEFAULT_URI=lxc:/// PS1="#),
+        help.contains(r#"`-x -t '/bin/bash -c "LIBVIRT_DEFAULT_URI=lxc:/// LC_ALL=C PS1="#),
         "{help}"
     );
     let whole = help

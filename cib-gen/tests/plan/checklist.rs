@@ -190,6 +190,7 @@ fn checklist_uses_configured_certificates_and_logins() {
         by_sudo.contains("ops ALL=(root) NOPASSWD: /usr/bin/virsh"),
         "{by_sudo}"
     );
+    assert!(by_sudo.contains("sudo keeps `LC_ALL`"), "{by_sudo}");
     assert!(!by_sudo.contains("in the group `libvirt`"), "{by_sudo}");
     assert!(
         !list.contains("BatchMode") && !list.contains("with a key"),

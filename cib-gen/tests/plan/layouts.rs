@@ -166,6 +166,7 @@ parameters = { login_timeout = "15" }
         "identity_file=/root/.ssh/fence",
         "pcmk_host_map=a:vm-a",
         "login_timeout=15",
+        r#"ssh_options=-t '/bin/bash -c "LC_ALL=C PS1=\\[EXPECT\\]#\\  /bin/bash --noprofile --norc"'"#,
         "not on a",
     ];
     assert_eq!(describe_device(&fresh.plan.devices[0]), expected);
@@ -178,58 +179,6 @@ parameters = { login_timeout = "15" }
     let by_password = by_password.replace("login_timeout = ", "password_script = ");
     let by_password = generated(&by_password, Some(&fresh.document)).document;
     assert!(by_password.contains("password_script") && !by_password.contains("identity_file"));
-}
-
-/// `ssh_options` must select any driver that is not the default of `virsh` on the hypervisor.
-#[test]
-fn ssh_options_select_non_default_driver() {
-    let spec = |uri: &str, parameters: &str| {
-        format!(
-            "agent = \"fence_virsh\"\n[[hypervisor]]\nuri = \"{uri}?keyfile=/k\"\nguests = [\"a\"]\nparameters = {{ {parameters} }}\n"
-        )
-    };
-    let options = |spec: &str, base: Option<&str>| {
-        let generated = generated(spec, base);
-        let options = generated.plan.devices[0].parameter("ssh_options");
-        (options.map(str::to_owned), generated.document)
-    };
-    let expected = |uri: &str| {
-        Some(format!(
-            r#"-t '/bin/bash -c "LIBVIRT_DEFAULT_URI={uri} PS1=\\[EXPECT\\]#\\  /bin/bash --noprofile --norc"'"#
-        ))
-    };
-    let of = |uri: &str| options(&spec(uri, ""), None).0;
-    assert_eq!(of("lxc+ssh://root@h/"), expected("lxc:///"));
-    assert_eq!(of("xen+ssh://h/system"), expected("xen:///system"));
-    assert_eq!(of("qemu+ssh://admin@h/system"), expected("qemu:///system"));
-    assert_eq!(of("qemu+ssh://root@h/system"), None);
-    assert_eq!(
-        options(&spec("qemu+ssh://admin@h/system", "use_sudo = \"1\""), None).0,
-        None
-    );
-
-    // Generated `ssh_options` are removed when they no longer apply; the user's are kept.
-    let (_, lxc) = options(&spec("lxc+ssh://h/", ""), None);
-    let (_, qemu) = options(&spec("qemu+ssh://h/system", ""), Some(&lxc));
-    assert!(lxc.contains("ssh_options") && !qemu.contains("ssh_options"));
-    // Options from an earlier cib-gen are removed too. If they still apply, they get the new prompt and one note.
-    let earlier = lxc.replace(r"#\\  /bin", "# /bin");
-    assert_ne!(earlier, lxc);
-    let (_, qemu) = options(&spec("qemu+ssh://h/system", ""), Some(&earlier));
-    assert!(!qemu.contains("ssh_options"));
-    let again = generated(&spec("lxc+ssh://h/", ""), Some(&earlier));
-    let changed = |note: &&Note| matches!(note, Note::PromptChanged { .. });
-    assert_eq!(again.plan.notes.iter().filter(changed).count(), 1);
-    assert_eq!(again.configuration, lxc);
-    let again = generated(&spec("lxc+ssh://h/", ""), Some(&lxc));
-    assert_eq!(again.edits, []);
-    // A foreign device with the old prompt is used unchanged.
-    let theirs = earlier.replace("fence-a", "p_a");
-    let used = generated(&spec("lxc+ssh://h/", ""), Some(&theirs));
-    assert_eq!(used.edits, []);
-    let theirs = lxc.replace("LIBVIRT_DEFAULT_URI=lxc:/// ", "");
-    let (_, kept) = options(&spec("qemu+ssh://h/system", ""), Some(&theirs));
-    assert!(kept.contains("ssh_options"));
 }
 
 #[test]

@@ -460,6 +460,13 @@ pub enum Problem {
         /// The suggested fix.
         help: String,
     },
+    /// The specification keeps the password of a device that has none, or does not exist.
+    #[error("`{device}` has no password to keep: the specification has only asterisks")]
+    #[non_exhaustive]
+    NoPasswordToKeep {
+        /// The id of the fence device.
+        device: String,
+    },
 }
 
 fn describe_layout(layout: Layout) -> &'static str {

@@ -74,12 +74,7 @@ impl<'c> Merge<'_, 'c> {
             });
         }
         match setting {
-            Some(setting) => {
-                let text = setting.value.as_str();
-                // Do not reject a user's device for the old prompt, which works for them.
-                let is_earlier = device.foreign.is_some() && parameter.matches_legacy_value(text);
-                is_earlier || parameter.is_equivalent_to(text, cluster.version)
-            }
+            Some(setting) => parameter.is_equivalent_to(setting.value.as_str(), cluster.version),
             None => parameter.value.is_none(),
         }
     }

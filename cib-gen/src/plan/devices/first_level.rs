@@ -1,8 +1,8 @@
 //! Plans the devices that fence guests through their hypervisor: one per guest, or one shared device.
 
 use super::parameter::Parameter;
-use super::{parameters, shared};
-use crate::agent::Layout;
+use super::{parameters, shared, virsh};
+use crate::agent::{Agent, Layout};
 use crate::base::ids::{self, Ids};
 use crate::base::membership::Membership;
 use crate::diagnostic::error::Error;
@@ -18,7 +18,11 @@ pub(in crate::plan) fn add_guest_devices(
     devices: &mut Vec<Device>,
 ) -> Result<(), Error> {
     for wanted in wanted_devices(spec) {
-        let device = wanted.plan_device(membership, ids, devices)?;
+        let mut device = wanted.plan_device(membership, ids, devices)?;
+        if wanted.hypervisor.agent == Agent::Virsh {
+            virsh::plan_ssh_options(&mut device, wanted.hypervisor, membership.cluster);
+            virsh::keep_password(&mut device, membership.cluster)?;
+        }
         devices.push(device);
     }
     Ok(())
@@ -97,7 +101,7 @@ impl WantedDevice<'_> {
             _ => &self.hypervisor.monitor,
         };
         let own = targets.iter().filter(|_| per_guest || targets.len() == 1);
-        let mut parameters = parameters::agent_parameters(self.hypervisor, &targets, current);
+        let mut parameters = parameters::agent_parameters(self.hypervisor, &targets);
         let id = if self.is_for_migration {
             parameters
                 .extend(migration::PARAMETERS.map(|(name, value)| Parameter::new(name, value)));

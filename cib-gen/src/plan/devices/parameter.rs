@@ -4,8 +4,6 @@ use cib_model::Version;
 use cib_model::cluster::{base_delay, host_domain_entries, host_list_entries, host_map_entries};
 use cib_model::value::{Duration, Scalar as _};
 
-use crate::spec::legacy_ssh_options;
-
 /// The fixed fencing delay (Pacemaker 1.1.18 and later). Unlike `pcmk_delay_max`, it determines which node survives.
 pub(crate) const DELAY: &str = "pcmk_delay_base";
 
@@ -61,13 +59,6 @@ impl Parameter {
             DELAY_MAX => Duration::read(value) == Duration::read(text),
             _ => value == text,
         }
-    }
-
-    /// Whether `text` is the planned `ssh_options` as an earlier cib-gen wrote them. `fence_virsh` before fence-agents
-    /// 4.6.0 does not recognize that prompt.
-    pub(crate) fn matches_legacy_value(&self, text: &str) -> bool {
-        let value = self.value.as_deref().filter(|_| self.name == SSH_OPTIONS);
-        value.and_then(legacy_ssh_options).as_deref() == Some(text)
     }
 
     /// Interprets the value as [`DELAY`], and returns the delay for this node.

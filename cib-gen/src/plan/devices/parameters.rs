@@ -1,25 +1,20 @@
 //! Builds the parameters of each supported fence agent.
 
-use cib_model::Cluster;
-use cib_model::cluster::FenceDevice;
-
-use super::parameter::{HOST_MAP, HOSTLIST, Parameter, SSH_OPTIONS};
+use super::parameter::{HOST_MAP, HOSTLIST, Parameter};
 use crate::agent::Agent;
-use crate::diagnostic::note::Note;
-use crate::plan::device::{Device, Target};
-use crate::spec::{ADDRESS, Hypervisor, are_generated_ssh_options};
+use crate::plan::device::Target;
+use crate::spec::{ADDRESS, Hypervisor};
 
 const IDENTITY_FILE: &str = "identity_file";
 
-/// Returns the agent's connection and target parameters, without delays. `own` is the existing device, if any.
+/// Returns the agent's connection and target parameters, without delays.
 pub(in crate::plan) fn agent_parameters(
     hypervisor: &Hypervisor,
     targets: &[Target],
-    own: Option<(&Cluster<'_>, &FenceDevice<'_>)>,
 ) -> Vec<Parameter> {
     let mut parameters = match hypervisor.agent {
         Agent::Libvirt => libvirt_parameters(&hypervisor.uri, targets),
-        Agent::Virsh => virsh_parameters(hypervisor, targets, own),
+        Agent::Virsh => virsh_parameters(hypervisor, targets),
         Agent::Xvm => vec![domain_map(targets)],
         Agent::Virt => {
             let address = virtd_address(hypervisor).into_iter();
@@ -52,11 +47,7 @@ fn hostlist_entry(target: &Target) -> String {
     }
 }
 
-fn virsh_parameters(
-    hypervisor: &Hypervisor,
-    targets: &[Target],
-    own: Option<(&Cluster<'_>, &FenceDevice<'_>)>,
-) -> Vec<Parameter> {
+fn virsh_parameters(hypervisor: &Hypervisor, targets: &[Target]) -> Vec<Parameter> {
     let mut parameters = vec![
         Parameter::new("ip", hypervisor.host()),
         Parameter::new("username", hypervisor.user()),
@@ -66,34 +57,7 @@ fn virsh_parameters(
         parameters.push(Parameter::optional(IDENTITY_FILE, hypervisor.keyfile()));
     }
     parameters.push(domain_map(targets));
-    if hypervisor.sets_default_uri() {
-        parameters.push(Parameter::new(SSH_OPTIONS, hypervisor.ssh_options()));
-    } else if hypervisor.parameter(SSH_OPTIONS).is_none() {
-        // Keep the user's `ssh_options`, but remove those that cib-gen wrote: they would select the wrong driver.
-        let options = own.and_then(|(cluster, own)| cluster.device_parameter(own, SSH_OPTIONS));
-        let options = options.filter(|options| are_generated_ssh_options(options.value.as_str()));
-        parameters.extend(options.map(|_| Parameter::absent(SSH_OPTIONS)));
-    }
     parameters
-}
-
-/// Adds a note for each of cib-gen's devices whose `ssh_options` get the new prompt.
-pub(in crate::plan) fn note_prompts(
-    cluster: &Cluster<'_>,
-    devices: &[Device],
-    notes: &mut Vec<Note>,
-) {
-    for device in devices.iter().filter(|device| device.foreign.is_none()) {
-        let own = device.existing_device(cluster);
-        let options = own.and_then(|own| cluster.device_parameter(own, SSH_OPTIONS));
-        let mut parameters = device.parameters.iter();
-        if options
-            .is_some_and(|own| parameters.any(|it| it.matches_legacy_value(own.value.as_str())))
-        {
-            let device = device.id.clone();
-            notes.push(Note::PromptChanged { device });
-        }
-    }
 }
 
 /// Plans `ipaddr` for `fence_virt`, which otherwise defaults to the address of a VM channel.

@@ -42,9 +42,14 @@ pub(crate) fn is_named_for_host(device: &FenceDevice<'_>, cluster: &Cluster<'_>)
         Some(Agent::Libvirt | Agent::Virsh) => cluster
             .endpoint(device)
             .is_some_and(|endpoint| ids::is_device_id(device.id(), &endpoint.host)),
-        // No parameter of these agents names the host.
+        // No parameter of these agents names the host. A user's `fence-vm1` with a fixed plug is named for its domain,
+        // even after `--adopt` has given it a ban.
         Some(Agent::Xvm | Agent::Virt) => {
-            ids::name_of_device_id(device.id()).is_some() && has_generated_parts(device, cluster)
+            let mut plugs = ["domain", "plug", "port"].into_iter();
+            let has_fixed_plug = plugs.any(|name| cluster.device_parameter(device, name).is_some());
+            ids::name_of_device_id(device.id()).is_some()
+                && (has_generated_nvset(device)
+                    || (!has_fixed_plug && has_generated_parts(device, cluster)))
         }
     }
 }

@@ -11,7 +11,7 @@ use crate::agent::Agent;
 use crate::base::ids;
 use crate::plan::is_named_for_host;
 use crate::spec::hypervisor::validate::LOCAL_TRANSPORTS;
-use crate::spec::{ADDRESS, DEFAULT_URI};
+use crate::spec::{ADDRESS, ssh_options};
 
 /// The reserved top-level domain (RFC 2606) for the placeholder of an unknown host.
 const PLACEHOLDER_DOMAIN: &str = "invalid";
@@ -93,10 +93,13 @@ impl ExistingDevice<'_, '_> {
         let id = self.device.id();
         let only = self.device.only_target();
         let only = only.filter(|only| ids::is_device_id(id, only.name));
-        let host = match (only, address) {
-            (Some(only), _) => self.second_level_host(only.name),
-            (None, Some(_)) if !is_named_for_host(self.device, self.cluster) => None,
-            (None, _) => ids::name_of_device_id(id),
+        // A user names the device of one guest after that guest, not after its host.
+        let may_name_host = is_named_for_host(self.device, self.cluster)
+            || (address.is_none() && self.device.only_target().is_none());
+        let host = match only {
+            Some(only) => self.second_level_host(only.name),
+            None if may_name_host => ids::name_of_device_id(id),
+            None => None,
         };
         let host = match (host, address) {
             (Some(host), Some(address)) if ids::is_device_id(&ids::device_id(host), address) => {
@@ -128,12 +131,7 @@ impl ExistingDevice<'_, '_> {
 
 /// Extracts the driver and path from `LIBVIRT_DEFAULT_URI` in `ssh_options`.
 fn parse_default_uri(options: &str) -> Option<(&str, &str)> {
-    let (_, uri) = options.split_once(DEFAULT_URI)?;
-    let uri = uri
-        .strip_prefix('=')?
-        .split(|c: char| c.is_whitespace() || matches!(c, '"' | '\''))
-        .next()?;
-    let parts = LibvirtUri::parse(uri).ok()?;
+    let parts = LibvirtUri::parse(ssh_options::default_uri(options)?).ok()?;
     Some((parts.driver.text, parts.path.text))
 }
 

@@ -30,6 +30,7 @@ impl MonitorOverride {
 
 /// Validates a `parameters` table. An error points at the offending name or value.
 pub(in crate::spec) fn validate_parameters(
+    agent: &str,
     table: &BTreeMap<Spanned<String>, Spanned<String>>,
     check_name: impl Fn(&str) -> Result<(), Problem>,
 ) -> Result<Vec<(String, String)>, Error> {
@@ -38,7 +39,7 @@ pub(in crate::spec) fn validate_parameters(
         let at = |place: &Spanned<String>| Some(span_from_range(&place.span()));
         let checked = check_name(name.get_ref());
         checked.map_err(|problem| problem.in_spec(at(name)))?;
-        let checked = check_value(name.get_ref(), value.get_ref());
+        let checked = check_value(agent, name.get_ref(), value.get_ref());
         checked.map_err(|problem| problem.in_spec(at(value)))?;
         parameters.push((name.get_ref().clone(), value.get_ref().clone()));
     }

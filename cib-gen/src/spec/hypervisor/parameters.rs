@@ -36,6 +36,17 @@ const MANAGED_PARAMETERS: &[(&str, &[Agent], &str)] = &[
     ("username", &[Agent::Virsh], URI),
 ];
 
+/// The value that stands for the password that an existing `fence_virsh` device already has.
+pub(crate) const KEPT_PASSWORD: &str = "****";
+
+/// The two names of the password of `fence_virsh`.
+pub(crate) const PASSWORD_NAMES: [&str; 2] = ["password", "passwd"];
+
+/// Whether the parameter asks to keep the password of each existing device.
+pub(crate) fn is_kept_password(agent: &str, name: &str, value: &str) -> bool {
+    agent == Agent::Virsh.name() && PASSWORD_NAMES.contains(&name) && value == KEPT_PASSWORD
+}
+
 /// Checks that the specification may set a parameter, and that the agent reads it.
 pub(crate) fn check_name(agent: Agent, name: &str) -> Result<Option<Note>, Problem> {
     let refuse = |reason, help: String| {
@@ -91,7 +102,7 @@ pub(in crate::spec) fn check_known(agent: &str, name: &str) -> Result<Option<Not
 }
 
 /// Rejects a parameter value that is empty, redacted or has control characters.
-pub(in crate::spec) fn check_value(name: &str, value: &str) -> Result<(), Problem> {
+pub(in crate::spec) fn check_value(agent: &str, name: &str, value: &str) -> Result<(), Problem> {
     let (reason, help) = if value.is_empty() {
         ("has no value", "write a value, or remove the parameter")
     } else if value.chars().any(char::is_control) {
@@ -100,7 +111,7 @@ pub(in crate::spec) fn check_value(name: &str, value: &str) -> Result<(), Proble
             "has a value with a control character",
             "write the value on one line",
         )
-    } else if value.bytes().all(|byte| byte == b'*') {
+    } else if value.bytes().all(|byte| byte == b'*') && !is_kept_password(agent, name, value) {
         (
             "has asterisks as its value, which reports show instead of a secret",
             "write the real value",

@@ -47,7 +47,7 @@ impl SecondLevel {
         check_agent(agent)?;
         for (name, value) in &parameters {
             check_name(name, agent)?;
-            check_value(name, value)?;
+            check_value(agent, name, value)?;
         }
         check_required(agent, &parameters)?;
         plug.as_deref().map_or(Ok(()), check_plug)?;
@@ -105,7 +105,8 @@ pub(in crate::spec) fn parse_second_level(
     let place = span_from_range(&table.span());
     let table = table.into_inner();
     let agent = validate_optional_value(Some(&table.agent), check_agent)?.unwrap_or_default();
-    let parameters = validate_parameters(&table.parameters, |name| check_name(name, &agent))?;
+    let parameters =
+        validate_parameters(&agent, &table.parameters, |name| check_name(name, &agent))?;
     check_required(&agent, &parameters)
         .map_err(|problem| problem.in_spec(Some(span_from_range(&table.agent.span()))))?;
     let monitor = MonitorOverride {

@@ -2,12 +2,12 @@
 
 use cib_model::secrets::has_secret;
 
-use super::connection::DEFAULT_URI;
-use super::parameters::{check_known, check_name, check_value};
+use super::parameters::{check_known, check_name, check_value, is_kept_password};
 use super::{Hypervisor, address};
 use crate::agent::Agent;
 use crate::diagnostic::error::Problem;
 use crate::diagnostic::note::Note;
+use crate::spec::ssh_options::{self, DEFAULT_URI};
 
 /// The `fence_virt` parameters that select a transport to the node's own host: channel, serial line or vsock. Without
 /// them, it uses TCP.
@@ -18,7 +18,7 @@ pub(in crate::spec) fn check_parameters(hypervisor: &Hypervisor) -> Result<Vec<N
     let mut notes = Vec::new();
     for (name, value) in &hypervisor.parameters {
         notes.extend(check_name(hypervisor.agent, name)?);
-        check_value(name, value)?;
+        check_value(hypervisor.agent.name(), name, value)?;
     }
     match hypervisor.agent {
         Agent::Libvirt => {}
@@ -46,7 +46,9 @@ fn note_secrets(hypervisor: &Hypervisor) -> Vec<Note> {
     let mut notes = Vec::new();
     for (agent, parameters) in [own].into_iter().chain(second) {
         let secrets = parameters.iter();
-        let secrets = secrets.filter(|(name, value)| has_secret(name, value));
+        let secrets = secrets.filter(|(name, value)| {
+            has_secret(name, value) && !is_kept_password(agent, name, value)
+        });
         notes.extend(secrets.map(|(name, _)| Note::Secret {
             agent: agent.to_owned(),
             host: hypervisor.host().to_owned(),
@@ -85,7 +87,10 @@ fn check_login(hypervisor: &Hypervisor) -> Result<(), Problem> {
         Some(options) if !own_prompt && !options.contains("EXPECT") => Err(Problem::Parameter {
             name: "ssh_options".to_owned(),
             reason: "lacks the prompt that the agent waits for",
-            help: format!("write it as `{options} {}`", hypervisor.ssh_options()),
+            help: format!(
+                "write it as `{options} {}`",
+                ssh_options::generate(Some(&hypervisor.local_uri()))
+            ),
         }),
         _ => Ok(()),
     }
@@ -131,7 +136,7 @@ impl Hypervisor {
 
     /// Whether requests for both hypervisors would reach the same `fence_virtd`, or two indistinguishable ones. The
     /// first answer wins, even from a daemon that does not know the guest (tested with 4.12.1).
-    pub(in crate::spec) fn shares_daemon_with(&self, other: &Self) -> bool {
+    pub(crate) fn shares_daemon_with(&self, other: &Self) -> bool {
         let same = |names: &[&str]| {
             let mut names = names.iter();
             names.all(|name| self.parameter(name) == other.parameter(name))

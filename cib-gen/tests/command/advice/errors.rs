@@ -137,6 +137,7 @@ fn invalid_specs() -> Vec<Attempt> {
         with("layout = \"hypervisor\"")
             .replace("\"b\"", "{ node = \"b\", monitor-timeout = \"9s\" }"),
         with("agent = \"fence_virsh\""),
+        with("agent = \"fence_virsh\"\nparameters = { password = \"****\" }"),
         with("migrating = [\"c\"]"),
         with("parameters = { hostlist = \"a\" }"),
         with("parameters = { pcmk_delay_base = \"9s\" }"),

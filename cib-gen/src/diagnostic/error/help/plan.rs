@@ -14,6 +14,9 @@ pub(super) fn help(problem: &Problem) -> Option<String> {
         Problem::NoWatchdog => {
             "set up SBD on every node and restart the cluster, then run cib-gen again"
         }
+        Problem::NoPasswordToKeep { .. } => {
+            "add `--live` or `--base` if the device exists; otherwise, replace the asterisks with the password, or use `password_script`"
+        }
         Problem::NoLevelLeft { .. } => "remove a fencing level of this node from the base",
         Problem::HypervisorIsNode { .. } => "write the machine that runs the guest into the URI",
         Problem::Overridden(_) => {
