@@ -3,6 +3,7 @@
 //! Claims about Pacemaker must be checked against the real Pacemaker. This crate gives every test the means:
 //!
 //! - [`tools`]: runs Pacemaker's offline tools, `xmllint` and cluster-glue's `stonith` on in-memory input.
+//! - [`boards`]: simulated IPMI and Redfish boards.
 //! - [`cases`]: the test cases of every rule.
 //! - [`cib_file`]: runs `cibadmin` on a file, without a cluster.
 //! - [`cluster`]: a live single-node cluster in its own namespaces, or a cluster of containers that can really be
@@ -48,6 +49,7 @@
 //! }
 //! ```
 
+pub mod boards;
 pub mod cases;
 pub mod cib_file;
 pub mod cluster;

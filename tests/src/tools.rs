@@ -84,6 +84,12 @@ pub enum Tool {
     Openssl,
     /// A simulator of a Redfish service. Debian 12 has no package for it.
     SushyEmulator,
+    /// libvirt's Python module, with which the Redfish simulator switches a container.
+    LibvirtPython,
+    /// The translations of `virsh`, detected by the presence of the German one.
+    LibvirtTranslations,
+    /// Runs a program as root.
+    Sudo,
 }
 
 impl Tool {
@@ -124,6 +130,9 @@ impl Tool {
             Self::IpmiSim => "ipmi_sim",
             Self::Openssl => "openssl",
             Self::SushyEmulator => "sushy-emulator",
+            Self::LibvirtPython => "/usr/lib/python3/dist-packages/libvirt.py",
+            Self::LibvirtTranslations => "/usr/share/locale/de/LC_MESSAGES/libvirt.mo",
+            Self::Sudo => "sudo",
         }
     }
 
@@ -164,6 +173,9 @@ impl Tool {
             Self::IpmiSim => "openipmi",
             Self::Openssl => "openssl",
             Self::SushyEmulator => "sushy-tools (from PyPI)",
+            Self::LibvirtPython => "python3-libvirt",
+            Self::LibvirtTranslations => "libvirt-l10n",
+            Self::Sudo => "sudo",
         }
     }
 

@@ -7,67 +7,20 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use std::path::Path;
-use std::time::Duration;
+pub(crate) mod site;
 
 use cib_gen::{ClusterContext, Encryption, Generated, Spec, generate};
 use cib_model::SourceFile;
 use cib_tests::cluster::{Containers, NODES};
 use cib_tests::run::RunOutput;
-use cib_tests::skip::require;
 use cib_tests::tools::Tool;
-use tempfile::TempDir;
+use site::{HOST, TestSite};
 
-const SSHD: &str = include_str!("agents/sshd.sh");
-const FENCE_VIRTD: &str = include_str!("agents/fence_virtd.sh");
-const HOST: &str = "10.77.0.1";
-/// A generous time limit; a fenced node normally returns after 5 seconds.
-const LIMIT: Duration = Duration::from_secs(600);
+use crate::containers::user::{LIMIT, apply_spec, assert_lint_passes, crash};
 
-/// A cluster of two containers, and a folder shared with their hypervisor.
-struct TestSite {
-    cluster: Containers,
-    folder: TempDir,
-}
+const FENCE_VIRT: [Tool; 2] = [Tool::FenceXvm, Tool::FenceVirtd];
 
 impl TestSite {
-    fn require(what: &str) -> Option<Self> {
-        let tools = [
-            Tool::FenceVirsh,
-            Tool::FenceXvm,
-            Tool::FenceVirtd,
-            Tool::Sshd,
-        ];
-        if !require(what, &tools) {
-            return None;
-        }
-        let place = Self {
-            cluster: Containers::require(what)?,
-            folder: TempDir::new().unwrap(),
-        };
-        place.on_hypervisor(SSHD, &[HOST]);
-        for node in NODES {
-            let mount = place.cluster.on(node, "mount");
-            let ran = mount.args(["-t", "tmpfs", "cib-tests", "/root"]).run();
-            assert_eq!(ran.unwrap().code, 0);
-        }
-        Some(place)
-    }
-
-    fn path(&self, name: &str) -> String {
-        let path: &Path = &self.folder.path().join(name);
-        path.display().to_string()
-    }
-
-    /// Runs a script on the hypervisor, with the shared folder and `args` as arguments.
-    #[track_caller]
-    fn on_hypervisor(&self, script: &str, args: &[&str]) {
-        let shell = self.cluster.on_hypervisor("sh");
-        let shell = shell.args(["-c", script, "sh"]).arg(self.folder.path());
-        let ran = shell.args(args).run().unwrap();
-        assert_eq!(ran.code, 0, "{ran:?}");
-    }
-
     /// Merges a specification into the cluster's current configuration.
     fn generated(&self, spec: &str) -> Generated {
         let spec = Spec::from_toml(spec, Encryption::Required).unwrap();
@@ -108,25 +61,29 @@ impl TestSite {
         );
     }
 
-    fn uuid(&self, node: &str) -> String {
-        let ran = self.cluster.virsh("domuuid", node).unwrap();
-        ran.stdout.trim().to_owned()
+    /// Applies a specification as the manual describes, and crashes each node in turn.
+    fn assert_survives_crashes(&self, spec: &str, devices: usize) {
+        apply_spec(&self.cluster, NODES[0], spec);
+        assert_lint_passes(&self.cluster, NODES[0]);
+        crash(&self.cluster, NODES[1], NODES[0], devices);
+        crash(&self.cluster, NODES[0], NODES[1], devices);
     }
 }
 
 #[test]
 #[ignore = "live: needs a cluster"]
 fn fence_virsh_fences_real_container() {
-    let Some(place) = TestSite::require("fence_virsh on a real container") else {
+    let Some(place) = TestSite::require("fence_virsh on a real container", &[Tool::FenceVirsh])
+    else {
         return;
     };
     let spec = |layout: &str, second: &str| {
-        let key = place.path("key");
+        let key = format!("{}/key", place.folder());
         format!(
             "agent = \"fence_virsh\"\nlayout = \"{layout}\"\n[[hypervisor]]\nuri = \"lxc+ssh://root@{HOST}/?keyfile={key}\"\nguests = [\"node1\", \"{second}\"]\n"
         )
     };
-    place.assert_fenced(&spec("guest", "node2"), "fence-node2");
+    place.assert_survives_crashes(&spec("guest", "node2"), 2);
     // Versions before 4.6.0 expect a space after the prompt.
     let device = &place.generated(&spec("guest", "node2")).plan.devices[1];
     let told = device.parameters.iter();
@@ -152,29 +109,25 @@ fn fence_virsh_fences_real_container() {
 
 #[test]
 #[ignore = "live: needs a cluster"]
-fn fence_xvm_and_fence_virt_fence_real_container() {
-    let Some(place) = TestSite::require("fence_xvm and fence_virt on a real container") else {
+fn fence_xvm_fences_real_container() {
+    let Some(place) = TestSite::require("fence_xvm on a real container", &FENCE_VIRT) else {
         return;
     };
-    let spec = |agent: &str, layout: &str, second: &str| {
-        let key = place.path("fence.key");
+    let spec = |second: &str| {
+        let key = format!("{}/fence.key", place.folder());
         format!(
-            "agent = \"{agent}\"\nlayout = \"{layout}\"\n[[hypervisor]]\nuri = \"lxc+ssh://root@{HOST}/\"\nguests = [\"node1\", \"{second}\"]\nparameters = {{ key_file = \"{key}\" }}\n"
+            "agent = \"fence_xvm\"\n[[hypervisor]]\nuri = \"lxc+ssh://root@{HOST}/\"\nguests = [\"node1\", \"{second}\"]\nparameters = {{ key_file = \"{key}\" }}\n"
         )
     };
-    place.on_hypervisor(FENCE_VIRTD, &["multicast", "lxc:///"]);
+    place.on_hypervisor("start_fence_virtd multicast lxc:///");
+    place.assert_survives_crashes(&spec("node2"), 1);
     let by_uuid = format!("node2:{}", place.uuid("node2"));
-    place.assert_fenced(
-        &spec("fence_xvm", "hypervisor", &by_uuid),
-        "fence-10.77.0.1",
-    );
-    place.on_hypervisor(FENCE_VIRTD, &["tcp", "lxc:///"]);
-    place.assert_fenced(&spec("fence_virt", "guest", "node2"), "fence-node2");
+    place.assert_fenced(&spec(&by_uuid), "fence-10.77.0.1");
 
     // A daemon with the same key answers at once for guests that it does not know. That is why hypervisors need
     // distinct settings.
-    place.on_hypervisor(FENCE_VIRTD, &["multicast", "test:///default"]);
-    let key = place.path("fence.key");
+    place.on_hypervisor("start_fence_virtd multicast test:///default");
+    let key = format!("{}/fence.key", place.folder());
     let asked = |action: &str| {
         let agent = place.cluster.on(NODES[0], "fence_xvm");
         let told = format!("key_file={key}\naction={action}\nplug=node2\ntimeout=100\n");
@@ -189,4 +142,18 @@ fn fence_xvm_and_fence_virt_fence_real_container() {
     let off = asked("off");
     assert_eq!(off.code, 1, "{off:?}");
     assert!(!format!("{off:?}").contains("Timed out"), "{off:?}");
+}
+
+#[test]
+#[ignore = "live: needs a cluster"]
+fn fence_virt_fences_real_container() {
+    let Some(place) = TestSite::require("fence_virt on a real container", &FENCE_VIRT) else {
+        return;
+    };
+    place.on_hypervisor("start_fence_virtd tcp lxc:///");
+    let key = format!("{}/fence.key", place.folder());
+    let spec = format!(
+        "agent = \"fence_virt\"\nlayout = \"guest\"\n[[hypervisor]]\nuri = \"lxc+ssh://root@{HOST}/\"\nguests = [\"node1\", \"node2\"]\nparameters = {{ key_file = \"{key}\" }}\n"
+    );
+    place.assert_survives_crashes(&spec, 2);
 }

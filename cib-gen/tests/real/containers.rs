@@ -14,5 +14,5 @@ mod moves;
 mod page;
 mod plans;
 mod two_guests;
-mod user;
+pub(crate) mod user;
 mod verdicts;

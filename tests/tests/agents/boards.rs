@@ -7,6 +7,7 @@
 )]
 
 use cib_model::connection::defects;
+use cib_tests::boards::SIMULATORS;
 use cib_tests::run::Invocation;
 use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
@@ -42,7 +43,7 @@ fn run(board: &str, agent: &str, action: &str, parameters: &str) -> String {
     let input = format!("{plugin}action={action} nodename=db1 {parameters} ");
     let ran = Invocation::new("unshare")
         .args(NAMESPACES)
-        .args(["sh", "-c", board, "board", program])
+        .args(["sh", "-c", &[SIMULATORS, board].concat(), "board", program])
         .current_dir(folder.path())
         .stdin(input.replace(' ', "\n"))
         .run()

@@ -5,6 +5,7 @@ use cib_tests::skip::require;
 use cib_tests::tools::Tool;
 
 use super::user::{LIMIT, apply_spec, fence, shell, wait_for, wait_for_all};
+use crate::agents::site::run_script;
 use crate::common::CIB_GEN;
 
 /// The hypervisors, with their addresses.
@@ -77,7 +78,10 @@ fn changed_specification_fences_on_the_new_host() {
 #[ignore = "live: needs a cluster"]
 fn migrating_guest_is_stopped_on_either_host() {
     let what = "a migrating container on a live cluster";
-    if !require(what, &[Tool::FenceVirsh, Tool::Ssh, Tool::Sshd]) {
+    if !require(
+        what,
+        &[Tool::FenceVirsh, Tool::Ssh, Tool::Sshd, Tool::Openssl],
+    ) {
         return;
     }
     let Some(mut cluster) = cluster(what) else {
@@ -87,14 +91,8 @@ fn migrating_guest_is_stopped_on_either_host() {
     let mut tables = vec!["agent = 'fence_virsh'".to_owned()];
     for (((host, address), folder), fixed) in HOSTS.into_iter().zip(&folders).zip(["a", "c"]) {
         let folder = folder.path().to_str().unwrap();
-        let sshd = cluster.on_host(host, "sh").args([
-            "-c",
-            include_str!("../agents/sshd.sh"),
-            "sshd",
-            folder,
-            address,
-        ]);
-        assert_eq!(sshd.run().unwrap().code, 0);
+        let setup = format!("set_up_sshd {address}");
+        run_script(cluster.on_host(host, "sh"), folder, &setup);
         tables.push(format!(
             "[[hypervisor]]\nuri = 'lxc+ssh://root@{address}/?keyfile={folder}/key'\nguests = ['{fixed}']\nmigrating = ['b']\n\
              parameters = {{ login_timeout = '15', shell_timeout = '15' }}"

@@ -1,7 +1,7 @@
 //! Helpers that operate and observe a live cluster as an administrator would.
 
 use std::fmt::Write as _;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use cib_tests::cluster::Containers;
@@ -43,12 +43,21 @@ pub(crate) fn assert_unchanged(cluster: &Containers, node: &str, spec: &str) {
     assert!(ran.stderr.contains("nothing to change"), "{ran:?}");
 }
 
-/// Asserts that `cib-lint --live` and its fencing report pass. The test hypervisor is reached over plain TCP.
-pub(crate) fn assert_lint_passes(cluster: &Containers, node: &str) {
+/// Returns the path of `cib-lint`, or skips the check if it was not built.
+pub(crate) fn require_cib_lint() -> Option<PathBuf> {
     let cib_lint = Path::new(CIB_GEN).with_file_name("cib-lint");
     if !cib_lint.exists() {
-        return skip_unless_required("cib-lint on the live cluster", "`cargo build -p cib-lint`");
+        skip_unless_required("cib-lint on the live cluster", "`cargo build -p cib-lint`");
+        return None;
     }
+    Some(cib_lint)
+}
+
+/// Asserts that `cib-lint --live` and its fencing report pass. The test hypervisor is reached over plain TCP.
+pub(crate) fn assert_lint_passes(cluster: &Containers, node: &str) {
+    let Some(cib_lint) = require_cib_lint() else {
+        return;
+    };
     for arguments in [
         "--live --ignore hypervisor-uri-unencrypted",
         "fencing --live",

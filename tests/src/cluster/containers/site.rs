@@ -1,6 +1,7 @@
 //! The layout of nodes on hypervisors, and the configuration files for it.
 
 use std::fmt::Write as _;
+use std::time::Duration;
 use std::{fs, io};
 
 use tempfile::TempDir;
@@ -22,6 +23,7 @@ const LIBVIRTD_CONF: &str = include_str!("libvirtd.conf");
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Site {
     hypervisors: Vec<Vec<String>>,
+    token: Duration,
 }
 
 impl Site {
@@ -30,7 +32,14 @@ impl Site {
         let owned = |nodes: &&[&str]| nodes.iter().map(|node| (*node).to_owned()).collect();
         Self {
             hypervisors: hypervisors.iter().map(owned).collect(),
+            token: Duration::from_secs(1),
         }
+    }
+
+    /// Sets the token timeout of corosync, which is one second by default. A longer one tolerates a loaded machine.
+    #[must_use]
+    pub fn with_token(self, token: Duration) -> Self {
+        Self { token, ..self }
     }
 
     /// Returns a site with [`NODES`] on one hypervisor.
@@ -69,8 +78,8 @@ impl Site {
         text
     }
 
-    /// Returns a `corosync.conf` that detects a lost node within 2 seconds. After a split, both nodes of a two-node
-    /// cluster keep quorum; in larger clusters, the half with the last node does.
+    /// Returns the `corosync.conf`. After a split, both nodes of a two-node cluster keep quorum; in larger clusters,
+    /// the half with the last node does.
     fn corosync_conf(&self) -> String {
         let mut nodes = String::new();
         for (node, id) in self.nodes().zip(1..) {
@@ -86,6 +95,7 @@ impl Site {
         };
         COROSYNC_CONF
             .replace("@NODES@", &nodes)
+            .replace("@TOKEN@", &self.token.as_millis().to_string())
             .replace("@QUORUM@", quorum)
     }
 
