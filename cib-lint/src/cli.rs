@@ -14,6 +14,7 @@ mod first_word;
 mod input;
 mod output;
 mod parallel;
+mod probe;
 mod select;
 mod settings;
 

@@ -31,6 +31,8 @@ pub use build::of_files;
 pub use dot::dot;
 #[cfg(feature = "html")]
 pub(crate) use html::verdict_and_picture;
+#[cfg(feature = "cli")]
+pub(crate) use json::json_with_probe;
 pub use json::{json, json_with_record, json_with_timeouts};
 pub(crate) use labels::summary;
 pub use mermaid::mermaid;

@@ -56,6 +56,8 @@ mod linter;
 pub mod needs;
 #[cfg(feature = "reports")]
 mod picture;
+#[doc(hidden)]
+pub mod probe;
 pub mod render;
 mod report;
 #[cfg(feature = "settings")]

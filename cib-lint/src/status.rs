@@ -12,6 +12,7 @@
 //! | `failover`, `risks` | find what the cluster could not survive in its present state |
 //! | `build` | groups the consequences under their root causes |
 //! | `health`, `monitoring` | reduce the report to numbers and a verdict, and write them for Nagios and Prometheus |
+//! | `probed` | adds the result of `--probe` |
 //! | `logs` | selects the log lines to quote |
 //! | `history` | explains the incidents in a series of scheduler inputs |
 //!
@@ -53,6 +54,7 @@ mod json;
 )]
 pub(crate) mod logs;
 mod monitoring;
+mod probed;
 mod remedy;
 mod risks;
 mod snapshot;
@@ -78,6 +80,7 @@ pub use terminal::text;
 
 use crate::compare::Action;
 use crate::drill::PlacedInstance;
+use crate::probe::report::ProbeReport;
 use crate::report::not_checked::NotChecked;
 
 /// The settings of a status report.
@@ -169,6 +172,8 @@ pub struct StatusReport {
     pub incidents: Vec<Incident>,
     /// The parts of the input that were skipped.
     pub not_checked: Vec<NotChecked>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) probe: Option<ProbeReport>,
     #[serde(skip)]
     health: health::Health,
     #[serde(skip)]

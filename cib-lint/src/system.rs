@@ -2,16 +2,21 @@
 //!
 //! It also has the diff and the manual page, which both commands print. This module exists for cib-gen.
 
+pub(crate) mod agent_name;
 #[cfg(feature = "write")]
 pub mod atomic_write;
 #[cfg(feature = "live")]
 pub mod cibadmin;
+#[cfg(feature = "cli")]
+pub(crate) mod cibsecret;
 #[cfg(feature = "live")]
 pub mod crm_resource;
 #[cfg(feature = "text-diff")]
 pub mod diff;
 #[cfg(feature = "cli")]
 pub(crate) mod git;
+#[cfg(feature = "live")]
+pub mod identity;
 #[cfg(feature = "manual")]
 pub mod manual;
 #[cfg(feature = "live")]

@@ -23,17 +23,26 @@ pub(super) fn map<T: Sync, R: Send>(
     if items.is_empty() {
         return Vec::new();
     }
-    let bar = &hidden_bar("{pos} of {len} {msg}, {elapsed}", done);
-    bar.set_length(items.len() as u64);
-    showing(bar, || {
+    with_count(items.len(), done, |advance| {
         threads::map(threads::available(), items, || {
             |item: &T| {
                 let result = work(item);
-                bar.inc(1);
+                advance();
                 result
             }
         })
     })
+}
+
+/// Runs work that has `total` steps, and calls its argument after each. `done` completes the progress line.
+pub(super) fn with_count<R>(
+    total: usize,
+    done: &'static str,
+    work: impl FnOnce(&(dyn Fn() + Sync)) -> R,
+) -> R {
+    let bar = &hidden_bar("{pos} of {len} {msg}, {elapsed}", done);
+    bar.set_length(total as u64);
+    showing(bar, || work(&|| bar.inc(1)))
 }
 
 /// Runs work whose length is not known, with a line such as `simulating, 3s`.

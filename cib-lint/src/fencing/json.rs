@@ -5,6 +5,7 @@ use std::io::{self, Write};
 use serde::Serialize;
 
 use super::{FencingReport, Tally, Timeouts};
+use crate::probe::report::ProbeReport;
 use crate::report::not_checked::NotChecked;
 use crate::text::sanitize::TOOL;
 
@@ -16,6 +17,8 @@ struct Document<'r> {
     report: &'r FencingReport,
     #[serde(skip_serializing_if = "Option::is_none")]
     timeouts: Option<&'r Timeouts>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    probe: Option<&'r ProbeReport>,
     summary: Tally,
     not_checked: &'r [NotChecked],
 }
@@ -47,6 +50,17 @@ pub fn json_with_timeouts(
     not_checked: &[NotChecked],
     out: &mut dyn Write,
 ) -> io::Result<()> {
+    json_with_probe(report, timeouts, None, not_checked, out)
+}
+
+/// Like [`json_with_timeouts`], and adds the result of a probe.
+pub(crate) fn json_with_probe(
+    report: &FencingReport,
+    timeouts: Option<&Timeouts>,
+    probe: Option<&ProbeReport>,
+    not_checked: &[NotChecked],
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let document = Document {
         schema: 1,
         tool: Tool {
@@ -55,6 +69,7 @@ pub fn json_with_timeouts(
         },
         report,
         timeouts,
+        probe,
         summary: report.tally(),
         not_checked,
     };

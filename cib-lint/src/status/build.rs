@@ -117,6 +117,7 @@ impl StatusReport {
             timeline: Timeline::default(),
             is_verbose: options.is_verbose,
             not_checked: Vec::new(),
+            probe: None,
             health: builder.health(Health::new(&investigator, &groups, risks)),
         })
     }

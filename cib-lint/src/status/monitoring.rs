@@ -2,8 +2,8 @@
 
 use std::io::{self, Write};
 
-use super::StatusReport;
 use super::terminal::unquoted;
+use super::{StatusReport, probed};
 use crate::text::phrases::count;
 use crate::text::sanitize::plain;
 
@@ -42,6 +42,13 @@ fn concerns(report: &StatusReport) -> Vec<&String> {
         .collect()
 }
 
+fn gauges(
+    report: &StatusReport,
+) -> impl Iterator<Item = (&'static str, &'static str, Option<usize>)> {
+    let probed = report.probe.iter().flat_map(probed::gauges);
+    report.health.gauges().into_iter().chain(probed)
+}
+
 fn unread(report: &StatusReport) -> Option<&str> {
     let entry = report.not_checked.iter().find(|it| it.cause.is_unread());
     entry.map(|it| &*it.message)
@@ -69,7 +76,7 @@ pub fn nagios(report: Result<&StatusReport, &str>, out: &mut dyn Write) -> io::R
     write!(out, "PACEMAKER {state} - {text}")?;
     if let Ok(report) = report {
         write!(out, " |")?;
-        for (name, _, value) in report.health.gauges() {
+        for (name, _, value) in gauges(report) {
             let value = value.map_or_else(|| "U".to_owned(), |it| it.to_string());
             write!(out, " {name}={value};;;0")?;
         }
@@ -87,7 +94,7 @@ pub fn prometheus(report: Result<&StatusReport, &str>, out: &mut dyn Write) -> i
     let state = Verdict::of(report) as u8;
     writeln!(out, "{}\ncib_lint_state {state}", head("state", help))?;
     let Ok(report) = report else { return Ok(()) };
-    for (name, help, value) in report.health.gauges() {
+    for (name, help, value) in gauges(report) {
         if let Some(value) = value {
             writeln!(out, "{}\ncib_lint_{name} {value}", head(name, help))?;
         }

@@ -8,6 +8,7 @@ use cib_model::facts::Agent;
 use cib_model::input::SourceError;
 use cib_model::{SourceFile, XmlError};
 
+use crate::system::agent_name::is_safe_agent_name;
 use crate::system::process;
 
 /// Timeout for an agent, which normally answers within a tenth of a second.
@@ -102,61 +103,4 @@ fn read(name: &str, printed: Vec<u8>) -> Result<Agent, NoMetadata> {
 
 fn provides_metadata(name: &str) -> bool {
     name.starts_with("ocf:") || name.starts_with("stonith:")
-}
-
-/// Returns whether a name can only refer to a file in Pacemaker's agent directories, and cannot be taken for an option.
-fn is_safe_agent_name(name: &str) -> bool {
-    let parts: Vec<_> = name.split(':').collect();
-    match parts[..] {
-        ["ocf", provider, kind] => is_safe_component(provider) && is_safe_component(kind),
-        ["stonith", kind] => is_safe_component(kind.strip_prefix("external/").unwrap_or(kind)),
-        _ => false,
-    }
-}
-
-fn is_safe_component(text: &str) -> bool {
-    /// The maximum length of a file name.
-    const LONGEST: usize = 255;
-    let fit = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-' | '.' | '+' | '@');
-    let starts_well = text.starts_with(|c: char| c.is_ascii_alphanumeric() || c == '_');
-    starts_well && text.len() <= LONGEST && text.chars().all(fit)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn accepts_only_safe_agent_names() {
-        for name in [
-            "ocf:heartbeat:IPaddr2",
-            "ocf:heartbeat:Pure-FTPd",
-            "ocf:my.own:Dummy_2",
-            "stonith:fence_virsh",
-            "stonith:external/libvirt",
-        ] {
-            assert!(is_safe_agent_name(name), "{name}");
-        }
-        for name in [
-            "ocf:heartbeat:../../../../bin/sh",
-            "ocf:..:sh",
-            "ocf:heartbeat:.ocf-shellfuncs",
-            "ocf:heartbeat:-x",
-            "ocf:heartbeat:/usr/bin/env",
-            "ocf:heartbeat:",
-            "ocf:heartbeat",
-            "ocf::Dummy",
-            "ocf:heartbeat:Dummy:1",
-            "ocf:heartbeat:a b",
-            "ocf:heartbeat:a\nb",
-            "ocf:heartbeat:$(reboot)",
-            "stonith:external/../x",
-            "stonith:external/",
-            "stonith:other/x",
-            "stonith:--help",
-            &format!("ocf:heartbeat:{}", "x".repeat(256)),
-        ] {
-            assert!(!is_safe_agent_name(name), "{name:?}");
-        }
-    }
 }

@@ -69,6 +69,34 @@ pub fn run_as_daemon<A: AsRef<OsStr>>(
     })
 }
 
+/// Like [`run_as_daemon`], with further variables. The program starts only after all of `stdin` is in its pipe, so it
+/// cannot read a part of it, even if this process is killed.
+#[cfg(feature = "cli")]
+pub(crate) fn run_with_complete_input(
+    program: &str,
+    args: &[String],
+    environment: &[(String, String)],
+    stdin: &[u8],
+    limit: Duration,
+) -> io::Result<Option<Answer>> {
+    /// The smallest capacity of a pipe on Linux: see pipe(7).
+    const MAX_INPUT_BYTES: usize = 4096;
+    if stdin.len() > MAX_INPUT_BYTES {
+        let message = format!("its input is longer than {MAX_INPUT_BYTES} bytes");
+        return Err(io::Error::new(io::ErrorKind::InvalidInput, message));
+    }
+    run_with(program, args, limit, |mut command| {
+        let (reader, mut writer) = io::pipe()?;
+        writer.write_all(stdin)?;
+        drop(writer);
+        set_daemon_environment(&mut command);
+        // With another `PATH`, the name would mean another program.
+        let variables = environment.iter().filter(|(name, _)| name != "PATH");
+        command.envs(variables.cloned());
+        spawn(command, reader.into())
+    })
+}
+
 fn run_with<A: AsRef<OsStr>>(
     program: &str,
     args: impl IntoIterator<Item = A>,
@@ -123,11 +151,15 @@ pub(crate) fn kill_all() -> MutexGuard<'static, BTreeSet<u32>> {
 const INTERACTIVE_VARIABLES: [&str; 4] =
     ["SSH_AUTH_SOCK", "SSH_ASKPASS", "DISPLAY", "WAYLAND_DISPLAY"];
 
-fn spawn_as_daemon(mut command: Command, stdin: &[u8]) -> io::Result<Box<dyn ChildWrapper>> {
+fn set_daemon_environment(command: &mut Command) {
     for name in INTERACTIVE_VARIABLES {
         command.env_remove(name);
     }
     command.env("LC_ALL", "C");
+}
+
+fn spawn_as_daemon(mut command: Command, stdin: &[u8]) -> io::Result<Box<dyn ChildWrapper>> {
+    set_daemon_environment(&mut command);
     if stdin.is_empty() {
         return spawn(command, Stdio::null());
     }

@@ -24,7 +24,7 @@ const LAYERS: [(&str, &str); 5] = [
     ),
     (
         "cib-lint/src",
-        "text picture report linter system explain fencing export drill settings needs compare status show input render cli compat",
+        "text picture report linter system probe explain fencing export drill settings needs compare status show input render cli compat",
     ),
     (
         "cib-gen/src",

@@ -49,12 +49,13 @@ Examples:
         after_help = "\
 Exit status:
   0  every node can be fenced, as far as is known
-  1  a node cannot be fenced
+  1  a node cannot be fenced, or a device fails the probe
   2  usage error, or a file cannot be read
 
 Examples:
   cib-lint fencing cib.xml corosync.conf
-  cib-lint fencing --live -o svg:fencing.svg"
+  cib-lint fencing --live -o svg:fencing.svg
+  cib-lint fencing --live --probe"
     )]
     Fencing(FencingArgs),
     /// Show dependencies between resources, and whether constraints ensure them
@@ -227,6 +228,9 @@ impl ClusterArgs {
 pub(in crate::cli) struct FencingArgs {
     #[command(flatten)]
     pub(in crate::cli) cluster: ClusterArgs,
+    /// Ask each fence device for the state of its nodes, from this node. Nothing is switched
+    #[arg(long, requires = "live", conflicts_with = "paths")]
+    pub(in crate::cli) probe: bool,
     /// Output format
     #[arg(long, default_value = "text")]
     pub(in crate::cli) format: FencingFormat,

@@ -18,6 +18,10 @@ pub(in crate::cli) struct StatusArgs {
     #[command(flatten)]
     pub(in crate::cli) cluster: ClusterArgs,
 
+    /// Also ask each fence device for the state of its nodes, from this node. Nothing is switched
+    #[arg(long, requires = "live", conflicts_with_all = ["paths", "history"])]
+    pub(in crate::cli) probe: bool,
+
     /// First explain past incidents, from the pe-input files and logs of a folder, an archive or this node
     #[arg(long, conflicts_with = "installed_agents")]
     pub(in crate::cli) history: bool,

@@ -3,8 +3,9 @@
 use super::report;
 use crate::cli::CommandResult;
 use crate::cli::args::{Color, FencingArgs, FencingFormat};
-use crate::cli::output;
+use crate::cli::{output, probe};
 use crate::fencing::{self, FencingReport, Timeouts};
+use crate::probe::report::ProbeReport;
 use crate::report::not_checked::{lines, unjudged};
 use crate::text::sanitize::plain;
 
@@ -33,16 +34,19 @@ pub(in crate::cli) fn run(args: &FencingArgs, color: Color) -> CommandResult {
             format!("{name} lists no nodes; use the complete CIB of a running cluster")
         })?;
         let timeouts = Some(&Timeouts::new(cluster, companions, project.hosts));
+        let probed = args.probe.then(|| probe::run(cluster)).transpose()?;
+        let probed = probed.as_ref();
         report::write(
             (&args.report, args.format),
             args.cluster.inputs(),
             color,
             |format, look, out| match format {
                 FencingFormat::Text => {
-                    fencing::table_with_timeouts(&report, timeouts, look.color, look.width, out)
+                    fencing::table_with_timeouts(&report, timeouts, look.color, look.width, out)?;
+                    probed.map_or(Ok(()), |it| it.write_text(look.color, look.width, out))
                 }
                 FencingFormat::Json => {
-                    fencing::json_with_timeouts(&report, timeouts, &not_checked, out)
+                    fencing::json_with_probe(&report, timeouts, probed, &not_checked, out)
                 }
                 FencingFormat::Svg => out.write_all(fencing::svg(&report).as_bytes()),
                 FencingFormat::Dot => out.write_all(fencing::dot(&report).as_bytes()),
@@ -52,6 +56,10 @@ pub(in crate::cli) fn run(args: &FencingArgs, color: Color) -> CommandResult {
         if args.format != FencingFormat::Json {
             output::print_messages(&lines::unchecked_lines(&not_checked));
         }
-        Ok(report.gaps().next().is_some() && !args.report.exit_zero)
+        if !matches!(args.format, FencingFormat::Text | FencingFormat::Json) {
+            output::print_messages(&probed.map(ProbeReport::failures).unwrap_or_default());
+        }
+        let has_gap = report.gaps().next().is_some();
+        Ok((has_gap || probed.is_some_and(ProbeReport::has_failure)) && !args.report.exit_zero)
     })
 }

@@ -8,9 +8,9 @@ use crate::cli::args::status::{StatusArgs, StatusFormat};
 use crate::cli::args::{ClusterArgs, Color};
 use crate::cli::input::{self, fencing_history, logs, series, this_node};
 use crate::cli::output;
-use crate::cli::parallel;
 use crate::cli::settings::{self, scope::SettingsScope};
 use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, system_time};
+use crate::cli::{parallel, probe};
 use crate::linter::Config;
 use crate::render::{self, TerminalOptions};
 use crate::report::not_checked::{Cause, NotChecked};
@@ -122,6 +122,9 @@ fn diagnose(
             let mut report = parallel::with_progress("simulating", || {
                 StatusReport::of_project(project, &options)
             })?;
+            if args.probe {
+                report.add_probe(probe::run(project.cluster)?);
+            }
             report.quote_logs(project.cluster, options.now, read_logs);
             output::print_messages(&report.not_checked);
             report.not_checked.extend(not_checked);
@@ -153,7 +156,11 @@ fn write(
     let render = |format, look: TerminalOptions, out: &mut dyn Write| match (format, report) {
         (StatusFormat::Nagios, _) => status::nagios(report, out),
         (StatusFormat::Prometheus, _) => status::prometheus(report, out),
-        (StatusFormat::Text, Ok(report)) => status::text(report, look.color, look.width, out),
+        (StatusFormat::Text, Ok(report)) => {
+            status::text(report, look.color, look.width, out)?;
+            let probed = report.probe.as_ref();
+            probed.map_or(Ok(()), |it| it.write_text(look.color, look.width, out))
+        }
         (StatusFormat::Json, Ok(report)) => status::json(report, out),
         (StatusFormat::Html, Ok(report)) => render::html_status(report, out),
         (_, Err(_)) => Ok(()),

@@ -11,7 +11,7 @@ use cib_model::{Cluster, SourceFile, parse};
 
 use super::{Input, InputFile};
 use crate::input::{self, Note, host};
-use crate::system::process;
+use crate::system::{identity, process};
 use crate::text::sanitize::plain;
 
 /// With one of these variables, cibadmin does not query the cluster of this machine.
@@ -43,11 +43,7 @@ pub(in crate::cli) fn name() -> Option<String> {
     if has_other_cib() {
         return None;
     }
-    let answer = process::run("crm_node", ["--name"], TIMEOUT).ok()??;
-    answer
-        .status
-        .success()
-        .then(|| String::from_utf8_lossy(&answer.stdout).trim().to_owned())
+    identity::node_name()
 }
 
 /// Reads the files that concern the cluster with this CIB. Nothing is read unless this machine is one of its nodes.

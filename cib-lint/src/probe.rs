@@ -1,0 +1,39 @@
+//! Asks fence devices about their nodes, without switching anything. This module exists for both commands, and is not
+//! part of the API.
+//!
+//! | module | step |
+//! |---|---|
+//! | `check` | resolves what the fencer would pass to the agent of a device, for one node |
+//! | `command` | builds each command, and refuses any that could do more than ask |
+//! | `examine`, `libvirt` | decide which commands to run, and read their replies |
+//! | `diagnose` | translates error messages into a cause and a remedy |
+//! | `run` | runs the commands, with one login at a time for each endpoint |
+//! | `cluster`, `levels` | select the checks for a running cluster, and combine their results for each node |
+//! | `report` | the result, as data and as text |
+
+mod check;
+#[cfg(feature = "cli")]
+pub(crate) mod cluster;
+mod command;
+mod diagnose;
+mod examine;
+#[cfg(feature = "cli")]
+mod levels;
+mod libvirt;
+mod obstacle;
+#[cfg(feature = "reports")]
+#[cfg_attr(
+    not(feature = "cli"),
+    allow(dead_code, reason = "only the command runs a probe")
+)]
+pub(crate) mod report;
+#[cfg(feature = "cli")]
+mod run;
+
+pub use check::Check;
+pub use command::{Command, Query, Reply, replaces_action};
+pub use diagnose::packages_with_agent;
+pub use examine::{Ask, Machine, Power, examine};
+pub use obstacle::{Obstacle, ObstacleKind};
+#[cfg(feature = "cli")]
+pub use run::run;

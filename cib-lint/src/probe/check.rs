@@ -1,0 +1,287 @@
+//! Resolves what the fencer would pass to the agent of a device, for one node.
+//!
+//! Sources: `make_args` in Pacemaker's `lib/fencing/st_actions.c`, `pcmk_stonith_param` in `lib/common/agents.c`, and
+//! `target_list_type` in `daemons/fenced/fenced_commands.c`; read in 2.1.5 and 3.0.1.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use cib_model::cluster::{FenceDevice, Targets, host_map_entries, host_map_has_escapes};
+use cib_model::facts::{self, Agent, FenceAgent, Through};
+use cib_model::internal::mask_log_message;
+use cib_model::libvirt::LibvirtUri;
+use cib_model::secrets::{has_secret, password_in_uri};
+use cib_model::{Cluster, Version};
+
+/// The time limit for one command: the timeout that agents recommend for `status`.
+const DEFAULT_LIMIT: Duration = Duration::from_secs(20);
+/// The longest time limit that `pcmk_status_timeout` can set.
+const MAX_LIMIT: Duration = Duration::from_secs(60);
+/// The first release that passes the target in `plug` if the agent also has `port`.
+const PREFERS_PLUG_SINCE: Version = Version::new(3, 0, 1);
+/// The parameters that select a machine, as opposed to those of the connection.
+pub(super) const TARGET_PARAMETERS: [&str; 5] = ["plug", "port", "domain", "hostlist", "nodename"];
+
+/// The question whether one device can fence one node. It has no `Debug`, because it contains secrets.
+#[derive(Clone)]
+#[non_exhaustive]
+pub struct Check {
+    /// The id of the device.
+    pub device: String,
+    /// The name of the agent.
+    pub agent: String,
+    /// The name of the node.
+    pub node: String,
+    /// The plug, domain or instance that the agent switches. By default, this is the name of the node.
+    pub machine: String,
+    /// The parameters that the fencer passes to the agent, sorted by name.
+    pub parameters: Vec<(String, String)>,
+    /// The URI under which this node can ask libvirt about the domain.
+    pub libvirt_uri: Option<String>,
+    pub(super) known: Option<&'static FenceAgent>,
+    /// The features of the agent, if its metadata is known.
+    pub(super) interface: Option<Interface>,
+    pub(super) host_check: HostCheck,
+    /// The name of the node after `pcmk_host_map`.
+    pub(super) alias: String,
+    /// A parameter whose value is not known.
+    pub(super) undecided: Option<String>,
+    /// The time limit for each command.
+    pub(super) limit: Duration,
+    host_argument: Option<String>,
+    version: Version,
+    endpoint: String,
+    secrets: BTreeSet<String>,
+}
+
+/// The features of an agent that decide how it is called.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Interface {
+    pub(super) has_status: bool,
+    pub(super) has_list: bool,
+    /// The parameter for the target, if `pcmk_host_argument` names none.
+    host_argument: &'static str,
+}
+
+/// Whether the fencer asks the agent for its targets before it uses the device.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum HostCheck {
+    /// It does not run `list`.
+    NoList,
+    /// It runs `list` if the agent has it, and falls back to `status` if that fails.
+    Default,
+    /// It relies on `list` alone.
+    DynamicList,
+}
+
+impl Interface {
+    /// The features to assume for an agent that was not asked for its metadata.
+    pub(super) const USUAL: Self = Self {
+        has_status: true,
+        has_list: false,
+        host_argument: "port",
+    };
+
+    pub(super) fn of(agent: &Agent, version: Version) -> Self {
+        let has = |name| agent.parameter(name).is_some();
+        let uses_plug = has("plug") && (version >= PREFERS_PLUG_SINCE || !has("port"));
+        Self {
+            has_status: agent.can("status"),
+            has_list: agent.can("list"),
+            host_argument: if uses_plug { "plug" } else { "port" },
+        }
+    }
+}
+
+impl Check {
+    /// Resolves the parameters of a device for a node. Values that `cibsecret` stores remain `lrm://`.
+    pub fn new<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>, node: &str) -> Self {
+        let value = |name| Some(cluster.device_parameter(device, name)?.value.as_str());
+        let settings = cluster.parameters_of(device);
+        let names: BTreeSet<_> = settings.iter().map(|setting| setting.name).collect();
+        let passed = names.into_iter().filter(|name| is_passed(name));
+        let passed = passed.filter_map(|name| Some((name.to_owned(), value(name)?.to_owned())));
+        let undecided = settings.iter().find(|setting| {
+            let selects_target = setting.name.starts_with("pcmk_host_");
+            (setting.conditional && is_passed(setting.name))
+                || (selects_target && (setting.conditional || setting.is_hidden()))
+        });
+        let alias = alias(value("pcmk_host_map"), node, cluster.version);
+        let machine = match cluster.plug(device, node) {
+            Some(plug) if cluster.fixed_plug(device).is_some() => plug,
+            plug if device.resource.is_of_cluster_glue() => plug.unwrap_or(node),
+            _ => value("domain")
+                .filter(|_| device.known.is_some_and(|agent| agent.libvirt))
+                .unwrap_or(&alias),
+        };
+        let limit = value("pcmk_status_timeout").and_then(|text| cluster.device_timeout(text));
+        let limit = limit.map(|limit| Duration::from_millis(limit.milliseconds()));
+        let metadata = device.resource.known_agent();
+        let mut check = Self {
+            device: device.id().to_owned(),
+            agent: device.agent().to_owned(),
+            node: node.to_owned(),
+            machine: machine.to_owned(),
+            parameters: passed.collect(),
+            libvirt_uri: None,
+            known: device.known,
+            interface: metadata.map(|agent| Interface::of(agent, cluster.version)),
+            host_check: host_check(device, value("pcmk_host_check")),
+            alias,
+            undecided: undecided.map(|setting| setting.name.to_owned()),
+            limit: limit.map_or(DEFAULT_LIMIT, |limit| limit.min(MAX_LIMIT)),
+            host_argument: value("pcmk_host_argument").map(str::to_owned),
+            version: cluster.version,
+            endpoint: cluster
+                .endpoint(device)
+                .map_or_else(|| device.agent().to_owned(), |endpoint| endpoint.host),
+            secrets: BTreeSet::new(),
+        };
+        check.secrets = check.secret_values();
+        check.libvirt_uri = super::libvirt::uri_of(&check);
+        check
+    }
+
+    /// Replaces each `lrm://` with the value that `read` returns for the name of the parameter.
+    #[cfg(feature = "cli")]
+    pub(super) fn fill_in_secrets<E>(
+        &mut self,
+        read: impl Fn(&str) -> Result<String, E>,
+    ) -> Result<(), E> {
+        const STORED: &str = "lrm://";
+        for (name, value) in &mut self.parameters {
+            if value != STORED {
+                continue;
+            }
+            *value = read(name)?;
+            self.secrets.insert(value.clone());
+            if self.machine == STORED && TARGET_PARAMETERS.contains(&name.as_str()) {
+                self.machine.clone_from(value);
+            }
+        }
+        self.secrets.extend(self.secret_values());
+        self.libvirt_uri = super::libvirt::uri_of(self);
+        Ok(())
+    }
+
+    fn secret_values(&self) -> BTreeSet<String> {
+        let mut secrets = BTreeSet::new();
+        for (name, value) in &self.parameters {
+            match password_in_uri(value) {
+                Some(range) if !facts::is_secret(name) => secrets.insert(value[range].to_owned()),
+                _ => has_secret(name, value) && secrets.insert(value.clone()),
+            };
+        }
+        secrets
+    }
+
+    /// Returns the value of the first of these parameters that is set.
+    pub(super) fn parameter(&self, names: &[&str]) -> Option<&str> {
+        names.iter().find_map(|name| {
+            let found = self.parameters.iter().find(|(own, _)| own == name);
+            found.map(|(_, value)| value.as_str())
+        })
+    }
+
+    /// Returns the parameters that do not select the machine.
+    pub fn connection_parameters(&self) -> impl Iterator<Item = &(String, String)> {
+        let parameters = self.parameters.iter();
+        parameters.filter(|(name, _)| !TARGET_PARAMETERS.contains(&name.as_str()))
+    }
+
+    /// Returns the pairs with which the fencer names the target. A configured parameter of the same name replaces each.
+    pub(super) fn target_pairs(&self, interface: Interface) -> Vec<(String, String)> {
+        let mut pairs = vec![("nodename".to_owned(), self.node.clone())];
+        let argument = match self.host_argument.as_deref() {
+            // A configured `port` is the plug in every release.
+            None if self.parameter(&["port"]).is_some() => "port",
+            None => interface.host_argument,
+            Some(argument) => argument,
+        };
+        if !argument.eq_ignore_ascii_case("none") && argument != "nodename" {
+            pairs.push((argument.to_owned(), self.alias.clone()));
+        }
+        pairs.retain(|(name, _)| self.parameter(&[name]).is_none());
+        pairs
+    }
+
+    pub(super) fn interface_of(&self, agent: &Agent) -> Interface {
+        Interface::of(agent, self.version)
+    }
+
+    /// Returns a key that is equal for all checks that log in to the same host and port.
+    pub fn endpoint(&self) -> (&str, Option<&str>) {
+        let uri = self.parameter(&["hypervisor_uri"]);
+        let uri = uri.and_then(|uri| LibvirtUri::parse(uri).ok());
+        let port = uri.and_then(|uri| uri.port).map(|port| port.text);
+        (&self.endpoint, port.or(self.parameter(&["ipport"])))
+    }
+
+    pub(super) fn through(&self) -> Option<Through> {
+        self.known?.through
+    }
+
+    /// Returns whether the agent fences libvirt domains.
+    pub fn is_for_libvirt(&self) -> bool {
+        self.known.is_some_and(|agent| agent.libvirt)
+    }
+
+    /// Returns a text in which the secrets of the device are masked.
+    pub(super) fn mask(&self, text: &str) -> String {
+        mask_log_message(text, &self.secrets)
+    }
+
+    /// Returns a value for a message: in backticks, and with the secrets masked.
+    pub(super) fn quote(&self, value: &str) -> String {
+        format!("`{}`", self.mask(value))
+    }
+
+    /// Returns a line of a program's output with the secrets masked, or `None` if it may still reveal one.
+    pub(super) fn quotable(&self, line: &str) -> Option<String> {
+        /// The length from which a part of a secret is not found by accident.
+        const MIN_PART_LENGTH: usize = 3;
+        // Only the agent knows the password that a script prints.
+        let mut names = self.parameters.iter().map(|(name, _)| name);
+        if names.any(|name| name.ends_with("script")) {
+            return None;
+        }
+        // An agent may escape a secret for a shell or a URL, which keeps only its letters and digits.
+        let masked = self.mask(line);
+        let secrets = self.secrets.iter();
+        let mut parts = secrets.flat_map(|it| it.split(|c: char| !c.is_ascii_alphanumeric()));
+        let reveals = parts.any(|part| part.len() >= MIN_PART_LENGTH && masked.contains(part));
+        (!reveals).then_some(masked)
+    }
+}
+
+/// Returns whether the fencer passes a parameter to the agent, instead of using or dropping it.
+fn is_passed(name: &str) -> bool {
+    let is_dropped = ["action", "crm_feature_set"]
+        .iter()
+        .any(|dropped| name.eq_ignore_ascii_case(dropped));
+    !(is_dropped
+        || name.starts_with("pcmk_")
+        || name.contains("CRM_meta")
+        || matches!(name, "provides" | "stonith-timeout"))
+}
+
+fn alias(host_map: Option<&str>, node: &str, version: Version) -> String {
+    let entries = host_map_entries(host_map.unwrap_or_default(), version);
+    let entry = entries
+        .iter()
+        .rfind(|entry| entry.host.eq_ignore_ascii_case(node));
+    match entry.and_then(|entry| entry.plug) {
+        Some(plug) if host_map_has_escapes(version) => plug.replace('\\', ""),
+        Some(plug) => plug.to_owned(),
+        None => node.to_owned(),
+    }
+}
+
+fn host_check(device: &FenceDevice<'_>, setting: Option<&str>) -> HostCheck {
+    match setting {
+        _ if device.targets != Targets::Unknown => HostCheck::NoList,
+        None => HostCheck::Default,
+        Some(setting) if setting.eq_ignore_ascii_case("dynamic-list") => HostCheck::DynamicList,
+        Some(_) => HostCheck::NoList,
+    }
+}

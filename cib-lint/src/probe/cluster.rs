@@ -1,0 +1,312 @@
+//! Selects the checks with which one node of a running cluster probes the fencing of the others.
+
+use cib_model::Cluster;
+use cib_model::cluster::{
+    ClusterNode, Connection, FenceDevice, FencingStep, NodeKind, StepDevice, WATCHDOG,
+};
+use cib_model::facts::Through;
+use cib_model::text::quote_value;
+
+use super::check::{Check, HostCheck};
+use super::examine::Machine;
+use super::levels::{self, Attempt, Finding, Level};
+use super::obstacle::{Obstacle, ObstacleKind};
+use super::report::{ProbeReport, ProbedNode};
+use crate::system::cibsecret::{self, SecretError};
+use crate::system::identity;
+
+const SEE_FINDINGS: &str = "correct the device: `cib-lint --live` shows what is wrong";
+
+/// The checks for a running cluster, before they have run.
+pub(crate) struct Probe<'v, 'c> {
+    cluster: &'v Cluster<'c>,
+    this_node: &'v ClusterNode<'c>,
+    own_uuid: Option<String>,
+    pub(crate) checks: Vec<Check>,
+    targets: Vec<Target<'v, 'c>>,
+}
+
+/// A node, with the plan for each device in each of its steps.
+struct Target<'v, 'c> {
+    node: &'v ClusterNode<'c>,
+    steps: Vec<(FencingStep<'v, 'c>, Vec<Plan>)>,
+}
+
+enum Plan {
+    /// The index of the check to run.
+    Run(usize),
+    /// The result, which is known without asking the device.
+    Known(Finding),
+}
+
+impl<'v, 'c> Probe<'v, 'c> {
+    /// Selects the checks for this node. Returns `None` unless it is a cluster node, since no other runs fence devices.
+    pub(crate) fn new(cluster: &'v Cluster<'c>, this_node: &str) -> Option<Self> {
+        let this_node = cluster
+            .node(this_node)
+            .filter(|it| it.kind == NodeKind::Member)?;
+        let mut probe = Self {
+            cluster,
+            this_node,
+            own_uuid: identity::uuid(),
+            checks: Vec::new(),
+            targets: Vec::new(),
+        };
+        for node in cluster.nodes()? {
+            if matches!(node.kind, NodeKind::Member | NodeKind::Remote) {
+                probe.add_target(node);
+            }
+        }
+        Some(probe)
+    }
+
+    fn add_target(&mut self, node: &'v ClusterNode<'c>) {
+        let is_own = node.is_named(&self.this_node.name);
+        let mut steps = Vec::new();
+        for mut step in self.cluster.fencing_steps(node).unwrap_or_default() {
+            // The only question about this node is whether the devices name its domain.
+            if is_own {
+                step.devices
+                    .retain(|it| self.own_uuid.is_some() && is_for_libvirt(it));
+            }
+            let plans = step.devices.iter().map(|it| self.plan(node, &step, it));
+            let plans: Vec<_> = plans.collect();
+            if !plans.is_empty() {
+                steps.push((step, plans));
+            }
+        }
+        if !is_own || !steps.is_empty() {
+            self.targets.push(Target { node, steps });
+        }
+    }
+
+    fn plan(
+        &mut self,
+        node: &ClusterNode<'c>,
+        step: &FencingStep<'v, 'c>,
+        entry: &StepDevice<'v, 'c>,
+    ) -> Plan {
+        let known = |obstacle| Plan::Known(Finding::Obstacle(obstacle));
+        let device = match usable_device(entry) {
+            Ok(device) => device,
+            Err(obstacle) => return known(obstacle),
+        };
+        let is_own = node.is_named(&self.this_node.name);
+        if !is_own && self.cluster.may_use(device, self.this_node) == Some(false) {
+            return Plan::Known(Finding::Elsewhere);
+        }
+        let mut check = Check::new(self.cluster, device, &node.name);
+        if step.level.is_none() && entry.can_fence.is_none() && self.has_one_machine(device, &check)
+        {
+            let obstacle = Obstacle::not_checked(
+                "the device switches one machine, but does not say which node that is",
+            );
+            return known(obstacle.with_help("name its node in `pcmk_host_list`"));
+        }
+        let read = |name: &str| cibsecret::read(device.id(), name).map_err(|it| unread(name, &it));
+        if let Err(obstacle) = check.fill_in_secrets(read) {
+            return known(obstacle);
+        }
+        self.checks.push(check);
+        Plan::Run(self.checks.len() - 1)
+    }
+
+    /// Returns whether the agent would report the same machine for any node.
+    fn has_one_machine(&self, device: &FenceDevice<'c>, check: &Check) -> bool {
+        let is_board = check.through() == Some(Through::Board)
+            && check.host_check != HostCheck::DynamicList
+            && self.cluster.endpoint(device).is_some();
+        is_board || self.cluster.fixed_plug(device).is_some()
+    }
+
+    /// Builds the report from the results of the checks, which are in the same order.
+    pub(crate) fn report(&self, results: &[Result<Machine, Obstacle>]) -> ProbeReport {
+        let mut report = ProbeReport {
+            from: self.this_node.name.to_string(),
+            nodes: Vec::new(),
+            notes: Vec::new(),
+        };
+        for target in &self.targets {
+            let levels = self.levels(target, results);
+            let name = target.node.name.to_string();
+            let is_online = self.is_online(target.node);
+            let (result, devices) = if name == report.from {
+                match levels::combine_own(&levels, is_online) {
+                    Ok(combined) => combined,
+                    Err(reason) => {
+                        let note = "not checked whether the devices for this node name its domain";
+                        report.notes.push(format!("{note}: {reason}"));
+                        continue;
+                    }
+                }
+            } else {
+                levels::combine(&levels, is_online)
+            };
+            report.nodes.push(ProbedNode {
+                name,
+                result,
+                devices,
+            });
+        }
+        self.add_notes(&mut report);
+        self.redact(&mut report);
+        report
+    }
+
+    fn levels(
+        &self,
+        target: &Target<'v, 'c>,
+        results: &[Result<Machine, Obstacle>],
+    ) -> Vec<Level<'_>> {
+        let mut levels = Vec::new();
+        for (step, plans) in &target.steps {
+            let attempts = step.devices.iter().zip(plans).map(|(entry, plan)| Attempt {
+                name: entry.name,
+                finding: match plan {
+                    Plan::Known(finding) => finding.clone(),
+                    Plan::Run(at) => self.finding(entry, &self.checks[*at], &results[*at]),
+                },
+                check: match plan {
+                    Plan::Known(_) => None,
+                    Plan::Run(at) => self.checks.get(*at),
+                },
+            });
+            levels.push(Level {
+                index: step.index,
+                needs_all: step.level.is_some(),
+                stops_nothing: step.may_report_false_success(),
+                attempts: attempts.collect(),
+            });
+        }
+        let mut names = levels.iter().flat_map(|it| &it.attempts).map(|it| it.name);
+        if self.cluster.is_fenced_by_watchdog(target.node) && !names.any(|it| it == WATCHDOG) {
+            levels.push(Level {
+                index: None,
+                needs_all: true,
+                stops_nothing: false,
+                attempts: vec![Attempt {
+                    name: WATCHDOG,
+                    check: None,
+                    finding: Finding::Obstacle(watchdog()),
+                }],
+            });
+        }
+        levels
+    }
+
+    fn finding(
+        &self,
+        entry: &StepDevice<'v, 'c>,
+        check: &Check,
+        result: &Result<Machine, Obstacle>,
+    ) -> Finding {
+        let judge = || {
+            let machine = result.clone()?;
+            if let Some(uuid) = &self.own_uuid {
+                machine.require_identity(check, &self.this_node.name, uuid)?;
+            }
+            // `fence_virsh` asks for the state after the stop, and `external/libvirt` only starts the domain again.
+            let may_vanish = match check.agent.as_str() {
+                "fence_virsh" => check
+                    .parameter(&["missing_as_off", "missing-as-off"])
+                    .is_some(),
+                _ => entry.action.as_deref() == Some("off"),
+            };
+            if !may_vanish {
+                machine.require_persistent(check)?;
+            }
+            Ok(machine)
+        };
+        judge().map_or_else(Finding::Obstacle, Finding::Machine)
+    }
+
+    /// Returns whether the node is a member now, which proves that its machine runs.
+    fn is_online(&self, node: &ClusterNode<'c>) -> Option<bool> {
+        let statuses = self.cluster.node_statuses();
+        match statuses.iter().find(|status| node.is_named(status.name)) {
+            Some(status) => status.state.is_in_cluster(),
+            None => None,
+        }
+    }
+
+    fn add_notes(&self, report: &mut ProbeReport) {
+        if !identity::is_root() {
+            report.notes.push(identity::NOT_ROOT.to_owned());
+        }
+        if self.cluster.fencing_enabled() == Some(false) {
+            report
+                .notes
+                .push("fencing is disabled, so the cluster does not use these devices".to_owned());
+        }
+        if self.own_uuid.is_none() && self.checks.iter().any(Check::is_for_libvirt) {
+            report.notes.push(
+                "not checked whether the devices for this node name its domain: this node cannot read its UUID".to_owned(),
+            );
+        }
+    }
+
+    /// Masks the secrets of the whole configuration. Each check has already masked those of its own device.
+    fn redact(&self, report: &mut ProbeReport) {
+        let secrets = self.cluster.secrets();
+        secrets.hide_in_value(&mut report.from);
+        for note in &mut report.notes {
+            secrets.hide_in_message(note);
+        }
+        for node in &mut report.nodes {
+            secrets.hide_in_value(&mut node.name);
+            for device in &mut node.devices {
+                secrets.hide_in_value(&mut device.name);
+                for text in [&mut device.message].into_iter().chain(&mut device.help) {
+                    secrets.hide_in_message(text);
+                }
+            }
+        }
+    }
+}
+
+fn is_for_libvirt(entry: &StepDevice<'_, '_>) -> bool {
+    let known = entry.device.and_then(|device| device.known);
+    known.is_some_and(|agent| agent.libvirt)
+}
+
+/// Returns the device of an entry, unless the configuration shows that it cannot fence the node. Its agent is then not
+/// started, so it never runs with incomplete parameters.
+fn usable_device<'v, 'c>(entry: &StepDevice<'v, 'c>) -> Result<&'v FenceDevice<'c>, Obstacle> {
+    let failure = |message: &str| Err(Obstacle::failure(message, SEE_FINDINGS));
+    match entry.device {
+        None if entry.is_watchdog => Err(watchdog()),
+        None => failure("the device does not exist"),
+        Some(_) if entry.is_stopped => Err(Obstacle::failure(
+            "the device is disabled",
+            "enable the device, or remove it",
+        )),
+        Some(_) if entry.can_fence == Some(false) => failure("the node is not one of its targets"),
+        Some(_) if entry.connection == Connection::Refused => {
+            failure("the agent or a required parameter is missing, or a parameter is invalid")
+        }
+        Some(_) if entry.stops_nothing() && !entry.is_heuristic() => Err(Obstacle::false_success(
+            "the device reports success without stopping the node",
+            SEE_FINDINGS,
+        )),
+        Some(_) if entry.is_usable() == Some(false) => failure("no other node may run the device"),
+        Some(device) => Ok(device),
+    }
+}
+
+fn watchdog() -> Obstacle {
+    Obstacle::not_checked("only a reset can test the watchdog of a node")
+}
+
+/// Explains why the value that `cibsecret` stores for a parameter is not available.
+fn unread(name: &str, error: &SecretError) -> Obstacle {
+    let message = format!("the stored secret {} {error}", quote_value(name));
+    match error {
+        SecretError::Unreadable(_) => {
+            Obstacle::new(ObstacleKind::NotChecked, message).with_help("run the probe as root")
+        }
+        SecretError::Missing | SecretError::Damaged => Obstacle::failure(
+            message,
+            "run `cibsecret sync` on a node that has the secret",
+        ),
+    }
+}

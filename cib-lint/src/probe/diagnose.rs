@@ -1,0 +1,368 @@
+//! Translates the error messages of programs into a cause and a remedy.
+//!
+//! The messages are those of virsh 9.0, OpenSSH 9.2, fence-agents 4.12 and fence-virt 4.12.
+
+use cib_model::facts;
+use cib_model::libvirt::LibvirtUri;
+use cib_model::text::{prose_list, quote_value};
+
+use super::check::Check;
+use super::command::{Query, Reply};
+use super::obstacle::Obstacle;
+use crate::text::phrases;
+
+/// A known error message of a program, with its explanation.
+struct KnownError {
+    /// The substring that identifies the message.
+    words: &'static str,
+    /// The explanation. The URI or agent is appended in parentheses.
+    says: &'static str,
+    /// The suggested fix.
+    help: &'static str,
+}
+
+const REFUSED: &str = "Connection refused";
+/// The message of `virsh` if no libvirt daemon runs.
+pub(super) const LIBVIRT_IS_DOWN: &str = "Failed to connect socket";
+/// The message of `fence_virsh` for any error of `virsh`.
+pub(super) const NO_SUCH_DOMAIN: &str = "existing name/UUID";
+/// `fence_virtd` ignores a request that is signed with another key.
+const VIRTD_IS_SILENT: &str = "compare the key file of this node with that of `fence_virtd`; check that `fence_virtd` runs, \
+    and that the firewalls allow the request and the connection back to the node";
+
+/// The known error messages. The first match wins.
+const KNOWN_ERRORS: &[KnownError] = &[
+    KnownError {
+        words: "REMOTE HOST IDENTIFICATION HAS CHANGED",
+        says: "the SSH host key of the hypervisor has changed",
+        help: "find out why; if the new key is genuine, replace the old one in root's `known_hosts` on every node",
+    },
+    KnownError {
+        words: "Host key verification failed",
+        says: "root's ssh does not know the host key",
+        help: "as root on this node, connect once with ssh to the same host and port, compare the fingerprint, and answer yes",
+    },
+    KnownError {
+        words: "-sock': Permission denied",
+        says: "the user may not use libvirt on the host",
+        help: "add the user to the group `libvirt` there, or log in as root",
+    },
+    KnownError {
+        words: "Permission denied",
+        says: "SSH login without a password is refused",
+        help: "add root's public key of this node to `authorized_keys` there; the key must have no passphrase, because the cluster has no ssh-agent",
+    },
+    KnownError {
+        words: "Cannot read CA certificate",
+        says: "the TLS certificates are missing on this node",
+        help: "copy them to /etc/pki/CA and /etc/pki/libvirt, or use `+ssh`",
+    },
+    KnownError {
+        words: "ertificate",
+        says: "a TLS certificate is missing or rejected",
+        help: "check that the certificates of this node and of the host are valid, and that each side trusts the other",
+    },
+    KnownError {
+        words: "no connection driver available",
+        says: "libvirt on the hypervisor does not support this driver",
+        help: "correct the driver in the URI, or install the driver on the hypervisor",
+    },
+    KnownError {
+        words: "Could not resolve hostname",
+        says: "this node cannot resolve the host name",
+        help: "add the host to /etc/hosts, or use its IP address: fencing must not depend on a name server",
+    },
+    KnownError {
+        words: "Unable to resolve address",
+        says: "this node cannot resolve the host name",
+        help: "add the host to /etc/hosts, or use its IP address: fencing must not depend on a name server",
+    },
+    KnownError {
+        words: "No route to host",
+        says: "this node cannot reach the host",
+        help: "check the network between this node and the host, and the firewall of the host",
+    },
+    KnownError {
+        words: "Network is unreachable",
+        says: "this node has no route to the host",
+        help: "check the address, and `ip route` on this node",
+    },
+    KnownError {
+        words: "not found: Input/output error",
+        says: "the host lacks a program that libvirt starts over ssh",
+        help: "install `nc`, or libvirt 6.8 or later with `virt-ssh-helper`, on the hypervisor",
+    },
+    KnownError {
+        words: LIBVIRT_IS_DOWN,
+        says: "libvirt is not running on the host",
+        help: "start `libvirtd` there, or the daemon of the driver, such as `virtqemud`",
+    },
+    KnownError {
+        words: "authentication failed",
+        says: "libvirt requires a login that this node does not have",
+        help: "use `+ssh` with a key, or create a SASL login for the node",
+    },
+    KnownError {
+        words: "Failed to start SASL",
+        says: "libvirt requires a login that this node does not have",
+        help: "use `+ssh` with a key, or create a SASL login for the node",
+    },
+    // virsh reports only this if ssh exits before virsh has read its error message.
+    KnownError {
+        words: "client socket is closed",
+        says: "the connection ends before libvirt answers",
+        help: "check that `sshd` runs there; as root on this node, `ssh -o BatchMode=yes` to the same host, user and port shows the reason",
+    },
+    KnownError {
+        words: "Unable to connect/login",
+        says: "the agent cannot connect or log in",
+        help: "check the address, the user, and the password or key; for a login over SSH, `ssh -o BatchMode=yes` as root on this node shows the reason",
+    },
+    KnownError {
+        words: "password script or identity file",
+        says: "neither a key nor a password is set",
+        help: "set the parameter `identity_file` or `password` of the device",
+    },
+    KnownError {
+        words: "Identity file",
+        says: "this node does not have the `identity_file`",
+        help: "copy the key to every node, readable only by root",
+    },
+    KnownError {
+        words: NO_SUCH_DOMAIN,
+        says: "`virsh` on the hypervisor does not find the domain, or libvirt is not running there",
+        help: "check that libvirt runs, and the name of the domain; the agent runs `virsh` without a URI, so `uri_default` in /etc/libvirt/libvirt.conf of the hypervisor may be missing",
+    },
+    KnownError {
+        words: "Invalid key file",
+        says: "this node does not have the key of `fence_virtd`",
+        help: "copy the key of `fence_virtd` from the hypervisor to the same path on every node",
+    },
+    KnownError {
+        words: "Timed out waiting for response",
+        says: "`fence_virtd` does not answer",
+        help: VIRTD_IS_SILENT,
+    },
+    KnownError {
+        words: "Invalid response to challenge",
+        says: "`fence_virtd` has another key than this node",
+        help: "copy the key of `fence_virtd` from the hypervisor to the same path on every node",
+    },
+    KnownError {
+        words: "Unable to obtain correct plug status",
+        says: "the agent gets no power state",
+        help: "check the address, the user and the password, and that the device has this plug",
+    },
+    KnownError {
+        words: "Connection timed out",
+        says: "the connection times out",
+        help: "check the address, and that no firewall drops the packets from this node",
+    },
+    KnownError {
+        words: "Unable to connect to fence_virtd",
+        says: "this node cannot connect to `fence_virtd`",
+        help: "check that `fence_virtd` runs and listens on this address, and that the firewall allows the nodes",
+    },
+];
+
+/// Explains why the command for a query failed.
+pub(super) fn diagnose(check: &Check, query: Query, reply: &Reply) -> Obstacle {
+    let is_virsh = matches!(query, Query::Domain | Query::Domains);
+    let is_virtd = matches!(check.agent.as_str(), "fence_virt" | "fence_xvm");
+    let subject = match &check.libvirt_uri {
+        Some(uri) if is_virsh => check.quote(uri),
+        _ => quote_value(&check.agent),
+    };
+    match reply {
+        Reply::Skipped(reason) => {
+            Obstacle::not_checked(format!("{subject} was not checked: {reason}"))
+        }
+        Reply::NotRun(reason) if is_virsh => {
+            missing_program("virsh", reason, "`libvirt-clients` or `libvirt-client`")
+        }
+        Reply::NotRun(reason) => {
+            let is_glue = !check.agent.starts_with("fence_");
+            let program = if is_glue { "stonith" } else { &check.agent };
+            missing_program(program, reason, &packages_with_agent(&check.agent))
+        }
+        Reply::TimedOut(seconds) => Obstacle::failure(
+            format!("{subject} does not answer within {seconds} seconds"),
+            if is_virtd {
+                VIRTD_IS_SILENT
+            } else {
+                "connect from this node by hand: the host may be down, a firewall may drop the packets, the login may wait for another password, or the service may hang"
+            },
+        ),
+        // This is about the permissions in `fence_virt.conf`, not about SSH.
+        Reply::Ended { .. } if is_virtd && reply.contains("Permission denied") => {
+            Obstacle::failure(
+                format!("`fence_virtd` denies this node access to the domain ({subject})"),
+                "put both domains into one group in /etc/fence_virt.conf on the hypervisor",
+            )
+        }
+        Reply::Ended {
+            code,
+            stdout,
+            stderr,
+        } => {
+            let known = if is_virsh {
+                explain_connection(check, reply, &subject)
+            } else {
+                explain_known_error(reply, &subject)
+            };
+            known.unwrap_or_else(|| {
+                explain_unknown_failure(check, &subject, *code, &format!("{stdout}\n{stderr}"))
+            })
+        }
+    }
+}
+
+/// Explains why `virsh` could not connect, if its message is known.
+pub(super) fn explain_connection(check: &Check, reply: &Reply, subject: &str) -> Option<Obstacle> {
+    // A stale socket of libvirt also refuses connections.
+    if !reply.contains(REFUSED) || reply.contains(LIBVIRT_IS_DOWN) {
+        return explain_known_error(reply, subject);
+    }
+    let parsed = LibvirtUri::parse(check.libvirt_uri.as_deref().unwrap_or_default()).ok();
+    let transport = parsed.as_ref().map_or("", LibvirtUri::transport_name);
+    let is_direct = parsed.as_ref().is_some_and(|uri| uri.direct().is_some());
+    let help = if is_direct {
+        "check that the host answers HTTPS, or correct the port".to_owned()
+    } else if reply.contains("ssh: ") || transport.contains("ssh") {
+        "start `sshd` there, or correct the port".to_owned()
+    } else {
+        format!(
+            "start `virtproxyd-{transport}.socket` or `libvirtd-{transport}.socket` there, or correct the port"
+        )
+    };
+    let message = format!("nothing listens on this port ({subject})");
+    Some(Obstacle::failure(message, help))
+}
+
+fn explain_known_error(reply: &Reply, subject: &str) -> Option<Obstacle> {
+    let known = KNOWN_ERRORS
+        .iter()
+        .find(|known| reply.contains(known.words))?;
+    let message = format!("{} ({subject})", known.says);
+    Some(Obstacle::failure(message, known.help))
+}
+
+fn missing_program(program: &str, reason: &str, packages: &str) -> Obstacle {
+    let packages = if packages.is_empty() {
+        "that contains the agent"
+    } else {
+        packages
+    };
+    Obstacle::failure(
+        format!("{} cannot run on this node: {reason}", quote_value(program)),
+        format!("on every node, install the package {packages}"),
+    )
+}
+
+/// Returns the packages that contain a fence agent, joined by "or".
+pub fn packages_with_agent(agent: &str) -> String {
+    let name = format!("stonith:{agent}");
+    let packages: Vec<_> = facts::packages_of_agent(&name).map(quote_value).collect();
+    prose_list(packages.into_iter(), "or")
+}
+
+/// Describes an unrecognized failure, with the last line of the output that tells something.
+fn explain_unknown_failure(
+    check: &Check,
+    subject: &str,
+    code: Option<i32>,
+    printed: &str,
+) -> Obstacle {
+    let is_noise = |line: &&str| {
+        line.is_empty() || line.contains("Please use '-h'") || line.contains("logd is not running")
+    };
+    let last = printed.lines().map(str::trim).rfind(|line| !is_noise(line));
+    let end = code.map_or("a signal".to_owned(), |code| format!("exit status {code}"));
+    let message = match last.and_then(|line| check.quotable(line)) {
+        Some(line) => {
+            // The agents in Python start each line with the time.
+            let line = line.split_once("ERROR: ").map_or(&*line, |(_, rest)| rest);
+            let line = phrases::line(line.trim_start_matches("error: "));
+            format!("{subject} fails with {end}: {line}")
+        }
+        None => format!("{subject} fails with {end}"),
+    };
+    let help = "check the parameters of the device; the agent writes its errors to the system log";
+    Obstacle::failure(message, help)
+}
+
+#[cfg(test)]
+mod tests {
+    use cib_model::{Cluster, SourceFile, parse};
+
+    use super::*;
+
+    /// Returns the cause and the remedy for a device with one parameter.
+    fn diagnosis(agent: &str, (name, value): (&str, &str), query: Query, stderr: &str) -> String {
+        let source = SourceFile::new(
+            "cib.xml",
+            format!(
+                r#"<primitive id="f" class="stonith" type="{agent}"><instance_attributes id="p">
+                     <nvpair id="n" name="{name}" value="{value}"/></instance_attributes></primitive>"#
+            ),
+        );
+        let parsed = parse(&source).unwrap();
+        let cluster = Cluster::new(&parsed, None);
+        let check = Check::new(&cluster, &cluster.fence_devices()[0], "a");
+        let reply = Reply::Ended {
+            code: Some(1),
+            stdout: String::new(),
+            stderr: stderr.to_owned(),
+        };
+        let obstacle = diagnose(&check, query, &reply);
+        format!("{} / {}", obstacle.message, obstacle.help.unwrap())
+    }
+
+    fn of_virsh(uri: &str, stderr: &str) -> String {
+        diagnosis(
+            "external/libvirt",
+            ("hypervisor_uri", uri),
+            Query::Domain,
+            stderr,
+        )
+    }
+
+    #[test]
+    fn advice_for_refused_connection_depends_on_transport() {
+        let stderr = "error: unable to connect to server at 'h:16509': Connection refused";
+        assert!(of_virsh("lxc+tcp://h/", stderr).contains("virtproxyd-tcp.socket"));
+        assert!(of_virsh("lxc+tls://h/", stderr).contains("libvirtd-tls.socket"));
+        let stderr = "error: Cannot recv data: ssh: connect to host h port 22: Connection refused: Connection reset by peer";
+        assert!(of_virsh("lxc+ssh://h/", stderr).contains("`sshd`"));
+    }
+
+    #[test]
+    fn redacts_secrets_in_agent_output() {
+        let of = |parameter, stderr| diagnosis("fence_virsh", parameter, Query::Status, stderr);
+        let text = of(
+            ("password", "hunter2"),
+            "ERROR: failed: sshpass -p hunter2 ssh h",
+        );
+        assert!(text.contains("sshpass -p ****"), "{text}");
+        let escaped = of(("password", "hun@ter2"), "ERROR: no page /hun%40ter2/");
+        assert!(escaped.contains("exit status 1 /"), "{escaped}");
+        let from_script = of(("password_script", "/bin/p"), "ERROR: hunter2 is wrong");
+        assert!(from_script.contains("exit status 1 /"), "{from_script}");
+    }
+
+    #[test]
+    fn closed_socket_advises_running_ssh() {
+        let stderr = "error: failed to connect to the hypervisor\nerror: internal error: client socket is closed\n";
+        assert!(of_virsh("lxc+ssh://h/", stderr).contains("ssh -o BatchMode=yes"));
+    }
+
+    #[test]
+    fn quotes_unknown_error_messages() {
+        let stderr = "error: failed to connect\nerror: the moon is in the way\n";
+        let text = of_virsh("lxc+ssh://h/", stderr);
+        assert!(
+            text.contains("fails with exit status 1: the moon is in the way /"),
+            "{text}"
+        );
+    }
+}

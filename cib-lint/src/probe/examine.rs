@@ -1,0 +1,234 @@
+//! Decides which commands a check needs, and reads their replies.
+
+use cib_model::SourceFile;
+use cib_model::cluster::host_list_entries;
+use cib_model::facts::{Agent, Through};
+use cib_model::text::quote_value;
+
+use super::check::{Check, HostCheck, Interface};
+use super::command::{Command, Query, Reply};
+use super::diagnose::diagnose;
+use super::libvirt;
+use super::obstacle::{Obstacle, ObstacleKind};
+
+/// A function that returns the reply to a command, or `None` if the caller does not ask this question.
+pub type Ask<'a> = &'a mut dyn FnMut(Query, &Command) -> Option<Reply>;
+
+/// The machine of a node, as its fence device sees it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Machine {
+    /// The power state.
+    pub power: Power,
+    /// The state in the words of libvirt or the agent, such as `running`.
+    pub state: String,
+    /// The UUID of the domain, if it is known.
+    pub uuid: Option<String>,
+    /// Whether libvirt keeps the domain after a stop, if that is known.
+    pub is_persistent: Option<bool>,
+}
+
+/// The power state that a fence device reports.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Power {
+    /// The machine runs, or has access to its disks.
+    On,
+    /// The device considers the machine fenced.
+    Off,
+    /// The machine does not exist there, which the device treats as off.
+    Missing,
+    /// The device answers and serves this node, but reports no state.
+    Unreported,
+}
+
+impl Machine {
+    pub(super) fn new(power: Power, state: &str) -> Self {
+        Self {
+            power,
+            state: state.to_owned(),
+            uuid: None,
+            is_persistent: None,
+        }
+    }
+}
+
+/// A check in progress.
+pub(super) struct Examination<'a> {
+    pub(super) check: &'a Check,
+    interface: Interface,
+    ask: Ask<'a>,
+}
+
+/// Asks the device of a check about the machine of its node. `ask` runs each command.
+pub fn examine<'a>(check: &'a Check, ask: Ask<'a>) -> Result<Machine, Obstacle> {
+    if let Some(reason) = reason_not_to_run(check) {
+        return Err(Obstacle::not_checked(reason));
+    }
+    let mut examination = Examination {
+        check,
+        interface: check.interface.unwrap_or(Interface::USUAL),
+        ask,
+    };
+    if check.agent == "external/libvirt" {
+        return libvirt::examine_external(&mut examination);
+    }
+    if !check.agent.starts_with("fence_") {
+        return examination.cluster_glue();
+    }
+    if check.interface.is_none() {
+        examination.read_metadata()?;
+    }
+    if !examination.interface.has_status {
+        let agent = quote_value(&check.agent);
+        return Err(Obstacle::not_checked(format!(
+            "{agent} has no `status` action"
+        )));
+    }
+    examination.require_listed()?;
+    match check.agent.as_str() {
+        "fence_virsh" => libvirt::examine_virsh(&mut examination),
+        "fence_virt" | "fence_xvm" => libvirt::examine_virtd(&mut examination),
+        _ => {
+            let reply = examination.require(Query::Status)?;
+            match power(&reply) {
+                Some(Power::On) => Ok(Machine::new(Power::On, "on")),
+                Some(power) => Ok(Machine::new(power, "off")),
+                None => Err(diagnose(check, Query::Status, &reply)),
+            }
+        }
+    }
+}
+
+/// Returns why no answer of this device would show whether it can fence.
+fn reason_not_to_run(check: &Check) -> Option<String> {
+    let agent = quote_value(&check.agent);
+    if let Some(name) = &check.undecided {
+        let name = quote_value(name);
+        return Some(format!(
+            "the parameter {name} depends on a rule, or is hidden"
+        ));
+    }
+    match check.known {
+        Some(known) if known.heuristic => Some(format!(
+            "{agent} does not switch the node, so it has no state to report"
+        )),
+        Some(known) if known.testing => Some(format!(
+            "{agent} only simulates fencing, or needs help from the node or a person"
+        )),
+        // Its parameters name the program to run.
+        _ if check.agent == "fence_legacy" => Some(format!("{agent} only runs other agents")),
+        _ => None,
+    }
+}
+
+/// Reads the reply to `status`: the exit status is 0 for on, and 2 for off.
+pub(super) fn power(reply: &Reply) -> Option<Power> {
+    let Reply::Ended { code, stderr, .. } = reply else {
+        return None;
+    };
+    match code {
+        Some(0) => Some(Power::On),
+        // 2 is also the exit status for invalid arguments.
+        Some(2) if stderr.trim().is_empty() || reply.contains("Status: OFF") => Some(Power::Off),
+        _ => None,
+    }
+}
+
+impl Examination<'_> {
+    /// Runs the command for a query, unless the caller does not ask this question.
+    pub(super) fn ask(&mut self, query: Query) -> Result<Option<Reply>, Obstacle> {
+        let command = Command::new(self.check, self.interface, query)?;
+        Ok((self.ask)(query, &command))
+    }
+
+    /// Runs the command for a query without which nothing is known.
+    pub(super) fn require(&mut self, query: Query) -> Result<Reply, Obstacle> {
+        let reply = self.ask(query)?;
+        Ok(reply.unwrap_or_else(|| Reply::Skipped("it was not asked".to_owned())))
+    }
+
+    /// Returns the output of a query that must succeed.
+    pub(super) fn output(&mut self, query: Query) -> Result<String, Obstacle> {
+        let reply = self.require(query)?;
+        match reply.stdout_if_successful() {
+            Some(stdout) => Ok(stdout.to_owned()),
+            None => Err(diagnose(self.check, query, &reply)),
+        }
+    }
+
+    /// Asks an unknown agent for its metadata. It gets no parameters, so it cannot fence even if it ignores the action.
+    fn read_metadata(&mut self) -> Result<(), Obstacle> {
+        let reply = match self.ask(Query::Metadata)? {
+            None => return Ok(()),
+            Some(reply @ Reply::Ended { .. }) => reply,
+            Some(reply) => return Err(diagnose(self.check, Query::Metadata, &reply)),
+        };
+        let name = format!("stonith:{}", self.check.agent);
+        let printed = SourceFile::new(&name, reply.stdout_if_successful().unwrap_or_default());
+        let Ok(metadata) = Agent::from_metadata(&name, &printed) else {
+            let agent = quote_value(&self.check.agent);
+            return Err(Obstacle::not_checked(format!(
+                "{agent} prints no metadata, so its actions are unknown"
+            )));
+        };
+        self.interface = self.check.interface_of(&metadata);
+        Ok(())
+    }
+
+    /// Fails if the fencer would ask the agent for its targets, and would not find the node among them.
+    fn require_listed(&mut self) -> Result<(), Obstacle> {
+        match self.check.host_check {
+            HostCheck::NoList => Ok(()),
+            HostCheck::Default if !self.interface.has_list => Ok(()),
+            HostCheck::Default => match self.ask(Query::List)? {
+                Some(Reply::Ended {
+                    code: Some(0),
+                    stdout,
+                    ..
+                }) => self.find_in_list(&stdout),
+                _ => Ok(()),
+            },
+            HostCheck::DynamicList => {
+                let list = self.output(Query::List)?;
+                self.find_in_list(&list)
+            }
+        }
+    }
+
+    fn find_in_list(&self, list: &str) -> Result<(), Obstacle> {
+        let check = self.check;
+        let entries = host_list_entries(list);
+        if entries
+            .iter()
+            .any(|it| it.host.eq_ignore_ascii_case(&check.alias))
+        {
+            return Ok(());
+        }
+        let (agent, name) = (quote_value(&check.agent), check.quote(&check.alias));
+        let message = format!("{agent} does not list {name} among its targets");
+        let help = match check.through() {
+            Some(Through::Disk) => "start SBD on that node, which allocates its slot on the disk",
+            _ => "map the node to the name of its machine in `pcmk_host_map`",
+        };
+        Err(Obstacle::new(ObstacleKind::NotListed, message).with_help(help))
+    }
+
+    /// Examines a cluster-glue agent, whose status is that of the connection and not of a machine.
+    fn cluster_glue(&mut self) -> Result<Machine, Obstacle> {
+        self.output(Query::Connection)?;
+        let through = self.check.through();
+        if self.check.host_check != HostCheck::NoList || through == Some(Through::Disk) {
+            let list = self.output(Query::List)?;
+            self.find_in_list(&list)?;
+        }
+        // A BMC has only one machine, and the list of a disk shows the node's slot.
+        if matches!(through, Some(Through::Board | Through::Disk)) {
+            return Ok(Machine::new(Power::Unreported, "reachable"));
+        }
+        let agent = quote_value(&self.check.agent);
+        Err(Obstacle::not_checked(format!(
+            "{agent} can connect, but cannot report the state of a machine"
+        )))
+    }
+}

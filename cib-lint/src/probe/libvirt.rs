@@ -1,0 +1,342 @@
+//! Examines the agents that fence libvirt domains.
+
+use cib_model::internal::suggest_name;
+use cib_model::libvirt::{LibvirtUri, is_readable_uuid, same_uuid};
+use cib_model::text::{shell_word, truncated_list};
+
+use super::check::Check;
+use super::command::{Query, Reply};
+use super::diagnose::{LIBVIRT_IS_DOWN, NO_SUCH_DOMAIN, diagnose, explain_connection};
+use super::examine::{Examination, Machine, Power, power};
+use super::obstacle::Obstacle;
+
+/// The message of `virsh` for a domain that does not exist.
+const DOMAIN_IS_MISSING: &str = "failed to get domain";
+const MAX_LISTED_DOMAINS: usize = 8;
+
+/// Returns the URI under which this node reaches the libvirt of a device.
+///
+/// For `fence_virsh`, this is the agent's own login. There is none with a password, which `virsh` cannot send.
+pub(super) fn uri_of(check: &Check) -> Option<String> {
+    if check.agent == "external/libvirt" {
+        return check
+            .parameter(&["hypervisor_uri"])
+            .map(|uri| uri.trim().to_owned());
+    }
+    if check.agent != "fence_virsh" {
+        return None;
+    }
+    let key = check.parameter(&["identity_file", "identity-file"])?;
+    let user = check.parameter(&["username", "login"])?;
+    let host = check.parameter(&["ip", "ipaddr"])?;
+    let port = check.parameter(&["ipport"]).unwrap_or("22");
+    let is_plain = |c: char| c.is_ascii_alphanumeric() || "._-/:".contains(c);
+    if ![key, user, host, port].concat().chars().all(is_plain) {
+        return None;
+    }
+    let options = check.parameter(&["ssh_options", "ssh-options"]);
+    let local = options.and_then(|options| options.split_once("LIBVIRT_DEFAULT_URI="));
+    let local = local.and_then(|(_, rest)| rest.split_whitespace().next());
+    let local = LibvirtUri::parse(local.unwrap_or("qemu:///system")).ok()?;
+    let (driver, path) = (local.driver.text, local.path.text);
+    let host = if host.contains(':') {
+        format!("[{host}]")
+    } else {
+        host.to_owned()
+    };
+    Some(format!(
+        "{driver}+ssh://{user}@{host}:{port}{path}?keyfile={key}&no_tty=1"
+    ))
+}
+
+/// Examines `external/libvirt`, whose own status ignores the domain: `virsh` asks through the same URI.
+pub(super) fn examine_external(examination: &mut Examination<'_>) -> Result<Machine, Obstacle> {
+    let check = examination.check;
+    let Some(uri) = &check.libvirt_uri else {
+        return Err(Obstacle::failure(
+            "the parameter `hypervisor_uri` is missing",
+            "set `hypervisor_uri`",
+        ));
+    };
+    let reply = match examination.ask(Query::Domain)? {
+        Some(reply) => reply,
+        None => {
+            examination.output(Query::Domains)?;
+            examination.require(Query::Domain)?
+        }
+    };
+    if reply.contains(DOMAIN_IS_MISSING) {
+        let names = examination.output(Query::Domains)?;
+        return Err(missing_domain(check, &check.quote(uri), names.lines()));
+    }
+    let machine = read_dominfo(&reply).ok_or_else(|| diagnose(check, Query::Domain, &reply))?;
+    match examination.ask(Query::Connection)? {
+        Some(reply) if reply.stdout_if_successful().is_none() => {
+            Err(diagnose(check, Query::Connection, &reply))
+        }
+        _ => Ok(machine),
+    }
+}
+
+/// Examines `fence_virsh`. Its answer decides; `virsh` on this node only adds details and causes.
+pub(super) fn examine_virsh(examination: &mut Examination<'_>) -> Result<Machine, Obstacle> {
+    let check = examination.check;
+    let status = examination.require(Query::Status)?;
+    let has_run = matches!(status, Reply::Ended { .. } | Reply::TimedOut(_));
+    let info = match check.libvirt_uri {
+        Some(_) if has_run => examination.ask(Query::Domain)?,
+        _ => None,
+    };
+    let Some(power) = power(&status) else {
+        return Err(explain_virsh_failure(examination, &status, info));
+    };
+    let is_missing = info
+        .as_ref()
+        .is_some_and(|it| it.contains(DOMAIN_IS_MISSING));
+    match (power, info.as_ref().and_then(read_dominfo)) {
+        (Power::On, Some(domain)) if domain.power == Power::On => Ok(domain),
+        (Power::On, _) => Ok(Machine::new(Power::On, "running")),
+        (_, Some(domain)) if domain.power == Power::On => Err(Obstacle::false_success(
+            format!(
+                "`fence_virsh` reports the domain {} as off, but libvirt reports it as {}: fencing would succeed without stopping it",
+                check.quote(&check.machine),
+                domain.state
+            ),
+            VIRSH_REPORTS_OFF,
+        )),
+        (_, Some(domain)) => Ok(domain),
+        (_, None) if is_missing => Ok(Machine::new(Power::Missing, "not defined")),
+        (_, None) => Ok(Machine::new(Power::Off, "shut off")),
+    }
+}
+
+/// The remedy if `fence_virsh` reports a running domain as off, as it does for any output that it does not know.
+pub(super) const VIRSH_REPORTS_OFF: &str = "log in to the hypervisor as the agent does, and check that `virsh` is installed, \
+    is permitted (also by sudo), and answers in English; `LC_ALL=C` in `ssh_options` sets its language";
+
+/// Explains a failure of `fence_virsh`, which has one message for all failed logins, and one for all errors of `virsh`.
+fn explain_virsh_failure(
+    examination: &mut Examination<'_>,
+    status: &Reply,
+    info: Option<Reply>,
+) -> Obstacle {
+    let check = examination.check;
+    let obstacle = diagnose(check, Query::Status, status);
+    let ask_domains = |examination: &mut Examination<'_>| {
+        check.libvirt_uri.as_ref()?;
+        examination.ask(Query::Domains).ok()?
+    };
+    let is_login_failure = matches!(status, Reply::TimedOut(_)) || status.contains("connect/login");
+    if !is_login_failure && !status.contains(NO_SUCH_DOMAIN) {
+        return obstacle;
+    }
+    let Some(info) = info.or_else(|| ask_domains(examination)) else {
+        return obstacle;
+    };
+    if is_login_failure || info.contains(LIBVIRT_IS_DOWN) {
+        return explain_connection(check, &info, "`fence_virsh`").unwrap_or(obstacle);
+    }
+    if info.contains(DOMAIN_IS_MISSING)
+        && let Some(list) = ask_domains(examination)
+        && let Some(names) = list.stdout_if_successful()
+    {
+        let help = missing_domain(check, "", names.lines()).help;
+        return Obstacle::failure(
+            format!(
+                "`virsh` on the hypervisor does not find the domain {} (`fence_virsh`)",
+                check.quote(&check.machine)
+            ),
+            help.unwrap_or_default(),
+        );
+    }
+    obstacle
+}
+
+/// Examines `fence_xvm` and `fence_virt`. Their `status` reports a missing domain as off, so `list` must show it.
+pub(super) fn examine_virtd(examination: &mut Examination<'_>) -> Result<Machine, Obstacle> {
+    let check = examination.check;
+    let reported = match examination.ask(Query::Status)? {
+        Some(reply) => Some(power(&reply).ok_or_else(|| diagnose(check, Query::Status, &reply))?),
+        None => None,
+    };
+    let list = match examination.output(Query::List) {
+        Err(_) if reported == Some(Power::On) => String::new(),
+        list => list?,
+    };
+    let domains: Vec<_> = list.lines().filter_map(read_listed_domain).collect();
+    let is_own = |(name, uuid, _): &&(&str, &str, &str)| {
+        *name == check.machine
+            || (is_readable_uuid(&check.machine) && same_uuid(uuid, &check.machine))
+    };
+    let Some((_, uuid, state)) = domains.iter().find(is_own) else {
+        if reported == Some(Power::On) {
+            return Ok(Machine::new(Power::On, "on"));
+        }
+        let names = domains.iter().map(|(name, ..)| *name);
+        return Err(missing_domain(check, "`fence_virtd`", names));
+    };
+    // The list shows a paused domain as off.
+    let mut machine = match reported {
+        Some(Power::On) => Machine::new(Power::On, "on"),
+        None if *state == "on" => Machine::new(Power::On, "on"),
+        _ => Machine::new(Power::Off, "off"),
+    };
+    machine.uuid = is_readable_uuid(uuid).then(|| (*uuid).to_owned());
+    Ok(machine)
+}
+
+/// Splits a line from `fence_virtd` into the name, the UUID and the state. The name may contain spaces.
+fn read_listed_domain(line: &str) -> Option<(&str, &str, &str)> {
+    let (rest, state) = line.trim().rsplit_once(' ')?;
+    let (name, uuid) = rest.trim_end().rsplit_once(' ')?;
+    Some((name.trim_end(), uuid, state))
+}
+
+fn missing_domain<'n>(
+    check: &Check,
+    place: &str,
+    names: impl Iterator<Item = &'n str>,
+) -> Obstacle {
+    let names: Vec<_> = names.map(str::trim).filter(|it| !it.is_empty()).collect();
+    let help = match suggest_name(&check.machine, names.iter().copied()) {
+        Some(meant) => format!(
+            "did you mean {}? Domain names are case-sensitive",
+            check.quote(meant)
+        ),
+        None if names.is_empty() => {
+            "check the host and the driver: this hypervisor has no domains".to_owned()
+        }
+        None => format!(
+            "use one of the existing domains: {}",
+            truncated_list(
+                names.iter().map(|name| check.quote(name)),
+                MAX_LISTED_DOMAINS
+            )
+        ),
+    };
+    let domain = check.quote(&check.machine);
+    Obstacle::failure(format!("{place} has no domain {domain}"), help)
+}
+
+/// Reads the output of `virsh dominfo`, even if it fails after the relevant fields. For a running container, libvirt can
+/// refuse the last of them, the security label, with "Init pid is not yet available".
+fn read_dominfo(reply: &Reply) -> Option<Machine> {
+    let Reply::Ended { code, stdout, .. } = reply else {
+        return None;
+    };
+    let field = |name: &str| {
+        let mut pairs = stdout.lines().filter_map(|line| line.split_once(':'));
+        let found = pairs.find(|(own, _)| *own == name);
+        found.map(|(_, value)| value.trim())
+    };
+    let state = field("State")?;
+    let is_persistent = match field("Persistent") {
+        Some("yes") => Some(true),
+        Some("no") => Some(false),
+        _ if *code == Some(0) => None,
+        _ => return None,
+    };
+    let power = if state == "shut off" {
+        Power::Off
+    } else {
+        Power::On
+    };
+    Some(Machine {
+        uuid: field("UUID").map(str::to_owned),
+        is_persistent,
+        ..Machine::new(power, state)
+    })
+}
+
+impl Machine {
+    /// Fails if libvirt would forget the domain when it stops, so that a reboot cannot start it again.
+    pub fn require_persistent(&self, check: &Check) -> Result<(), Obstacle> {
+        if self.is_persistent != Some(false) {
+            return Ok(());
+        }
+        let name = check.mask(&check.machine);
+        let (word, file) = (shell_word(&name), shell_word(&format!("{name}.xml")));
+        Err(Obstacle::failure(
+            format!("the domain `{name}` is transient: it cannot be started again after a stop"),
+            format!(
+                "on the hypervisor, run `virsh dumpxml {word} > {file}` and `virsh define {file}`"
+            ),
+        ))
+    }
+
+    /// Returns the UUID of the domain, if libvirt has reported it or the device names the domain by it.
+    pub fn known_uuid<'m>(&'m self, check: &'m Check) -> Option<&'m str> {
+        let configured = is_readable_uuid(&check.machine).then_some(check.machine.as_str());
+        self.uuid
+            .as_deref()
+            .or(configured)
+            .filter(|_| check.is_for_libvirt())
+    }
+
+    /// Fails unless the domain has the UUID of this machine exactly if the check is about this node.
+    pub fn require_identity(
+        &self,
+        check: &Check,
+        this_node: &str,
+        own_uuid: &str,
+    ) -> Result<(), Obstacle> {
+        let Some(uuid) = self.known_uuid(check) else {
+            return Ok(());
+        };
+        let is_this_machine = same_uuid(uuid, own_uuid) || same_uuid(uuid, &swap_bytes(own_uuid));
+        let (domain, node) = (check.quote(&check.machine), check.quote(&check.node));
+        match (check.node.eq_ignore_ascii_case(this_node), is_this_machine) {
+            (true, false) if self.power == Power::On => Err(Obstacle::false_success(
+                format!(
+                    "the domain {domain} is another machine than this node: fencing {node} would stop that machine"
+                ),
+                format!("name the domain with the UUID {own_uuid}, on the hypervisor that runs it"),
+            )),
+            (false, true) => Err(Obstacle::false_success(
+                format!(
+                    "the domain {domain} is this node: fencing {node} would stop the wrong machine"
+                ),
+                format!("name the domain in which {node} runs"),
+            )),
+            _ => Ok(()),
+        }
+    }
+}
+
+/// Reverses the bytes in each of the first three fields of a UUID, as firmware before SMBIOS 2.6 reports them.
+fn swap_bytes(uuid: &str) -> String {
+    let mut swapped = Vec::new();
+    for (at, field) in uuid.split('-').enumerate() {
+        let mut bytes: Vec<_> = field.as_bytes().chunks(2).collect();
+        if at < 3 {
+            bytes.reverse();
+        }
+        swapped.push(String::from_utf8_lossy(&bytes.concat()).into_owned());
+    }
+    swapped.join("-")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn failed_dominfo_counts_only_with_both_fields() {
+        let failed = |stdout: &str| Reply::Ended {
+            code: Some(1),
+            stdout: stdout.to_owned(),
+            stderr: String::new(),
+        };
+        assert!(read_dominfo(&failed("State: running\nPersistent: yes\n")).is_some());
+        assert!(read_dominfo(&failed("State: running\nPersistent: unknown\n")).is_none());
+        assert!(read_dominfo(&failed("Persistent: yes\n")).is_none());
+    }
+
+    #[test]
+    fn swaps_only_the_first_three_fields() {
+        assert_eq!(
+            swap_bytes("00112233-4455-6677-8899-aabbccddeeff"),
+            "33221100-5544-7766-8899-aabbccddeeff"
+        );
+    }
+}

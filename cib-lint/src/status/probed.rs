@@ -1,0 +1,40 @@
+//! Adds the result of a probe of the fence devices to a status report.
+
+use crate::probe::report::{Outcome, ProbeReport};
+
+#[cfg(feature = "cli")]
+impl super::StatusReport {
+    /// Makes each failure of the probe a risk. A node that could not be checked prevents an all-clear.
+    pub(crate) fn add_probe(&mut self, probe: ProbeReport) {
+        self.risks.splice(..0, probe.failures());
+        let unchecked = probe.nodes_with(Outcome::NotChecked);
+        if !unchecked.is_empty() {
+            let names = super::wording::names(&unchecked);
+            let caveat = self.health.caveat.get_or_insert_default();
+            *caveat = format!("{caveat}; the probe cannot check the fencing of {names}");
+            self.health.is_known = false;
+        }
+        self.probe = Some(probe);
+    }
+}
+
+/// Returns the name, description and value of each number of a probe.
+pub(super) fn gauges(probe: &ProbeReport) -> [(&'static str, &'static str, Option<usize>); 3] {
+    [
+        (
+            "probe_nodes_failed",
+            "Nodes whose fencing failed the probe from this node.",
+            Some(probe.nodes_with(Outcome::Failed).len()),
+        ),
+        (
+            "probe_nodes_unchecked",
+            "Nodes whose fencing cannot be probed.",
+            Some(probe.nodes_with(Outcome::NotChecked).len()),
+        ),
+        (
+            "probe_devices_failed",
+            "Fence devices that failed the probe from this node.",
+            Some(probe.failed_devices()),
+        ),
+    ]
+}
