@@ -1,6 +1,6 @@
 //! Generates and verifies a configuration from a specification.
 
-mod document;
+pub(crate) mod document;
 mod elements;
 mod machines;
 mod merge;

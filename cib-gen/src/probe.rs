@@ -22,12 +22,12 @@
 //! ```
 
 pub(crate) mod command;
-mod diagnose;
+#[cfg(feature = "cli")]
+pub(crate) mod installed;
 mod placement;
-mod verdict;
+pub(crate) mod verdict;
 
-pub use diagnose::Obstacle;
-pub(crate) use diagnose::packages_with_agent;
+pub(crate) use cib_lint::probe::packages_with_agent;
 pub use placement::compare_with_cluster;
 pub use verdict::{Verdict, verdicts};
 
@@ -84,7 +84,35 @@ pub enum Reply {
     },
 }
 
+/// A reason why this node cannot fence a guest.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Obstacle {
+    /// A description of the problem.
+    pub says: String,
+    /// The suggested fix, if known.
+    pub help: Option<String>,
+}
+
+impl Obstacle {
+    fn new(says: impl Into<String>, help: impl Into<String>) -> Self {
+        Self {
+            says: says.into(),
+            help: Some(help.into()),
+        }
+    }
+}
+
 impl Reply {
+    /// Converts the reply for the evaluation that both commands share.
+    fn to_shared(&self) -> cib_lint::probe::Reply {
+        use cib_lint::probe::Reply as Shared;
+        match self.clone() {
+            Self::NotRun { reason } => Shared::NotRun(reason),
+            Self::TimedOut { seconds } => Shared::TimedOut(seconds),
+            Self::Ended { code, stdout, stderr } => Shared::Ended { code, stdout, stderr },
+        }
+    }
+
     /// Returns the standard output if the program exited with status 0.
     pub(crate) fn stdout_if_successful(&self) -> Option<&str> {
         match self {

@@ -6,6 +6,7 @@
 //! | `check` | resolves what the fencer would pass to the agent of a device, for one node |
 //! | `command` | builds each command, and refuses any that could do more than ask |
 //! | `examine`, `libvirt` | decide which commands to run, and read their replies |
+//! | `machine` | the answer of a device, and what contradicts it |
 //! | `diagnose` | translates error messages into a cause and a remedy |
 //! | `run` | runs the commands, with one login at a time for each endpoint |
 //! | `cluster`, `levels` | select the checks for a running cluster, and combine their results for each node |
@@ -20,6 +21,7 @@ mod examine;
 #[cfg(feature = "cli")]
 mod levels;
 mod libvirt;
+mod machine;
 mod obstacle;
 #[cfg(feature = "reports")]
 #[cfg_attr(
@@ -33,7 +35,8 @@ mod run;
 pub use check::Check;
 pub use command::{Command, Query, Reply, replaces_action};
 pub use diagnose::packages_with_agent;
-pub use examine::{Ask, Machine, Power, examine};
+pub use examine::{Ask, examine};
+pub use machine::{Machine, Power};
 pub use obstacle::{Obstacle, ObstacleKind};
 #[cfg(feature = "cli")]
 pub use run::run;

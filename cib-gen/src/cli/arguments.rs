@@ -83,16 +83,16 @@ pub(super) struct ChecklistArguments {
 
 /// Check whether this node can fence each guest, without fencing it
 ///
-/// Connects to every hypervisor, looks for the domain of each guest, and asks each fence agent for its status. Each check
-/// takes at most 20 seconds. Run it on every node as root, because the cluster fences with root's keys.
+/// Asks each planned fence device for the state of its guests, and compares the devices with those of the cluster. Each
+/// command takes at most 20 seconds. Run it on every node as root, because the cluster fences with root's keys.
 #[derive(Debug, Args)]
 #[command(
-    after_help = "Examples:\n  cib-gen probe cluster.toml\n\nExit status: 0 this node can fence every guest, 1 a guest cannot be fenced or a second fencing level fails, 2 error (nothing is printed to stdout)"
+    after_help = "Examples:\n  cib-gen probe cluster.toml\n\nExit status: 0 this node can fence every guest, 1 a guest cannot be fenced or checked, a second fencing level fails, or the devices of the cluster differ, 2 error (nothing is printed to stdout)"
 )]
 pub(super) struct ProbeArguments {
     #[command(flatten)]
     pub(super) source: SourceArguments,
-    /// Read the distribution and the online nodes from this file [default: the running cluster, if there is one]
+    /// Read the distribution, the online nodes and the devices to compare from this file [default: the running cluster, if there is one]
     #[arg(long, value_name = "FILE")]
     pub(super) base: Option<OsString>,
 }

@@ -1,5 +1,6 @@
-//! Read-only commands, which the checklist prints and the probe runs.
+//! Read-only commands, which the checklist prints and [`details`](super::details) returns.
 
+use cib_lint::probe::replaces_action;
 use cib_model::secrets::has_secret;
 pub(crate) use cib_model::text::shell_word as quoted;
 
@@ -144,11 +145,11 @@ pub(crate) fn agent_program(agent: Agent) -> Option<&'static str> {
     (agent != Agent::Libvirt).then(|| agent.name())
 }
 
-/// Returns the parameters that Pacemaker passes to the agent: all except `pcmk_*`.
+/// Returns the parameters that Pacemaker passes to the agent: all except `pcmk_*`, and none that replaces the action.
 fn agent_parameters(device: &Device) -> impl Iterator<Item = (&str, &str)> {
     let parameters = device.parameters.iter();
     let set = parameters.filter_map(|own| Some((own.name.as_str(), own.value.as_deref()?)));
-    set.filter(|(name, _)| !name.starts_with("pcmk_"))
+    set.filter(|(name, _)| !name.starts_with("pcmk_") && !replaces_action(name))
 }
 
 #[cfg(test)]

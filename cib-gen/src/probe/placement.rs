@@ -2,7 +2,7 @@
 
 use cib_model::Cib;
 
-use super::diagnose::Obstacle;
+use super::Obstacle;
 use super::verdict::Verdict;
 use crate::base::status::is_online;
 

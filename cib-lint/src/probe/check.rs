@@ -19,6 +19,8 @@ const DEFAULT_LIMIT: Duration = Duration::from_secs(20);
 const MAX_LIMIT: Duration = Duration::from_secs(60);
 /// The first release that passes the target in `plug` if the agent also has `port`.
 const PREFERS_PLUG_SINCE: Version = Version::new(3, 0, 1);
+/// The value of a parameter that `cibsecret` stores.
+const STORED: &str = "lrm://";
 /// The parameters that select a machine, as opposed to those of the connection.
 pub(super) const TARGET_PARAMETERS: [&str; 5] = ["plug", "port", "domain", "hostlist", "nodename"];
 
@@ -148,7 +150,6 @@ impl Check {
         &mut self,
         read: impl Fn(&str) -> Result<String, E>,
     ) -> Result<(), E> {
-        const STORED: &str = "lrm://";
         for (name, value) in &mut self.parameters {
             if value != STORED {
                 continue;
@@ -162,6 +163,13 @@ impl Check {
         self.secrets.extend(self.secret_values());
         self.libvirt_uri = super::libvirt::uri_of(self);
         Ok(())
+    }
+
+    /// Returns a parameter that has a placeholder instead of its value.
+    pub(super) fn hidden_parameter(&self) -> Option<&str> {
+        let mut parameters = self.parameters.iter();
+        let hidden = parameters.find(|(_, value)| value == STORED || value == "****");
+        hidden.map(|(name, _)| name.as_str())
     }
 
     fn secret_values(&self) -> BTreeSet<String> {

@@ -8,7 +8,7 @@ use cib_model::facts::Through;
 use cib_model::text::quote_value;
 
 use super::check::{Check, HostCheck};
-use super::examine::Machine;
+use super::machine::Machine;
 use super::levels::{self, Attempt, Finding, Level};
 use super::obstacle::{Obstacle, ObstacleKind};
 use super::report::{ProbeReport, ProbedNode};

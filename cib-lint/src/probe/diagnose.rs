@@ -175,7 +175,7 @@ pub(super) fn diagnose(check: &Check, query: Query, reply: &Reply) -> Obstacle {
     };
     match reply {
         Reply::Skipped(reason) => {
-            Obstacle::not_checked(format!("{subject} was not checked: {reason}"))
+            Obstacle::not_checked(format!("{subject} was not run: {reason}"))
         }
         Reply::NotRun(reason) if is_virsh => {
             missing_program("virsh", reason, "`libvirt-clients` or `libvirt-client`")

@@ -9,49 +9,11 @@ use super::check::{Check, HostCheck, Interface};
 use super::command::{Command, Query, Reply};
 use super::diagnose::diagnose;
 use super::libvirt;
+use super::machine::{Machine, Power};
 use super::obstacle::{Obstacle, ObstacleKind};
 
 /// A function that returns the reply to a command, or `None` if the caller does not ask this question.
 pub type Ask<'a> = &'a mut dyn FnMut(Query, &Command) -> Option<Reply>;
-
-/// The machine of a node, as its fence device sees it.
-#[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct Machine {
-    /// The power state.
-    pub power: Power,
-    /// The state in the words of libvirt or the agent, such as `running`.
-    pub state: String,
-    /// The UUID of the domain, if it is known.
-    pub uuid: Option<String>,
-    /// Whether libvirt keeps the domain after a stop, if that is known.
-    pub is_persistent: Option<bool>,
-}
-
-/// The power state that a fence device reports.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Power {
-    /// The machine runs, or has access to its disks.
-    On,
-    /// The device considers the machine fenced.
-    Off,
-    /// The machine does not exist there, which the device treats as off.
-    Missing,
-    /// The device answers and serves this node, but reports no state.
-    Unreported,
-}
-
-impl Machine {
-    pub(super) fn new(power: Power, state: &str) -> Self {
-        Self {
-            power,
-            state: state.to_owned(),
-            uuid: None,
-            is_persistent: None,
-        }
-    }
-}
 
 /// A check in progress.
 pub(super) struct Examination<'a> {
@@ -64,6 +26,11 @@ pub(super) struct Examination<'a> {
 pub fn examine<'a>(check: &'a Check, ask: Ask<'a>) -> Result<Machine, Obstacle> {
     if let Some(reason) = reason_not_to_run(check) {
         return Err(Obstacle::not_checked(reason));
+    }
+    // A placeholder would be sent as the password, and could lock the account.
+    if let Some(name) = check.hidden_parameter() {
+        let obstacle = Obstacle::not_checked(format!("the value of {} is hidden", quote_value(name)));
+        return Err(obstacle.with_help("as root on a node, run `cib-lint fencing --live --probe`, which has the real value"));
     }
     let mut examination = Examination {
         check,

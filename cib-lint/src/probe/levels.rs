@@ -3,8 +3,7 @@
 use cib_model::facts::Through;
 
 use super::check::Check;
-use super::examine::{Machine, Power};
-use super::libvirt::VIRSH_REPORTS_OFF;
+use super::machine::{Machine, Power, machine_name};
 use super::obstacle::{Obstacle, ObstacleKind};
 use super::report::{Outcome, ProbedDevice};
 
@@ -145,7 +144,7 @@ fn judge(level: &Level<'_>, is_online: Option<bool>) -> Vec<Finding> {
             match is_online {
                 _ if may_run_on_another && is_hypervisor(attempt) => attempt.finding.clone(),
                 Some(false) => attempt.finding.clone(),
-                Some(true) => Finding::Obstacle(off_but_online(check, machine)),
+                Some(true) => Finding::Obstacle(machine.contradiction(check)),
                 None => Finding::Obstacle(Obstacle::not_checked(
                     "the device reports the machine as off, and the cluster does not know the state of the node",
                 )),
@@ -212,47 +211,3 @@ fn describe(level: &Level<'_>, attempt: &Attempt<'_>, finding: &Finding) -> Prob
     }
 }
 
-fn machine_name(check: &Check) -> String {
-    let name = check.quote(&check.machine);
-    match check.through() {
-        _ if check.is_for_libvirt() => format!("the domain {name}"),
-        Some(Through::Board) => "the machine".to_owned(),
-        Some(Through::Switch) => format!("the plug {name}"),
-        Some(Through::Disk) => format!("the entry for {name} on the disk"),
-        _ => format!("the machine {name}"),
-    }
-}
-
-/// Explains a device that considers a node fenced, although the node is online.
-fn off_but_online(check: &Check, machine: &Machine) -> Obstacle {
-    let is_storage = check.known.is_some_and(|agent| agent.storage);
-    let help = match check.through() {
-        // `fence_scsi` and `fence_mpath` report whether the key of the node is registered.
-        Some(Through::Disk) if is_storage => {
-            "check the key and the disks of the device, and unfence the node, which registers its key"
-        }
-        // `fence_sbd` reports the message in the slot of the node.
-        Some(Through::Disk) => {
-            "check that SBD runs on the node and uses this disk: it has not acted on the message in its slot"
-        }
-        _ if check.agent == "fence_virsh"
-            && machine.is_persistent.is_none()
-            && machine.power == Power::Off =>
-        {
-            &format!(
-                "check that the guest runs in this domain on this hypervisor; if it does, {VIRSH_REPORTS_OFF}"
-            )
-        }
-        _ if check.is_for_libvirt() => {
-            "correct the domain or the hypervisor of the device: the guest may have moved"
-        }
-        _ => "correct the address or the plug of the device: it seems to control another machine",
-    };
-    let (name, state) = (machine_name(check), &machine.state);
-    Obstacle::false_success(
-        format!(
-            "the node is online, but the device reports that {name} is {state}: fencing would succeed without stopping the node"
-        ),
-        help,
-    )
-}

@@ -2,12 +2,13 @@
 
 use cib_model::internal::suggest_name;
 use cib_model::libvirt::{LibvirtUri, is_readable_uuid, same_uuid};
-use cib_model::text::{shell_word, truncated_list};
+use cib_model::text::truncated_list;
 
 use super::check::Check;
 use super::command::{Query, Reply};
 use super::diagnose::{LIBVIRT_IS_DOWN, NO_SUCH_DOMAIN, diagnose, explain_connection};
-use super::examine::{Examination, Machine, Power, power};
+use super::examine::{Examination, power};
+use super::machine::{Machine, Power, VIRSH_REPORTS_OFF};
 use super::obstacle::Obstacle;
 
 /// The message of `virsh` for a domain that does not exist.
@@ -109,10 +110,6 @@ pub(super) fn examine_virsh(examination: &mut Examination<'_>) -> Result<Machine
         (_, None) => Ok(Machine::new(Power::Off, "shut off")),
     }
 }
-
-/// The remedy if `fence_virsh` reports a running domain as off, as it does for any output that it does not know.
-pub(super) const VIRSH_REPORTS_OFF: &str = "log in to the hypervisor as the agent does, and check that `virsh` is installed, \
-    is permitted (also by sudo), and answers in English; `LC_ALL=C` in `ssh_options` sets its language";
 
 /// Explains a failure of `fence_virsh`, which has one message for all failed logins, and one for all errors of `virsh`.
 fn explain_virsh_failure(
@@ -248,74 +245,6 @@ fn read_dominfo(reply: &Reply) -> Option<Machine> {
     })
 }
 
-impl Machine {
-    /// Fails if libvirt would forget the domain when it stops, so that a reboot cannot start it again.
-    pub fn require_persistent(&self, check: &Check) -> Result<(), Obstacle> {
-        if self.is_persistent != Some(false) {
-            return Ok(());
-        }
-        let name = check.mask(&check.machine);
-        let (word, file) = (shell_word(&name), shell_word(&format!("{name}.xml")));
-        Err(Obstacle::failure(
-            format!("the domain `{name}` is transient: it cannot be started again after a stop"),
-            format!(
-                "on the hypervisor, run `virsh dumpxml {word} > {file}` and `virsh define {file}`"
-            ),
-        ))
-    }
-
-    /// Returns the UUID of the domain, if libvirt has reported it or the device names the domain by it.
-    pub fn known_uuid<'m>(&'m self, check: &'m Check) -> Option<&'m str> {
-        let configured = is_readable_uuid(&check.machine).then_some(check.machine.as_str());
-        self.uuid
-            .as_deref()
-            .or(configured)
-            .filter(|_| check.is_for_libvirt())
-    }
-
-    /// Fails unless the domain has the UUID of this machine exactly if the check is about this node.
-    pub fn require_identity(
-        &self,
-        check: &Check,
-        this_node: &str,
-        own_uuid: &str,
-    ) -> Result<(), Obstacle> {
-        let Some(uuid) = self.known_uuid(check) else {
-            return Ok(());
-        };
-        let is_this_machine = same_uuid(uuid, own_uuid) || same_uuid(uuid, &swap_bytes(own_uuid));
-        let (domain, node) = (check.quote(&check.machine), check.quote(&check.node));
-        match (check.node.eq_ignore_ascii_case(this_node), is_this_machine) {
-            (true, false) if self.power == Power::On => Err(Obstacle::false_success(
-                format!(
-                    "the domain {domain} is another machine than this node: fencing {node} would stop that machine"
-                ),
-                format!("name the domain with the UUID {own_uuid}, on the hypervisor that runs it"),
-            )),
-            (false, true) => Err(Obstacle::false_success(
-                format!(
-                    "the domain {domain} is this node: fencing {node} would stop the wrong machine"
-                ),
-                format!("name the domain in which {node} runs"),
-            )),
-            _ => Ok(()),
-        }
-    }
-}
-
-/// Reverses the bytes in each of the first three fields of a UUID, as firmware before SMBIOS 2.6 reports them.
-fn swap_bytes(uuid: &str) -> String {
-    let mut swapped = Vec::new();
-    for (at, field) in uuid.split('-').enumerate() {
-        let mut bytes: Vec<_> = field.as_bytes().chunks(2).collect();
-        if at < 3 {
-            bytes.reverse();
-        }
-        swapped.push(String::from_utf8_lossy(&bytes.concat()).into_owned());
-    }
-    swapped.join("-")
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -332,11 +261,4 @@ mod tests {
         assert!(read_dominfo(&failed("Persistent: yes\n")).is_none());
     }
 
-    #[test]
-    fn swaps_only_the_first_three_fields() {
-        assert_eq!(
-            swap_bytes("00112233-4455-6677-8899-aabbccddeeff"),
-            "33221100-5544-7766-8899-aabbccddeeff"
-        );
-    }
 }

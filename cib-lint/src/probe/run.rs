@@ -6,7 +6,8 @@ use std::time::{Duration, Instant};
 
 use super::check::Check;
 use super::command::{Command, Query, Reply};
-use super::examine::{Machine, examine};
+use super::examine::examine;
+use super::machine::Machine;
 use super::obstacle::Obstacle;
 use crate::linter::threads;
 use crate::system::process;

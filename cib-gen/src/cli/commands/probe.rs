@@ -1,14 +1,12 @@
-//! `cib-gen probe`: checks from this node whether each guest can be fenced. The checks run in parallel, with a time limit.
+//! `cib-gen probe`: checks from this node whether each guest can be fenced. It runs the probe of cib-lint on the
+//! planned devices.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
-use std::io::ErrorKind;
-use std::os::unix::fs::MetadataExt as _;
-use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
-use std::{fs, thread};
 
-use cib_lint::system::{cibadmin, process};
+use cib_lint::probe::Check;
+use cib_lint::system::{cibadmin, identity};
 use cib_model::{Cluster, SourceFile};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
@@ -18,14 +16,13 @@ use crate::cli::arguments::ProbeArguments;
 use crate::cli::done::CommandOutput;
 use crate::cli::message::{Failure, Messages, input_secrets};
 use crate::cli::{input, table};
+use crate::diagnostic::text::abbreviated_list;
 use crate::generate::plan;
-use crate::probe::command::Call;
-use crate::probe::{self, Obstacle, Question, Reply, Subject, Verdict};
+use crate::probe::installed::Installed;
+use crate::probe::verdict::{Examined, NOT_CHECKED, PlannedChecks};
+use crate::probe::{self, Obstacle, Verdict};
+use crate::spec::Spec;
 
-/// The time limit for each check: the timeout that `external/libvirt` recommends for `status`.
-const TIMEOUT: Duration = Duration::from_secs(20);
-/// The number of checks that run in parallel. sshd refuses connections beyond ten pending logins (`MaxStartups`).
-const MAX_PARALLEL: usize = 8;
 /// The exit status if a guest cannot be fenced, or if its second level fails.
 const FAILED: u8 = 1;
 
@@ -37,37 +34,54 @@ pub(in crate::cli) fn run(
     let (spec, file) = arguments.source.read(&nothing)?;
     let located = |error| Failure::from_input_error(error, file.as_ref(), &nothing);
     let cib = read_cib(arguments)?;
-    let in_cib = |error| {
-        Failure::from_input_error(
-            error,
-            None,
-            &ClusterContext {
-                base: cib.as_ref(),
-                ..nothing
-            },
-        )
+    let existing = ClusterContext {
+        base: cib.as_ref(),
+        ..nothing
     };
+    let in_cib = |error| Failure::from_input_error(error, None, &existing);
     let parsed = cib.as_ref().map(read_base).transpose().map_err(in_cib)?;
-    let spec = match &parsed {
-        Some(parsed) => spec
-            .for_platform(&Cluster::new(parsed, None))
-            .map_err(located)?,
+    let cluster = parsed.as_ref().map(|parsed| Cluster::new(parsed, None));
+    let spec = match &cluster {
+        Some(cluster) => spec.for_platform(cluster).map_err(located)?,
         None => Cow::Borrowed(&spec),
     };
+    // Without the base, so that no agent runs with a parameter from a file.
     let plan = plan(&spec, &nothing).map_err(located)?;
-    if !is_root() {
-        messages.warning("this probe does not run as root: the cluster fences as root, with root's keys, and may get other results");
+    if !identity::is_root() {
+        messages.warning(identity::NOT_ROOT);
     }
     let secrets = input_secrets(file.as_ref(), &nothing);
     for note in plan.notes.iter().filter(|note| note.is_warning()) {
         messages.note(note, &secrets);
     }
-    let bar = progress_bar();
-    let mut replies = run_checks(&probe::connections(&spec), &bar);
-    replies.extend(run_checks(&probe::details(&spec, &plan, &replies), &bar));
-    bar.finish_and_clear();
-    let mut verdicts = probe::verdicts(&spec, &plan, &replies);
-    probe::compare_with_cluster(&mut verdicts, parsed.as_ref().map(|parsed| &parsed.cib));
+    let planned = PlannedChecks::new(&spec, &plan);
+    let status = cluster.as_ref().map(|cluster| cluster.cib);
+    let mut verdicts = planned.verdicts(&run_checks(&planned.checks), status);
+    probe::compare_with_cluster(&mut verdicts, status);
+    if let Some(cluster) = &cluster {
+        let installed = Installed {
+            cluster,
+            tested: &planned.checks,
+            merge: crate::generate::plan(&spec, &existing).ok(),
+        };
+        compare_devices(&installed, &spec, &mut verdicts, messages);
+    }
+    Ok(report(&verdicts, messages))
+}
+
+fn compare_devices(installed: &Installed<'_, '_>, spec: &Spec, verdicts: &mut [Verdict], messages: &mut Messages) {
+    for verdict in verdicts {
+        installed.compare(verdict);
+    }
+    let untested = installed.untested_nodes(spec);
+    if !untested.is_empty() {
+        let nodes = abbreviated_list(&untested);
+        messages.warning(&format!("not tested, because the specification lacks them: the cluster's nodes {nodes}"));
+    }
+}
+
+/// Prints each remedy once, and returns the table.
+fn report(verdicts: &[Verdict], messages: &mut Messages) -> CommandOutput {
     let found: Vec<_> = verdicts.iter().flat_map(verdict_obstacles).collect();
     let helps: BTreeSet<_> = found
         .iter()
@@ -77,10 +91,10 @@ pub(in crate::cli) fn run(
         messages.help(help);
     }
     let table = table::render(&HEAD, &verdicts.iter().map(verdict_row).collect::<Vec<_>>());
-    Ok(CommandOutput {
+    CommandOutput {
         bytes: table.into_bytes(),
         status: if found.is_empty() { 0 } else { FAILED },
-    })
+    }
 }
 
 /// Returns the file of `--base`, or else the CIB of the running cluster. A probe also works before a cluster exists.
@@ -98,12 +112,19 @@ const HEAD: [&str; 4] = ["NODE", "DOMAIN", "DEVICE", "FROM THIS NODE"];
 
 fn verdict_row(verdict: &Verdict) -> [String; 4] {
     let said = match (&verdict.problem, &verdict.state) {
+        (Some(problem), _) if problem.says.starts_with(NOT_CHECKED) => problem.says.clone(),
         (Some(problem), _) => format!("CANNOT be fenced: {}", problem.says),
         (None, Some(state)) => format!("can be fenced ({state})"),
         (None, None) => "can be fenced".to_owned(),
     };
     let second = verdict.second_level.iter();
-    let second = second.map(|second| format!("; the second level FAILS: {}", second.says));
+    let second = second.map(|second| {
+        if second.says.starts_with(NOT_CHECKED) {
+            format!("; the second level is {}", second.says)
+        } else {
+            format!("; the second level FAILS: {}", second.says)
+        }
+    });
     let unknown = verdict.unknown.iter().map(|unknown| format!("; {unknown}"));
     [
         verdict.node.clone(),
@@ -127,56 +148,22 @@ fn progress_bar() -> ProgressBar {
     bar
 }
 
-/// Runs the checks in parallel and returns their replies in the original order.
-fn run_checks(questions: &[Question], bar: &ProgressBar) -> Vec<(Subject, Reply)> {
-    bar.inc_length(questions.len() as u64);
-    let next = AtomicUsize::new(0);
-    let work = || {
-        let mut replies = Vec::new();
-        loop {
-            let at = next.fetch_add(1, Ordering::Relaxed);
-            let Some(question) = questions.get(at) else {
-                return replies;
-            };
-            replies.push((at, question.subject, run_call(&question.call)));
-            bar.inc(1);
+/// Runs the checks. On a node of a running cluster, each domain is also compared with the UUID of this machine.
+fn run_checks(checks: &[Check]) -> Vec<Examined> {
+    let bar = progress_bar();
+    bar.set_length(checks.len() as u64);
+    let mut results = cib_lint::probe::run(checks, &|| bar.inc(1));
+    bar.finish_and_clear();
+    if let Some(uuid) = identity::uuid()
+        && let Some(this_node) = identity::node_name()
+    {
+        for (check, result) in checks.iter().zip(&mut results) {
+            if let Ok(machine) = result
+                && let Err(obstacle) = machine.require_identity(check, &this_node, &uuid)
+            {
+                *result = Err(obstacle);
+            }
         }
-    };
-    let mut replies = thread::scope(|scope| {
-        let threads: Vec<_> = (0..MAX_PARALLEL.min(questions.len()))
-            .map(|_| scope.spawn(work))
-            .collect();
-        let ended = threads.into_iter().filter_map(|thread| thread.join().ok());
-        ended.flatten().collect::<Vec<_>>()
-    });
-    replies.sort_by_key(|(at, ..)| *at);
-    replies
-        .into_iter()
-        .map(|(_, subject, reply)| (subject, reply))
-        .collect()
-}
-
-fn run_call(call: &Call) -> Reply {
-    let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
-    match process::run_as_daemon(&call.program, &call.args, &call.input(), TIMEOUT) {
-        Ok(Some(answer)) => Reply::Ended {
-            code: answer.status.code(),
-            stdout: text(&answer.stdout),
-            stderr: text(&answer.stderr),
-        },
-        Ok(None) => Reply::TimedOut {
-            seconds: TIMEOUT.as_secs(),
-        },
-        Err(error) if error.kind() == ErrorKind::NotFound => Reply::NotRun {
-            reason: "the program is not installed".to_owned(),
-        },
-        Err(error) => Reply::NotRun {
-            reason: error.to_string(),
-        },
     }
-}
-
-/// Whether this process runs as root. Assumes so if `/proc` is unavailable.
-fn is_root() -> bool {
-    fs::metadata("/proc/self").map_or(true, |process| process.uid() == 0)
+    results
 }

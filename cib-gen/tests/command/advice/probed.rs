@@ -7,10 +7,11 @@ use crate::advice::errors::hypervisor;
 
 /// Returns the advice for every known error message and every agent.
 pub(crate) fn helps() -> Vec<String> {
-    let source = include_str!("../../../src/probe/diagnose.rs");
+    let source = include_str!("../../../../cib-lint/src/probe/diagnose.rs");
     let complaints = source.split("words: \"").skip(1);
     let complaints = complaints.filter_map(|rest| rest.split('"').next());
-    let complaints: Vec<_> = complaints.chain(["something else"]).collect();
+    let others = ["Failed to connect socket", "existing name/UUID", "something else"];
+    let complaints: Vec<_> = complaints.chain(others).collect();
     let mut helps = Vec::new();
     for agent in Agent::ALL {
         let uri = "qemu+ssh://root@192.0.2.1/system?keyfile=/k";

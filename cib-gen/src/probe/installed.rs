@@ -1,0 +1,124 @@
+//! Compares the devices that the probe has tested with those of the cluster.
+
+use cib_lint::probe::Check;
+use cib_model::Cluster;
+use cib_model::cluster::{FenceDevice, NodeKind};
+use cib_model::text::quote_value;
+
+use super::{Obstacle, Verdict};
+use crate::diagnostic::text::quoted_list;
+use crate::plan::{Device, Plan};
+use crate::spec::Spec;
+
+const HELP: &str = "apply the specification, or correct it; `cib-lint fencing --live --probe` tests the devices as the cluster has them";
+
+/// The fencing that a cluster has, and the fencing that it would have with the specification.
+pub(crate) struct Installed<'i, 'c> {
+    pub(crate) cluster: &'i Cluster<'c>,
+    /// The checks for the planned devices.
+    pub(crate) tested: &'i [Check],
+    /// The plan for a merge into this cluster, unless the specification conflicts with it.
+    pub(crate) merge: Option<Plan>,
+}
+
+impl<'c> Installed<'_, 'c> {
+    /// Gives a verdict the id of the cluster's device, and a problem if the cluster fences the guest in another way.
+    ///
+    /// A guest without a device is no problem, because a probe comes before the first merge.
+    pub(crate) fn compare(&self, verdict: &mut Verdict) {
+        let devices = self.libvirt_devices(&verdict.node);
+        if devices.is_empty() {
+            let note = "the cluster does not have this device yet";
+            verdict.unknown = Some(match verdict.unknown.take() {
+                Some(other) => format!("{other}; {note}"),
+                None => note.to_owned(),
+            });
+            return;
+        }
+        let tested = self.tested.iter().find(|check| {
+            check.device == verdict.device && check.node.eq_ignore_ascii_case(&verdict.node)
+        });
+        let counterpart = devices.iter().find(|device| {
+            let own = Check::new(self.cluster, device, &verdict.node);
+            tested.is_some_and(|tested| tested.endpoint() == own.endpoint())
+        });
+        counterpart.unwrap_or(&devices[0]).id().clone_into(&mut verdict.device);
+        let mut differences = devices.iter().filter_map(|device| self.difference(device, &verdict.node));
+        if verdict.problem.is_none() {
+            let difference = differences.next().or_else(|| self.second_level_difference(&verdict.node));
+            verdict.problem = difference.map(|mut says| {
+                self.cluster.secrets().hide_in_message(&mut says);
+                Obstacle::new(says, HELP)
+            });
+        }
+    }
+
+    /// Returns the cluster's libvirt devices that may be used against a node.
+    fn libvirt_devices(&self, name: &str) -> Vec<&FenceDevice<'c>> {
+        let steps = self.cluster.node(name).and_then(|node| self.cluster.fencing_steps(node));
+        let entries = steps.iter().flatten().flat_map(|step| &step.devices);
+        let devices = entries.filter_map(|entry| entry.device);
+        devices.filter(|device| device.known.is_some_and(|agent| agent.libvirt)).collect()
+    }
+
+    fn difference(&self, device: &FenceDevice<'c>, node: &str) -> Option<String> {
+        let own = Check::new(self.cluster, device, node);
+        let id = quote_value(device.id());
+        let tested = self.tested.iter().filter(|it| it.node.eq_ignore_ascii_case(node));
+        let mut tested: Vec<_> = tested.filter(|it| it.agent == own.agent).collect();
+        if tested.is_empty() {
+            let agent = quote_value(&own.agent);
+            return Some(format!("the cluster's device {id} uses another agent, {agent}"));
+        }
+        tested.retain(|it| it.machine == own.machine);
+        if tested.is_empty() {
+            let domain = quote_value(&own.machine);
+            return Some(format!("the cluster's device {id} names another domain, {domain}"));
+        }
+        let mut merged = self.merge.iter().flat_map(|plan| &plan.devices);
+        if let Some(planned) = merged.find(|planned| planned.exists && planned.id == device.id()) {
+            return self.changed_parameters(planned, device);
+        }
+        // A merge would leave this device alone, so it must be equal already.
+        let is_equal = |tested: &&Check| tested.connection_parameters().eq(own.connection_parameters());
+        (!tested.iter().any(is_equal))
+            .then(|| format!("the cluster's device {id} has other parameters than the specification"))
+    }
+
+    fn second_level_difference(&self, node: &str) -> Option<String> {
+        let devices = self.merge.as_ref()?.devices.iter();
+        let mut devices = devices.filter(|it| it.exists && it.hypervisor.is_none() && it.has_target(node));
+        devices.find_map(|planned| self.changed_parameters(planned, self.cluster.fence_device(&planned.id)?))
+    }
+
+    /// Names the parameters of the agent that a merge would change.
+    fn changed_parameters(&self, planned: &Device, device: &FenceDevice<'c>) -> Option<String> {
+        let mut changed = Vec::new();
+        for parameter in &planned.parameters {
+            // Delays do not decide whether a device works, and the entries of a list are compared for each guest.
+            let name = parameter.name.as_str();
+            if name.starts_with("pcmk_") || name == "hostlist" {
+                continue;
+            }
+            let is_equal = match self.cluster.device_parameter(device, name) {
+                Some(setting) => {
+                    setting.is_hidden() || parameter.is_equivalent_to(setting.value.as_str(), self.cluster.version)
+                }
+                None => parameter.value.is_none(),
+            };
+            if !is_equal {
+                changed.push(name);
+            }
+        }
+        let (id, names) = (quote_value(device.id()), quoted_list(&changed));
+        (!changed.is_empty()).then(|| format!("the cluster's device {id} differs from the specification in {names}"))
+    }
+
+    /// Returns the nodes of the cluster that need a fence device, but are not in the specification.
+    pub(crate) fn untested_nodes(&self, spec: &Spec) -> Vec<String> {
+        let nodes = self.cluster.nodes().unwrap_or_default().iter();
+        let nodes = nodes.filter(|node| matches!(node.kind, NodeKind::Member | NodeKind::Remote));
+        let untested = nodes.filter(|node| !spec.has_guest(&node.name));
+        untested.map(|node| node.name.to_string()).collect()
+    }
+}
