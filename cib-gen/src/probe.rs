@@ -109,7 +109,15 @@ impl Reply {
         match self.clone() {
             Self::NotRun { reason } => Shared::NotRun(reason),
             Self::TimedOut { seconds } => Shared::TimedOut(seconds),
-            Self::Ended { code, stdout, stderr } => Shared::Ended { code, stdout, stderr },
+            Self::Ended {
+                code,
+                stdout,
+                stderr,
+            } => Shared::Ended {
+                code,
+                stdout,
+                stderr,
+            },
         }
     }
 

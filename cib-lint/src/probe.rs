@@ -9,13 +9,15 @@
 //! | `machine` | the answer of a device, and what contradicts it |
 //! | `diagnose` | translates error messages into a cause and a remedy |
 //! | `run` | runs the commands, with one login at a time for each endpoint |
-//! | `cluster`, `levels` | select the checks for a running cluster, and combine their results for each node |
+//! | `cluster`, `configured`, `levels` | select the checks that a running cluster needs, and combine their results for each node |
 //! | `report` | the result, as data and as text |
 
 mod check;
 #[cfg(feature = "cli")]
 pub(crate) mod cluster;
 mod command;
+#[cfg(feature = "cli")]
+mod configured;
 mod diagnose;
 mod examine;
 #[cfg(feature = "cli")]

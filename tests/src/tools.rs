@@ -70,6 +70,8 @@ pub enum Tool {
     Sshd,
     /// Runs a program in a pseudo-terminal.
     Script,
+    /// Runs a program in new namespaces.
+    Unshare,
     /// Draws graphs (Graphviz).
     Dot,
     /// Counts the instructions of a program.
@@ -117,6 +119,7 @@ impl Tool {
             Self::Ssh => "ssh",
             Self::Sshd => "sshd",
             Self::Script => "script",
+            Self::Unshare => "unshare",
             Self::Dot => "dot",
             Self::Valgrind => "valgrind",
             Self::Chromium => "chromium",
@@ -157,6 +160,7 @@ impl Tool {
             Self::Ssh => "openssh-client",
             Self::Sshd => "openssh-server",
             Self::Script => "bsdutils",
+            Self::Unshare => "util-linux",
             Self::Dot => "graphviz",
             Self::Valgrind => "valgrind",
             Self::Chromium => "chromium",

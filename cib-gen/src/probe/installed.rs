@@ -42,10 +42,17 @@ impl<'c> Installed<'_, 'c> {
             let own = Check::new(self.cluster, device, &verdict.node);
             tested.is_some_and(|tested| tested.endpoint() == own.endpoint())
         });
-        counterpart.unwrap_or(&devices[0]).id().clone_into(&mut verdict.device);
-        let mut differences = devices.iter().filter_map(|device| self.difference(device, &verdict.node));
+        counterpart
+            .unwrap_or(&devices[0])
+            .id()
+            .clone_into(&mut verdict.device);
+        let mut differences = devices
+            .iter()
+            .filter_map(|device| self.difference(device, &verdict.node));
         if verdict.problem.is_none() {
-            let difference = differences.next().or_else(|| self.second_level_difference(&verdict.node));
+            let difference = differences
+                .next()
+                .or_else(|| self.second_level_difference(&verdict.node));
             verdict.problem = difference.map(|mut says| {
                 self.cluster.secrets().hide_in_message(&mut says);
                 Obstacle::new(says, HELP)
@@ -55,40 +62,60 @@ impl<'c> Installed<'_, 'c> {
 
     /// Returns the cluster's libvirt devices that may be used against a node.
     fn libvirt_devices(&self, name: &str) -> Vec<&FenceDevice<'c>> {
-        let steps = self.cluster.node(name).and_then(|node| self.cluster.fencing_steps(node));
+        let steps = self
+            .cluster
+            .node(name)
+            .and_then(|node| self.cluster.fencing_steps(node));
         let entries = steps.iter().flatten().flat_map(|step| &step.devices);
         let devices = entries.filter_map(|entry| entry.device);
-        devices.filter(|device| device.known.is_some_and(|agent| agent.libvirt)).collect()
+        devices
+            .filter(|device| device.known.is_some_and(|agent| agent.libvirt))
+            .collect()
     }
 
     fn difference(&self, device: &FenceDevice<'c>, node: &str) -> Option<String> {
         let own = Check::new(self.cluster, device, node);
         let id = quote_value(device.id());
-        let tested = self.tested.iter().filter(|it| it.node.eq_ignore_ascii_case(node));
+        let tested = self
+            .tested
+            .iter()
+            .filter(|it| it.node.eq_ignore_ascii_case(node));
         let mut tested: Vec<_> = tested.filter(|it| it.agent == own.agent).collect();
         if tested.is_empty() {
             let agent = quote_value(&own.agent);
-            return Some(format!("the cluster's device {id} uses another agent, {agent}"));
+            return Some(format!(
+                "the cluster's device {id} uses another agent, {agent}"
+            ));
         }
         tested.retain(|it| it.machine == own.machine);
         if tested.is_empty() {
             let domain = quote_value(&own.machine);
-            return Some(format!("the cluster's device {id} names another domain, {domain}"));
+            return Some(format!(
+                "the cluster's device {id} names another domain, {domain}"
+            ));
         }
         let mut merged = self.merge.iter().flat_map(|plan| &plan.devices);
         if let Some(planned) = merged.find(|planned| planned.exists && planned.id == device.id()) {
             return self.changed_parameters(planned, device);
         }
         // A merge would leave this device alone, so it must be equal already.
-        let is_equal = |tested: &&Check| tested.connection_parameters().eq(own.connection_parameters());
-        (!tested.iter().any(is_equal))
-            .then(|| format!("the cluster's device {id} has other parameters than the specification"))
+        let is_equal = |tested: &&Check| {
+            tested
+                .connection_parameters()
+                .eq(own.connection_parameters())
+        };
+        (!tested.iter().any(is_equal)).then(|| {
+            format!("the cluster's device {id} has other parameters than the specification")
+        })
     }
 
     fn second_level_difference(&self, node: &str) -> Option<String> {
         let devices = self.merge.as_ref()?.devices.iter();
-        let mut devices = devices.filter(|it| it.exists && it.hypervisor.is_none() && it.has_target(node));
-        devices.find_map(|planned| self.changed_parameters(planned, self.cluster.fence_device(&planned.id)?))
+        let mut devices =
+            devices.filter(|it| it.exists && it.hypervisor.is_none() && it.has_target(node));
+        devices.find_map(|planned| {
+            self.changed_parameters(planned, self.cluster.fence_device(&planned.id)?)
+        })
     }
 
     /// Names the parameters of the agent that a merge would change.
@@ -102,7 +129,8 @@ impl<'c> Installed<'_, 'c> {
             }
             let is_equal = match self.cluster.device_parameter(device, name) {
                 Some(setting) => {
-                    setting.is_hidden() || parameter.is_equivalent_to(setting.value.as_str(), self.cluster.version)
+                    setting.is_hidden()
+                        || parameter.is_equivalent_to(setting.value.as_str(), self.cluster.version)
                 }
                 None => parameter.value.is_none(),
             };
@@ -111,7 +139,8 @@ impl<'c> Installed<'_, 'c> {
             }
         }
         let (id, names) = (quote_value(device.id()), quoted_list(&changed));
-        (!changed.is_empty()).then(|| format!("the cluster's device {id} differs from the specification in {names}"))
+        (!changed.is_empty())
+            .then(|| format!("the cluster's device {id} differs from the specification in {names}"))
     }
 
     /// Returns the nodes of the cluster that need a fence device, but are not in the specification.

@@ -62,7 +62,9 @@ pub fn verdicts(spec: &Spec, plan: &Plan, replies: &[(Subject, Reply)]) -> Vec<V
         // The caller has asked libvirt through the URI of the specification.
         check.libvirt_uri = Some(spec.hypervisor_of(guest).uri.clone());
         let subject = |query| match query {
-            Query::Status if purpose.target.is_none() => Some(Subject::SecondLevel(purpose.device_at)),
+            Query::Status if purpose.target.is_none() => {
+                Some(Subject::SecondLevel(purpose.device_at))
+            }
             _ if purpose.target.is_none() => None,
             Query::Status => Some(Subject::Status(purpose.guest_at)),
             Query::Domain => Some(Subject::Domain(purpose.guest_at)),
@@ -94,13 +96,19 @@ impl<'p> PlannedChecks<'p> {
             let first = plan.first_level_device(guest);
             let first = first.map(|(at, device, target)| (at, device, Some(target)));
             let mut devices = plan.devices.iter().enumerate();
-            let second = devices.find(|(_, device)| second_level_settings(spec, guest, device).is_some());
+            let second =
+                devices.find(|(_, device)| second_level_settings(spec, guest, device).is_some());
             let second = second.map(|(at, device)| (at, device, None));
             for (device_at, device, target) in first.into_iter().chain(second) {
                 if let Some(resolved) = cluster.fence_device(&device.id) {
                     let node = target.map_or(&guest.node, |target| &target.node);
                     planned.checks.push(Check::new(&cluster, resolved, node));
-                    planned.purposes.push(Purpose { guest_at, device_at, device, target });
+                    planned.purposes.push(Purpose {
+                        guest_at,
+                        device_at,
+                        device,
+                        target,
+                    });
                 }
             }
         }
@@ -130,7 +138,13 @@ impl<'p> PlannedChecks<'p> {
         verdicts
     }
 
-    fn first_level(&self, check: &Check, purpose: &Purpose<'_>, target: &Target, result: &Examined) -> Verdict {
+    fn first_level(
+        &self,
+        check: &Check,
+        purpose: &Purpose<'_>,
+        target: &Target,
+        result: &Examined,
+    ) -> Verdict {
         let mut verdict = Verdict {
             node: target.node.clone(),
             domain: target.domain.clone(),

@@ -15,6 +15,7 @@ mod marked;
 mod new_configuration;
 mod output;
 mod probe;
+mod probe_stand_ins;
 mod secrets;
 mod sources;
 mod summary;

@@ -109,9 +109,11 @@ impl Check {
                 || (selects_target && (setting.conditional || setting.is_hidden()))
         });
         let alias = alias(value("pcmk_host_map"), node, cluster.version);
+        // cluster-glue passes the name of the node in lower case.
+        let lower_case = node.to_ascii_lowercase();
         let machine = match cluster.plug(device, node) {
             Some(plug) if cluster.fixed_plug(device).is_some() => plug,
-            plug if device.resource.is_of_cluster_glue() => plug.unwrap_or(node),
+            plug if device.resource.is_of_cluster_glue() => plug.unwrap_or(&lower_case),
             _ => value("domain")
                 .filter(|_| device.known.is_some_and(|agent| agent.libvirt))
                 .unwrap_or(&alias),

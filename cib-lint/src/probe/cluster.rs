@@ -1,21 +1,18 @@
 //! Selects the checks with which one node of a running cluster probes the fencing of the others.
 
 use cib_model::Cluster;
-use cib_model::cluster::{
-    ClusterNode, Connection, FenceDevice, FencingStep, NodeKind, StepDevice, WATCHDOG,
-};
+use cib_model::cluster::{ClusterNode, FenceDevice, FencingStep, NodeKind, StepDevice, WATCHDOG};
 use cib_model::facts::Through;
 use cib_model::text::quote_value;
 
 use super::check::{Check, HostCheck};
-use super::machine::Machine;
+use super::configured::{usable_device, watchdog};
 use super::levels::{self, Attempt, Finding, Level};
+use super::machine::Machine;
 use super::obstacle::{Obstacle, ObstacleKind};
-use super::report::{ProbeReport, ProbedNode};
+use super::report::{Outcome, ProbeReport, ProbedNode};
 use crate::system::cibsecret::{self, SecretError};
 use crate::system::identity;
-
-const SEE_FINDINGS: &str = "correct the device: `cib-lint --live` shows what is wrong";
 
 /// The checks for a running cluster, before they have run.
 pub(crate) struct Probe<'v, 'c> {
@@ -87,7 +84,7 @@ impl<'v, 'c> Probe<'v, 'c> {
         entry: &StepDevice<'v, 'c>,
     ) -> Plan {
         let known = |obstacle| Plan::Known(Finding::Obstacle(obstacle));
-        let device = match usable_device(entry) {
+        let device = match usable_device(self.cluster, entry, &node.name) {
             Ok(device) => device,
             Err(obstacle) => return known(obstacle),
         };
@@ -120,7 +117,13 @@ impl<'v, 'c> Probe<'v, 'c> {
     }
 
     /// Builds the report from the results of the checks, which are in the same order.
-    pub(crate) fn report(&self, results: &[Result<Machine, Obstacle>]) -> ProbeReport {
+    ///
+    /// A finding disputes the fencing of the `disputed` nodes. An answer does not refute that: a wrong machine is on too.
+    pub(crate) fn report(
+        &self,
+        results: &[Result<Machine, Obstacle>],
+        disputed: &[&str],
+    ) -> ProbeReport {
         let mut report = ProbeReport {
             from: self.this_node.name.to_string(),
             nodes: Vec::new(),
@@ -130,7 +133,7 @@ impl<'v, 'c> Probe<'v, 'c> {
             let levels = self.levels(target, results);
             let name = target.node.name.to_string();
             let is_online = self.is_online(target.node);
-            let (result, devices) = if name == report.from {
+            let (mut result, devices) = if name == report.from {
                 match levels::combine_own(&levels, is_online) {
                     Ok(combined) => combined,
                     Err(reason) => {
@@ -142,6 +145,13 @@ impl<'v, 'c> Probe<'v, 'c> {
             } else {
                 levels::combine(&levels, is_online)
             };
+            if result == Outcome::Passed && name != report.from && disputed.contains(&&*name) {
+                result = Outcome::NotChecked;
+                report.notes.push(format!(
+                    "the devices for {} answer, but its fencing may not work: `cib-lint fencing --live` shows why",
+                    quote_value(&name)
+                ));
+            }
             report.nodes.push(ProbedNode {
                 name,
                 result,
@@ -175,6 +185,7 @@ impl<'v, 'c> Probe<'v, 'c> {
                 index: step.index,
                 needs_all: step.level.is_some(),
                 stops_nothing: step.may_report_false_success(),
+                can_stop: !step.devices.iter().all(StepDevice::is_heuristic),
                 attempts: attempts.collect(),
             });
         }
@@ -184,6 +195,7 @@ impl<'v, 'c> Probe<'v, 'c> {
                 index: None,
                 needs_all: true,
                 stops_nothing: false,
+                can_stop: true,
                 attempts: vec![Attempt {
                     name: WATCHDOG,
                     check: None,
@@ -267,34 +279,6 @@ impl<'v, 'c> Probe<'v, 'c> {
 fn is_for_libvirt(entry: &StepDevice<'_, '_>) -> bool {
     let known = entry.device.and_then(|device| device.known);
     known.is_some_and(|agent| agent.libvirt)
-}
-
-/// Returns the device of an entry, unless the configuration shows that it cannot fence the node. Its agent is then not
-/// started, so it never runs with incomplete parameters.
-fn usable_device<'v, 'c>(entry: &StepDevice<'v, 'c>) -> Result<&'v FenceDevice<'c>, Obstacle> {
-    let failure = |message: &str| Err(Obstacle::failure(message, SEE_FINDINGS));
-    match entry.device {
-        None if entry.is_watchdog => Err(watchdog()),
-        None => failure("the device does not exist"),
-        Some(_) if entry.is_stopped => Err(Obstacle::failure(
-            "the device is disabled",
-            "enable the device, or remove it",
-        )),
-        Some(_) if entry.can_fence == Some(false) => failure("the node is not one of its targets"),
-        Some(_) if entry.connection == Connection::Refused => {
-            failure("the agent or a required parameter is missing, or a parameter is invalid")
-        }
-        Some(_) if entry.stops_nothing() && !entry.is_heuristic() => Err(Obstacle::false_success(
-            "the device reports success without stopping the node",
-            SEE_FINDINGS,
-        )),
-        Some(_) if entry.is_usable() == Some(false) => failure("no other node may run the device"),
-        Some(device) => Ok(device),
-    }
-}
-
-fn watchdog() -> Obstacle {
-    Obstacle::not_checked("only a reset can test the watchdog of a node")
 }
 
 /// Explains why the value that `cibsecret` stores for a parameter is not available.

@@ -174,9 +174,7 @@ pub(super) fn diagnose(check: &Check, query: Query, reply: &Reply) -> Obstacle {
         _ => quote_value(&check.agent),
     };
     match reply {
-        Reply::Skipped(reason) => {
-            Obstacle::not_checked(format!("{subject} was not run: {reason}"))
-        }
+        Reply::Skipped(reason) => Obstacle::not_checked(format!("{subject} was not run: {reason}")),
         Reply::NotRun(reason) if is_virsh => {
             missing_program("virsh", reason, "`libvirt-clients` or `libvirt-client`")
         }
@@ -186,7 +184,10 @@ pub(super) fn diagnose(check: &Check, query: Query, reply: &Reply) -> Obstacle {
             missing_program(program, reason, &packages_with_agent(&check.agent))
         }
         Reply::TimedOut(seconds) => Obstacle::failure(
-            format!("{subject} does not answer within {seconds} seconds"),
+            format!(
+                "{subject} does not answer within {}",
+                phrases::count(usize::try_from(*seconds).unwrap_or(usize::MAX), "second")
+            ),
             if is_virtd {
                 VIRTD_IS_SILENT
             } else {

@@ -29,8 +29,11 @@ pub fn examine<'a>(check: &'a Check, ask: Ask<'a>) -> Result<Machine, Obstacle> 
     }
     // A placeholder would be sent as the password, and could lock the account.
     if let Some(name) = check.hidden_parameter() {
-        let obstacle = Obstacle::not_checked(format!("the value of {} is hidden", quote_value(name)));
-        return Err(obstacle.with_help("as root on a node, run `cib-lint fencing --live --probe`, which has the real value"));
+        let obstacle =
+            Obstacle::not_checked(format!("the value of {} is hidden", quote_value(name)));
+        return Err(obstacle.with_help(
+            "as root on a node, run `cib-lint fencing --live --probe`, which has the real value",
+        ));
     }
     let mut examination = Examination {
         check,

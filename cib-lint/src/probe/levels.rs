@@ -14,6 +14,8 @@ pub(super) struct Level<'p> {
     pub(super) needs_all: bool,
     /// Whether the configuration shows that the level can succeed without stopping the node.
     pub(super) stops_nothing: bool,
+    /// Whether the level has more than a device such as `fence_kdump`, which fails for a running node.
+    pub(super) can_stop: bool,
     pub(super) attempts: Vec<Attempt<'p>>,
 }
 
@@ -62,7 +64,7 @@ pub(super) fn combine(
         let is_reached = !is_fenced_falsely && !outcomes.contains(&Outcome::Passed);
         if is_reached && ends_falsely(level, &findings) {
             is_fenced_falsely = true;
-        } else if is_reached {
+        } else if is_reached && (level.can_stop || levels.len() == 1) {
             outcomes.push(outcome(level, &findings));
         }
         // Without a topology, the fencer asks every device that has no host list, and most are for other nodes.
@@ -210,4 +212,3 @@ fn describe(level: &Level<'_>, attempt: &Attempt<'_>, finding: &Finding) -> Prob
         help,
     }
 }
-

@@ -260,5 +260,4 @@ mod tests {
         assert!(read_dominfo(&failed("State: running\nPersistent: unknown\n")).is_none());
         assert!(read_dominfo(&failed("Persistent: yes\n")).is_none());
     }
-
 }

@@ -49,39 +49,41 @@ impl Machine {
         }
     }
 
-/// Explains a device that considers a node fenced, although the node is online.
-pub fn contradiction(&self, check: &Check) -> Obstacle {
-    let is_storage = check.known.is_some_and(|agent| agent.storage);
-    let help = match check.through() {
-        // `fence_scsi` and `fence_mpath` report whether the key of the node is registered.
-        Some(Through::Disk) if is_storage => {
-            "check the key and the disks of the device, and unfence the node, which registers its key"
-        }
-        // `fence_sbd` reports the message in the slot of the node.
-        Some(Through::Disk) => {
-            "check that SBD runs on the node and uses this disk: it has not acted on the message in its slot"
-        }
-        _ if check.agent == "fence_virsh"
-            && self.is_persistent.is_none()
-            && self.power == Power::Off =>
-        {
-            &format!(
-                "check that the guest runs in this domain on this hypervisor; if it does, {VIRSH_REPORTS_OFF}"
-            )
-        }
-        _ if check.is_for_libvirt() => {
-            "correct the domain or the hypervisor of the device: the guest may have moved"
-        }
-        _ => "correct the address or the plug of the device: it seems to control another machine",
-    };
-    let (name, state) = (machine_name(check), &self.state);
-    Obstacle::false_success(
-        format!(
-            "the node is online, but the device reports that {name} is {state}: fencing would succeed without stopping the node"
-        ),
-        help,
-    )
-}
+    /// Explains a device that considers a node fenced, although the node is online.
+    pub fn contradiction(&self, check: &Check) -> Obstacle {
+        let is_storage = check.known.is_some_and(|agent| agent.storage);
+        let help = match check.through() {
+            // `fence_scsi` and `fence_mpath` report whether the key of the node is registered.
+            Some(Through::Disk) if is_storage => {
+                "check the key and the disks of the device, and unfence the node, which registers its key"
+            }
+            // `fence_sbd` reports the message in the slot of the node.
+            Some(Through::Disk) => {
+                "check that SBD runs on the node and uses this disk: it has not acted on the message in its slot"
+            }
+            _ if check.agent == "fence_virsh"
+                && self.is_persistent.is_none()
+                && self.power == Power::Off =>
+            {
+                &format!(
+                    "check that the guest runs in this domain on this hypervisor; if it does, {VIRSH_REPORTS_OFF}"
+                )
+            }
+            _ if check.is_for_libvirt() => {
+                "correct the domain or the hypervisor of the device: the guest may have moved"
+            }
+            _ => {
+                "correct the address or the plug of the device: it seems to control another machine"
+            }
+        };
+        let (name, state) = (machine_name(check), &self.state);
+        Obstacle::false_success(
+            format!(
+                "the node is online, but the device reports that {name} is {state}: fencing would succeed without stopping the node"
+            ),
+            help,
+        )
+    }
 
     /// Fails if libvirt would forget the domain when it stops, so that a reboot cannot start it again.
     pub fn require_persistent(&self, check: &Check) -> Result<(), Obstacle> {

@@ -47,6 +47,7 @@ mod parsed_output;
 mod plans;
 mod plays;
 mod previews;
+mod probe;
 mod quiet;
 mod real_cluster;
 mod repository;

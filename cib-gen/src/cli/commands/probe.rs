@@ -69,14 +69,21 @@ pub(in crate::cli) fn run(
     Ok(report(&verdicts, messages))
 }
 
-fn compare_devices(installed: &Installed<'_, '_>, spec: &Spec, verdicts: &mut [Verdict], messages: &mut Messages) {
+fn compare_devices(
+    installed: &Installed<'_, '_>,
+    spec: &Spec,
+    verdicts: &mut [Verdict],
+    messages: &mut Messages,
+) {
     for verdict in verdicts {
         installed.compare(verdict);
     }
     let untested = installed.untested_nodes(spec);
     if !untested.is_empty() {
         let nodes = abbreviated_list(&untested);
-        messages.warning(&format!("not tested, because the specification lacks them: the cluster's nodes {nodes}"));
+        messages.warning(&format!(
+            "some nodes of the cluster were not tested: the specification has no guest for {nodes}"
+        ));
     }
 }
 

@@ -10,7 +10,11 @@ pub(crate) fn helps() -> Vec<String> {
     let source = include_str!("../../../../cib-lint/src/probe/diagnose.rs");
     let complaints = source.split("words: \"").skip(1);
     let complaints = complaints.filter_map(|rest| rest.split('"').next());
-    let others = ["Failed to connect socket", "existing name/UUID", "something else"];
+    let others = [
+        "Failed to connect socket",
+        "existing name/UUID",
+        "something else",
+    ];
     let complaints: Vec<_> = complaints.chain(others).collect();
     let mut helps = Vec::new();
     for agent in Agent::ALL {

@@ -34,7 +34,7 @@ pub(in crate::cli) fn run(args: &FencingArgs, color: Color) -> CommandResult {
             format!("{name} lists no nodes; use the complete CIB of a running cluster")
         })?;
         let timeouts = Some(&Timeouts::new(cluster, companions, project.hosts));
-        let probed = args.probe.then(|| probe::run(cluster)).transpose()?;
+        let probed = args.probe.then(|| probe::run(project)).transpose()?;
         let probed = probed.as_ref();
         report::write(
             (&args.report, args.format),

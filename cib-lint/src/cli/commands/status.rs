@@ -123,7 +123,7 @@ fn diagnose(
                 StatusReport::of_project(project, &options)
             })?;
             if args.probe {
-                report.add_probe(probe::run(project.cluster)?);
+                report.add_probe(probe::run(project)?);
             }
             report.quote_logs(project.cluster, options.now, read_logs);
             output::print_messages(&report.not_checked);

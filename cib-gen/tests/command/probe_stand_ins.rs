@@ -1,0 +1,144 @@
+//! Tests `cib-gen probe` on a running cluster, with stand-ins for all programs.
+
+#![expect(
+    clippy::unwrap_used,
+    reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
+)]
+
+use std::fs;
+use std::os::unix::fs::PermissionsExt as _;
+
+use cib_gen::{ClusterContext, Encryption, Spec, generate};
+use cib_model::SourceFile;
+use cib_tests::run::{Invocation, RunOutput};
+
+use crate::common::CIB_GEN;
+
+const SPEC: &str =
+    "[[hypervisor]]\nuri = 'qemu+ssh://root@192.0.2.1/system?keyfile=/k'\nguests = ['a', 'b']\n";
+const WITH_VIRSH: &str = "agent = 'fence_virsh'\n";
+
+/// A cluster with two online nodes, and no fencing.
+const BASE: &str = r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>
+  <crm_config/><nodes><node id="1" uname="a"/><node id="2" uname="b"/></nodes><resources/><constraints/>
+</configuration><status>
+  <node_state id="1" uname="a" in_ccm="true" crmd="online" join="member" expected="member"/>
+  <node_state id="2" uname="b" in_ccm="true" crmd="online" join="member" expected="member"/>
+</status></cib>"#;
+
+/// Returns the cluster after a specification was applied to it.
+fn applied(spec: &str) -> String {
+    let spec = Spec::from_toml(spec, Encryption::Required).unwrap();
+    let base = SourceFile::new("cib.xml", BASE);
+    generate(&spec, &ClusterContext::of(&base))
+        .unwrap()
+        .configuration
+}
+
+/// Probes a specification. All programs succeed, except those for which `scripts` has other commands.
+fn probe(spec: &str, cib: &str, scripts: &[(&str, &str)]) -> RunOutput {
+    let folder = tempfile::tempdir().unwrap();
+    fs::write(folder.path().join("cib.xml"), cib).unwrap();
+    let defaults = [
+        ("cibadmin", "cat cib.xml"),
+        ("crm_node", "echo a"),
+        ("virsh", "printf 'State: running\\nPersistent: yes\\n'"),
+        ("stonith", ""),
+        ("fence_virsh", ""),
+        ("fence_ipmilan", ""),
+    ];
+    for (name, script) in defaults.iter().chain(scripts) {
+        let path = folder.path().join(name);
+        fs::write(&path, format!("#!/bin/sh\n{script}\n")).unwrap();
+        fs::set_permissions(path, fs::Permissions::from_mode(0o755)).unwrap();
+    }
+    let probe = Invocation::new(CIB_GEN).args(["probe", "-"]).stdin(spec);
+    let probe = probe.env("PATH", format!("{}:/bin:/usr/bin", folder.path().display()));
+    probe.current_dir(folder.path()).run().unwrap()
+}
+
+#[track_caller]
+fn assert_result(ran: &RunOutput, code: i32, text: &str) {
+    assert!(
+        ran.code == code && ran.stdout.contains(text),
+        "{text}: {ran:?}"
+    );
+}
+
+#[test]
+fn passes_before_and_after_the_first_merge() {
+    for spec in [SPEC.to_owned(), format!("{WITH_VIRSH}{SPEC}")] {
+        assert_result(
+            &probe(&spec, BASE, &[]),
+            0,
+            "(running); the cluster does not have this device yet\n",
+        );
+        assert_result(
+            &probe(&spec, &applied(&spec), &[]),
+            0,
+            "fence-b  can be fenced (running)\n",
+        );
+    }
+}
+
+#[test]
+fn fails_if_the_agent_reports_a_running_domain_as_off() {
+    let spec = format!("{WITH_VIRSH}{SPEC}");
+    let off = ("fence_virsh", "echo 'Status: OFF'; exit 2");
+    let ran = probe(&spec, BASE, &[off]);
+    assert_result(&ran, 1, "as off, but libvirt reports it as running");
+    assert!(ran.stderr.contains("`LC_ALL=C`"), "{ran:?}");
+    assert_result(
+        &probe(&spec, BASE, &[off, ("virsh", "exit 1")]),
+        1,
+        "the node is online",
+    );
+}
+
+#[test]
+fn fails_if_the_devices_of_the_cluster_differ() {
+    let spec = format!("{WITH_VIRSH}{SPEC}");
+    for (cib, difference) in [
+        (
+            applied(&spec.replace("'b'", "'b:b-old'")),
+            "`fence-b` names another domain, `b-old`",
+        ),
+        (
+            applied(&spec.replace("=/k", "=/old")),
+            "differs from the specification in `identity_file`",
+        ),
+        (
+            applied(&spec.replace("2.1/", "2.2/")),
+            "differs from the specification in `ip`",
+        ),
+        (applied(SPEC), "uses another agent, `external/libvirt`"),
+    ] {
+        assert_result(&probe(&spec, &cib, &[]), 1, difference);
+    }
+}
+
+#[test]
+fn prints_the_device_ids_of_the_cluster() {
+    let cib = applied(SPEC).replace("fence-b", "stonith-b");
+    assert_result(&probe(SPEC, &cib, &[]), 0, "stonith-b  can be fenced");
+}
+
+#[test]
+fn names_the_nodes_that_it_has_not_tested() {
+    let ran = probe(&SPEC.replace(", 'b'", ""), &applied(SPEC), &[]);
+    let warning = ran.stderr.split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(
+        warning.contains("not tested: the specification has no guest for `b`"),
+        "{ran:?}"
+    );
+}
+
+#[test]
+fn second_level_must_not_be_off_under_an_online_node() {
+    let spec = "[[hypervisor]]\nuri = 'qemu+ssh://root@192.0.2.1/system'\nguests = ['a']\n\
+                second-level = { agent = 'fence_ipmilan', parameters = { ip = '192.0.2.9', username = 'u', password = 'hunter2' } }\n\
+                [[hypervisor]]\nuri = 'qemu+ssh://root@192.0.2.2/system'\nguests = ['b']\n";
+    assert_result(&probe(spec, &applied(spec), &[]), 0, "can be fenced");
+    let ran = probe(spec, &applied(spec), &[("fence_ipmilan", "exit 2")]);
+    assert_result(&ran, 1, "the second level FAILS: the node is online");
+}

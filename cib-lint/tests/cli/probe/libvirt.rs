@@ -1,0 +1,203 @@
+//! The agents for libvirt, whose monitors stay green for most failures.
+
+use std::process::Command;
+
+use cib_tests::skip::require;
+use cib_tests::tools::Tool;
+
+use super::node::{Node, device, levels};
+use super::{OFF, assert_failed};
+use crate::sandbox::RunResult;
+
+const UUID: &str = "00000000-0000-4000-8000-00000000000";
+
+/// A hypervisor on which `node1`, `node2` and `web` run.
+const VIRSH: &str = r#"case "$*" in
+    *' list '*) printf '%s\n' node1 node2 web ;;
+    *' node1') n=1 ;; *' node2') n=2 ;; *' web') n=3 ;;
+    *) echo "error: failed to get domain" >&2; exit 1 ;;
+esac
+[ -z "$n" ] || printf 'UUID: 00000000-0000-4000-8000-00000000000%s\nState: running\nPersistent: yes\n' $n"#;
+
+fn external(id: &str, hostlist: &str) -> String {
+    let uri = ("hypervisor_uri", "qemu+ssh://root@192.0.2.1/system");
+    device(id, "external/libvirt", &[("hostlist", hostlist), uri])
+}
+
+fn virsh(id: &str, ip: &str, login: (&str, &str)) -> String {
+    let parameters = [
+        ("ip", ip),
+        ("username", "root"),
+        login,
+        ("pcmk_host_list", "node2"),
+    ];
+    device(id, "fence_virsh", &parameters)
+}
+
+const KEY: (&str, &str) = ("identity_file", "/etc/cluster/fence.key");
+
+#[test]
+fn believes_the_agent_instead_of_virsh() {
+    let node = Node::new(&virsh("f", "192.0.2.1", KEY)).answers("virsh", VIRSH);
+    assert_eq!(node.probe().1["result"], "passed");
+    let (code, probed) = node.answers("fence_virsh", OFF).probe();
+    assert_eq!(code, 1);
+    assert_failed(
+        &probed,
+        "as off, but libvirt reports it as running",
+        "`LC_ALL=C`",
+    );
+}
+
+#[test]
+fn off_for_an_online_node_fails_without_virsh() {
+    let node =
+        Node::new(&virsh("f", "192.0.2.1", ("password", "hunter2"))).answers("fence_virsh", OFF);
+    assert_failed(&node.probe().1, "the node is online", "answers in English");
+    assert!(
+        node.calls()
+            .iter()
+            .all(|call| call.program == "fence_virsh")
+    );
+}
+
+#[test]
+fn virsh_tells_why_the_agent_fails() {
+    let no_domain = "Failed: You have to enter existing name/UUID of virtual machine!";
+    let no_login = "Unable to connect/login to fencing device";
+    for (agent, virsh_says, cause, help) in [
+        (
+            no_domain,
+            "Failed to connect socket to libvirt-sock",
+            "libvirt is not running",
+            "start `libvirtd`",
+        ),
+        (
+            no_login,
+            "REMOTE HOST IDENTIFICATION HAS CHANGED! Host key verification failed.",
+            "has changed",
+            "`known_hosts`",
+        ),
+        (
+            no_login,
+            "Permission denied (publickey)",
+            "is refused",
+            "`authorized_keys`",
+        ),
+    ] {
+        let node = Node::new(&virsh("f", "192.0.2.1", KEY))
+            .answers("fence_virsh", &format!("echo '{agent}' >&2; exit 1"))
+            .answers("virsh", &format!("echo '{virsh_says}' >&2; exit 1"));
+        assert_failed(&node.probe().1, cause, help);
+    }
+}
+
+#[test]
+fn external_libvirt_needs_a_persistent_domain() {
+    let probe = |hostlist, virsh: &str| {
+        Node::new(&external("f", hostlist))
+            .answers("virsh", virsh)
+            .probe()
+            .1
+    };
+    assert_eq!(probe("node2", VIRSH)["result"], "passed");
+    assert_failed(
+        &probe("node2:Node2", VIRSH),
+        "has no domain `Node2`",
+        "did you mean `node2`",
+    );
+    assert_failed(
+        &probe("node2", &VIRSH.replace(": yes", ": no")),
+        "is transient",
+        "virsh define",
+    );
+    assert_failed(
+        &probe("node2", &VIRSH.replace("running", "shut off")),
+        "the node is online",
+        "moved",
+    );
+}
+
+#[test]
+fn fence_xvm_names_a_missing_domain_and_the_key() {
+    let xvm = device(
+        "f",
+        "fence_xvm",
+        &[("pcmk_host_list", "node2"), ("port", "vm2")],
+    );
+    let probe = |script: &str| Node::new(&xvm).answers("fence_xvm", script).probe().1;
+    let list = format!("if has action=list; then echo 'other {UUID}1 on'; else {OFF}; fi");
+    assert_failed(&probe(&list), "has no domain `vm2`", "`other`");
+    let silent = "echo Timed out waiting for response; exit 1";
+    assert_failed(&probe(silent), "does not answer", "compare the key file");
+}
+
+#[test]
+fn migrating_guest_runs_on_one_of_its_hypervisors() {
+    let login = ("password", "hunter2");
+    let devices = virsh("a", "192.0.2.1", login) + &virsh("b", "192.0.2.2", login);
+    let probe = |script: &str| {
+        Node::with(&devices, &levels(&["a,b"]))
+            .answers("fence_virsh", script)
+            .probe()
+            .1
+    };
+    assert_eq!(
+        probe(&format!("has ip=192.0.2.2 || {{ {OFF}; }}"))["result"],
+        "passed"
+    );
+    assert_eq!(probe(OFF)["result"], "failed");
+    assert_eq!(probe("has ip=192.0.2.2")["result"], "failed");
+}
+
+#[test]
+#[ignore = "live: needs unshare"]
+fn compares_the_uuid_of_this_node_with_each_domain() {
+    if !require("a probe in a container", &[Tool::Unshare]) {
+        return;
+    }
+    let probe = |own: &str, other: &str| {
+        let node =
+            Node::new(&(external("f1", own) + &external("f2", other))).answers("virsh", VIRSH);
+        let mut unshare = Command::new("unshare");
+        unshare.args([
+            "--map-root-user",
+            "--net",
+            "--pid",
+            "--fork",
+            "--mount-proc",
+        ]);
+        unshare.args([
+            env!("CARGO_BIN_EXE_cib-lint"),
+            "fencing",
+            "--live",
+            "--probe",
+        ]);
+        unshare
+            .env("PATH", node.path_variable())
+            .env("LIBVIRT_LXC_UUID", format!("{UUID}1"));
+        let ran = RunResult::from(unshare.current_dir(node.0.path("")).output().unwrap());
+        (
+            ran.code,
+            ran.stdout.split_whitespace().collect::<Vec<_>>().join(" "),
+        )
+    };
+    for (own, other, code, expected) in [
+        (
+            "node1",
+            "node2",
+            0,
+            "node1 passed (the domain of this node)",
+        ),
+        (
+            "node1:web",
+            "node2",
+            1,
+            "the domain `web` is another machine than this node",
+        ),
+        ("node1", "node2:node1", 1, "the domain `node1` is this node"),
+    ] {
+        let ran = probe(own, other);
+        assert!(ran.0 == code && ran.1.contains(expected), "{ran:?}");
+    }
+}
