@@ -7,7 +7,9 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
+mod breaks;
 pub(crate) mod site;
+mod tutorial;
 
 use cib_gen::{ClusterContext, Encryption, Generated, Spec, generate};
 use cib_model::SourceFile;
