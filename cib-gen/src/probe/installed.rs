@@ -28,11 +28,7 @@ impl<'c> Installed<'_, 'c> {
     pub(crate) fn compare(&self, verdict: &mut Verdict) {
         let devices = self.libvirt_devices(&verdict.node);
         if devices.is_empty() {
-            let note = "the cluster does not have this device yet";
-            verdict.unknown = Some(match verdict.unknown.take() {
-                Some(other) => format!("{other}; {note}"),
-                None => note.to_owned(),
-            });
+            add_note(verdict, "the cluster does not have this device yet");
             return;
         }
         let tested = self.tested.iter().find(|check| {
@@ -42,10 +38,8 @@ impl<'c> Installed<'_, 'c> {
             let own = Check::new(self.cluster, device, &verdict.node);
             tested.is_some_and(|tested| tested.endpoint() == own.endpoint())
         });
-        counterpart
-            .unwrap_or(&devices[0])
-            .id()
-            .clone_into(&mut verdict.device);
+        let counterpart = counterpart.unwrap_or(&devices[0]);
+        counterpart.id().clone_into(&mut verdict.device);
         let mut differences = devices
             .iter()
             .filter_map(|device| self.difference(device, &verdict.node));
@@ -57,6 +51,15 @@ impl<'c> Installed<'_, 'c> {
                 self.cluster.secrets().hide_in_message(&mut says);
                 Obstacle::new(says, HELP)
             });
+        }
+        if let Some(tested) = tested
+            && verdict.problem.is_none()
+            && let Some(note) = untested_parameters(
+                tested,
+                &Check::new(self.cluster, counterpart, &verdict.node),
+            )
+        {
+            add_note(verdict, &note);
         }
     }
 
@@ -150,4 +153,27 @@ impl<'c> Installed<'_, 'c> {
         let untested = nodes.filter(|node| !spec.has_guest(&node.name));
         untested.map(|node| node.name.to_string()).collect()
     }
+}
+
+/// Names the parameters that were added to a device by hand. A merge keeps them, so they are no difference.
+fn untested_parameters(tested: &Check, installed: &Check) -> Option<String> {
+    // A parameter can have two names, such as `ip` and `ipaddr`.
+    let is_tested = |value: &String| tested.parameters.iter().any(|(_, own)| own == value);
+    let added = installed
+        .connection_parameters()
+        .filter(|(_, value)| !is_tested(value));
+    let names: Vec<_> = added.map(|(name, _)| name).collect();
+    (!names.is_empty()).then(|| {
+        format!(
+            "not tested with {} of the cluster's device",
+            quoted_list(&names)
+        )
+    })
+}
+
+fn add_note(verdict: &mut Verdict, note: &str) {
+    verdict.unknown = Some(match verdict.unknown.take() {
+        Some(other) => format!("{other}; {note}"),
+        None => note.to_owned(),
+    });
 }

@@ -118,6 +118,18 @@ fn fails_if_the_devices_of_the_cluster_differ() {
 }
 
 #[test]
+fn names_parameters_that_were_added_by_hand() {
+    let spec = format!("{WITH_VIRSH}{SPEC}");
+    let added = r#"<nvpair id="own" name="ssh_path" value="/opt/ssh"/><nvpair id="fence-b-"#;
+    let cib = applied(&spec).replacen(r#"<nvpair id="fence-b-"#, added, 1);
+    assert_result(
+        &probe(&spec, &cib, &[]),
+        0,
+        "not tested with `ssh_path` of the cluster's device",
+    );
+}
+
+#[test]
 fn prints_the_device_ids_of_the_cluster() {
     let cib = applied(SPEC).replace("fence-b", "stonith-b");
     assert_result(&probe(SPEC, &cib, &[]), 0, "stonith-b  can be fenced");

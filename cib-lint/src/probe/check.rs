@@ -43,7 +43,7 @@ pub struct Check {
     pub(super) known: Option<&'static FenceAgent>,
     /// The features of the agent, if its metadata is known.
     pub(super) interface: Option<Interface>,
-    pub(super) host_check: HostCheck,
+    pub(super) listing: HostCheck,
     /// The name of the node after `pcmk_host_map`.
     pub(super) alias: String,
     /// A parameter whose value is not known.
@@ -130,7 +130,7 @@ impl Check {
             libvirt_uri: None,
             known: device.known,
             interface: metadata.map(|agent| Interface::of(agent, cluster.version)),
-            host_check: host_check(device, value("pcmk_host_check")),
+            listing: host_check(device, value("pcmk_host_check")),
             alias,
             undecided: undecided.map(|setting| setting.name.to_owned()),
             limit: limit.map_or(DEFAULT_LIMIT, |limit| limit.min(MAX_LIMIT)),

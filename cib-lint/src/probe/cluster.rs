@@ -111,7 +111,7 @@ impl<'v, 'c> Probe<'v, 'c> {
     /// Returns whether the agent would report the same machine for any node.
     fn has_one_machine(&self, device: &FenceDevice<'c>, check: &Check) -> bool {
         let is_board = check.through() == Some(Through::Board)
-            && check.host_check != HostCheck::DynamicList
+            && check.listing != HostCheck::DynamicList
             && self.cluster.endpoint(device).is_some();
         is_board || self.cluster.fixed_plug(device).is_some()
     }

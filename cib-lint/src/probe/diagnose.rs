@@ -263,8 +263,7 @@ fn missing_program(program: &str, reason: &str, packages: &str) -> Obstacle {
 /// Returns the packages that contain a fence agent, joined by "or".
 pub fn packages_with_agent(agent: &str) -> String {
     let name = format!("stonith:{agent}");
-    let packages: Vec<_> = facts::packages_of_agent(&name).map(quote_value).collect();
-    prose_list(packages.into_iter(), "or")
+    prose_list(facts::packages_of_agent(&name).map(quote_value), "or")
 }
 
 /// Describes an unrecognized failure, with the last line of the output that tells something.

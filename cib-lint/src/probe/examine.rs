@@ -148,7 +148,7 @@ impl Examination<'_> {
 
     /// Fails if the fencer would ask the agent for its targets, and would not find the node among them.
     fn require_listed(&mut self) -> Result<(), Obstacle> {
-        match self.check.host_check {
+        match self.check.listing {
             HostCheck::NoList => Ok(()),
             HostCheck::Default if !self.interface.has_list => Ok(()),
             HostCheck::Default => match self.ask(Query::List)? {
@@ -188,7 +188,7 @@ impl Examination<'_> {
     fn cluster_glue(&mut self) -> Result<Machine, Obstacle> {
         self.output(Query::Connection)?;
         let through = self.check.through();
-        if self.check.host_check != HostCheck::NoList || through == Some(Through::Disk) {
+        if self.check.listing != HostCheck::NoList || through == Some(Through::Disk) {
             let list = self.output(Query::List)?;
             self.find_in_list(&list)?;
         }

@@ -59,12 +59,12 @@ pub(super) fn examine_external(examination: &mut Examination<'_>) -> Result<Mach
             "set `hypervisor_uri`",
         ));
     };
-    let reply = match examination.ask(Query::Domain)? {
-        Some(reply) => reply,
-        None => {
-            examination.output(Query::Domains)?;
-            examination.require(Query::Domain)?
-        }
+    let Some(reply) = examination.ask(Query::Domain)? else {
+        // A caller that lists the domains first does not ask further if that fails.
+        examination.output(Query::Domains)?;
+        return Err(Obstacle::not_checked(
+            "libvirt was not asked about the domain",
+        ));
     };
     if reply.contains(DOMAIN_IS_MISSING) {
         let names = examination.output(Query::Domains)?;

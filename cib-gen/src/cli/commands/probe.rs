@@ -45,12 +45,16 @@ pub(in crate::cli) fn run(
         Some(cluster) => spec.for_platform(cluster).map_err(located)?,
         None => Cow::Borrowed(&spec),
     };
-    // Without the base, so that no agent runs with a parameter from a file.
-    let plan = plan(&spec, &nothing).map_err(located)?;
+    let merge = cib.as_ref().and_then(|_| plan(&spec, &existing).ok());
+    // No agent runs with a parameter from a file. A password that the specification omits comes from the running cluster.
+    let plan = match (plan(&spec, &nothing), &merge) {
+        (Err(_), Some(merge)) if arguments.base.is_none() => merge.clone(),
+        (plan, _) => plan.map_err(located)?,
+    };
     if !identity::is_root() {
         messages.warning(identity::NOT_ROOT);
     }
-    let secrets = input_secrets(file.as_ref(), &nothing);
+    let secrets = input_secrets(file.as_ref(), &existing);
     for note in plan.notes.iter().filter(|note| note.is_warning()) {
         messages.note(note, &secrets);
     }
@@ -62,7 +66,7 @@ pub(in crate::cli) fn run(
         let installed = Installed {
             cluster,
             tested: &planned.checks,
-            merge: crate::generate::plan(&spec, &existing).ok(),
+            merge,
         };
         compare_devices(&installed, &spec, &mut verdicts, messages);
     }
