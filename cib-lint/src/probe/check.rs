@@ -49,7 +49,7 @@ pub struct Check {
     /// A parameter whose value is not known.
     pub(super) undecided: Option<String>,
     /// The time limit for each command.
-    pub(super) limit: Duration,
+    pub limit: Duration,
     host_argument: Option<String>,
     version: Version,
     endpoint: String,
