@@ -2,7 +2,7 @@
 //!
 //! Sources: libvirt's docs/daemons.rst (socket activation, the daemons), docs/remote.rst (transports, certificates),
 //! docs/uri.rst (`virt-ssh-helper` since 6.8, netcat before). Since libvirt 5.6, systemd holds the sockets of the daemons,
-//! their own settings for listening have no effect, and `--listen` is an error (src/remote/remote_daemon.c).
+//! their own settings for listening have no effect, and `--listen` is an error (`src/remote/remote_daemon.c`).
 
 use std::net::IpAddr;
 

@@ -16,7 +16,7 @@ use series::Series;
 use super::site::TestSite;
 use crate::containers::user::{apply_spec, require_cib_lint};
 
-/// The limits that `docs/cib-lint/probe.md` names.
+/// The wrong verdicts are limits that `docs/cib-lint/probe.md` names. Where only the cause differs, the verdict is right.
 const KNOWN: &[Known] = &[
     Known {
         reason: "only a real fencing shows whether the account may switch",
@@ -30,6 +30,28 @@ const KNOWN: &[Known] = &[
             "virsh: another running domain",
             "ipmi: board of another running machine",
         ],
+    },
+    Known {
+        reason: "the agent only times out, and the help lists other possible causes",
+        release: "",
+        cases: &[
+            "cause of virsh: sudo rule withdrawn",
+            "cause of xvm: libvirtd stopped",
+        ],
+    },
+    Known {
+        reason: "the probe quotes the error of fence_redfish without explaining it",
+        release: "",
+        cases: &[
+            "cause of redfish: password changed",
+            "cause of redfish: service stopped",
+            "cause of redfish: unknown system in the CIB",
+        ],
+    },
+    Known {
+        reason: "the help offers the remaining domains, and does not mention a move",
+        release: "",
+        cases: &["cause of libvirt: guest moved, old definition removed"],
     },
 ];
 
@@ -67,6 +89,10 @@ fn probe_agrees_with_real_fencing() {
     });
 }
 
+#[expect(
+    clippy::print_stdout,
+    reason = "`--nocapture` shows the result of each case"
+)]
 fn compare(text: &str, cib_lint: &Path) {
     let Some(mut site) = TestSite::require("the probe against real fencing", &TOOLS) else {
         return;
@@ -87,7 +113,11 @@ fn compare(text: &str, cib_lint: &Path) {
         println!("== {}\n{outcome}", case.name);
         // A break that breaks nothing, or a repair that failed, would make the comparison meaningless.
         assert_eq!(outcome.is_off, case.cause.is_none(), "{}", case.name);
-        differences.add(&case.name, outcome.difference(case));
+        differences.add(&case.name, outcome.wrong_verdict());
+        if let Some(cause) = &case.cause {
+            let name = format!("cause of {}", case.name);
+            differences.add(&name, outcome.missing_cause(cause));
+        }
     }
     differences.assert_known(KNOWN);
 }

@@ -21,19 +21,19 @@ pub(super) struct Outcome {
 }
 
 impl Outcome {
-    /// Describes how the probe differs from the fencing, or from the expected cause.
-    pub(super) fn difference(&self, case: &Case) -> Option<String> {
-        let printed = format!("{}{}", self.probe.stdout, self.probe.stderr);
-        // All passwords of the cases end like this.
-        assert!(!printed.contains("-secret"), "{printed}");
-        let (_, result) = printed.split_once("Probe from").unwrap_or_default();
+    /// Describes the outcome if the verdict of the probe differs from the fencing.
+    pub(super) fn wrong_verdict(&self) -> Option<String> {
+        let expected = i32::from(!self.is_off);
+        (self.probe.code != expected).then(|| self.to_string())
+    }
+
+    /// Describes the outcome if the probe fails without naming the cause.
+    pub(super) fn missing_cause(&self, cause: &str) -> Option<String> {
+        let report = &self.probe.stdout;
+        let (_, result) = report.split_once("Probe from").unwrap_or_default();
         // The report wraps its lines.
         let words: Vec<_> = result.split_whitespace().collect();
-        let agrees = match &case.cause {
-            None => self.probe.code == 0,
-            Some(cause) => self.probe.code == 1 && words.join(" ").contains(cause),
-        };
-        (!agrees).then(|| self.to_string())
+        (self.probe.code != 0 && !words.join(" ").contains(cause)).then(|| self.to_string())
     }
 }
 
@@ -97,6 +97,8 @@ fn probe_and_fence(site: &TestSite, case: &Case, cib_lint: &Path) -> Outcome {
     let prober = cluster.on(case.probe_on.as_deref().unwrap_or(FENCER), cib_lint);
     let probe = prober.args(["fencing", "--live", "--probe"]).run().unwrap();
     assert!(runs(), "the probe switched the node: {probe:?}");
+    // All passwords of the cases end like this.
+    assert!(!format!("{probe:?}").contains("-secret"), "{probe:?}");
     let fence = cluster.on(FENCER, "stonith_admin");
     let fencing = fence.args(["--fence", TARGET]).run().unwrap();
     Outcome {
