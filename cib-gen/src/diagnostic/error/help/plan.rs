@@ -15,7 +15,7 @@ pub(super) fn help(problem: &Problem) -> Option<String> {
             "set up SBD on every node and restart the cluster, then run cib-gen again"
         }
         Problem::NoPasswordToKeep { .. } => {
-            "add `--live` or `--base` if the device exists; otherwise, replace the asterisks with the password, or use `password_script`"
+            "if the device exists, add `--live` (for a probe, run it on a node without `--base`); otherwise, replace the asterisks with the password, or use `password_script`"
         }
         Problem::NoLevelLeft { .. } => "remove a fencing level of this node from the base",
         Problem::HypervisorIsNode { .. } => "write the machine that runs the guest into the URI",
