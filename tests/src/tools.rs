@@ -70,6 +70,8 @@ pub enum Tool {
     Sshd,
     /// Runs a program in a pseudo-terminal.
     Script,
+    /// Runs a program in new namespaces.
+    Unshare,
     /// Draws graphs (Graphviz).
     Dot,
     /// Counts the instructions of a program.
@@ -84,6 +86,12 @@ pub enum Tool {
     Openssl,
     /// A simulator of a Redfish service. Debian 12 has no package for it.
     SushyEmulator,
+    /// libvirt's Python module, with which the Redfish simulator switches a container.
+    LibvirtPython,
+    /// The translations of `virsh`, detected by the presence of the German one.
+    LibvirtTranslations,
+    /// Runs a program as root.
+    Sudo,
 }
 
 impl Tool {
@@ -117,6 +125,7 @@ impl Tool {
             Self::Ssh => "ssh",
             Self::Sshd => "sshd",
             Self::Script => "script",
+            Self::Unshare => "unshare",
             Self::Dot => "dot",
             Self::Valgrind => "valgrind",
             Self::Chromium => "chromium",
@@ -124,6 +133,9 @@ impl Tool {
             Self::IpmiSim => "ipmi_sim",
             Self::Openssl => "openssl",
             Self::SushyEmulator => "sushy-emulator",
+            Self::LibvirtPython => "/usr/lib/python3/dist-packages/libvirt.py",
+            Self::LibvirtTranslations => "/usr/share/locale/de/LC_MESSAGES/libvirt.mo",
+            Self::Sudo => "sudo",
         }
     }
 
@@ -143,7 +155,7 @@ impl Tool {
             Self::Pacemakerd => "pacemaker",
             Self::Corosync => "corosync",
             Self::Ip => "iproute2",
-            Self::Nsenter => "util-linux",
+            Self::Nsenter | Self::Unshare => "util-linux",
             Self::Pgrep => "procps",
             Self::Libvirtd => "libvirt-daemon",
             Self::LibvirtLxc => "libvirt-daemon-driver-lxc",
@@ -164,6 +176,9 @@ impl Tool {
             Self::IpmiSim => "openipmi",
             Self::Openssl => "openssl",
             Self::SushyEmulator => "sushy-tools (from PyPI)",
+            Self::LibvirtPython => "python3-libvirt",
+            Self::LibvirtTranslations => "libvirt-l10n",
+            Self::Sudo => "sudo",
         }
     }
 
