@@ -538,6 +538,7 @@ mod rules {
 mod schema {
     pub(super) mod allow_without_effect;
     pub(super) mod cib_never_pushed;
+    pub(super) mod cib_push_stale;
     pub(super) mod command_id_unknown;
     pub(super) mod command_not_checked;
     pub(super) mod command_unsupported;
@@ -642,6 +643,9 @@ pub static COMMAND_ID_UNKNOWN: &Rule = &schema::command_id_unknown::RULE;
 
 /// The rule for a copy of the CIB whose changes do not reach the cluster.
 pub static CIB_NEVER_PUSHED: &Rule = &schema::cib_never_pushed::RULE;
+
+/// The rule for a push that undoes other changes.
+pub static CIB_PUSH_STALE: &Rule = &schema::cib_push_stale::RULE;
 
 /// The rule for a variable or key that the Ansible role `ha_cluster` ignores.
 pub static ROLE_VARIABLE_IGNORED: &Rule = &schema::role_variable_ignored::RULE;

@@ -5,7 +5,9 @@ use cib_model::internal::{
     Mistake, ToolReleases, mistakes, operations, tool_releases, unsupported_commands,
 };
 use cib_model::{Parsed, SourceFile};
-use cib_rules::reading::{CIB_NEVER_PUSHED, COMMAND_ID_UNKNOWN, COMMAND_UNSUPPORTED};
+use cib_rules::reading::{
+    CIB_NEVER_PUSHED, CIB_PUSH_STALE, COMMAND_ID_UNKNOWN, COMMAND_UNSUPPORTED,
+};
 
 use super::read_errors::syntax_finding;
 use super::survey::CibInfo;
@@ -32,6 +34,7 @@ impl Linter {
             let rule = match mistake {
                 Mistake::UnknownId => COMMAND_ID_UNKNOWN,
                 Mistake::NeverPushed => CIB_NEVER_PUSHED,
+                Mistake::StalePush => CIB_PUSH_STALE,
             };
             self.push_if_enabled(&mut findings, rule, syntax_finding(error));
         }

@@ -397,3 +397,64 @@ fn semicolon_needs_no_quotes_without_shell() {
     let playbook = format!("- hosts: all\n  tasks:\n    - command: {task}");
     assert_eq!(problems(&SourceFile::new("site.yml", playbook)), [""; 0]);
 }
+
+#[test]
+fn stale_push_undoes_later_changes() {
+    let on_copy = VIP.replace("pcs ", "pcs -f new.xml ");
+    let with = |save: &str, push: &str| {
+        let push = format!("pcs cluster cib-push new.xml {push}\n");
+        script(&[SETUP, save, FENCE_ALL, &on_copy, &push])
+    };
+    let save = "pcs cluster cib new.xml\n";
+    for (save, push) in [
+        (save, "--config"),
+        (save, "scope=resources"),
+        ("sudo pcs cluster cib > ./new.xml\n", "--config"),
+    ] {
+        let expected = ["cib-push-stale", "no-fence-device"];
+        assert_eq!(problems(&with(save, push)), expected, "{save}{push}");
+    }
+    assert_eq!(problems(&with(save, "")), ["cib-push-stale"]);
+    assert_eq!(fencing_report(&with(save, "")).tally().fenced, 0);
+    assert_eq!(problems(&with(save, "diff-against=old.xml")), [""; 0]);
+
+    let push = "pcs cluster cib-push new.xml --config\n";
+    for refresh in [save, "cibadmin --query >new.xml\n"] {
+        let source = script(&[SETUP, save, FENCE_ALL, refresh, &on_copy, push]);
+        assert_eq!(problems(&source), [""; 0], "{refresh}");
+    }
+    let device = FENCE_ALL.replace("pcs ", "pcs -f new.xml ");
+    let twice = script(&[SETUP, save, &device, push, &on_copy, push]);
+    assert_eq!(problems(&twice), [""; 0]);
+}
+
+#[test]
+fn variable_with_plain_uri_is_checked() {
+    let with = |uri: &str| {
+        let device = "crm configure primitive f stonith:external/libvirt params hostlist=web1 \
+                      hypervisor_uri=$URI op monitor interval=60\n";
+        script(&[&format!("URI={uri}\n"), device])
+    };
+    assert_eq!(problems(&with("qemu:///system")), ["hypervisor-uri-local"]);
+    assert_eq!(problems(&with("qemu+ssh://root@kvm1/system")), [""; 0]);
+    let report = Linter::new(Config::default()).lint(&with("qemu+ssh://root:Quagga7@kvm1/sytem"));
+    assert!(!format!("{report:?}").contains("Quagga7"));
+}
+
+#[test]
+fn variable_with_program_is_no_call() {
+    let commands = [SETUP, FENCE_TWO, VIP].concat().replace("pcs ", "$PCS ");
+    let source = script(&["PCS=\"sudo pcs\"\n", &commands]);
+    assert_eq!(problems(&source), ["node-without-fencing"]);
+    assert!(is_one_configuration(&source));
+}
+
+#[test]
+fn unknown_targets_keep_nodes_of_setup() {
+    let function = "add() {\n  pcs stonith create \"f-$1\" fence_xvm pcmk_host_list=\"$1\"\n  \
+                    pcs constraint location \"f-$1\" avoids \"$1\"\n}\nadd web1\n";
+    let source = script(&[SETUP, function, VIP]);
+    assert_eq!(problems(&source), [""; 0]);
+    let report = fencing_report(&source);
+    assert_eq!((report.nodes.len(), report.tally().fenced), (3, 0));
+}

@@ -7,7 +7,10 @@ mod releases;
 pub(crate) mod tools;
 mod wrappers;
 
-pub(crate) use copies::{changed_copy, exported_copy, may_load_copy, pushed_copies, used_copies};
+pub(crate) use copies::{
+    changed_copy, copy_name, exported_copy, may_load_copy, pushed_copies, pushed_scope,
+    replacing_file, saved_copy, used_copies,
+};
 pub(crate) use effect::{Effect, is_configure, is_edit, is_reset, operands};
 pub(crate) use prose::is_sentence;
 pub(crate) use releases::CallText;

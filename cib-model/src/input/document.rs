@@ -21,6 +21,7 @@ pub(crate) mod play;
 mod playbook;
 mod readable;
 mod session;
+mod stale_pushes;
 mod task_conditions;
 mod template;
 
@@ -112,6 +113,9 @@ pub(super) struct Contents {
     unpushed: HashMap<String, Vec<usize>>,
     /// The copies that a command other than a push may have loaded since their last change.
     used_copies: HashSet<String>,
+    /// For each copy that pcs has saved or pushed: the number of parts at that time.
+    saved_copies: HashMap<String, usize>,
+    stale_pushes: Vec<stale_pushes::StalePush>,
     /// The copy that `export CIB_file=...` has selected.
     exported_copy: Option<String>,
     /// The spans of a guide's optional sections and commented-out blocks.

@@ -59,6 +59,8 @@ pub enum Mistake {
     UnknownId,
     /// It changes a copy of the CIB that no command loads into the cluster.
     NeverPushed,
+    /// It pushes a copy of the CIB that lacks the latest changes of the cluster.
+    StalePush,
 }
 
 impl Draft {

@@ -144,19 +144,25 @@ fn check_second_mistakes(clusters: &[TestCluster], print: impl Fn(&TestCluster) 
             for (mistake, text) in with_second_mistake(form, &text) {
                 let hidden = &expected - &findings(cluster, &text, is_core);
                 let line = format!("{form:?} with {mistake:?}: {}: {hidden:?}", cluster.name);
-                results.push((!hidden.is_empty()).then_some(line));
+                let mut rules = hidden.iter().map(|(rule, _)| *rule);
+                results.push(
+                    match rules.find(|it| !reasons::is_in_doubt(it, &cluster.xml)) {
+                        Some(_) => Err(line),
+                        None => Ok(hidden.is_empty()),
+                    },
+                );
             }
         }
         Some(results)
     });
     let results = results.concat();
-    let hidden: Vec<_> = results.iter().flatten().collect();
+    let kept = results.iter().filter(|it| **it == Ok(true)).count();
     println!(
-        "{} of {} second mistakes hide a finding",
-        hidden.len(),
+        "{kept} of {} second mistakes hide no finding",
         results.len()
     );
-    assert!(!results.is_empty() && hidden.is_empty(), "{hidden:#?}");
+    let errors: Vec<_> = results.into_iter().filter_map(Result::err).collect();
+    assert!(kept > 0 && errors.is_empty(), "{errors:#?}");
 }
 
 /// Returns copies of a text, each with one more mistake or code block.
@@ -192,8 +198,13 @@ fn with_second_mistake(form: Form, text: &SourceFile) -> Vec<(&'static str, Sour
         Form::PcsCommands => "<primitive id=\"other\" class=\"systemd\" type=\"other\"/>",
         _ => return copies,
     };
+    // In a guide, only this option tells the output of a real cluster from an example.
+    let output = match form {
+        Form::CrmOutput if !text.text().contains("dc-version") => "property dc-version=unknown\n",
+        _ => "",
+    };
     let page = format!(
-        "# Notes\n\n```\n{}```\n\nAnd:\n\n```\n{excerpt}\n```\n",
+        "# Notes\n\n```\n{}{output}```\n\nAnd:\n\n```\n{excerpt}\n```\n",
         text.text()
     );
     copies.push(("a second block", SourceFile::new("notes.md", page)));

@@ -40,6 +40,42 @@ pub(crate) fn pushed_copies(words: &[SpannedText]) -> impl Iterator<Item = Strin
         .map(|it| copy_name(it.text()))
 }
 
+/// Returns the section to which a push is limited.
+pub(crate) fn pushed_scope(words: &[SpannedText]) -> Option<&str> {
+    let mut texts = words.iter().map(SpannedText::text);
+    texts.find_map(|word| word.strip_prefix("scope="))
+}
+
+/// Returns the copy that `pcs cluster cib` saves. `output` is the file that its output is redirected to.
+pub(crate) fn saved_copy(words: &[SpannedText], output: Option<&SpannedText>) -> Option<String> {
+    let path = file_argument(arguments_of(words, "cib")?).or(output)?;
+    Some(copy_name(path.text()))
+}
+
+/// Returns the file with which `pcs cluster cib-push` replaces the configuration, instead of applying a difference.
+pub(crate) fn replacing_file(words: &[SpannedText]) -> Option<&SpannedText> {
+    let arguments = arguments_of(words, "cib-push")?;
+    let is_difference = arguments
+        .iter()
+        .any(|it| it.text().starts_with("diff-against="));
+    file_argument(arguments).filter(|_| !is_difference)
+}
+
+/// Returns the words after `pcs cluster SUBCOMMAND`, if the command is such a call for the running cluster.
+fn arguments_of<'w>(words: &'w [SpannedText], subcommand: &str) -> Option<&'w [SpannedText]> {
+    let is_call = |it: &[SpannedText]| {
+        [base_name(&it[0]), it[1].text(), it[2].text()] == ["pcs", "cluster", subcommand]
+    };
+    let arguments = &words[words.windows(3).position(is_call)? + 3..];
+    let has_file = arguments.iter().any(|it| it.text() == "-f");
+    (!has_file && !is_printer(base_name(&words[0]))).then_some(arguments)
+}
+
+fn file_argument(arguments: &[SpannedText]) -> Option<&SpannedText> {
+    let is_option = |word: &str| word.starts_with('-') || word.starts_with("scope=");
+    arguments.iter().find(|it| !is_option(it.text()))
+}
+
 /// Returns the copy that `export CIB_file=...` selects, or `Some(None)` for the command that selects the cluster again.
 #[expect(clippy::option_option, reason = "the inner value replaces a field")]
 pub(crate) fn exported_copy(words: &[SpannedText]) -> Option<Option<String>> {
@@ -81,7 +117,7 @@ pub(crate) fn may_load_copy(words: &[SpannedText]) -> bool {
 }
 
 /// Returns a file name without its folder and braces, so that `./$NEW` equals `${NEW}`.
-fn copy_name(path: &str) -> String {
+pub(crate) fn copy_name(path: &str) -> String {
     let name = path.rsplit('/').next().unwrap_or_default();
     name.replace(['{', '}', ' '], "")
 }

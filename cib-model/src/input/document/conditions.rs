@@ -67,9 +67,7 @@ impl Contents {
             }
         }
         for index in changes {
-            if scope.is_some_and(|scope| {
-                scope != "configuration" && scope != self.parts[index].section()
-            }) {
+            if !self.parts[index].is_in_scope(scope) {
                 self.unpushed
                     .entry(copy.to_owned())
                     .or_default()
@@ -141,11 +139,16 @@ impl Contents {
     }
 }
 
-fn implies(given: &[Condition], others: &[Condition]) -> bool {
+pub(super) fn implies(given: &[Condition], others: &[Condition]) -> bool {
     others.iter().all(|it| given.contains(it))
 }
 
 impl Part {
+    /// Returns whether a push with this `scope=` replaces what the part changes.
+    pub(super) fn is_in_scope(&self, scope: Option<&str>) -> bool {
+        scope.is_none_or(|scope| scope == "configuration" || scope == self.section())
+    }
+
     fn texts(&self) -> impl Iterator<Item = &str> {
         let texts = match self {
             Self::Call(call) => &call.arguments[..],

@@ -2,7 +2,7 @@
 
 use super::{Condition, Contents, Part};
 use crate::input::calls::{self, Program};
-use crate::input::draft::SpannedText;
+use crate::input::shell::Command;
 use crate::text::{SourceFile, SyntaxError, quote_value};
 
 /// A copy whose last changes no command loads into the cluster.
@@ -14,7 +14,9 @@ pub(in crate::input) struct UnpushedCopy {
 
 impl Contents {
     /// Records that a command selects a copy for later ones, or may load one. `of_command` are its conditions.
-    pub(super) fn follow_copies(&mut self, words: &[SpannedText], of_command: &[Condition]) {
+    pub(super) fn follow_copies(&mut self, command: &Command, of_command: &[Condition]) {
+        let words = &command.words;
+        self.follow_saved_copies(command, of_command);
         if let Some(copy) = calls::exported_copy(words) {
             self.exported_copy = copy;
             return;
@@ -29,9 +31,7 @@ impl Contents {
             used.extend(self.unpushed.keys().cloned());
         }
         self.used_copies.extend(used);
-        let scope = words
-            .iter()
-            .find_map(|word| word.text().strip_prefix("scope="));
+        let scope = calls::pushed_scope(words);
         for copy in calls::pushed_copies(words) {
             self.record_push(&copy, scope, of_command);
         }

@@ -2,6 +2,7 @@
 
 use super::copies::UnpushedCopy;
 use super::session::{Lead, is_call, is_hash_a_prompt};
+use super::stale_pushes::StalePush;
 use super::{Block, BlockKind, Contents, Format, Part};
 use crate::text::Span;
 
@@ -135,8 +136,14 @@ impl Contents {
 
     /// Returns the indexes of the parts that the cluster does not get, in order. If there is nothing else, the text is
     /// about them, and the list is empty.
-    pub(in crate::input) fn unapplied_parts(&self, copies: &[UnpushedCopy]) -> Vec<usize> {
+    pub(in crate::input) fn unapplied_parts(
+        &self,
+        copies: &[UnpushedCopy],
+        pushes: &[StalePush],
+    ) -> Vec<usize> {
         let mut indexes: Vec<_> = copies.iter().flat_map(|copy| copy.parts.clone()).collect();
+        let forced = pushes.iter().filter(|push| push.is_forced);
+        indexes.extend(forced.flat_map(|push| &push.parts));
         for (index, part) in self.parts.iter().enumerate() {
             if self.is_example(part.span()) {
                 indexes.push(index);

@@ -95,9 +95,20 @@ impl Variables {
 /// their original location can be masked.
 pub(in crate::input) fn may_be_secret(text: &str) -> bool {
     let mut words = text.split(|c: char| !c.is_ascii_alphanumeric() && c != '_');
-    text.contains("://")
+    (text.contains("://") && !is_plain_libvirt_uri(text))
         || text.contains("-p ")
         || words.any(|word| word.len() > 1 && facts::is_secret(word))
+}
+
+/// Returns whether a word, or the value that it assigns, is a complete libvirt URI without a password or parameters.
+fn is_plain_libvirt_uri(word: &str) -> bool {
+    let uri = word.split_once('=').map_or(word, |(_, value)| value);
+    let (scheme, rest) = uri.split_once("://").unwrap_or_default();
+    let user = rest.rsplit_once('@').map_or("", |(user, _)| user);
+    matches!(scheme.split('+').next(), Some("qemu" | "lxc" | "xen"))
+        && rest.contains('/')
+        && !rest.contains(['?', ' '])
+        && !user.contains(':')
 }
 
 /// Returns the text that can name the value after it: `password=`, `password = "` or `--password `.

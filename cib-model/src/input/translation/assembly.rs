@@ -106,8 +106,11 @@ fn read(source: &SourceFile, contents: &mut Contents, notes: &mut Draft) -> Vec<
     } else {
         Vec::new()
     };
-    // The cluster gets neither examples nor what is never pushed, but their mistakes are reported too.
-    let unapplied = contents.unapplied_parts(&unpushed);
+    let stale = contents.take_stale_pushes();
+    let errors = stale.iter().map(|push| (Mistake::StalePush, push.error()));
+    notes.mistakes.extend(errors);
+    // The cluster keeps neither examples nor what is never pushed or overwritten, but their mistakes are reported too.
+    let unapplied = contents.unapplied_parts(&unpushed, &stale);
     let mut examples = Vec::new();
     if !unapplied.is_empty() {
         examples = read_configurations(source, contents, &[], &mut repairs, notes);
@@ -120,8 +123,10 @@ fn read(source: &SourceFile, contents: &mut Contents, notes: &mut Draft) -> Vec<
     }
     let mut drafts = read_configurations(source, contents, &examples, &mut repairs, notes);
     if let Some((_, main)) = drafts.first_mut()
-        && unapplied.is_empty()
-        && !unpushed.is_empty()
+        && ((unapplied.is_empty() && !unpushed.is_empty())
+            || stale
+                .iter()
+                .any(|push| unapplied.is_empty() || !push.is_forced))
     {
         main.gaps.push(Gap::FenceDevices);
     }

@@ -4,7 +4,7 @@ use crate::cib::gap::Gap;
 use crate::input::draft::{Draft, Element, SpannedText, values};
 use crate::input::store::tree;
 use crate::text::Span;
-use crate::value::placeholder::{NOT_SHOWN, hidden_text};
+use crate::value::placeholder::NOT_SHOWN;
 
 /// Keeps a list of nodes if only constraints have placeholders, and otherwise records that the nodes are not known.
 pub(super) fn mark_unknown_nodes(draft: &mut Draft) {
@@ -19,10 +19,7 @@ pub(super) fn mark_unknown_nodes(draft: &mut Draft) {
     if !has_unknown_node && !tree::section(configuration, "constraints").any(is_open) {
         return;
     }
-    let has_unknown_targets = tree::walk(configuration)
-        .iter()
-        .any(|pair| pair.text("value").and_then(hidden_text).is_some());
-    let keeps_nodes = has_nodes && !has_unknown_node && !has_unknown_targets;
+    let keeps_nodes = has_nodes && !has_unknown_node;
     if !keeps_nodes {
         draft.gaps.push(Gap::Nodes);
     }

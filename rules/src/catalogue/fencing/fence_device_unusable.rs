@@ -105,9 +105,8 @@ fn check(cx: &mut Context<'_>) {
 /// Returns whether no node can use the device, and it is not intended for a node that joins later.
 fn is_banned_everywhere<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> bool {
     let mut runners = cluster.runners(device).peekable();
-    // A script that bans a device everywhere is not undone by another file.
-    let has_all_bans = cluster.parsed().is_script && cluster.is_symmetric() != Some(false);
-    (cluster.knows_constraints() || has_all_bans)
+    // No further constraint can undo a ban, but one can opt the device in.
+    (cluster.knows_constraints() || cluster.is_symmetric() != Some(false))
         && runners.peek().is_some()
         && runners.all(|(_, may)| may == Some(false))
         && !is_for_future_members(cluster, device)

@@ -72,7 +72,10 @@ fn check(cx: &mut Context<'_>) {
             .map(|name| cluster.resolve_constraint_target(name.as_str()))
             .collect();
         let is_single = matches!(known[..], [Some(ConstraintTarget::Resource(_))]);
-        let is_parallel = set.sequential.as_ref().is_some_and(|it| it.get() != Ok(true));
+        let is_parallel = set
+            .sequential
+            .as_ref()
+            .is_some_and(|it| it.get() != Ok(true));
         let id = order.id.as_ref();
         let name = id.map_or("", Attr::as_str);
         let (why, help) = if is_single {

@@ -159,6 +159,18 @@ pub(crate) fn is_unprinted(node: Node<'_, '_>) -> bool {
         || tag == "template"
 }
 
+/// Returns whether a second mistake is a reason to withhold this rule's findings about a cluster.
+pub(super) fn is_in_doubt(rule: &str, xml: &str) -> bool {
+    match rule {
+        // The unreadable statement may be the missing constraint, or change the result of the simulation.
+        "fence-device-without-ban" | "healthy-node-fenced" => true,
+        "fence-device-unusable" => xml.contains(r#"name="symmetric-cluster" value="false""#),
+        // In a guide, quotation marks around a host list are those of the command line.
+        "fence-parameter-quoted" | "node-without-fencing" => xml.contains("value=\"&quot;"),
+        _ => false,
+    }
+}
+
 fn lowercase(names: &[String]) -> BTreeSet<String> {
     names.iter().map(|name| name.to_ascii_lowercase()).collect()
 }
@@ -173,6 +185,10 @@ fn with_cluster<T>(text: &SourceFile, read: impl FnOnce(&Cluster<'_>) -> T) -> T
 
 /// Returns the nodes that the host lists and location constraints name, if there is a fence device and more than one node.
 fn named_nodes(text: &SourceFile) -> BTreeSet<String> {
+    // pcs prints no command for an empty cluster.
+    if !Translation::reads(text) && parse(text).is_err() {
+        return BTreeSet::new();
+    }
     with_cluster(text, |cluster| {
         let targets = cluster
             .fence_devices()

@@ -104,8 +104,7 @@ impl Reader<'_> {
             let wrapper = calls::remote_target(before).or_else(|| calls::unknown_wrapper(before));
             self.conditions.extend(wrapper.map(Condition::Named));
         }
-        self.contents
-            .follow_copies(&command.words, &self.conditions);
+        self.contents.follow_copies(&command, &self.conditions);
         match target {
             Some(Target::Program(at, program)) => {
                 let copy = calls::changed_copy(&command.words, at, program);
@@ -352,6 +351,8 @@ impl Reader<'_> {
             && (calls::mentions_program(value.text())
                 || value.text().lines().any(crmsh::is_definition))
             && !value.text().starts_with("$(")
+            // `PCS="sudo pcs"` only names the program.
+            && !matches!(value.text().rsplit([' ', '/']).next(), Some("pcs" | "crm"))
         {
             self.conditions
                 .push(Condition::Quoted(value.span().start()));

@@ -1,0 +1,86 @@
+//! Finds the pushes of a copy of the CIB that was saved before the cluster's last changes.
+
+use super::conditions::implies;
+use super::{Condition, Contents};
+use crate::input::calls;
+use crate::input::draft::SpannedText;
+use crate::input::shell::Command;
+use crate::text::{Span, SyntaxError, quote_value};
+
+/// A `pcs cluster cib-push` that replaces the configuration with one that lacks some changes.
+#[derive(Debug)]
+pub(in crate::input) struct StalePush {
+    /// The indexes of the parts that make these changes.
+    pub(super) parts: Vec<usize>,
+    /// Whether the push ignores the version of the CIB. Otherwise, it may fail instead.
+    pub(in crate::input) is_forced: bool,
+    path: SpannedText,
+}
+
+impl Contents {
+    /// Records when a copy is saved, and compares its push with the changes since then.
+    pub(super) fn follow_saved_copies(&mut self, command: &Command, of_command: &[Condition]) {
+        let words = &command.words;
+        if let Some(copy) = calls::saved_copy(words, command.output.as_ref()) {
+            self.saved_copies.insert(copy, self.parts.len());
+        } else if let Some(path) = calls::replacing_file(words) {
+            self.check_push(path, words, of_command);
+        } else if !self.saved_copies.is_empty() {
+            // Another program may have written the file.
+            let output = command.output.iter().map(|it| calls::copy_name(it.text()));
+            for copy in calls::used_copies(words).chain(output) {
+                self.saved_copies.remove(&copy);
+            }
+        }
+    }
+
+    fn check_push(&mut self, path: &SpannedText, words: &[SpannedText], of_push: &[Condition]) {
+        let copy = calls::copy_name(path.text());
+        let Some(saved) = self.saved_copies.get_mut(&copy) else {
+            return;
+        };
+        let since = std::mem::replace(saved, self.parts.len());
+        let scope = calls::pushed_scope(words);
+        let is_overwritten = |index: &usize| {
+            let own = &self.conditions[*index];
+            !own.iter().any(|it| matches!(it, Condition::Pushed(_)))
+                && implies(own, of_push)
+                && self.parts[*index].is_in_scope(scope)
+        };
+        let parts = (since..self.conditions.len()).filter(is_overwritten);
+        self.stale_pushes.push(StalePush {
+            parts: parts.collect(),
+            is_forced: scope.is_some() || words.iter().any(|it| it.text() == "--config"),
+            path: path.clone(),
+        });
+    }
+
+    /// Returns the pushes that undo a change, in source order.
+    pub(in crate::input) fn take_stale_pushes(&mut self) -> Vec<StalePush> {
+        let mut pushes = std::mem::take(&mut self.stale_pushes);
+        let is_step = |span: Span| !self.is_example(span);
+        pushes.retain_mut(|push| {
+            push.parts.retain(|at| is_step(self.parts[*at].span()));
+            !push.parts.is_empty() && is_step(push.path.span())
+        });
+        pushes
+    }
+}
+
+impl StalePush {
+    pub(in crate::input) fn error(&self) -> SyntaxError {
+        let effect = if self.is_forced {
+            "its push undoes them"
+        } else {
+            "its push fails or undoes them"
+        };
+        SyntaxError {
+            message: format!(
+                "the copy {} of the CIB lacks the changes that the cluster got after it was saved: {effect}",
+                quote_value(self.path.text())
+            ),
+            help: "save the copy after these changes, or make them in the copy too".to_owned(),
+            span: self.path.span(),
+        }
+    }
+}
