@@ -23,10 +23,10 @@ pub(super) fn apply(setup: &mut CorosyncSetup, call: &Call, runs: Runs) {
                 setup.add_device(device, runs);
             }
         }
-        ["cluster", "remove", ..] if words.iter().any(|word| word.text() == "--qdevice") => {
-            if runs == Runs::Certainly {
-                setup.device = None;
-            }
+        ["cluster", "remove", ..]
+            if words.iter().any(|word| word.text() == "--qdevice") && runs == Runs::Certainly =>
+        {
+            setup.device = None;
         }
         ["cluster", "remove", ..] => setup.nodes.clear(),
         ["corosync", "set", _] => {

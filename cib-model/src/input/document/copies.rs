@@ -49,8 +49,10 @@ impl Contents {
                 .iter()
                 .any(|call| call.contains("cluster cib"))
             || parts.any(|(part, own)| matches!(part, Part::Call(_)) && !is_on_copy(own));
+        let mut unpushed: Vec<_> = self.unpushed.iter().collect();
+        unpushed.sort_by_key(|(_, parts)| parts.first());
         let mut copies = Vec::new();
-        for (name, parts) in &self.unpushed {
+        for (name, parts) in unpushed {
             let (Some(first), Some(last)) = (parts.first(), parts.last()) else {
                 continue;
             };
@@ -64,7 +66,6 @@ impl Contents {
                 });
             }
         }
-        copies.sort_by_key(|copy| copy.error.span);
         copies
     }
 }

@@ -5,6 +5,7 @@ use super::{Contents, Format, split};
 use crate::host::HostFileKind;
 use crate::input::ansible;
 use crate::input::detect::other_formats::OtherFormat;
+use crate::input::draft::SpannedText;
 use crate::input::draft::values;
 use crate::input::skipped::Reason;
 use crate::input::translation::has_xml;
@@ -48,7 +49,7 @@ pub(in crate::input) fn contents(source: &SourceFile) -> Option<Vec<Contents>> {
                 skipped.reason.is_error() || matches!(skipped.reason, Reason::Form | Reason::Module)
             });
         let sets_quorum = contents.corosync_calls.iter().any(|call| {
-            let mut words = call.call.arguments.iter().map(|word| word.text());
+            let mut words = call.call.arguments.iter().map(SpannedText::text);
             words.any(|word| word.starts_with("quorum") || word.starts_with("--qnetd"))
         });
         contents.has_configuration()

@@ -164,7 +164,7 @@ pub(super) fn unapplied_statements<'s>(
             _ if contents.is_example(skipped.command) => {}
             Reason::File if skipped.program == Program::Pcs && contents.shows_file(skipped) => {}
             Reason::File | Reason::Form | Reason::Module | Reason::Variable => {
-                statements.push(None)
+                statements.push(None);
             }
             _ => statements.push(is_call.then_some(text)),
         }

@@ -38,9 +38,9 @@ pub(super) fn report(
     let elsewhere = Elsewhere::new(source, contents, draft, rest);
     let has_open_id = ids.iter().any(|id| values::is_unknown(id));
     let constraints = tree::section(&draft.configuration, "constraints");
-    let named = constraints.flat_map(references).chain(&draft.unknown_ids);
+    let referenced = constraints.flat_map(references).chain(&draft.unknown_ids);
     let (mut gaps, mut errors) = (Vec::new(), Vec::new());
-    for id in named.filter(|id| !ids.contains(id.text())) {
+    for id in referenced.filter(|id| !ids.contains(id.text())) {
         if has_open_id || values::is_unknown(id.text()) {
             // The command may be about a fence device.
             gaps.extend([Gap::Services, Gap::Constraints, Gap::FenceDevices]);

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use cib_model::input::Translation;
-use cib_model::{Cluster, SourceFile, parse};
+use cib_model::{Cluster, FenceDevice, SourceFile, parse};
 use roxmltree::{Document, Node};
 
 use super::comparison::Comparison;
@@ -193,7 +193,7 @@ fn named_nodes(text: &SourceFile) -> BTreeSet<String> {
         let targets = cluster
             .fence_devices()
             .iter()
-            .flat_map(|device| device.known_targets());
+            .flat_map(FenceDevice::known_targets);
         let mut names: Vec<_> = targets.map(|target| target.name.to_owned()).collect();
         let located = cluster
             .cib
