@@ -27,6 +27,10 @@ mod svg;
 mod table;
 mod timeouts;
 
+use cib_model::Cluster;
+use cib_model::cluster::FencingVerdict;
+use serde::Serialize;
+
 pub use build::of_files;
 pub use dot::dot;
 #[cfg(feature = "html")]
@@ -36,8 +40,6 @@ pub(crate) use json::json_with_probe;
 pub use json::{json, json_with_record, json_with_timeouts};
 pub(crate) use labels::summary;
 pub use mermaid::mermaid;
-use serde::Serialize;
-
 pub use svg::svg;
 pub use table::{table, table_with_timeouts};
 pub use timeouts::{Failover, Requirement, Timeout, Timeouts};
@@ -75,6 +77,16 @@ pub struct FencedNode {
     pub ways: Vec<Way>,
     /// Problems that can prevent the fencing of the node, worst first.
     pub weaknesses: Vec<Weakness>,
+}
+
+impl FencedNode {
+    /// Returns whether the configuration has a verdict for the node, which a finding has made unknown.
+    pub(crate) fn is_disputed(&self, cluster: &Cluster<'_>) -> bool {
+        self.coverage == Coverage::Undecided
+            && cluster
+                .node(&self.name)
+                .is_some_and(|node| cluster.fencing_of(node).verdict != FencingVerdict::Undecided)
+    }
 }
 
 /// The kind of a node.

@@ -1,6 +1,5 @@
 //! `--probe`: asks the fence devices of the running cluster.
 
-use cib_model::cluster::FencingVerdict;
 use cib_model::text::quote_value;
 
 use super::input::this_node;
@@ -37,12 +36,11 @@ fn disputed_nodes<'p>(project: &Project<'p>) -> Vec<&'p str> {
         let Some(node) = cluster.node(&reported.name) else {
             continue;
         };
-        let is_disputed = match reported.coverage {
-            Coverage::Uncovered | Coverage::OnlyByItself => true,
-            Coverage::Undecided => cluster.fencing_of(node).verdict != FencingVerdict::Undecided,
-            _ => false,
-        };
-        if is_disputed {
+        let is_unfenceable = matches!(
+            reported.coverage,
+            Coverage::Uncovered | Coverage::OnlyByItself
+        );
+        if is_unfenceable || reported.is_disputed(cluster) {
             disputed.push(&*node.name);
         }
     }

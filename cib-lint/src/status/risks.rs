@@ -1,7 +1,7 @@
 //! Finds what the cluster could not survive in its present state.
 
 use cib_model::cib::{Attr, Location};
-use cib_model::cluster::{FencingVerdict, NodeCondition, NodeKind};
+use cib_model::cluster::{NodeCondition, NodeKind};
 use cib_model::input::Companions;
 use cib_model::internal::{Shortfall, ignored_failures};
 use cib_model::text::quote_value;
@@ -131,15 +131,10 @@ impl Risks {
             .nodes
             .iter()
             .filter(|node| node.coverage == Coverage::Undecided);
-        let is_disputed = |name: &&String| {
-            cluster
-                .node(name)
-                .is_some_and(|node| cluster.fencing_of(node).verdict != FencingVerdict::Undecided)
-        };
         let (disputed, undecided): (Vec<_>, Vec<_>) =
-            undecided.map(|node| &node.name).partition(is_disputed);
-        self.undecided = names(undecided);
-        let nodes = names(disputed);
+            undecided.partition(|node| node.is_disputed(cluster));
+        self.undecided = names(undecided.iter().map(|node| &node.name));
+        let nodes = names(disputed.iter().map(|node| &node.name));
         if !nodes.is_empty() {
             self.messages.push(format!(
                 "the fencing of {nodes} may not work: `cib-lint fencing` shows why"
