@@ -8,11 +8,14 @@
 //! | `examine`, `libvirt` | decide which commands to run, and read their replies |
 //! | `machine` | the answer of a device, and what contradicts it |
 //! | `diagnose` | translates error messages into a cause and a remedy |
+//! | `claims` | the machines that are in use, which a remedy must not propose |
+//! | `ssh_options` | reads the variables in the `ssh_options` of `fence_virsh` |
 //! | `run` | runs the commands, with one login at a time for each endpoint |
 //! | `cluster`, `configured`, `levels` | select the checks that a running cluster needs, and combine their results for each node |
 //! | `report` | the result, as data and as text |
 
 mod check;
+mod claims;
 #[cfg(feature = "cli")]
 pub(crate) mod cluster;
 mod command;
@@ -33,8 +36,10 @@ mod obstacle;
 pub(crate) mod report;
 #[cfg(feature = "cli")]
 mod run;
+pub mod ssh_options;
 
 pub use check::Check;
+pub use claims::Claims;
 pub use command::{Command, Query, Reply, replaces_action};
 pub use diagnose::packages_with_agent;
 pub use examine::{Ask, examine};

@@ -1,6 +1,8 @@
 //! Turns the planned devices into the checks of cib-lint's probe, and their results into a verdict for each guest.
 
-use cib_lint::probe::{Check, Machine, ObstacleKind, Power, Query, examine};
+use std::sync::Arc;
+
+use cib_lint::probe::{Check, Claims, Machine, ObstacleKind, Power, Query, examine};
 use cib_model::{Cib, Cluster, SourceFile, parse};
 
 use super::placement::{self, MISSING};
@@ -55,7 +57,7 @@ struct Purpose<'p> {
 
 /// Evaluates all replies, and returns one verdict per guest in the order of the specification.
 pub fn verdicts(spec: &Spec, plan: &Plan, replies: &[(Subject, Reply)]) -> Vec<Verdict> {
-    let mut planned = PlannedChecks::new(spec, plan);
+    let mut planned = PlannedChecks::new(spec, plan, None);
     let mut results = Vec::new();
     for (check, purpose) in planned.checks.iter_mut().zip(&planned.purposes) {
         let guest = &spec.guests()[purpose.guest_at];
@@ -81,7 +83,9 @@ pub fn verdicts(spec: &Spec, plan: &Plan, replies: &[(Subject, Reply)]) -> Vec<V
 
 impl<'p> PlannedChecks<'p> {
     /// Reads the devices as a cluster would, so that each agent gets what the fencer will pass to it.
-    pub(crate) fn new(spec: &'p Spec, plan: &'p Plan) -> Self {
+    ///
+    /// No remedy suggests a domain that the plan or the `existing` cluster uses.
+    pub(crate) fn new(spec: &'p Spec, plan: &'p Plan, existing: Option<&Cluster<'_>>) -> Self {
         let mut planned = Self {
             spec,
             checks: Vec::new(),
@@ -92,6 +96,11 @@ impl<'p> PlannedChecks<'p> {
             return planned;
         };
         let cluster = Cluster::new(&parsed, Some(plan.version));
+        let mut claims = Claims::of(&cluster);
+        if let Some(existing) = existing {
+            claims.add(existing);
+        }
+        let claims = Arc::new(claims);
         for (guest_at, guest) in spec.guests().iter().enumerate() {
             let first = plan.first_level_device(guest);
             let first = first.map(|(at, device, target)| (at, device, Some(target)));
@@ -102,7 +111,9 @@ impl<'p> PlannedChecks<'p> {
             for (device_at, device, target) in first.into_iter().chain(second) {
                 if let Some(resolved) = cluster.fence_device(&device.id) {
                     let node = target.map_or(&guest.node, |target| &target.node);
-                    planned.checks.push(Check::new(&cluster, resolved, node));
+                    let mut check = Check::new(&cluster, resolved, node);
+                    check.claims = Some(Arc::clone(&claims));
+                    planned.checks.push(check);
                     planned.purposes.push(Purpose {
                         guest_at,
                         device_at,

@@ -1,7 +1,7 @@
 //! Builds and recognizes the `ssh_options` of `fence_virsh`, which start its shell on the hypervisor.
 
-/// The environment variable that sets the default URI of `virsh` (libvirt `docs/uri.rst`).
-pub(crate) const DEFAULT_URI: &str = "LIBVIRT_DEFAULT_URI";
+pub(crate) use cib_lint::probe::ssh_options::DEFAULT_URI;
+use cib_lint::probe::ssh_options::{assignment, variable};
 
 /// Keeps `virsh` in English. The agent takes each state that it does not know for "off", so with a translated `virsh`
 /// it reports success and leaves the guest running.
@@ -64,23 +64,6 @@ pub(crate) fn upgrade(options: &str) -> String {
         options.insert_str(at, &format!("{ENGLISH} "));
     }
     options
-}
-
-/// Returns the value of the last assignment to a variable.
-fn variable<'o>(options: &'o str, name: &str) -> Option<&'o str> {
-    let (_, value) = options[assignment(options, name)?..].split_once('=')?;
-    value.split(is_word_boundary).next()
-}
-
-/// Returns the offset of the last word that starts with `NAME=`.
-fn assignment(options: &str, name: &str) -> Option<usize> {
-    let start = format!("{name}=");
-    let mut offsets = options.rmatch_indices(&start).map(|(at, _)| at);
-    offsets.find(|at| options[..*at].ends_with(is_word_boundary))
-}
-
-fn is_word_boundary(character: char) -> bool {
-    character.is_whitespace() || matches!(character, '"' | '\'' | ';')
 }
 
 #[cfg(test)]

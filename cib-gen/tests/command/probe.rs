@@ -48,13 +48,13 @@ fn probe_reports_reason_for_each_failure() {
     if !require(what, &[Tool::Stonith, Tool::Ssh]) {
         return;
     }
-    let Some(host) = LibvirtHost::require(what, &["a", "vm-b"]) else {
+    let Some(host) = LibvirtHost::require(what, &["a", "vm-b", "vm-c"]) else {
         return;
     };
     let spec = [
         hypervisor(
             "lxc+tcp://192.0.2.1/",
-            r#""a", "b:vm-b", "c:VM-B", "d:other""#,
+            r#""a", "b:vm-b", "c:VM-C", "d:other""#,
         ),
         hypervisor("lxc+tcp://192.0.2.1:1/", r#""e""#),
         hypervisor("xen+tcp://192.0.2.2/", r#""f""#),
@@ -70,7 +70,7 @@ fn probe_reports_reason_for_each_failure() {
         ("b", SHUT_OFF),
         (
             "c",
-            "CANNOT be fenced: `lxc+tcp://192.0.2.1/` has no domain `VM-B`",
+            "CANNOT be fenced: `lxc+tcp://192.0.2.1/` has no domain `VM-C`",
         ),
         (
             "d",
@@ -111,8 +111,8 @@ fn probe_reports_reason_for_each_failure() {
         "{ran:?}"
     );
     for help in [
-        "did you mean `vm-b`?",
-        "use one of the existing domains: `a`, `vm-b`",
+        "did you mean `vm-c`?",
+        "in which `d` runs",
         "`virtproxyd-tcp.socket`",
         "`sshd`",
     ] {

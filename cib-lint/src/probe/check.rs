@@ -4,6 +4,7 @@
 //! `target_list_type` in `daemons/fenced/fenced_commands.c`; read in 2.1.5 and 3.0.1.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 use std::time::Duration;
 
 use cib_model::cluster::{FenceDevice, Targets, host_map_entries, host_map_has_escapes};
@@ -12,6 +13,8 @@ use cib_model::internal::mask_log_message;
 use cib_model::libvirt::LibvirtUri;
 use cib_model::secrets::{has_secret, password_in_uri};
 use cib_model::{Cluster, Version};
+
+use super::claims::Claims;
 
 /// The time limit for one command: the timeout that agents recommend for `status`.
 const DEFAULT_LIMIT: Duration = Duration::from_secs(20);
@@ -40,6 +43,9 @@ pub struct Check {
     pub parameters: Vec<(String, String)>,
     /// The URI under which this node can ask libvirt about the domain.
     pub libvirt_uri: Option<String>,
+    /// The machines that are in use. Without them, no remedy suggests a domain.
+    pub claims: Option<Arc<Claims>>,
+    pub(super) uses_sudo: bool,
     pub(super) known: Option<&'static FenceAgent>,
     /// The features of the agent, if its metadata is known.
     pub(super) interface: Option<Interface>,
@@ -128,6 +134,8 @@ impl Check {
             machine: machine.to_owned(),
             parameters: passed.collect(),
             libvirt_uri: None,
+            claims: None,
+            uses_sudo: cluster.agent_flag(device, &["use_sudo", "sudo"]).is_some(),
             known: device.known,
             interface: metadata.map(|agent| Interface::of(agent, cluster.version)),
             listing: host_check(device, value("pcmk_host_check")),
@@ -234,6 +242,11 @@ impl Check {
     /// Returns whether the agent fences libvirt domains.
     pub fn is_for_libvirt(&self) -> bool {
         self.known.is_some_and(|agent| agent.libvirt)
+    }
+
+    /// Returns whether the agent sends its requests to `fence_virtd`.
+    pub(super) fn uses_virtd(&self) -> bool {
+        matches!(self.agent.as_str(), "fence_virt" | "fence_xvm")
     }
 
     /// Returns a text in which the secrets of the device are masked.

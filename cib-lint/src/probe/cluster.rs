@@ -1,11 +1,14 @@
 //! Selects the checks with which one node of a running cluster probes the fencing of the others.
 
+use std::sync::Arc;
+
 use cib_model::Cluster;
 use cib_model::cluster::{ClusterNode, FenceDevice, FencingStep, NodeKind, StepDevice, WATCHDOG};
 use cib_model::facts::Through;
 use cib_model::text::quote_value;
 
 use super::check::{Check, HostCheck};
+use super::claims::Claims;
 use super::configured::{usable_device, watchdog};
 use super::levels::{self, Attempt, Finding, Level};
 use super::machine::Machine;
@@ -19,6 +22,7 @@ pub(crate) struct Probe<'v, 'c> {
     cluster: &'v Cluster<'c>,
     this_node: &'v ClusterNode<'c>,
     own_uuid: Option<String>,
+    claims: Arc<Claims>,
     pub(crate) checks: Vec<Check>,
     targets: Vec<Target<'v, 'c>>,
 }
@@ -46,6 +50,7 @@ impl<'v, 'c> Probe<'v, 'c> {
             cluster,
             this_node,
             own_uuid: identity::uuid(),
+            claims: Arc::new(Claims::of(cluster)),
             checks: Vec::new(),
             targets: Vec::new(),
         };
@@ -93,6 +98,7 @@ impl<'v, 'c> Probe<'v, 'c> {
             return Plan::Known(Finding::Elsewhere);
         }
         let mut check = Check::new(self.cluster, device, &node.name);
+        check.claims = Some(Arc::clone(&self.claims));
         if step.level.is_none() && entry.can_fence.is_none() && self.has_one_machine(device, &check)
         {
             let obstacle = Obstacle::not_checked(

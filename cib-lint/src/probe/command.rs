@@ -176,7 +176,7 @@ fn validate(check: &Check, name: &str, value: &str) -> Result<(), Obstacle> {
     let is_name_character = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-' | '.');
     let is_line_break =
         |c: char| (c.is_control() && c != '\t') || matches!(c, '\u{2028}' | '\u{2029}');
-    let is_virtd = matches!(check.agent.as_str(), "fence_virt" | "fence_xvm");
+    let is_virtd = check.uses_virtd();
     // Many agents put the plug into a command line, without quotes. The variable of a host list is never a command.
     let is_plug = (TARGET_PARAMETERS.contains(&name) && name != "hostlist") || value == check.alias;
     let reason = if name.is_empty() || !name.chars().all(is_name_character) {

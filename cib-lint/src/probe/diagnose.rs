@@ -26,9 +26,18 @@ const REFUSED: &str = "Connection refused";
 pub(super) const LIBVIRT_IS_DOWN: &str = "Failed to connect socket";
 /// The message of `fence_virsh` for any error of `virsh`.
 pub(super) const NO_SUCH_DOMAIN: &str = "existing name/UUID";
-/// `fence_virtd` ignores a request that is signed with another key.
+/// The message of `fence_redfish` for any HTTP error, such as 401 or 404.
+pub(super) const NO_POWER_STATE: &str = "Unable to get PowerState";
+const TIMED_OUT: &str = "Connection timed out";
+/// `fence_virtd` ignores a request that is signed with another key, and does not answer while libvirt is down.
 const VIRTD_IS_SILENT: &str = "compare the key file of this node with that of `fence_virtd`; check that `fence_virtd` runs, \
-    and that the firewalls allow the request and the connection back to the node";
+    that libvirt runs on the hypervisor, and that the firewalls allow the request and the connection back to the node";
+const CHECK_REDFISH: &str =
+    "check the user and the password, and that `systems_uri` names a system of this BMC";
+const UNRESOLVED: &str = "this node cannot resolve the host name";
+const AVOID_DNS: &str =
+    "add the host to /etc/hosts, or use its IP address: fencing must not depend on a name server";
+const NOTHING_LISTENS: &str = "nothing listens on this port";
 
 /// The known error messages. The first match wins.
 const KNOWN_ERRORS: &[KnownError] = &[
@@ -68,14 +77,24 @@ const KNOWN_ERRORS: &[KnownError] = &[
         help: "correct the driver in the URI, or install the driver on the hypervisor",
     },
     KnownError {
-        words: "Could not resolve hostname",
-        says: "this node cannot resolve the host name",
-        help: "add the host to /etc/hosts, or use its IP address: fencing must not depend on a name server",
+        words: "Could not resolve host",
+        says: UNRESOLVED,
+        help: AVOID_DNS,
     },
     KnownError {
         words: "Unable to resolve address",
-        says: "this node cannot resolve the host name",
-        help: "add the host to /etc/hosts, or use its IP address: fencing must not depend on a name server",
+        says: UNRESOLVED,
+        help: AVOID_DNS,
+    },
+    KnownError {
+        words: "Name or service not known",
+        says: UNRESOLVED,
+        help: AVOID_DNS,
+    },
+    KnownError {
+        words: "Temporary failure in name resolution",
+        says: UNRESOLVED,
+        help: AVOID_DNS,
     },
     KnownError {
         words: "No route to host",
@@ -154,7 +173,7 @@ const KNOWN_ERRORS: &[KnownError] = &[
         help: "check the address, the user and the password, and that the device has this plug",
     },
     KnownError {
-        words: "Connection timed out",
+        words: TIMED_OUT,
         says: "the connection times out",
         help: "check the address, and that no firewall drops the packets from this node",
     },
@@ -163,12 +182,50 @@ const KNOWN_ERRORS: &[KnownError] = &[
         says: "this node cannot connect to `fence_virtd`",
         help: "check that `fence_virtd` runs and listens on this address, and that the firewall allows the nodes",
     },
+    KnownError {
+        words: "Unknown response (-1)",
+        says: "`fence_virtd` gives no valid answer",
+        help: VIRTD_IS_SILENT,
+    },
+    KnownError {
+        words: NO_POWER_STATE,
+        says: "the Redfish service rejects the login, or does not have this system",
+        help: CHECK_REDFISH,
+    },
+    // Without `systems_uri`, `fence_redfish` looks for the systems in the error response.
+    KnownError {
+        words: "KeyError: 'Members'",
+        says: "the Redfish service rejects the login, or does not list its systems",
+        help: CHECK_REDFISH,
+    },
+    // This comes last, because other messages include it as a detail.
+    KnownError {
+        words: REFUSED,
+        says: NOTHING_LISTENS,
+        help: "start the service on the device, or correct the address or the port",
+    },
 ];
 
 /// Explains why the command for a query failed.
 pub(super) fn diagnose(check: &Check, query: Query, reply: &Reply) -> Obstacle {
+    let mut obstacle = explain_reply(check, query, reply);
+    // sudo waits at its password prompt, and the agent prints nothing about that.
+    let is_timeout = matches!(reply, Reply::TimedOut(_)) || reply.contains(TIMED_OUT);
+    let runs_sudo = check.uses_sudo && matches!(query, Query::Status | Query::List);
+    if is_timeout
+        && runs_sudo
+        && let Some(help) = &mut obstacle.help
+    {
+        *help = format!(
+            "check that sudo does not wait for a password: the user needs a `NOPASSWD` rule for the agent's command; otherwise, {help}"
+        );
+    }
+    obstacle
+}
+
+fn explain_reply(check: &Check, query: Query, reply: &Reply) -> Obstacle {
     let is_virsh = matches!(query, Query::Domain | Query::Domains);
-    let is_virtd = matches!(check.agent.as_str(), "fence_virt" | "fence_xvm");
+    let is_virtd = check.uses_virtd();
     let subject = match &check.libvirt_uri {
         Some(uri) if is_virsh => check.quote(uri),
         _ => quote_value(&check.agent),
@@ -236,7 +293,7 @@ pub(super) fn explain_connection(check: &Check, reply: &Reply, subject: &str) ->
             "start `virtproxyd-{transport}.socket` or `libvirtd-{transport}.socket` there, or correct the port"
         )
     };
-    let message = format!("nothing listens on this port ({subject})");
+    let message = format!("{NOTHING_LISTENS} ({subject})");
     Some(Obstacle::failure(message, help))
 }
 
@@ -282,13 +339,25 @@ fn explain_unknown_failure(
         Some(line) => {
             // The agents in Python start each line with the time.
             let line = line.split_once("ERROR: ").map_or(&*line, |(_, rest)| rest);
-            let line = phrases::line(line.trim_start_matches("error: "));
+            let line = without_object_addresses(line.trim_start_matches("error: "));
+            let line = phrases::line(&line);
             format!("{subject} fails with {end}: {line}")
         }
         None => format!("{subject} fails with {end}"),
     };
     let help = "check the parameters of the device; the agent writes its errors to the system log";
     Obstacle::failure(message, help)
+}
+
+/// Removes the memory addresses that Python prints, as in `<Connection object at 0x7fa4>`. They change in each run.
+fn without_object_addresses(line: &str) -> String {
+    let mut parts = line.split(" object at 0x");
+    let mut text = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        text += " object";
+        text += part.trim_start_matches(|c: char| c.is_ascii_hexdigit());
+    }
+    text
 }
 
 #[cfg(test)]

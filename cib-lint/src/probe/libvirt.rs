@@ -1,19 +1,18 @@
 //! Examines the agents that fence libvirt domains.
 
-use cib_model::internal::suggest_name;
 use cib_model::libvirt::{LibvirtUri, is_readable_uuid, same_uuid};
-use cib_model::text::truncated_list;
 
 use super::check::Check;
+use super::claims::ListedDomain;
 use super::command::{Query, Reply};
 use super::diagnose::{LIBVIRT_IS_DOWN, NO_SUCH_DOMAIN, diagnose, explain_connection};
 use super::examine::{Examination, power};
 use super::machine::{Machine, Power, VIRSH_REPORTS_OFF};
 use super::obstacle::Obstacle;
+use super::ssh_options;
 
 /// The message of `virsh` for a domain that does not exist.
 const DOMAIN_IS_MISSING: &str = "failed to get domain";
-const MAX_LISTED_DOMAINS: usize = 8;
 
 /// Returns the URI under which this node reaches the libvirt of a device.
 ///
@@ -36,8 +35,7 @@ pub(super) fn uri_of(check: &Check) -> Option<String> {
         return None;
     }
     let options = check.parameter(&["ssh_options", "ssh-options"]);
-    let local = options.and_then(|options| options.split_once("LIBVIRT_DEFAULT_URI="));
-    let local = local.and_then(|(_, rest)| rest.split_whitespace().next());
+    let local = options.and_then(ssh_options::default_uri);
     let local = LibvirtUri::parse(local.unwrap_or("qemu:///system")).ok()?;
     let (driver, path) = (local.driver.text, local.path.text);
     let host = if host.contains(':') {
@@ -68,7 +66,11 @@ pub(super) fn examine_external(examination: &mut Examination<'_>) -> Result<Mach
     };
     if reply.contains(DOMAIN_IS_MISSING) {
         let names = examination.output(Query::Domains)?;
-        return Err(missing_domain(check, &check.quote(uri), names.lines()));
+        return Err(missing_domain(
+            check,
+            &check.quote(uri),
+            &read_names(&names),
+        ));
     }
     let machine = read_dominfo(&reply).ok_or_else(|| diagnose(check, Query::Domain, &reply))?;
     match examination.ask(Query::Connection)? {
@@ -137,7 +139,7 @@ fn explain_virsh_failure(
         && let Some(list) = ask_domains(examination)
         && let Some(names) = list.stdout_if_successful()
     {
-        let help = missing_domain(check, "", names.lines()).help;
+        let help = missing_domain(check, "", &read_names(names)).help;
         return Obstacle::failure(
             format!(
                 "`virsh` on the hypervisor does not find the domain {} (`fence_virsh`)",
@@ -169,8 +171,15 @@ pub(super) fn examine_virtd(examination: &mut Examination<'_>) -> Result<Machine
         if reported == Some(Power::On) {
             return Ok(Machine::new(Power::On, "on"));
         }
-        let names = domains.iter().map(|(name, ..)| *name);
-        return Err(missing_domain(check, "`fence_virtd`", names));
+        let listed = domains.iter().map(|(name, uuid, _)| ListedDomain {
+            name,
+            uuid: Some(*uuid).filter(|uuid| is_readable_uuid(uuid)),
+        });
+        return Err(missing_domain(
+            check,
+            "`fence_virtd`",
+            &listed.collect::<Vec<_>>(),
+        ));
     };
     // The list shows a paused domain as off.
     let mut machine = match reported {
@@ -189,28 +198,34 @@ fn read_listed_domain(line: &str) -> Option<(&str, &str, &str)> {
     Some((name.trim_end(), uuid, state))
 }
 
-fn missing_domain<'n>(
-    check: &Check,
-    place: &str,
-    names: impl Iterator<Item = &'n str>,
-) -> Obstacle {
-    let names: Vec<_> = names.map(str::trim).filter(|it| !it.is_empty()).collect();
-    let help = match suggest_name(&check.machine, names.iter().copied()) {
+/// Reads the output of `virsh list --name`.
+fn read_names(list: &str) -> Vec<ListedDomain<'_>> {
+    let names = list.lines().map(str::trim).filter(|name| !name.is_empty());
+    names
+        .map(|name| ListedDomain { name, uuid: None })
+        .collect()
+}
+
+/// Explains a domain that does not exist. The other domains are not offered: the device would stop the wrong machine.
+fn missing_domain(check: &Check, place: &str, domains: &[ListedDomain<'_>]) -> Obstacle {
+    let node = check.quote(&check.node);
+    let claims = check.claims.as_ref();
+    let meant =
+        claims.and_then(|claims| claims.likely_domain(&check.node, &check.machine, domains));
+    let mut help = match meant {
         Some(meant) => format!(
-            "did you mean {}? Domain names are case-sensitive",
+            "did you mean {}? Check first that {node} runs in this domain: the guest may also have moved",
             check.quote(meant)
         ),
-        None if names.is_empty() => {
-            "check the host and the driver: this hypervisor has no domains".to_owned()
-        }
         None => format!(
-            "use one of the existing domains: {}",
-            truncated_list(
-                names.iter().map(|name| check.quote(name)),
-                MAX_LISTED_DOMAINS
-            )
+            "find the hypervisor and the domain in which {node} runs: the guest may have moved or been renamed"
         ),
     };
+    if check.uses_virtd() {
+        help += "; also check the `uri` in /etc/fence_virt.conf on the hypervisor, which may select another driver";
+    } else if domains.is_empty() {
+        help += "; also check the driver, because this hypervisor has no domains";
+    }
     let domain = check.quote(&check.machine);
     Obstacle::failure(format!("{place} has no domain {domain}"), help)
 }

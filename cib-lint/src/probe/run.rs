@@ -6,6 +6,7 @@ use std::time::{Duration, Instant};
 
 use super::check::Check;
 use super::command::{Command, Query, Reply};
+use super::diagnose::NO_POWER_STATE;
 use super::examine::examine;
 use super::machine::Machine;
 use super::obstacle::Obstacle;
@@ -17,12 +18,13 @@ const MAX_PARALLEL: usize = 16;
 /// The time after which no further command is started.
 const DEADLINE: Duration = Duration::from_secs(120);
 /// Parts of the messages for a login that was, or may have been, refused. Another attempt could lock the account.
-const REFUSED_LOGINS: [&str; 5] = [
+const REFUSED_LOGINS: [&str; 6] = [
     "connect/login",
     "Permission denied (",
     "Permission denied, ",
     "authentication failed",
     "Unauthorized",
+    NO_POWER_STATE,
 ];
 
 /// Runs the checks, and returns their results in the same order. `advance` is called after each check.

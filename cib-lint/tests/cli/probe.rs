@@ -5,6 +5,7 @@ mod fencer;
 mod inputs;
 mod libvirt;
 mod node;
+mod remedies;
 
 use node::{Node, device, levels};
 use serde_json::Value;

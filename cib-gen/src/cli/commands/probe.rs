@@ -58,7 +58,7 @@ pub(in crate::cli) fn run(
     for note in plan.notes.iter().filter(|note| note.is_warning()) {
         messages.note(note, &secrets);
     }
-    let planned = PlannedChecks::new(&spec, &plan);
+    let planned = PlannedChecks::new(&spec, &plan, cluster.as_ref());
     let status = cluster.as_ref().map(|cluster| cluster.cib);
     let mut verdicts = planned.verdicts(&run_checks(&planned.checks), status);
     probe::compare_with_cluster(&mut verdicts, status);

@@ -16,7 +16,7 @@ use series::Series;
 use super::site::TestSite;
 use crate::containers::user::{apply_spec, require_cib_lint};
 
-/// The wrong verdicts are limits that `docs/cib-lint/probe.md` names. Where only the cause differs, the verdict is right.
+/// The wrong verdicts are limits that `docs/cib-lint/probe.md` names.
 const KNOWN: &[Known] = &[
     Known {
         reason: "only a real fencing shows whether the account may switch",
@@ -30,28 +30,6 @@ const KNOWN: &[Known] = &[
             "virsh: another running domain",
             "ipmi: board of another running machine",
         ],
-    },
-    Known {
-        reason: "the agent only times out, and the help lists other possible causes",
-        release: "",
-        cases: &[
-            "cause of virsh: sudo rule withdrawn",
-            "cause of xvm: libvirtd stopped",
-        ],
-    },
-    Known {
-        reason: "the probe quotes the error of fence_redfish without explaining it",
-        release: "",
-        cases: &[
-            "cause of redfish: password changed",
-            "cause of redfish: service stopped",
-            "cause of redfish: unknown system in the CIB",
-        ],
-    },
-    Known {
-        reason: "the help offers the remaining domains, and does not mention a move",
-        release: "",
-        cases: &["cause of libvirt: guest moved, old definition removed"],
     },
 ];
 

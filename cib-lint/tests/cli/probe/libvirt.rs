@@ -127,7 +127,7 @@ fn fence_xvm_names_a_missing_domain_and_the_key() {
     );
     let probe = |script: &str| Node::new(&xvm).answers("fence_xvm", script).probe().1;
     let list = format!("if has action=list; then echo 'other {UUID}1 on'; else {OFF}; fi");
-    assert_failed(&probe(&list), "has no domain `vm2`", "`other`");
+    assert_failed(&probe(&list), "has no domain `vm2`", "may have moved");
     let silent = "echo Timed out waiting for response; exit 1";
     assert_failed(&probe(silent), "does not answer", "compare the key file");
 }
