@@ -154,7 +154,7 @@ impl<'v, 'c> Probe<'v, 'c> {
             if result == Outcome::Passed && name != report.from && disputed.contains(&&*name) {
                 result = Outcome::NotChecked;
                 report.notes.push(format!(
-                    "the devices for {} answer, but its fencing may not work: `cib-lint fencing --live` shows why",
+                    "the devices for {} answer, but its fencing may not work: see the lines with `!` in the report of `cib-lint fencing`",
                     quote_value(&name)
                 ));
             }

@@ -247,6 +247,10 @@ fn explain_reply(check: &Check, query: Query, reply: &Reply) -> Obstacle {
             ),
             if is_virtd {
                 VIRTD_IS_SILENT
+            } else if check.agent == "fence_virsh"
+                && check.parameter(&["password", "passwd"]).is_some()
+            {
+                "connect from this node by hand: the password may be wrong, so that ssh asks again; or the host may be down, or a firewall may drop the packets"
             } else {
                 "connect from this node by hand: the host may be down, a firewall may drop the packets, the login may wait for another password, or the service may hang"
             },

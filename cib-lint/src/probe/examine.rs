@@ -108,7 +108,16 @@ pub(super) fn power(reply: &Reply) -> Option<Power> {
 impl Examination<'_> {
     /// Runs the command for a query, unless the caller does not ask this question.
     pub(super) fn ask(&mut self, query: Query) -> Result<Option<Reply>, Obstacle> {
-        let command = Command::new(self.check, self.interface, query)?;
+        self.ask_as(self.check, query)
+    }
+
+    /// Like [`Self::ask`], with the settings of a variant of the check.
+    pub(super) fn ask_as(
+        &mut self,
+        check: &Check,
+        query: Query,
+    ) -> Result<Option<Reply>, Obstacle> {
+        let command = Command::new(check, self.interface, query)?;
         Ok((self.ask)(query, &command))
     }
 

@@ -96,7 +96,11 @@ pub(super) fn examine_virsh(examination: &mut Examination<'_>) -> Result<Machine
     let is_missing = info
         .as_ref()
         .is_some_and(|it| it.contains(DOMAIN_IS_MISSING));
-    match (power, info.as_ref().and_then(read_dominfo)) {
+    let mut domain = info.as_ref().and_then(read_dominfo);
+    if domain.is_none() && matches!(info, Some(Reply::Ended { .. })) {
+        domain = find_with_other_driver(examination);
+    }
+    match (power, domain) {
         (Power::On, Some(domain)) if domain.power == Power::On => Ok(domain),
         (Power::On, _) => Ok(Machine::new(Power::On, "running")),
         (_, Some(domain)) if domain.power == Power::On => Err(Obstacle::false_success(
@@ -111,6 +115,22 @@ pub(super) fn examine_virsh(examination: &mut Examination<'_>) -> Result<Machine
         (_, None) if is_missing => Ok(Machine::new(Power::Missing, "not defined")),
         (_, None) => Ok(Machine::new(Power::Off, "shut off")),
     }
+}
+
+/// Looks for a domain that QEMU does not have. Unless `ssh_options` select a driver, the agent uses the hypervisor's
+/// default, which this node cannot know.
+fn find_with_other_driver(examination: &mut Examination<'_>) -> Option<Machine> {
+    let check = examination.check;
+    let options = check.parameter(&["ssh_options", "ssh-options"]);
+    if options.and_then(ssh_options::default_uri).is_some() {
+        return None;
+    }
+    let rest = check.libvirt_uri.as_ref()?.strip_prefix("qemu+")?;
+    ["lxc", "xen"].into_iter().find_map(|driver| {
+        let mut other = check.clone();
+        other.libvirt_uri = Some(format!("{driver}+{rest}"));
+        read_dominfo(&examination.ask_as(&other, Query::Domain).ok()??)
+    })
 }
 
 /// Explains a failure of `fence_virsh`, which has one message for all failed logins, and one for all errors of `virsh`.

@@ -60,7 +60,10 @@ pub fn nagios(report: Result<&StatusReport, &str>, out: &mut dyn Write) -> io::R
     let text = report.map_or_else(str::to_owned, |report| {
         let summary = &report.summary;
         match (&concerns(report)[..], unread(report)) {
-            _ if report.has_alarm() => summary.clone(),
+            _ if report.has_alarm() => match probed::first_failure(report) {
+                Some(failure) => format!("{summary}; {failure}"),
+                None => summary.clone(),
+            },
             ([], None) => report.headline(),
             ([], Some(unread)) => format!("{summary}, but {unread}"),
             ([only], _) => format!("{summary}, but {only}"),

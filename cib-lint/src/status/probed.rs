@@ -18,6 +18,11 @@ impl super::StatusReport {
     }
 }
 
+/// Returns the most serious failure of the probe, which no other alarm may hide.
+pub(super) fn first_failure(report: &super::StatusReport) -> Option<String> {
+    report.probe.as_ref()?.failures().into_iter().next()
+}
+
 /// Returns the name, description and value of each number of a probe.
 pub(super) fn gauges(probe: &ProbeReport) -> [(&'static str, &'static str, Option<usize>); 3] {
     [

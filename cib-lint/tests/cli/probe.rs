@@ -272,6 +272,21 @@ fn monitoring_reports_the_probe() {
 }
 
 #[test]
+fn failed_start_does_not_hide_the_probe() {
+    let node = healthy(&bmc("f")).answers("fence_ipmilan", "exit 1");
+    let cib = node.0.read("cib.xml");
+    let failed = cib.replacen(r#"rc-code="0""#, r#"rc-code="1""#, 1);
+    node.0.write("cib.xml", failed);
+    let line = node
+        .run(&["status", "--live", "--probe", "--format", "nagios"])
+        .stdout;
+    assert!(
+        line.contains("; node1 cannot fence node2 with f: "),
+        "{line}"
+    );
+}
+
+#[test]
 fn json_matches_the_schemas() {
     let node = Node::with(&(bmc("bmc") + &pdu("pdu", &[])), &levels(&["bmc", "pdu"]))
         .answers("fence_ipmilan", OFF);

@@ -50,6 +50,16 @@ fn believes_the_agent_instead_of_virsh() {
 }
 
 #[test]
+fn finds_domain_under_the_default_driver_of_the_hypervisor() {
+    let only_lxc = format!(
+        "case \"$*\" in *lxc+ssh://*) ;; *) echo 'error: failed to get domain' >&2; exit 1 ;; esac\n{}",
+        VIRSH.replace(": yes", ": no")
+    );
+    let node = Node::new(&virsh("f", "192.0.2.1", KEY)).answers("virsh", &only_lxc);
+    assert_failed(&node.probe().1, "is transient", "virsh define");
+}
+
+#[test]
 fn off_for_an_online_node_fails_without_virsh() {
     let node =
         Node::new(&virsh("f", "192.0.2.1", ("password", "hunter2"))).answers("fence_virsh", OFF);
