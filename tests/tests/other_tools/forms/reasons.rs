@@ -75,6 +75,10 @@ pub(super) fn explain(comparison: &Comparison<'_>) -> Option<&'static str> {
             "the tool sorts the nodes and resources, whose order breaks ties in the scheduler",
         ),
         (
+            form == Form::CrmOutput && !changes_answer && !xml.contains("<cluster_property_set"),
+            "without any cluster option, the output of crm looks like an excerpt",
+        ),
+        (
             form == Form::XmlWithoutNodes
                 && !changes_answer
                 && loses_only(comparison, &NEED_ALL_NODES),
