@@ -79,6 +79,10 @@ pub(super) fn explain(comparison: &Comparison<'_>) -> Option<&'static str> {
             "without any cluster option, the output of crm looks like an excerpt",
         ),
         (
+            is_pcs_script && is_only_simulated && has(has_no_command),
+            "pcs prints no command for a location with a role, or a colocation with `influence`",
+        ),
+        (
             form == Form::XmlWithoutNodes
                 && !changes_answer
                 && loses_only(comparison, &NEED_ALL_NODES),
@@ -125,6 +129,11 @@ fn is_telling_state(node: Node<'_, '_>) -> bool {
         Some("cluster-infrastructure") => value != "corosync",
         _ => false,
     }
+}
+
+fn has_no_command(node: Node<'_, '_>) -> bool {
+    (node.has_tag_name("rsc_location") && node.has_attribute("role"))
+        || node.has_attribute("influence")
 }
 
 /// Returns whether an element sets or reads a node attribute or utilization.
