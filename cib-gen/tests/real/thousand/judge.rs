@@ -98,7 +98,14 @@ impl Case<'_> {
         let findings = report.findings();
         let findings = findings.filter(|finding| finding.severity > Severity::Info);
         let is_alone = self.wanted.spec.guests().len() == 1;
+        let is_planned = |id: &str| self.made.plan.devices.iter().any(|device| device.id == id);
         let findings = findings.filter(|finding| match finding.rule.id {
+            // Without a list of nodes, the new devices name them, which reveals a device of the base that none may use.
+            "fence-device-unusable"
+                if text.contains("<nodes/>") && !is_planned(&finding.subject.id) =>
+            {
+                false
+            }
             // A single node has no peer that could fence it.
             "fence-device-unusable" => !is_alone,
             // Enabling fencing reveals the other nodes that the base cannot fence.
@@ -114,12 +121,7 @@ impl Case<'_> {
                 !self.made.plan.notes.contains(&Note::NoPriorities)
             }
             // An earlier device for a whole host can be left with one guest, which the specification no longer has.
-            "fence-device-without-ban" => self
-                .made
-                .plan
-                .devices
-                .iter()
-                .any(|device| device.id == finding.subject.id),
+            "fence-device-without-ban" => is_planned(&finding.subject.id),
             rule => !LEFTOVER_RULES.contains(&rule),
         });
         findings

@@ -13,8 +13,8 @@ pub(crate) static RULE: Rule = Rule {
     why: "`pcs cluster cib-push` replaces the configuration with the file. A change that the cluster got after \
           `pcs cluster cib` saved the file is not in it. With `--config` or `scope=`, the push succeeds and removes \
           that change. Without them, it does the same, or fails because the file is too old.",
-    remedy: "Save the copy after the last direct change, or make that change in the copy too. With \
-             `diff-against=`, the push applies only the changes to the copy.",
+    remedy: "Save the copy after the last direct change, or make that change in the copy too. With the option \
+             `diff-against`, the push applies only the changes to the copy.",
     references: &["https://github.com/ClusterLabs/pcs/blob/main/pcs/pcs.8.in"],
     bad: &[Example::new(
         "The push removes the fence device",
