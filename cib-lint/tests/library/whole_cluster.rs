@@ -345,6 +345,13 @@ fn names_missing_push() {
 }
 
 #[test]
+fn suggests_no_push_that_undoes_changes() {
+    let on_copy = VIP.replace("pcs ", "pcs -f new.xml ");
+    let source = script(&[SETUP, "pcs cluster cib new.xml\n", FENCE_ALL, &on_copy]);
+    assert!(help(&source, "cib-never-pushed").starts_with("save the copy after"));
+}
+
+#[test]
 fn exported_file_is_a_copy() {
     let export = "export CIB_file=/root/draft.xml\n";
     let source = script(&[DISABLE, export, ENABLE]);

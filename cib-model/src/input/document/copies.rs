@@ -5,6 +5,10 @@ use crate::input::calls::{self, Program};
 use crate::input::shell::Command;
 use crate::text::{SourceFile, SyntaxError, quote_value};
 
+/// The remedy for a copy that lacks changes of the cluster, so that its push would undo them.
+const STALE_HELP: &str =
+    "save the copy after the last direct change to the cluster, and push it after its own changes";
+
 /// A copy whose last changes no command loads into the cluster.
 pub(in crate::input) struct UnpushedCopy {
     /// The indexes of the parts that make these changes.
@@ -60,9 +64,19 @@ impl Contents {
             // A guide can name the push in a sentence.
             let is_told = self.is_guide && rest.is_some_and(|rest| rest.contains("push"));
             if has_cluster && !is_told && !self.used_copies.contains(name) {
+                let saved = self.saved_copies.get(name).copied().unwrap_or(0);
+                let is_stale = self
+                    .conditions
+                    .iter()
+                    .skip(saved)
+                    .any(|own| !is_on_copy(own));
+                let mut error = never_pushed(name, &self.parts[*first]);
+                if is_stale {
+                    STALE_HELP.clone_into(&mut error.help);
+                }
                 copies.push(UnpushedCopy {
                     parts: parts.clone(),
-                    error: never_pushed(name, &self.parts[*first]),
+                    error,
                 });
             }
         }
