@@ -7,7 +7,6 @@
 
 mod example;
 #[cfg(feature = "cli")]
-mod fixable;
 #[cfg(feature = "html")]
 mod html;
 #[cfg(feature = "cli")]
@@ -22,8 +21,6 @@ use cib_model::facts;
 use cib_model::text::Language;
 use cib_rules::{Category, Example, Rule};
 use example::ExampleFile;
-#[cfg(feature = "cli")]
-pub(crate) use fixable::has_fix;
 #[cfg(feature = "html")]
 pub(crate) use html::html;
 #[cfg(feature = "cli")]

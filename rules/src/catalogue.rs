@@ -2,6 +2,7 @@
 //! then adds it to [`ALL`].
 
 use crate::rule::Rule;
+use crate::traits::Traits;
 
 mod acls {
     pub(super) mod acl_old_syntax;
@@ -622,6 +623,29 @@ static IDS_OF_RULES: [&str; ALL.len()] = {
 // Rules are constants so that their texts are emitted here, away from the code that every run pages in. Only the rules
 // that are also exported below are statics, so that each has a single address.
 pub static ALL: &[&Rule] = &include!(concat!(env!("OUT_DIR"), "/all.rs"));
+
+/// The traits of the rules in [`ALL`], in the same order.
+static TRAITS: [Option<Traits>; ALL.len()] = include!(concat!(env!("OUT_DIR"), "/traits.rs"));
+
+/// Returns the traits that a rule declares in its file.
+pub fn declared_traits(rule: &Rule) -> Option<&'static Traits> {
+    TRAITS[IDS_OF_RULES.binary_search(&rule.id).ok()?].as_ref()
+}
+
+/// The ids of the rules that other crates refer to one by one. Unlike strings, they are checked by the compiler.
+#[expect(missing_docs, reason = "each constant has the name of its rule")]
+pub mod ids {
+    use super::{fencing, location, primitives, status};
+
+    pub const FENCE_VIRSH_DEFAULT_DRIVER: &str = fencing::fence_virsh_default_driver::RULE.id;
+    pub const FENCING_DISABLED: &str = fencing::fencing_disabled::RULE.id;
+    pub const HYPERVISOR_URI_IMPLICIT_TLS: &str = fencing::hypervisor_uri_implicit_tls::RULE.id;
+    pub const HYPERVISOR_URI_UNENCRYPTED: &str = fencing::hypervisor_uri_unencrypted::RULE.id;
+    pub const NODE_WITHOUT_FENCING: &str = fencing::node_without_fencing::RULE.id;
+    pub const PARAMETER_UNKNOWN: &str = primitives::parameter_unknown::RULE.id;
+    pub const RESOURCE_FAILED: &str = status::resource_failed::RULE.id;
+    pub const SERVICE_WITHOUT_FAILOVER: &str = location::service_without_failover::RULE.id;
+}
 
 /// The rule for a `cib-lint` allow comment that suppresses no finding.
 pub static ALLOW_WITHOUT_EFFECT: &Rule = &schema::allow_without_effect::RULE;

@@ -102,6 +102,7 @@ impl From<Finding> for finding::Finding {
     fn from(finding: Finding) -> Self {
         Self {
             correction: Vec::new(),
+            meaning: None,
             plural: None,
             message: finding.message,
             primary: finding.primary,

@@ -18,6 +18,15 @@ use crate::context::cache::QueryCache;
 use crate::finding::Finding;
 use crate::overrides::ProfileOverride;
 
+/// The reason why a rule has given up, although the configuration may have its problem.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Skip {
+    /// A phrase that can follow "because".
+    pub reason: String,
+    /// What would let the rule run.
+    pub help: &'static str,
+}
+
 /// The input of a rule's check function, and the collector of its findings.
 #[derive(Debug)]
 pub struct Context<'c> {
@@ -45,6 +54,7 @@ pub struct Context<'c> {
     #[doc(hidden)]
     pub shows_commands: bool,
     findings: Vec<Finding>,
+    pub(crate) skips: Vec<Skip>,
     /// Cached results of queries that several rules make.
     pub(crate) cache: Arc<QueryCache<'c>>,
 }
@@ -69,6 +79,7 @@ impl<'c> Context<'c> {
             advises: true,
             shows_commands: true,
             findings: Vec::new(),
+            skips: Vec::new(),
             cache: Arc::default(),
         }
     }
@@ -78,6 +89,7 @@ impl<'c> Context<'c> {
     pub fn fork(&self) -> Self {
         Self {
             findings: Vec::new(),
+            skips: Vec::new(),
             cache: Arc::clone(&self.cache),
             ..*self
         }
@@ -86,6 +98,12 @@ impl<'c> Context<'c> {
     /// Records a finding.
     pub fn report(&mut self, finding: impl Into<Finding>) {
         self.findings.push(finding.into());
+    }
+
+    /// Records that the rule gives up, so that the report does not count it as passed.
+    pub(crate) fn skip(&mut self, reason: impl Into<String>, help: &'static str) {
+        let reason = reason.into();
+        self.skips.push(Skip { reason, help });
     }
 
     /// Calls `find` for each operation in use, and records its findings. Whether `find` returns a finding may depend

@@ -23,6 +23,7 @@ use cib_model::{Cluster, Span, facts};
 
 use crate::fix::{Fix, Safety};
 use crate::severity::Severity;
+use crate::traits::{CoreCheck, FencingEffect, Meaning};
 
 /// One problem at one location, with advice on how to fix it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -49,6 +50,8 @@ pub struct Finding {
     pub correction: Vec<Edit>,
     /// The message for several findings of this kind, without their number: "nodes cannot be fenced".
     pub plural: Option<Cow<'static, str>>,
+    /// The meaning, if it differs from the traits of the rule.
+    pub(crate) meaning: Option<Meaning>,
 }
 
 /// A source location with an optional annotation.
@@ -89,6 +92,7 @@ impl Finding {
             fix: None,
             correction: Vec::new(),
             plural: None,
+            meaning: None,
         }
     }
 
@@ -206,6 +210,23 @@ impl Finding {
 }
 
 impl Finding {
+    /// Declares a core check and an effect that differ from the traits of the rule.
+    #[must_use]
+    pub(crate) fn means(mut self, check: CoreCheck, effect: FencingEffect) -> Self {
+        self.meaning = Some(Meaning {
+            core_check: Some(check),
+            effect,
+        });
+        self
+    }
+
+    /// Declares that this finding concerns no core check, although others of its rule do.
+    #[must_use]
+    pub(crate) fn not_core(mut self) -> Self {
+        self.meaning = Some(Meaning::NOT_CORE);
+        self
+    }
+
     /// Sets the message for several findings of this kind. See [`Finding::plural`].
     #[must_use]
     pub(crate) fn plural(mut self, message: impl Into<Cow<'static, str>>) -> Self {

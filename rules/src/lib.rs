@@ -58,6 +58,8 @@ mod context;
 pub mod finding;
 mod fix;
 mod host_lists;
+#[doc(hidden)]
+pub mod internal;
 mod node_names;
 mod overrides;
 mod prelude;
@@ -65,6 +67,7 @@ mod references;
 mod rule;
 mod severity;
 mod shared;
+mod traits;
 
 pub use catalogue::{ALL, find};
 pub use compat::*;

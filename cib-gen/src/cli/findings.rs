@@ -5,28 +5,11 @@ use std::collections::HashMap;
 
 use cib_lint::{Area, Config, FileReport, Linter, ReportedFinding, Severity};
 use cib_model::{SourceFile, Version};
+use cib_rules::internal::{ids, traits};
 
 use crate::diagnostic::note::Note;
 use crate::generate::output::Generated;
 use crate::plan::Device;
-
-/// Rules about the node list in `corosync.conf`. They are reported at any severity, because missing names make the file
-/// less useful than the user expects.
-const NODE_LIST_RULES: [&str; 5] = [
-    "corosync-node-name-repeated",
-    "corosync-node-not-in-cib",
-    "corosync-node-without-name",
-    "corosync-nodelist-missing",
-    "node-not-in-corosync",
-];
-
-/// Rules that find options or other devices in the base that defeat the planned devices.
-const CONFLICT_RULES: [&str; 4] = [
-    "fence-action-stops-nothing",
-    "fence-race",
-    "libvirt-off-unverified",
-    "watchdog-timeout-with-sbd-disk",
-];
 
 /// A cib-lint finding, formatted for display.
 #[derive(Debug)]
@@ -60,12 +43,13 @@ pub(super) fn relevant_findings(
             .any(|device| finding_concerns_device(finding, device))
     };
     let concerned = |finding: &&ReportedFinding| {
+        let traits = traits(finding.rule);
         let is_quorum = finding.rule.area == Area::Quorum;
         let is_warning = finding.severity > Severity::Info;
-        let is_beside = CONFLICT_RULES.contains(&finding.rule.id);
         let is_new = is_ours(finding) && !repeats_note(finding, &generated.plan.notes);
-        (is_warning && (is_new || is_quorum || is_beside))
-            || NODE_LIST_RULES.contains(&finding.rule.id)
+        // Even an info about the node list counts: missing names make the file less useful than the user expects.
+        (is_warning && (is_new || is_quorum || traits.defeats_other_devices))
+            || traits.is_about_node_list
     };
     let mut messages: Vec<LintMessage> = Vec::new();
     let mut indexes: HashMap<String, usize> = HashMap::new();
@@ -98,9 +82,9 @@ fn repeats_note(finding: &ReportedFinding, notes: &[Note]) -> bool {
                 (note, finding.rule.id),
                 (
                     Note::NotEncrypted { .. } | Note::PasswordInClear { .. },
-                    "hypervisor-uri-unencrypted"
-                ) | (Note::ImplicitTls { .. }, "hypervisor-uri-implicit-tls")
-                    | (Note::DriverNotTold { .. }, "fence-virsh-default-driver")
+                    ids::HYPERVISOR_URI_UNENCRYPTED
+                ) | (Note::ImplicitTls { .. }, ids::HYPERVISOR_URI_IMPLICIT_TLS)
+                    | (Note::DriverNotTold { .. }, ids::FENCE_VIRSH_DEFAULT_DRIVER)
             )
         })
 }
@@ -140,17 +124,4 @@ fn finding_concerns_device(finding: &ReportedFinding, device: &Device) -> bool {
         None => device.id == subject.id,
     };
     subject.kind == "primitive" && same
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn all_listed_rules_exist() {
-        let all = Config::default().rules;
-        for id in NODE_LIST_RULES.into_iter().chain(CONFLICT_RULES) {
-            assert!(all.iter().any(|rule| rule.id == id), "{id}");
-        }
-    }
 }

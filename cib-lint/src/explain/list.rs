@@ -3,8 +3,8 @@
 use std::fmt::Write as _;
 
 use cib_rules::Rule;
+use cib_rules::internal::traits;
 
-use super::fixable::has_fix;
 use super::terminal::paint_severity;
 use crate::report::hints::FIX;
 use crate::text::phrases::count;
@@ -58,7 +58,7 @@ pub(crate) fn list(rules: &[&'static Rule], color: bool, width: usize) -> String
 }
 
 fn cells(rule: &'static Rule) -> [String; 4] {
-    let id = if has_fix(rule) {
+    let id = if traits(rule).has_fix {
         format!("{} {FIX_MARK}", rule.id)
     } else {
         rule.id.to_owned()

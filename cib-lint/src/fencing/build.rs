@@ -19,6 +19,7 @@ use cib_model::internal::{fencing_members, fencing_nodes};
 use cib_model::secrets::password_in_uri;
 use cib_model::value::Duration;
 use cib_model::{Cluster, SourceFile, Version};
+use findings::FencingFindings;
 use truncate::{ListDetail, nodes_needing_full_lists};
 
 use super::labels::{CANNOT_WORK, CONDITION, FINDING, LEVEL_STOPS_NOTHING, UNLISTED};
@@ -66,12 +67,16 @@ impl FencingReport {
 
     /// Like [`FencingReport::for_display`], but also uses the files of the nodes.
     pub(crate) fn of_project_for_display(project: &Project<'_>) -> Option<Self> {
-        Self::build(
-            project.cluster,
-            project.companions,
-            project.hosts,
-            ListDetail::Short,
-        )
+        Self::with_hosts(project.cluster, project.companions, project.hosts)
+    }
+
+    /// Implements [`FencingReport::of_project_for_display`].
+    pub(crate) fn with_hosts(
+        cluster: &Cluster<'_>,
+        companions: &Companions<'_>,
+        hosts: &HostFiles<'_>,
+    ) -> Option<Self> {
+        Self::build(cluster, companions, hosts, ListDetail::Short)
     }
 
     fn build(
@@ -82,12 +87,13 @@ impl FencingReport {
     ) -> Option<Self> {
         let name = cluster.option("cluster-name");
         let name = name.filter(|name| !name.conditional && !name.is_hidden());
-        let (findings, doubts) = findings::by_device(cluster, companions, hosts);
+        let findings = FencingFindings::new(cluster, companions, hosts);
         let hypervisors = hypervisors::weaknesses_by_node(cluster);
         let fenced = |node, lists| {
             let mut fencing = cluster.fencing_with(node, companions);
-            fencing.verdict = doubts.verdict(&fencing);
-            fenced_node(&fencing, cluster, (&findings, &hypervisors), lists)
+            let messages = findings.of_node(&fencing);
+            fencing.verdict = findings.doubts.verdict(&fencing);
+            fenced_node(&fencing, cluster, &messages, &hypervisors, lists)
         };
         let all = fencing_nodes(cluster)?;
         let mut nodes: Vec<FencedNode> = all.iter().map(|node| fenced(node, lists)).collect();
@@ -115,16 +121,11 @@ impl FencingReport {
 fn fenced_node<'c>(
     fencing: &NodeFencing<'_, 'c>,
     cluster: &Cluster<'c>,
-    (findings, hypervisors): (&BTreeMap<String, Vec<String>>, &BTreeMap<String, Weakness>),
+    findings: &[&String],
+    hypervisors: &BTreeMap<String, Weakness>,
     lists: ListDetail,
 ) -> FencedNode {
     let node = &fencing.node;
-    let devices = fencing.steps.iter().flat_map(|step| &step.devices);
-    let devices: BTreeSet<_> = devices.map(|device| device.name).collect();
-    let findings = devices
-        .into_iter()
-        .filter_map(|id| findings.get(id))
-        .flatten();
     // The weakness that all fencing depends on one host says the same.
     let is_shared = |it: &ModelWeakness<'_, '_>| matches!(it, ModelWeakness::SharedEndpoint(_));
     let hypervisor = hypervisors.get(&*node.name);
@@ -157,7 +158,11 @@ fn fenced_node<'c>(
             .map(|it| weakness(it, &fencing.steps))
             .chain(hypervisor.cloned())
             .chain(cluster.fencing_condition(fencing).map(condition))
-            .chain(findings.map(|text| Weakness::new(FINDING, text.clone())))
+            .chain(
+                findings
+                    .iter()
+                    .map(|text| Weakness::new(FINDING, (*text).clone())),
+            )
             .chain(cluster.nodes().is_none().then(unlisted))
             .collect(),
     }

@@ -3,31 +3,12 @@
 use cib_model::input::{FileId, Translation};
 use cib_rules::Rule;
 use cib_rules::finding::Finding;
+use cib_rules::internal::traits;
 use foldhash::HashSet;
 
 use super::RelatedFiles;
 use super::survey::CibInfo;
 use super::{Linter, RuleFindings};
-
-/// The rules that report two definitions which cannot both be meant. Alternatives are such definitions.
-const CONFLICT_RULES: [&str; 16] = [
-    "colocation-impossible",
-    "colocation-outweighed",
-    "colocations-opposite",
-    "constraint-inside-clone",
-    "constraint-repeated",
-    "device-mounted-twice",
-    "duplicate-id",
-    "fence-plug-shared",
-    "location-contradicted",
-    "location-tied-at-infinity",
-    "operation-repeated",
-    "order-duplicate",
-    "order-redundant",
-    "ordering-loop",
-    "remote-address-shared",
-    "unique-parameter-shared",
-];
 
 impl Linter {
     /// Adds the findings of the alternatives in a text, except those that repeat the location or message of another.
@@ -80,18 +61,6 @@ pub(super) fn is_between_branches(
     translation: &Translation,
 ) -> bool {
     let mut related = finding.related.iter().filter(|it| it.file == FileId::Cib);
-    CONFLICT_RULES.contains(&rule.id)
+    traits(rule).reports_conflict
         && related.any(|it| translation.may_exclude(finding.primary.span, it.span))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::CONFLICT_RULES;
-
-    #[test]
-    fn conflict_rules_exist() {
-        for id in CONFLICT_RULES {
-            assert!(cib_rules::ALL.iter().any(|rule| rule.id == id), "{id}");
-        }
-    }
 }

@@ -14,6 +14,7 @@ use cib_model::resolved::Model;
 use cib_model::schema::ValidationReport;
 use cib_model::text::Language;
 use cib_model::{Cluster, Parsed, Span};
+use cib_rules::internal::{meaning, traits};
 use cib_rules::{Context, Rule, reading};
 
 impl Linter {
@@ -71,7 +72,7 @@ impl Linter {
             };
             trials.link(links);
             for (rule, finding) in found.iter().flatten() {
-                if breaks_fencing(&cluster, rule, finding) {
+                if breaks_fencing(rule, meaning(&cluster, rule, finding)) {
                     links.broken_fencing.insert(FindingId::new(
                         rule,
                         &finding.subject,
@@ -93,14 +94,6 @@ impl Linter {
         found: &mut [RuleFindings],
         survey: &mut CibInfo,
     ) {
-        const ABOUT_AGENTS: [&str; 6] = [
-            "agent-",
-            "fence-agent-",
-            "parameter-",
-            "fence-parameter-misspelt",
-            "operation-unsupported",
-            "operation-timeout-below-advised",
-        ];
         for shipped in &self.config.shipped_agents {
             for primitive in cluster.primitives() {
                 let agent = primitive.agent_name();
@@ -109,10 +102,16 @@ impl Linter {
                 {
                     continue;
                 }
+                let operations = cluster.operations(primitive);
+                let mut subjects: Vec<_> = operations
+                    .into_iter()
+                    .map(|operation| operation.id())
+                    .collect();
+                subjects.push(primitive.id());
                 for findings in &mut *found {
                     findings.retain(|(rule, finding)| {
-                        finding.subject.id != primitive.id()
-                            || !ABOUT_AGENTS.iter().any(|start| rule.id.starts_with(start))
+                        !traits(rule).uses_agent_metadata
+                            || !subjects.contains(&&*finding.subject.id)
                     });
                 }
                 let entry = NotChecked::new(

@@ -6,6 +6,7 @@ use cib_model::secrets::Secrets;
 use cib_model::text::{Language, SyntaxError, prose_list};
 use cib_model::{Cluster, SourceFile, Span};
 use cib_rules::Rule;
+use cib_rules::internal::ids;
 use foldhash::HashSet;
 
 use super::{Config, Linter};
@@ -108,11 +109,11 @@ impl CibInfo {
             .target_release()
             .map(|target| RollingUpgrade::of(cluster, companions, target, linter.config.platform));
         self.unjudged.extend(unjudged::variables(file, cluster));
-        if !linter.is_enabled("resource-failed") {
+        if !linter.is_enabled(ids::RESOURCE_FAILED) {
             let status = unjudged::status(file, cluster, linter.config.now);
             self.unjudged.extend(status);
         }
-        if linter.is_enabled("node-without-fencing") {
+        if linter.is_enabled(ids::NODE_WITHOUT_FENCING) {
             self.unjudged.extend(unjudged::nodes(file, cluster));
             self.unjudged
                 .extend(unjudged::fencing(file, cluster, companions));
@@ -121,7 +122,7 @@ impl CibInfo {
         self.unjudged.extend(unjudged::script(file, cluster));
         self.unjudged.extend(unjudged::constraints(file, cluster));
         self.unjudged.extend(unjudged::set_order(file, cluster));
-        if linter.is_enabled("parameter-unknown") {
+        if linter.is_enabled(ids::PARAMETER_UNKNOWN) {
             let agents = unjudged::agents(file, cluster, &["ocf", "stonith"]);
             self.unjudged.extend(agents);
         }

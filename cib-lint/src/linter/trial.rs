@@ -7,6 +7,7 @@ use cib_model::Cluster;
 use cib_model::input::Companions;
 use cib_model::internal::with_files_of;
 use cib_model::text::{Edit, apply_edits, quote_value};
+use cib_rules::internal::meaning;
 use cib_rules::{Rule, Severity};
 
 use super::causes::severity;
@@ -116,7 +117,8 @@ impl Trial<'_, '_, '_> {
             return None;
         }
         let mut findings = self.findings(cib_rules::ALL).into_iter();
-        let (rule, _) = findings.find(|(rule, finding)| breaks_fencing(cluster, rule, finding))?;
+        let (rule, _) = findings
+            .find(|(rule, finding)| breaks_fencing(rule, meaning(cluster, rule, finding)))?;
         Some(rule)
     }
 

@@ -4,7 +4,7 @@ mod groups;
 
 use cib_model::cluster::{ActiveInstance, ClusterResource, RecordedFailure};
 use cib_model::drill::{Drill, PlanAction};
-use cib_model::input::Companions;
+use cib_model::input::{Companions, HostFiles};
 use cib_model::secrets::Secrets;
 use cib_model::text::{quote_value, suggest};
 use cib_model::value::{self, DateTime};
@@ -23,6 +23,7 @@ use super::{
 };
 use crate::compare::Action;
 use crate::drill::{PlacedInstance, Role};
+use crate::fencing::FencingReport;
 use crate::linter::Config;
 use crate::linter::project::Project;
 use crate::text::sanitize::plain;
@@ -48,19 +49,27 @@ impl StatusReport {
         Self::with_companions(
             cluster,
             &Companions::default(),
+            HostFiles::NONE,
             &Config::for_release(Some(cluster.version)),
             options,
         )
     }
 
-    /// Like [`new`](Self::new), and also judges the fencing by `corosync.conf` and the libvirt files.
+    /// Like [`new`](Self::new), and also judges the fencing by the related files.
     pub fn of_project(project: &Project<'_>, options: &StatusOptions) -> Result<Self, StatusError> {
-        Self::with_companions(project.cluster, project.companions, project.config, options)
+        Self::with_companions(
+            project.cluster,
+            project.companions,
+            project.hosts,
+            project.config,
+            options,
+        )
     }
 
     fn with_companions(
         cluster: &Cluster<'_>,
         companions: &Companions<'_>,
+        hosts: &HostFiles<'_>,
         config: &Config,
         options: &StatusOptions,
     ) -> Result<Self, StatusError> {
@@ -95,7 +104,8 @@ impl StatusReport {
             config,
             secrets: cluster.secrets(),
         };
-        let risks = Risks::find(&investigator, companions);
+        let fencing = FencingReport::with_hosts(cluster, companions, hosts);
+        let risks = Risks::find(&investigator, fencing.as_ref());
         let problems = groups.iter().enumerate();
         Ok(Self {
             summary: builder.message(&match selected {

@@ -2,7 +2,6 @@
 
 use cib_model::cib::{Attr, Location};
 use cib_model::cluster::{NodeCondition, NodeKind};
-use cib_model::input::Companions;
 use cib_model::internal::{Shortfall, ignored_failures};
 use cib_model::text::quote_value;
 
@@ -33,7 +32,10 @@ pub(super) struct Risks {
 }
 
 impl Risks {
-    pub(super) fn find(investigator: &Investigator<'_, '_>, companions: &Companions<'_>) -> Self {
+    pub(super) fn find(
+        investigator: &Investigator<'_, '_>,
+        fencing: Option<&FencingReport>,
+    ) -> Self {
         let (snapshot, forecast) = (investigator.snapshot, investigator.forecast);
         let mut risks = Self::default();
         let available = risks.add_unavailable_nodes(investigator);
@@ -57,7 +59,7 @@ impl Risks {
             risks.messages.extend(failover.messages);
         }
         risks.add_shortfalls(investigator);
-        risks.add_disputed_fencing(snapshot, companions);
+        risks.add_disputed_fencing(snapshot, fencing);
         risks
     }
 
@@ -122,9 +124,9 @@ impl Risks {
     }
 
     /// Describes the nodes whose fence devices look usable, but have a finding that says otherwise.
-    fn add_disputed_fencing(&mut self, snapshot: &Snapshot<'_>, companions: &Companions<'_>) {
+    fn add_disputed_fencing(&mut self, snapshot: &Snapshot<'_>, fencing: Option<&FencingReport>) {
         let cluster = snapshot.cluster;
-        let Some(report) = FencingReport::for_display(cluster, companions) else {
+        let Some(report) = fencing else {
             return;
         };
         let undecided = report

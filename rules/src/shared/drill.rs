@@ -12,18 +12,37 @@ use crate::context::Context;
 /// The largest product of nodes and primitives for which rules simulate failures by default.
 const MAX_NODE_PRIMITIVE_PAIRS: usize = 600;
 
-/// Returns the failure simulator, unless simulating would take too long. Also returns `None` if missing fencing
-/// prevents all starts, since no constraint is at fault then.
-pub(crate) fn drill<'c>(cx: &Context<'c>) -> Option<Arc<Drill<'c, 'c>>> {
-    (should_simulate(cx) && !cx.cluster.lacks_fencing()).then(|| cx.drill())
-}
-
-/// Returns whether the members are known, and the cluster is small or the user asked for the simulation.
-pub(crate) fn should_simulate(cx: &Context<'_>) -> bool {
-    cx.cluster.members().is_some_and(|members| {
-        let pairs = members.len().saturating_mul(cx.cluster.primitives().len());
-        cx.drills_all || pairs <= MAX_NODE_PRIMITIVE_PAIRS
-    })
+/// Returns the failure simulator, or records why the rule cannot simulate. Call it once the configuration is suspect.
+///
+/// Also returns `None` if missing fencing prevents all starts, since no constraint is at fault then.
+pub(crate) fn drill<'c>(cx: &mut Context<'c>) -> Option<Arc<Drill<'c, 'c>>> {
+    let cluster = cx.cluster;
+    if cluster.lacks_fencing() {
+        return None;
+    }
+    let Some(members) = cluster.members() else {
+        cx.skip(
+            "the nodes are not listed",
+            "check the output of `cibadmin --query`",
+        );
+        return None;
+    };
+    let pairs = members.len().saturating_mul(cluster.primitives().len());
+    if pairs > MAX_NODE_PRIMITIVE_PAIRS && !cx.drills_all {
+        cx.skip(
+            "the cluster is too large to simulate failures by default",
+            "add `--drill`",
+        );
+        return None;
+    }
+    let drill = cx.drill();
+    // `cluster-never-settles` reports a placement that never ends.
+    if let Err(unknown) = drill.placement_after(&Event::Now)
+        && !unknown.never_settles()
+    {
+        cx.skip(unknown.reason, "simulate the failures with `crm_simulate`");
+    }
+    Some(drill)
 }
 
 /// Returns whether `is_true` applies after `event` with each alternative to the assumed promotion scores.

@@ -3,6 +3,7 @@
 use std::io::{self, Write};
 
 use cib_model::text::Language;
+use cib_rules::internal::traits;
 use cib_rules::{Area, Category, Rule};
 use serde::Serialize;
 
@@ -127,7 +128,7 @@ fn matches_filters(rule: &'static Rule, args: &RulesArgs) -> bool {
             .words
             .iter()
             .all(|word| text.contains(&word.to_lowercase()))
-        && (!args.fixable || explain::has_fix(rule))
+        && (!args.fixable || traits(rule).has_fix)
 }
 
 fn unknown_name_message(name: &str) -> String {
@@ -156,7 +157,7 @@ fn json(rules: &[&'static Rule], out: &mut dyn Write) -> io::Result<()> {
         area: rule.area.name(),
         since: rule.since,
         of_profiles: rule.requires_profile(),
-        fixable: explain::has_fix(rule),
+        fixable: traits(rule).has_fix,
         summary: rule.summary,
         why: rule.why,
         remedy: rule.remedy,

@@ -3,15 +3,16 @@
 //! The verdict of the model rests on what is certain. Rules also weigh names, usual setups and related files, so their
 //! findings can only make the answer unknown.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use cib_model::cluster::{FencingVerdict, NodeFencing, StepDevice};
+use cib_model::cluster::{FenceDevice, FencingStep, FencingVerdict, NodeFencing, StepDevice};
 use cib_model::input::FileId;
-use cib_model::internal::switched_machines;
+use cib_model::internal::{fencing_nodes, switched_machines};
 use cib_model::{Cluster, Span};
+use cib_rules::Rule;
 use cib_rules::finding::{Finding, Label};
-use cib_rules::{Rule, Severity};
-use foldhash::{HashMap, HashSet};
+use cib_rules::internal::{FencingEffect, meaning, traits};
+use foldhash::HashMap;
 
 /// The way in which a device may not fence a node, from the mildest to the worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -22,71 +23,48 @@ enum Doubt {
     FalseSuccess,
 }
 
-impl Doubt {
-    fn of(rule: &Rule, finding: &Finding) -> Option<Self> {
-        match rule.id {
-            // An agent that only may wait too long usually finishes in time.
-            "fence-timeout-too-short" if finding.severity != Some(Severity::Warning) => {
-                Some(Self::Failure)
-            }
-            "fence-board-shared"
-            | "fence-domain-of-another-node"
-            | "fence-plug-fixed"
-            | "fence-plug-shared"
-            | "fence-plugs-differ"
-            | "hostlist-duplicate"
-            | "fence-domain-numeric"
-            | "hostlist-numeric-domain"
-            | "host-map-malformed"
-            | "hostlist-separator"
-            | "hostlist-detached-domain"
-            | "reset-method-reboot"
-            | "fencing-level-device-repeated"
-            | "sbd-not-running"
-            | "sbd-differs-from-cib"
-            | "fence-domain-unknown"
-            | "fence-domain-of-other-driver" => Some(Self::FalseSuccess),
-            "fence-address-invalid"
-            | "fence-agent-for-testing"
-            | "fence-agent-not-shipped"
-            | "fence-endpoint-in-cluster"
-            | "fence-endpoint-on-target"
-            | "fence-file-unusable"
-            | "fence-parameter-quoted"
-            | "fence-parameter-rejected"
-            | "fence-plug-invalid"
-            | "fence-port-invalid"
-            | "fence-target-unknown"
-            | "fence-virsh-default-driver"
-            | "host-check-unanswered"
-            | "host-map-ignored"
-            | "hostlist-upper-case"
-            | "hypervisor-uri-local"
-            | "hypervisor-uri-parameter-invalid"
-            | "fence-delay-uses-up-timeout"
-            | "fence-timeout-unit"
-            | "libvirtd-asks-for-credentials"
-            | "libvirtd-listens-elsewhere"
-            | "libvirtd-not-listening"
-            | "libvirtd-port-mismatch"
-            | "watchdog-device-refused" => Some(Self::Failure),
-            _ => None,
-        }
-    }
-}
-
-/// Rules that point to the first wrong entry of a list, but concern all.
-const WHOLE_LIST_RULES: [&str; 4] = [
-    "host-map-ignored",
-    "host-map-malformed",
-    "hostlist-detached-domain",
-    "hostlist-upper-case",
-];
-
 /// The id of a device, and one of its targets in lower case, or `None` for all.
 type Scope = (String, Option<String>);
 
-/// The doubts about the devices of a cluster.
+/// Something on which the fencing of a node can depend.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Disputed {
+    /// The device with this id.
+    Device(String),
+    /// The level that starts at this offset.
+    Level(u32),
+    /// The node with this name.
+    Node(String),
+    /// The reset of a node by its own watchdog.
+    Watchdog,
+    /// The fencing of all nodes.
+    Cluster,
+}
+
+impl Disputed {
+    /// Returns what the fencing of a node depends on.
+    pub(super) fn for_node(fencing: &NodeFencing<'_, '_>) -> BTreeSet<Self> {
+        let mut all = BTreeSet::from([Self::Cluster, Self::Node(fencing.node.name.to_string())]);
+        if fencing.verdict == FencingVerdict::ByWatchdog {
+            all.insert(Self::Watchdog);
+        }
+        for step in &fencing.steps {
+            all.extend(Self::for_level(step));
+            all.extend(
+                step.devices
+                    .iter()
+                    .map(|device| Self::Device(device.name.to_owned())),
+            );
+        }
+        all
+    }
+
+    fn for_level(step: &FencingStep<'_, '_>) -> Option<Self> {
+        Some(Self::Level(step.level?.place.whole.start()))
+    }
+}
+
+/// The doubts about the fencing of a cluster.
 #[derive(Default)]
 pub(super) struct Doubts {
     /// The span of each target and plug, by its start.
@@ -94,12 +72,11 @@ pub(super) struct Doubts {
     /// The span and id of each device, by its start.
     devices: BTreeMap<u32, (Span, String)>,
     by_scope: HashMap<Scope, Doubt>,
-    /// The nodes with a level that can succeed while they run.
-    nodes: HashSet<String>,
-    /// Whether Pacemaker stops on every node, because it expects a watchdog and has none.
-    is_watchdog_disputed: bool,
-    /// Whether a lost node may keep quorum, so that its watchdog does not reset it.
-    is_reset_disputed: bool,
+    /// The name of each node, by its span.
+    nodes: BTreeMap<Span, String>,
+    /// The span of each level, by its start.
+    levels: BTreeMap<u32, Span>,
+    disputed: BTreeSet<Disputed>,
 }
 
 impl Doubts {
@@ -110,16 +87,6 @@ impl Doubts {
             doubts
                 .devices
                 .insert(whole.start(), (whole, device.id().to_owned()));
-            // The agent then prints a text and succeeds, as `parameter-value-invalid` reports.
-            if device.agent().starts_with("fence_")
-                && cluster
-                    .first_parameter(device, &["help", "version"])
-                    .is_some()
-            {
-                doubts
-                    .by_scope
-                    .insert((device.id().to_owned(), None), Doubt::FalseSuccess);
-            }
             let mut add = |span: Span, node: Option<&str>| {
                 let scope = (device.id().to_owned(), node.map(str::to_ascii_lowercase));
                 doubts.scopes.insert(span.start(), (span, scope));
@@ -136,21 +103,70 @@ impl Doubts {
                 add(machine.node_span, (!is_reversed).then_some(machine.node));
             }
         }
+        for node in fencing_nodes(cluster).unwrap_or_default() {
+            doubts.nodes.insert(node.span, node.name.to_string());
+        }
+        for level in cluster.cib.fencing_levels() {
+            doubts
+                .levels
+                .insert(level.place.whole.start(), level.place.whole);
+        }
         doubts
     }
 
-    /// Records a warning or error, and returns the ids of the devices that it disputes.
-    ///
-    /// A finding concerns the targets whose entries it points to, or else all targets of the devices that it points to.
-    pub(super) fn add(&mut self, rule: &Rule, finding: &Finding) -> Vec<String> {
-        self.is_watchdog_disputed |= rule.id == "watchdog-timeout-without-watchdog";
-        self.is_reset_disputed |= rule.id == "watchdog-fencing-without-tie-breaker";
-        if rule.id == "fencing-level-incomplete" {
-            self.nodes.insert(finding.subject.id.clone());
-        }
-        let Some(doubt) = Doubt::of(rule, finding) else {
-            return Vec::new();
+    /// Records a finding, and returns what it disputes.
+    pub(super) fn add(
+        &mut self,
+        cluster: &Cluster<'_>,
+        rule: &Rule,
+        finding: &Finding,
+    ) -> Vec<Disputed> {
+        let all_targets = |device: &FenceDevice<'_>| (device.id().to_owned(), None);
+        let disputed = match meaning(cluster, rule, finding).effect {
+            FencingEffect::None | FencingEffect::Unreliable => Vec::new(),
+            FencingEffect::DeviceFails => {
+                self.add_devices(self.scopes_of(rule, finding), Doubt::Failure)
+            }
+            FencingEffect::FalseSuccess => {
+                self.add_devices(self.scopes_of(rule, finding), Doubt::FalseSuccess)
+            }
+            FencingEffect::LevelFails => Vec::from_iter(self.level_at(&finding.primary)),
+            FencingEffect::HypervisorFails => {
+                let devices = cluster.fence_devices().iter();
+                let devices =
+                    devices.filter(|device| device.known.is_some_and(|agent| agent.libvirt));
+                self.add_devices(devices.map(all_targets).collect(), Doubt::Failure)
+            }
+            FencingEffect::SbdFails => {
+                let devices = cluster.fence_devices().iter();
+                let watchdogs = devices.filter(|device| device.agent() == "fence_watchdog");
+                let scopes = cluster
+                    .sbd_fence_devices()
+                    .chain(watchdogs)
+                    .map(all_targets);
+                let mut disputed = self.add_devices(scopes.collect(), Doubt::FalseSuccess);
+                disputed.push(Disputed::Watchdog);
+                disputed
+            }
+            FencingEffect::NodeUnfenced => self.nodes_of(finding),
         };
+        self.disputed.extend(disputed.iter().cloned());
+        disputed
+    }
+
+    fn add_devices(&mut self, scopes: Vec<Scope>, doubt: Doubt) -> Vec<Disputed> {
+        for scope in &scopes {
+            let known = self.by_scope.entry(scope.clone()).or_insert(doubt);
+            *known = doubt.max(*known);
+        }
+        scopes
+            .into_iter()
+            .map(|(device, _)| Disputed::Device(device))
+            .collect()
+    }
+
+    /// Returns the targets whose entries a finding points to, or else all targets of the devices that it points to.
+    fn scopes_of(&self, rule: &Rule, finding: &Finding) -> Vec<Scope> {
         let mut scopes: Vec<_> = finding
             .related
             .iter()
@@ -159,15 +175,32 @@ impl Doubts {
         if finding.subject.kind == "primitive" {
             let id = &finding.subject.id;
             scopes.push(match self.scope_at(&finding.primary) {
-                Some(scope) if scope.0 == *id && !WHOLE_LIST_RULES.contains(&rule.id) => scope,
+                Some(scope) if scope.0 == *id && !traits(rule).concerns_whole_list => scope,
                 _ => (id.clone(), None),
             });
         }
-        for scope in &scopes {
-            let known = self.by_scope.entry(scope.clone()).or_insert(doubt);
-            *known = doubt.max(*known);
+        scopes
+    }
+
+    fn nodes_of(&self, finding: &Finding) -> Vec<Disputed> {
+        if finding.subject.kind == "node" {
+            return vec![Disputed::Node(finding.subject.id.clone())];
         }
-        scopes.into_iter().map(|(device, _)| device).collect()
+        let labels = finding
+            .related
+            .iter()
+            .filter(|label| label.file == FileId::Cib);
+        let nodes = labels.filter_map(|label| self.nodes.get(&label.span));
+        let nodes: Vec<_> = nodes.cloned().map(Disputed::Node).collect();
+        if nodes.is_empty() {
+            return vec![Disputed::Cluster];
+        }
+        nodes
+    }
+
+    fn level_at(&self, label: &Label) -> Option<Disputed> {
+        let (start, whole) = self.levels.range(..=label.span.start()).next_back()?;
+        (label.span.end() <= whole.end()).then_some(Disputed::Level(*start))
     }
 
     fn scope_at(&self, label: &Label) -> Option<Scope> {
@@ -193,9 +226,10 @@ impl Doubts {
 
     /// Returns the verdict of the model, or "undecided" if no undisputed device or level is sure to stop the node.
     pub(super) fn verdict(&self, fencing: &NodeFencing<'_, '_>) -> FencingVerdict {
-        let is_disputed = self.is_watchdog_disputed
-            || (self.is_reset_disputed && fencing.verdict != FencingVerdict::Covered)
-            || self.nodes.contains(&*fencing.node.name);
+        let is_disputed = Disputed::for_node(fencing).iter().any(|part| {
+            !matches!(part, Disputed::Device(_) | Disputed::Level(_))
+                && self.disputed.contains(part)
+        });
         if fencing.verdict.can_be_fenced() == Some(true) && is_disputed {
             return FencingVerdict::Undecided;
         }
@@ -218,7 +252,9 @@ impl Doubts {
                     && doubt(device).is_none()
             };
             // A level needs all its devices.
-            let may_fail = step.level.is_some() && (worst.is_some() || step.works().is_none());
+            let may_fail = Disputed::for_level(step).is_some_and(|level| {
+                worst.is_some() || step.works().is_none() || self.disputed.contains(&level)
+            });
             if !may_fail && step.devices.iter().any(stops) {
                 return FencingVerdict::Covered;
             }

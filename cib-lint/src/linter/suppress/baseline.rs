@@ -7,6 +7,7 @@ mod wording;
 
 use std::collections::VecDeque;
 
+use cib_rules::internal::ids;
 use foldhash::{HashMap, HashSet};
 use known::KnownFinding;
 
@@ -27,7 +28,7 @@ pub struct Baseline {
 }
 
 /// The rules whose findings an older baseline accepts together with their cause.
-const ONCE_IMPLIED: [&str; 2] = ["node-without-fencing", "service-without-failover"];
+const ONCE_IMPLIED: [&str; 2] = [ids::NODE_WITHOUT_FENCING, ids::SERVICE_WITHOUT_FAILOVER];
 
 /// A cluster of a baseline.
 #[derive(Debug, Default, serde::Deserialize)]

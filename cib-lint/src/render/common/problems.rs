@@ -6,6 +6,7 @@ use std::iter;
 
 use cib_model::text::truncated_list;
 use cib_rules::Severity;
+use cib_rules::internal::ids;
 use foldhash::HashMap;
 
 use super::consequence::Consequence;
@@ -170,7 +171,7 @@ pub(crate) fn by_urgency(mut problems: Vec<Problem<'_>>) -> Vec<Problem<'_>> {
     problems.sort_by_cached_key(|problem| first[&value(problem)]);
     if let Some(at) = problems
         .iter()
-        .position(|problem| problem.first.finding.rule.id == "fencing-disabled")
+        .position(|problem| problem.first.finding.rule.id == ids::FENCING_DISABLED)
     {
         problems[at..].sort_by_key(|problem| !problem.breaks_fencing());
     }

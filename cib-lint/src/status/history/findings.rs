@@ -1,6 +1,7 @@
 //! Finds what the lint says about the settings that caused an incident.
 
-use cib_rules::{Area, Category, Severity};
+use cib_rules::internal::traits;
+use cib_rules::{Category, Severity};
 
 use super::event::{Certainty, EventKind};
 use super::grouping::Group;
@@ -32,9 +33,10 @@ pub(super) fn of(group: &Group, series: &Series<'_>) -> Vec<String> {
     let is_relevant = |finding: &&ReportedFinding| {
         let is_at_setting = setting.is_some_and(|(line, _)| finding.primary.start.line == line);
         let is_about_timeout =
-            timed_out == Some(&finding.subject.id) && finding.rule.id.contains("timeout");
+            timed_out == Some(&finding.subject.id) && traits(finding.rule).is_about_timeout;
         let breaks_fencing = is_unfenced
-            && finding.rule.area == Area::Fencing
+            && traits(finding.rule).effect.disputes_fencing()
+            && !traits(finding.rule).checks_any_resource
             && finding.severity == Severity::Error;
         finding.rule.category != Category::State
             && (is_at_setting || is_about_timeout || breaks_fencing)

@@ -46,6 +46,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::NOT_CORE;
+
 const CIB: &str = r#"<resources>
   <primitive id="drbd" class="ocf" provider="linbit" type="drbd">
     <instance_attributes id="drbd-parameters">

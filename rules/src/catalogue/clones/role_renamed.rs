@@ -50,6 +50,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 const RELEASE: Version = Version::new(2, 1, 0);
 const SCHEMA: Version = Version::new(3, 7, 0);
 

@@ -66,6 +66,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 /// The defaults section and name that the upgrade moves a cluster option to.
 struct Destination<'c> {
     section: &'static str,

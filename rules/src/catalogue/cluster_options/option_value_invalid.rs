@@ -55,6 +55,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 /// The option that has its own rule, which also explains its default.
 const OPTION_WITH_OWN_RULE: &str = "no-quorum-policy";
 

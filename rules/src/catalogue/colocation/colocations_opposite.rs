@@ -50,6 +50,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    reports_conflict: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     for conflict in cx.colocation_conflicts() {
         let ColocationConflict::Opposite(AntiColocationConflict { pair, ties }) = conflict else {

@@ -69,6 +69,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    reports_conflict: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let mut reported = HashSet::default();
     for MountedTwice { first, second } in analysis::devices_mounted_twice(cx.cluster) {

@@ -8,9 +8,7 @@ use cib_model::cluster::{ClusterNode, ClusterResource, ColocatedPair};
 use cib_model::drill::{Event, Placement};
 
 use crate::prelude::*;
-use crate::shared::drill::{
-    drill, is_true_for_all_scores, placement_after, running_instances, should_simulate,
-};
+use crate::shared::drill::{drill, is_true_for_all_scores, placement_after, running_instances};
 
 pub(crate) const RULE: Rule = Rule {
     id: "resource-left-behind",
@@ -86,9 +84,6 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    if !should_simulate(cx) {
-        return;
-    }
     let pairs = cx.colocations();
     // Only a ban can strand the dependent, and only if some node could run both.
     let pairs = pairs.filter(|pair| pair.is_together() && can_strand_dependent(cluster, pair));

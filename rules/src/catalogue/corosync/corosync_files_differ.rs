@@ -66,6 +66,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+
 /// Sections that must be the same on all nodes.
 const SHARED_SECTIONS: [&str; 3] = ["totem", "quorum", "nodelist"];
 

@@ -55,6 +55,8 @@ totem {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+
 fn check(cx: &mut Context<'_>) {
     let companions = cx.companions;
     for conf in &companions.corosync {

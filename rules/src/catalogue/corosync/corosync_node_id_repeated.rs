@@ -63,6 +63,8 @@ nodelist {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
         let members = conf.members();

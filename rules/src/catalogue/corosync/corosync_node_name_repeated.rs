@@ -64,6 +64,11 @@ nodelist {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    is_about_node_list: true,
+    ..Traits::core(CoreCheck::Quorum, FencingEffect::None)
+};
+
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
         let members = conf.members();

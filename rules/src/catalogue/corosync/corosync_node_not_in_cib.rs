@@ -55,6 +55,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    is_about_node_list: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::Unreliable)
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let Some(nodes) = cluster.members() else {

@@ -61,6 +61,11 @@ nodelist {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    is_about_node_list: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
         let members = conf.members();

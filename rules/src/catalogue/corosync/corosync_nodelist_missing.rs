@@ -56,6 +56,11 @@ nodelist {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    is_about_node_list: true,
+    ..Traits::core(CoreCheck::Quorum, FencingEffect::None)
+};
+
 fn check(cx: &mut Context<'_>) {
     for conf in confs_after_corosync_1(cx) {
         let (Some(totem), true) = (conf.section("totem"), conf.members().is_empty()) else {

@@ -63,6 +63,8 @@ quorum {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+
 const VERSION: &str = "totem.version";
 
 fn check(cx: &mut Context<'_>) {

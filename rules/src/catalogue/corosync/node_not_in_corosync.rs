@@ -58,6 +58,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    is_about_node_list: true,
+    ..Traits::core(CoreCheck::Quorum, FencingEffect::None)
+};
+
 fn check(cx: &mut Context<'_>) {
     let Some(nodes) = cx.cluster.members() else {
         return;

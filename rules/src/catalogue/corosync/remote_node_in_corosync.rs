@@ -57,6 +57,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for conf in corosync_confs(cx) {

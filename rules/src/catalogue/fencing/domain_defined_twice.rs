@@ -50,6 +50,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::NOT_CORE;
+
 fn check(cx: &mut Context<'_>) {
     let one_host = cx.cluster.has_one_hypervisor();
     let domains = &cx.companions.domains;

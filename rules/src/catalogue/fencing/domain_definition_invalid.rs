@@ -45,6 +45,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::NOT_CORE;
+
 fn check(cx: &mut Context<'_>) {
     for domain in &cx.companions.domains {
         for (place, wrong, help) in problems(domain) {

@@ -52,6 +52,12 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    defeats_other_devices: true,
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::FalseSuccess)
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for (device, setting) in cluster.fence_parameters_named(|name| name.ends_with("action")) {
@@ -88,11 +94,13 @@ fn check(cx: &mut Context<'_>) {
         } else {
             format!("remove {name}, or set it to `off`")
         };
-        cx.report(
-            Finding::for_device(device, setting.value.span(), message)
-                .help(help)
-                .fix_by_removing(cluster, setting.pair, Safety::Unsafe),
-        );
+        let mut finding = Finding::for_device(device, setting.value.span(), message)
+            .help(help)
+            .fix_by_removing(cluster, setting.pair, Safety::Unsafe);
+        if !facts::leaves_node_running(action) {
+            finding = finding.means(CoreCheck::Fencing, FencingEffect::Unreliable);
+        }
+        cx.report(finding);
     }
 }
 

@@ -65,6 +65,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::Connections, FencingEffect::DeviceFails)
+};
+
 fn check(cx: &mut Context<'_>) {
     report_defects(cx, DefectKind::Host);
     let cluster = cx.cluster;

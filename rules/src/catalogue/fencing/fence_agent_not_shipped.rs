@@ -50,6 +50,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    uses_agent_metadata: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails)
+};
+
 fn check(cx: &mut Context<'_>) {
     for device in cx.cluster.fence_devices() {
         let (Some(agent), Some(missing)) =

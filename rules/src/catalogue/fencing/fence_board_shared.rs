@@ -50,6 +50,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::FalseSuccess);
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     if cluster.nodes().is_some_and(|nodes| nodes.len() < 2) {

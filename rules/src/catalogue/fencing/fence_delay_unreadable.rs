@@ -48,6 +48,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::None)
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let is_delay = |name: &str| matches!(name, "pcmk_delay_base" | "pcmk_delay_max");

@@ -58,6 +58,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    is_about_timeout: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails)
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     if !delay_uses_up_timeout(cluster.version) || cluster.fencing_enabled() == Some(false) {

@@ -41,6 +41,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::NOT_CORE;
+
 /// The first release in which a node can use fence devices that do not run on it.
 const CLONE_UNNEEDED_SINCE: Version = Version::new(2, 0, 0);
 

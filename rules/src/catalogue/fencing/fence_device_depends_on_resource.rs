@@ -54,6 +54,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Connections, FencingEffect::DeviceFails);
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for device in cluster.fence_devices() {
@@ -174,7 +176,9 @@ fn dependent_service(
         "remove the constraint {}; if it also links other resources, take only {device} out of it",
         quote_value(&constraint.id)
     );
-    Finding::new(constraint, span, message).help(help)
+    Finding::new(constraint, span, message)
+        .not_core()
+        .help(help)
 }
 
 fn report_constraint(cx: &mut Context<'_>, id: &str, place: &Attr<'_, IdRef>, resource: &str) {

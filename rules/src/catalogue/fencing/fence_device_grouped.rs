@@ -39,6 +39,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::NOT_CORE;
+
 fn check(cx: &mut Context<'_>) {
     let mut seen: Vec<&Group<'_>> = Vec::new();
     for device in cx.cluster.fence_devices() {

@@ -57,6 +57,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::SelfFencing, FencingEffect::None);
+
 fn check(cx: &mut Context<'_>) {
     for (device, target, relation) in cx.single_target_devices() {
         let (location, place, verb, effect) = match relation {

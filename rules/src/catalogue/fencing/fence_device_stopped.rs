@@ -45,6 +45,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails);
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     // The setting can be in a template, or in a clone or group around the device.

@@ -45,6 +45,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::NOT_CORE;
+
 fn check(cx: &mut Context<'_>) {
     for device in cx.cluster.fence_devices() {
         let primitive = device.resource.primitive;

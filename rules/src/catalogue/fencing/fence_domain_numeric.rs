@@ -50,6 +50,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::FalseSuccess);
+
 fn check(cx: &mut Context<'_>) {
     report_defects(cx, DefectKind::Domain);
     let cluster = cx.cluster;

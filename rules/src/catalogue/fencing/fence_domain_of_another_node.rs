@@ -81,6 +81,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::FalseSuccess);
+
 fn check(cx: &mut Context<'_>) {
     check_domains(cx);
     let names = node_names(cx.cluster);

@@ -51,6 +51,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Connections, FencingEffect::FalseSuccess);
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     if cx.companions.domains.is_empty() {

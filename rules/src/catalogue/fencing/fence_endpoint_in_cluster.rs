@@ -54,6 +54,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Connections, FencingEffect::DeviceFails);
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let guests = LazyCell::new(|| guest_names(cluster.fenced_machines()));

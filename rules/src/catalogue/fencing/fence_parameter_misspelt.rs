@@ -49,6 +49,12 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    uses_agent_metadata: true,
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::None)
+};
+
 /// Returns whether a name looks like a `pcmk_` parameter of the fencer, but never was one.
 fn is_misspelt(name: &str) -> bool {
     facts::looks_like_fence_parameter(name)

@@ -53,6 +53,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::None)
+};
+
 fn check(cx: &mut Context<'_>) {
     let Some(upgrade) = cx.upgrade else { return };
     let cib = cx.cluster.cib;

@@ -44,6 +44,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::None);
+
 fn check(cx: &mut Context<'_>) {
     let upgrade = cx.upgrade;
     if upgrade.is_some_and(|upgrade| upgrade.transforms(Version::new(4, 0, 0))) {

@@ -47,6 +47,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    reports_conflict: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::FalseSuccess)
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     // Maps each switch and outlet to the plugs that use it.

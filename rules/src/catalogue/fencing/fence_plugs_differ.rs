@@ -52,6 +52,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::FalseSuccess);
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     // Maps each hypervisor and node to its plugs and their devices.

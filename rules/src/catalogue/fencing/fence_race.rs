@@ -56,6 +56,12 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    needs_working_devices: true,
+    defeats_other_devices: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::None)
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let Some(fencing) = two_node_fence_race(cx) else {

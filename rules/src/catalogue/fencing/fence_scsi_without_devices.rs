@@ -43,6 +43,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::NOT_CORE;
+
 /// LVM 2.03 and Pacemaker 2.0 were released in the same year, and no known system has both Pacemaker 2.0 and clvmd.
 const WITHOUT_CLVMD: Version = Version::new(2, 0, 0);
 

@@ -48,6 +48,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails);
+
 fn check(cx: &mut Context<'_>) {
     for device in cx.cluster.fence_devices() {
         if !device.resource.is_of_cluster_glue() || cx.has_broken_list(device) {

@@ -61,6 +61,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    is_about_timeout: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails)
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let mut reported = HashSet::new();
@@ -156,6 +161,10 @@ fn check_agent_delays<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Op
             "set `pcmk_{}_timeout` to more than {takes}s",
             timeout_action(&requested)
         ));
+    // An agent that only may wait too long usually finishes in time.
+    if severity == Severity::Warning {
+        finding = finding.means(CoreCheck::Fencing, FencingEffect::None);
+    }
     for (related, words) in [
         (Some(longest), "the longest wait"),
         (requested.limit, "the timeout"),
@@ -193,6 +202,7 @@ fn check_login_timeout<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> O
     );
     Some(
         Finding::for_device(device, monitor.value.span(), message)
+            .not_core()
             .related(place.value.span(), "the longest wait")
             .help(format!("set `pcmk_monitor_timeout` to more than {login}s")),
     )

@@ -60,6 +60,12 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    is_about_timeout: true,
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails)
+};
+
 const TIMEOUTS: [&str; 6] = [
     "pcmk_reboot_timeout",
     "pcmk_off_timeout",

@@ -42,6 +42,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::NodeUnfenced)
+};
+
 fn check(cx: &mut Context<'_>) {
     let Some(setting) = cx.cluster.option_at("fencing-enabled", cx.now) else {
         return;

@@ -45,6 +45,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::None);
+
 /// Agents whose resources do harm when they run twice.
 const SINGLE_INSTANCE: [&str; 7] = [
     "IPaddr",

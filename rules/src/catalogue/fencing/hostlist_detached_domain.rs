@@ -45,6 +45,12 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    concerns_whole_list: true,
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::FalseSuccess)
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for list in cx

@@ -48,6 +48,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::FalseSuccess)
+};
+
 fn check(cx: &mut Context<'_>) {
     report_overridden_plugs(cx);
     for (device, setting, entries) in cx.intact_domain_lists() {

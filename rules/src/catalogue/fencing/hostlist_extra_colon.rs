@@ -45,6 +45,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::None);
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for list in cx

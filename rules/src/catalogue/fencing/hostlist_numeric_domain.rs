@@ -44,6 +44,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::FalseSuccess);
+
 fn check(cx: &mut Context<'_>) {
     for (device, setting, entries) in cx.intact_domain_lists() {
         for entry in &entries {

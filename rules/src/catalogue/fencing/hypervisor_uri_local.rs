@@ -47,6 +47,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Connections, FencingEffect::DeviceFails);
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for found in cluster.hypervisor_uris() {

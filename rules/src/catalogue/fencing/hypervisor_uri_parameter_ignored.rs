@@ -44,6 +44,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::Connections, FencingEffect::None)
+};
+
 fn check(cx: &mut Context<'_>) {
     report_defects(cx, DefectKind::UriParameterIgnored);
 }

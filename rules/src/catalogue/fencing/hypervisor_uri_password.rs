@@ -45,6 +45,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Connections, FencingEffect::None);
+
 fn check(cx: &mut Context<'_>) {
     report_defects(cx, DefectKind::UriPassword);
 }

@@ -44,6 +44,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Connections, FencingEffect::None);
+
 const DEFAULT_SOCKETS: [&str; 2] = ["/run/libvirt/libvirt-sock", "/var/run/libvirt/libvirt-sock"];
 
 fn check(cx: &mut Context<'_>) {

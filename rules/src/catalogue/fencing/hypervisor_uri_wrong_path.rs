@@ -47,6 +47,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::Connections, FencingEffect::DeviceFails)
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for (found, uri) in uris_with(cluster, UriMistake::Path) {

@@ -47,6 +47,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    defeats_other_devices: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::Unreliable)
+};
+
 /// The agent that treats virsh's "domain not found" error as success (cluster-glue 1.0.12, tested with a stub virsh).
 const AGENT: &str = "external/libvirt";
 

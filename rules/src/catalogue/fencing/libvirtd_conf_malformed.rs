@@ -45,6 +45,9 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits =
+    Traits::core(CoreCheck::Connections, FencingEffect::HypervisorFails);
+
 fn check(cx: &mut Context<'_>) {
     for conf in &cx.companions.daemons {
         for problem in &conf.problems {

@@ -44,6 +44,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Connections, FencingEffect::None);
+
 fn check(cx: &mut Context<'_>) {
     for daemon in &cx.companions.daemons {
         let finding = match daemon.daemon {

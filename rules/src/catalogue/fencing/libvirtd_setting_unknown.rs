@@ -43,6 +43,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Connections, FencingEffect::None);
+
 fn check(cx: &mut Context<'_>) {
     for conf in &cx.companions.daemons {
         for setting in &conf.settings {

@@ -58,6 +58,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::NodeUnfenced);
+
 /// The number of checks of one node's devices after which a broken device ends the search, so that the work stays linear.
 const MAX_DEVICE_CHECKS: usize = 32;
 

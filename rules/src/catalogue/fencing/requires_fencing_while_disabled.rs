@@ -56,6 +56,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::NOT_CORE;
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     if cluster.fencing_enabled() != Some(false) || is_single_node(cx) {

@@ -54,6 +54,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::FalseSuccess)
+};
+
 fn check(cx: &mut Context<'_>) {
     for (device, setting) in cx.cluster.devices_with("external/libvirt", "reset_method") {
         if setting.value.as_str() != "reboot" {

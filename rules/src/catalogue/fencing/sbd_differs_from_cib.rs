@@ -44,6 +44,8 @@ SBD_PACEMAKER=yes
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::SbdFails);
+
 const CIB: &str = r#"<resources>
   <primitive id="fence-sbd" class="stonith" type="fence_sbd">
     <instance_attributes id="fence-sbd-parameters">

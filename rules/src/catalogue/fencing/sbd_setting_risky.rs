@@ -40,6 +40,8 @@ SBD_WATCHDOG_DEV=/dev/watchdog
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::SbdFails);
+
 fn check(cx: &mut Context<'_>) {
     if !cx.hosts.sbd.is_empty() && cx.cluster.uses_sbd(cx.hosts) {
         let found = cx.hosts.sbd.iter().flat_map(findings);
@@ -106,6 +108,7 @@ fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
                 &message,
                 "name the disk by its path in `/dev/disk/by-id`",
             )
+            .means(CoreCheck::Fencing, FencingEffect::Unreliable)
         });
     let replicated = devices.iter().find(|it| it.text.starts_with("/dev/drbd")).map(|word| {
         let message = "the SBD disk is on DRBD: a fencing message does not reach a node that is disconnected";

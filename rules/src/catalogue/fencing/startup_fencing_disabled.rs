@@ -39,6 +39,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::None)
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let Some(setting) = cluster.option("startup-fencing") else {

@@ -52,6 +52,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::None);
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     if cluster.fencing_enabled() == Some(false) || is_single_node(cx) {

@@ -2,7 +2,7 @@
 
 use cib_model::Span;
 use cib_model::analysis::{self, TimeoutLink, TimerOrigin};
-use cib_model::facts::Harm;
+use cib_model::facts::{Harm, Timer};
 use cib_model::input::FileId;
 use cib_model::internal::TimeoutRepair;
 use cib_model::text::truncated_list;
@@ -63,6 +63,11 @@ Timeout (msgwait)  : 120
         )],
     )],
     check,
+};
+
+pub(crate) const TRAITS: Traits = Traits {
+    is_about_timeout: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::SbdFails)
 };
 
 fn check(cx: &mut Context<'_>) {
@@ -129,6 +134,16 @@ fn finding(link: &TimeoutLink<'_>, location: (FileId, Span)) -> Finding {
         link.inequality.consequence
     );
     let mut finding = Finding::on_host(link.inequality.id, location, message);
+    finding = match longer.timer {
+        Timer::MessageWait | Timer::WatchdogWait | Timer::AgentLimit => finding,
+        Timer::DeviceFencing if link.terms.iter().any(|term| term.timer == Timer::Delivery) => {
+            finding
+        }
+        // The agent usually finishes long before its own timeout.
+        Timer::DeviceFencing => finding.means(CoreCheck::Fencing, FencingEffect::None),
+        Timer::Watchdog => finding.means(CoreCheck::Quorum, FencingEffect::None),
+        _ => finding.not_core(),
+    };
     let terms = link.terms.chunk_by(PartialEq::eq).map(|same| &same[0]);
     for value in terms.filter(|it| it.origin == TimerOrigin::Set) {
         if let Some((file, span)) = value.location.filter(|it| *it != location) {

@@ -53,6 +53,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails);
+
 /// The id of the fencer's built-in watchdog device (`include/crm/fencing/internal.h`; tested with a live fencer).
 const ID: &str = "watchdog";
 

@@ -52,6 +52,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::Unreliable);
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let Some((WatchdogTimeout::Automatic, setting)) = cluster.watchdog_timeout() else {

@@ -54,6 +54,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::SbdFails);
+
 /// The first release that waits for the watchdog even if the fencing timeout is shorter.
 const WAITS_FOR_WATCHDOG_SINCE: Version = Version::new(2, 1, 8);
 

@@ -58,6 +58,12 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    defeats_other_devices: true,
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::Unreliable)
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let Some((_, setting)) = cluster.watchdog_timeout() else {

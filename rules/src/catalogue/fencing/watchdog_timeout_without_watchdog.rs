@@ -45,6 +45,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::NodeUnfenced)
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     // Only fixed timeouts matter: without SBD, a negative value means zero.

@@ -48,6 +48,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::LevelFails);
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     if !cluster.has_fence_agent(|agent| agent.through == Some(Through::Switch)) {

@@ -38,6 +38,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::FalseSuccess)
+};
+
 fn check(cx: &mut Context<'_>) {
     for level in cx.cluster.cib.fencing_levels() {
         cx.report_if(repeated_outlet(cx.cluster, level));

@@ -36,6 +36,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::None);
+
 /// The first schema that rejects such an index. Other rules report that case.
 const SCHEMA: Version = Version::new(4, 0, 0);
 

@@ -75,6 +75,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::Unreliable);
+
 /// The first release that skips `on` for a device with `pcmk_reboot_action=off` (`daemons/fenced/fenced_remote.c`).
 const STAYS_OFF_SINCE: Version = Version::new(2, 1, 5);
 

@@ -53,6 +53,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::LevelFails);
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for level in cluster.cib.fencing_levels() {

@@ -50,6 +50,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::NOT_CORE;
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     if cluster.cib.fencing_levels().next().is_none() {

@@ -46,6 +46,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    reports_conflict: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let mut locations = cx.cluster.cib.locations();
     let is_must = |score: &Attr<'_, Score>| score.get() == Ok(Score::INFINITY);

@@ -4,7 +4,7 @@ use cib_model::drill::{Event, HarmCause, HarmKind};
 use cib_model::value::{Scalar as _, Score};
 
 use crate::prelude::*;
-use crate::shared::drill::{drill, harms, should_simulate};
+use crate::shared::drill::{drill, harms};
 
 pub(crate) const RULE: Rule = Rule {
     id: "stickiness-outweighed",
@@ -69,9 +69,6 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    if !should_simulate(cx) {
-        return;
-    }
     // Filter first: most preferences are below the stickiness, and need no simulation.
     let preferences = cluster.cib.locations().filter_map(|location| {
         let (id, score) = (location.id.as_ref()?.as_str(), location.score.as_ref()?);

@@ -40,6 +40,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::NOT_CORE;
+
 fn check(cx: &mut Context<'_>) {
     for error in &cx.hosts.malformed {
         let mut finding = Finding::for_host_error(error.file, error);

@@ -56,6 +56,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::SbdFails);
+
 /// The DRBD options that the peers must agree on, with their defaults.
 const DRBD_OPTIONS: [(&str, &str); 10] = [
     ("protocol", "c"),
@@ -97,9 +99,10 @@ fn check(cx: &mut Context<'_>) {
     if hosts.is_empty() {
         return;
     }
-    let mut copies = Copies::default();
+    let (mut of_reset, mut copies) = (Copies::default(), Copies::default());
     if cluster.uses_sbd(hosts) {
-        add_sbd(hosts, &mut copies);
+        add_sbd_reset(hosts, &mut of_reset);
+        add_sbd_start(hosts, &mut copies);
     }
     add_drbd(hosts, &mut copies);
     if !cluster.volume_groups().is_empty() {
@@ -121,6 +124,16 @@ fn check(cx: &mut Context<'_>) {
             }
         }
     }
+    for finding in differences(of_reset) {
+        cx.report(finding);
+    }
+    for finding in differences(copies) {
+        cx.report(finding.not_core());
+    }
+}
+
+fn differences(copies: Copies) -> Vec<Finding> {
+    let mut findings = Vec::new();
     for (name, all) in copies.0 {
         let Some(((value, (file, span)), others)) = all.split_first() else {
             continue;
@@ -131,16 +144,39 @@ fn check(cx: &mut Context<'_>) {
                 *location,
                 format!("the copies of {name} differ"),
             );
-            cx.report(
+            findings.push(
                 finding
                     .related_in(*file, *span, "the other value")
                     .help("set the same value everywhere"),
             );
         }
     }
+    findings
 }
 
-fn add_sbd(hosts: &HostFiles<'_>, copies: &mut Copies) {
+fn add_sbd_start(hosts: &HostFiles<'_>, copies: &mut Copies) {
+    for config in &hosts.sbd {
+        let at = |name| {
+            (
+                config.file,
+                config.value(name).map_or(config.start, |word| word.span),
+            )
+        };
+        copies.add(
+            "`SBD_DELAY_START`",
+            config.start_delay(),
+            at("SBD_DELAY_START"),
+        );
+        copies.add(
+            "`SBD_STARTMODE`",
+            config.clean_start().is_some(),
+            at("SBD_STARTMODE"),
+        );
+    }
+}
+
+/// Adds the settings that decide whether and when SBD resets a node.
+fn add_sbd_reset(hosts: &HostFiles<'_>, copies: &mut Copies) {
     for config in &hosts.sbd {
         let at = |word: Option<Word<'_>>| (config.file, word.map_or(config.start, |it| it.span));
         let mut devices: Vec<_> = config.devices().iter().map(|it| it.text).collect();
@@ -151,19 +187,9 @@ fn add_sbd(hosts: &HostFiles<'_>, copies: &mut Copies) {
         }
         copies.add("`SBD_DEVICE`", devices, at(config.value("SBD_DEVICE")));
         copies.add(
-            "`SBD_DELAY_START`",
-            config.start_delay(),
-            at(config.value("SBD_DELAY_START")),
-        );
-        copies.add(
             "`SBD_PACEMAKER`",
             config.pacemaker_off().is_some(),
             at(config.value("SBD_PACEMAKER")),
-        );
-        copies.add(
-            "`SBD_STARTMODE`",
-            config.clean_start().is_some(),
-            at(config.value("SBD_STARTMODE")),
         );
     }
     for header in &hosts.sbd_headers {

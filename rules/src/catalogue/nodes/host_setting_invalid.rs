@@ -46,6 +46,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::Unreliable);
+
 /// The LVM settings that matter in a cluster, with their sections.
 const LVM_SETTINGS: [(&str, &str); 7] = [
     ("auto_activation_volume_list", "activation"),
@@ -74,15 +76,26 @@ fn check(cx: &mut Context<'_>) {
     if hosts.is_empty() {
         return;
     }
-    let sbd = hosts
-        .sbd
-        .iter()
-        .filter(|_| cluster.uses_sbd(hosts))
-        .map(|it| (it.file, it.invalid_settings()));
-    let drbd = hosts.drbd.iter().map(|it| (it.file, it.invalid_settings()));
     let mut found = Vec::new();
-    for (file, errors) in sbd.chain(drbd) {
-        found.extend(errors.iter().map(|it| Finding::for_host_error(file, it)));
+    if cluster.uses_sbd(hosts) {
+        for config in &hosts.sbd {
+            for error in config.invalid_settings() {
+                found.push(Finding::for_host_error(config.file, &error));
+            }
+        }
+    }
+    found.extend(other_settings(cx).into_iter().map(Finding::not_core));
+    cx.report_distinct(found);
+}
+
+/// Returns the findings about DRBD, LVM and systemd.
+fn other_settings(cx: &Context<'_>) -> Vec<Finding> {
+    let (cluster, hosts) = (cx.cluster, cx.hosts);
+    let mut found = Vec::new();
+    for conf in &hosts.drbd {
+        for error in conf.invalid_settings() {
+            found.push(Finding::for_host_error(conf.file, &error));
+        }
     }
     for conf in &hosts.drbd {
         let doubts = conf.release_dependent_settings().into_iter();
@@ -112,7 +125,7 @@ fn check(cx: &mut Context<'_>) {
             );
         }
     }
-    cx.report_distinct(found);
+    found
 }
 
 /// Finds the devices, disks and addresses that two DRBD resources use on the same host.

@@ -47,6 +47,8 @@ sbd.service        enabled
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::SbdFails);
+
 const CIB: &str = r#"<resources>
   <primitive id="fence-sbd" class="stonith" type="external/sbd"/>
 </resources>
@@ -79,13 +81,17 @@ fn check(cx: &mut Context<'_>) {
                     quote_value(&service.unit),
                     service.state.text
                 );
-                found.push(
+                let finding =
                     Finding::on_host(&service.unit, (service.file, service.state.span), message)
                         .help(format!(
                             "enable {} on all nodes",
                             quote_value(&service.unit)
-                        )),
-                );
+                        ));
+                found.push(match name {
+                    "sbd" => finding,
+                    "corosync-qdevice" => finding.means(CoreCheck::Quorum, FencingEffect::None),
+                    _ => finding.not_core(),
+                });
             }
         }
     }

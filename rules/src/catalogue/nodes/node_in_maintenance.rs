@@ -40,6 +40,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let help = "end maintenance mode when the work is done";
     report_nodes_with_attribute(cx, "maintenance", help, |name, _| {

@@ -52,6 +52,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    uses_agent_metadata: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     if cx.cluster.version >= Version::new(3, 0, 0) {
         cx.report_operations(finding);

@@ -54,6 +54,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     for held in cx.cluster.scoped_sets() {
         if held.kind != SetKind::Meta || !held.holder.is_operation() {

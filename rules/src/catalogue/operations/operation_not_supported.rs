@@ -55,6 +55,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    uses_agent_metadata: true,
+    ..Traits::NOT_CORE
+};
+
 /// The actions that Pacemaker supports for every agent.
 const UNIVERSAL_ACTIONS: [&str; 5] = ["start", "stop", "monitor", "meta-data", "validate-all"];
 

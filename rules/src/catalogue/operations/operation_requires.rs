@@ -56,6 +56,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let released = |upgrade: &Upgrade| upgrade.reaches(Version::new(2, 0, 0));
     let Some(upgrade) = cx.upgrade.filter(released) else {

@@ -60,6 +60,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    is_about_timeout: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for (_, operation) in cluster.operations_where(&|_, it| !findings(cluster, it).is_empty()) {

@@ -56,6 +56,12 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    uses_agent_metadata: true,
+    is_about_timeout: true,
+    ..Traits::NOT_CORE
+};
+
 /// A timeout is a warning if the agent recommends more than this many times as much. Vendor guides go down to a sixth:
 /// 600s for the stop of `SAPHana`, and 300s for that of `SAPDatabase`.
 const WARNING_FACTOR: u64 = 10;

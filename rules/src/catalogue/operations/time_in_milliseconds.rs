@@ -42,6 +42,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    is_about_timeout: true,
+    ..Traits::NOT_CORE
+};
+
 /// The cluster options that delay a recovery.
 const OPTIONS: [&str; 5] = [
     "stonith-timeout",

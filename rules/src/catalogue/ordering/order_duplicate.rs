@@ -49,6 +49,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    reports_conflict: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let mut known: HashMap<_, &Ordering<'_, '_>> = HashMap::new();
     let orders = cx.orders();

@@ -204,7 +204,9 @@ fn finding(cluster: &Cluster<'_>, need: &Need<'_, '_>) -> Finding {
                 return finding.help(add);
             };
             finding.primary.span = said.said;
-            finding.help("set `first-action=\"promote\"` and `then-action=\"start\"`")
+            finding
+                .plural("resources can start before the resources that they need are promoted")
+                .help("set `first-action=\"promote\"` and `then-action=\"start\"`")
         }
         NeedOrder::NotInMigration => {
             let but = "that can stop while it migrates: the order constraint is optional";

@@ -53,6 +53,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    uses_agent_metadata: true,
+    ..Traits::NOT_CORE
+};
+
 /// The maximum number of nodes in a message.
 const MAX_NAMES: usize = 3;
 

@@ -52,6 +52,13 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    checks_any_resource: true,
+    uses_agent_metadata: true,
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails)
+};
+
 fn check(cx: &mut Context<'_>) {
     for MisspeltAgent { primitive, meant } in cx.misspelt_agents().iter() {
         if let AgentSuggestion::Elsewhere(names) = meant {

@@ -58,6 +58,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    uses_agent_metadata: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let Some(upgrade) = cx.upgrade else { return };
     for primitive in cx.cluster.primitives() {

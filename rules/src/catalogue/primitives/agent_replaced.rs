@@ -48,6 +48,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    uses_agent_metadata: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let is_former = |it: &ResolvedPrimitive<'_>| facts::former_agent(&it.agent_name()).is_some();
     if !cx.cluster.has_agent(&is_former) {

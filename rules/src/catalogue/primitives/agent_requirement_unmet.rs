@@ -51,6 +51,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    uses_agent_metadata: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     for unmet in cx.unmet_requirements() {
         cx.report_if(finding(cx.cluster, &unmet));

@@ -46,6 +46,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::NOT_CORE;
+
 const CIB: &str = r#"<resources>
   <primitive id="vg" class="ocf" provider="heartbeat" type="LVM-activate">
     <instance_attributes id="vg-parameters">

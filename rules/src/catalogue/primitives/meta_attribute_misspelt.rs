@@ -47,6 +47,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     for meta in cx.cluster.scoped_metas() {
         if let Some(meant) = cx.cluster.suggest_meta_attribute(meta.setting.name) {

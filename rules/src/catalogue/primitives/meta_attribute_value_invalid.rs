@@ -55,6 +55,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 /// An invalid value, and how Pacemaker reads it.
 struct InvalidValue {
     /// The end of the message, in lower case. It follows the word "which".

@@ -65,6 +65,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let mut misplaced: Vec<(ClusterResource<'_>, Cause<'_>, Vec<ScopedMeta<'_>>)> = Vec::new();

@@ -50,6 +50,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     check_setting(cx, "maintenance", "is not in maintenance", |value| {
         Boolean::read(value).ok()

@@ -51,6 +51,12 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    uses_agent_metadata: true,
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 /// Pacemaker 2.0 appeared in the same year as fence-agents 4.2, the first release with the new names.
 const NEW_NAMES_SINCE: Version = Version::new(2, 0, 0);
 

@@ -52,6 +52,12 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    checks_any_resource: true,
+    uses_agent_metadata: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails)
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for primitive in cluster.primitives() {

@@ -58,6 +58,12 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    uses_agent_metadata: true,
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 /// Cached data that all unknown parameters of one primitive share.
 struct PrimitiveInfo<'c> {
     /// The only unknown parameter, and the missing required one that it is probably meant as.

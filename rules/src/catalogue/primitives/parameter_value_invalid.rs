@@ -70,6 +70,13 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    checks_any_resource: true,
+    uses_agent_metadata: true,
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails)
+};
+
 /// An invalid parameter value, with its agent and the reason.
 struct InvalidValue<'v, 'c> {
     primitive: &'v ResolvedPrimitive<'c>,
@@ -178,6 +185,11 @@ fn finding(cluster: &Cluster<'_>, misfit: &InvalidValue<'_, '_>) -> Finding {
     let subject = Subject::new("primitive", id);
     let finding = Finding::new(subject, setting.value.span(), message).severity(severity);
     if is_presence_flag(&misfit.parameter) {
+        // With `help` or `version`, a fence agent prints a text and succeeds.
+        let finding = match setting.name {
+            "help" | "version" => finding.means(CoreCheck::Fencing, FencingEffect::FalseSuccess),
+            _ => finding.not_core(),
+        };
         let finding = finding.help(format!(
             "remove {}: the parameter is off if it is not set",
             quote_value(setting.name)

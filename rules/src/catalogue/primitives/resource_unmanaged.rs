@@ -1,5 +1,7 @@
 //! `resource-unmanaged`: a resource that Pacemaker does not manage
 
+use cib_model::Cluster;
+use cib_model::cluster::ClusterNode;
 use cib_model::value::{Boolean, Scalar as _};
 
 use crate::finding::{Finding, Subject, describe_scope};
@@ -57,6 +59,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::NodeUnfenced)
+};
+
 fn check(cx: &mut Context<'_>) {
     for (name, wrong, effect) in [
         ("is-managed", false, "Pacemaker neither starts nor stops it"),
@@ -77,11 +84,30 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(setting.value.as_str())
             );
             let subject = Subject::new(holder.tag(), holder.id());
-            cx.report(
-                Finding::new(subject, setting.value.span(), message)
-                    .help(format!("remove `{name}` when the work is done"))
-                    .fix_by_removing(cx.cluster, setting.pair, Safety::Manual),
-            );
+            let mut finding = Finding::new(subject, setting.value.span(), message)
+                .help(format!("remove `{name}` when the work is done"))
+                .fix_by_removing(cx.cluster, setting.pair, Safety::Manual);
+            for guest in guest_nodes_in(cx.cluster, holder.id()) {
+                finding = finding.related(guest.span, "Pacemaker does not fence this guest node");
+            }
+            if finding.related.is_empty() {
+                finding = finding.not_core();
+            }
+            cx.report(finding);
         }
     }
+}
+
+/// Returns the guest nodes whose machines are in a resource. Pacemaker fences them by stopping the machine.
+fn guest_nodes_in<'c>(cluster: &'c Cluster<'c>, id: &str) -> Vec<&'c ClusterNode<'c>> {
+    let Some(resource) = cluster.resource(id) else {
+        return Vec::new();
+    };
+    let mut guests = Vec::new();
+    for machine in cluster.primitives_within(resource) {
+        if let Some(name) = cluster.meta_of(machine, "remote-node") {
+            guests.extend(cluster.node(name.value.as_str()));
+        }
+    }
+    guests
 }

@@ -63,6 +63,12 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    uses_agent_metadata: true,
+    reports_conflict: true,
+    ..Traits::NOT_CORE
+};
+
 /// The first resource that uses a combination of unique parameter values.
 struct FirstUser<'c> {
     id: &'c str,

@@ -44,6 +44,8 @@ Restart=no
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::NOT_CORE;
+
 const CIB: &str = r#"<resources>
   <primitive id="web" class="systemd" type="httpd"/>
 </resources>

@@ -62,6 +62,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::NOT_CORE;
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     if cluster.two_members().is_none() || !has_quorum_device(cx) {

@@ -54,6 +54,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+
 fn check(cx: &mut Context<'_>) {
     const SECTION: &str = "quorum.device.heuristics";
     for conf in corosync_confs(cx) {

@@ -43,6 +43,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let Some((QuorumRisk::IgnoredWithoutFencing, setting)) = quorum_risk(cx) else {

@@ -57,6 +57,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let Some(dlm) = dlm(cluster).filter(|_| cluster.knows_options() && !has_one_vote(cx)) else {

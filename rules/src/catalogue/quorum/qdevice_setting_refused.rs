@@ -53,6 +53,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+
 /// The valid range of `connect_timeout` in milliseconds (`net_min_connect_timeout`, `net_max_connect_timeout`).
 const CONNECT_TIMEOUT: std::ops::RangeInclusive<u64> = 1000..=120_000;
 

@@ -67,6 +67,8 @@ quorum {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
         let (Some(device), Some(nodes)) = (conf.quorum_device(), conf.node_votes()) else {

@@ -69,6 +69,8 @@ quorum {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
         let Some(host) = conf.quorum_device().and_then(|device| device.net("host")) else {

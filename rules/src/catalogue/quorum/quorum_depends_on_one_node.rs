@@ -71,6 +71,8 @@ quorum {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+
 fn check(cx: &mut Context<'_>) {
     let policy = cx.cluster.no_quorum_policy_at(cx.now);
     if matches!(policy, Some((NoQuorumPolicy::Ignore, _))) {

@@ -58,6 +58,8 @@ quorum {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+
 const NAME: &str = "quorum.provider";
 
 fn check(cx: &mut Context<'_>) {

@@ -57,6 +57,8 @@ quorum {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
         let Some(entry) = conf.value("quorum.two_node").filter(|_| conf.is_two_node()) else {

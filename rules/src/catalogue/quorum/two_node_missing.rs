@@ -58,6 +58,8 @@ quorum {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+
 fn check(cx: &mut Context<'_>) {
     let ignored = match cx.cluster.no_quorum_policy_at(cx.now) {
         Some((NoQuorumPolicy::Ignore, setting)) => Some(setting),

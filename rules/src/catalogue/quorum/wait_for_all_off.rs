@@ -48,6 +48,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
         let Some(entry) = conf.value("quorum.wait_for_all") else {

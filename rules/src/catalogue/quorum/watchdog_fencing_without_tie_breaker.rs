@@ -70,6 +70,8 @@ quorum {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::SbdFails);
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     // With a shared SBD disk, the nodes can fence each other regardless of the votes.

@@ -46,6 +46,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+
 const CONF_WITH_QDEVICE: &str = "quorum {
   provider: corosync_votequorum
   device {

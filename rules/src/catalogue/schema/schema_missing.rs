@@ -65,6 +65,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let cib = cx.cluster.cib;
     if !cx.judgement.is_open() || cib.validate_with.is_some() {

@@ -1,0 +1,136 @@
+//! What the findings of a rule mean to the reports. Each rule declares this as `TRAITS`, beside its `RULE`.
+
+/// One of the four questions that every report answers.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum CoreCheck {
+    /// Is every failed node fenced before its resources are recovered?
+    Fencing,
+    /// Can each fence device work without the node that it fences?
+    SelfFencing,
+    /// Are the addresses, URIs and credentials of the fence devices valid?
+    Connections,
+    /// Does exactly one partition continue after a split?
+    Quorum,
+}
+
+impl CoreCheck {
+    /// All checks, in the order of the reports.
+    pub const ALL: [Self; 4] = [
+        Self::Fencing,
+        Self::SelfFencing,
+        Self::Connections,
+        Self::Quorum,
+    ];
+}
+
+/// What a warning or error means for the fencing of a failed node. An info has no effect.
+///
+/// A finding about devices concerns the targets whose entries it points to, or else all targets of the devices that it
+/// points to.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum FencingEffect {
+    /// The node is still fenced, or the verdict of the model already ignores what Pacemaker ignores.
+    None,
+    /// Fencing works, but a second mistake or failure makes it do harm unnoticed.
+    Unreliable,
+    /// The device may fail. The fencer then tries the next one.
+    DeviceFails,
+    /// The device may report success while the node keeps running. The fencer then tries no other.
+    FalseSuccess,
+    /// The fencing level that the finding points to does not stop its targets.
+    LevelFails,
+    /// Every device that uses libvirt may fail.
+    HypervisorFails,
+    /// SBD may not reset a node in time, whether it should do so after a message or after losing quorum.
+    SbdFails,
+    /// The nodes that the finding is about, or points to, may not be fenced. If there are none, this applies to all.
+    NodeUnfenced,
+}
+
+impl FencingEffect {
+    /// Returns whether a node that depends on the object of the finding must not be said to have fencing.
+    pub fn disputes_fencing(self) -> bool {
+        !matches!(self, Self::None | Self::Unreliable)
+    }
+}
+
+/// The properties of a rule that the reports need. [`Rule`](crate::Rule) is released, and can get no field for them.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(
+    clippy::struct_excessive_bools,
+    reason = "the properties are independent"
+)]
+pub struct Traits {
+    /// The core check that fails with a warning or error of this rule.
+    pub core_check: Option<CoreCheck>,
+    /// The effect of a warning or error. A rule with several conditions declares the main one here, and marks the
+    /// findings of the others.
+    pub effect: FencingEffect,
+    /// Whether the rule checks all resources, so that the check and the effect apply only to fence devices.
+    pub checks_any_resource: bool,
+    /// Whether a finding points to the first wrong entry of a host list, but concerns all.
+    pub concerns_whole_list: bool,
+    /// Whether the rule sees its problem only while the fence devices work. The linter repairs them in a copy.
+    pub needs_working_devices: bool,
+    /// Whether an option or device with this problem defeats other devices, such as those that cib-gen adds.
+    pub defeats_other_devices: bool,
+    /// Whether the findings rest on the bundled metadata of an agent, which a repository's own agent replaces.
+    pub uses_agent_metadata: bool,
+    /// Whether the rule reports two definitions that cannot both be meant. Branches of a template are no such conflict.
+    pub reports_conflict: bool,
+    /// Whether a finding can explain why an operation timed out.
+    pub is_about_timeout: bool,
+    /// Whether the rule finds that `corosync.conf` does not name the nodes of the cluster.
+    pub is_about_node_list: bool,
+    /// Whether some of the findings have a fix.
+    pub has_fix: bool,
+}
+
+impl Traits {
+    /// The traits of a rule that belongs to no core check, and has no effect on fencing.
+    pub const NOT_CORE: Self = Self {
+        core_check: None,
+        effect: FencingEffect::None,
+        checks_any_resource: false,
+        concerns_whole_list: false,
+        needs_working_devices: false,
+        defeats_other_devices: false,
+        uses_agent_metadata: false,
+        reports_conflict: false,
+        is_about_timeout: false,
+        is_about_node_list: false,
+        has_fix: false,
+    };
+
+    /// Returns the traits of a rule that belongs to a core check.
+    pub(crate) const fn core(check: CoreCheck, effect: FencingEffect) -> Self {
+        Self {
+            core_check: Some(check),
+            effect,
+            ..Self::NOT_CORE
+        }
+    }
+}
+
+/// What one finding means.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Meaning {
+    /// The core check that the finding belongs to.
+    pub core_check: Option<CoreCheck>,
+    /// The effect on the fencing of a failed node.
+    pub effect: FencingEffect,
+}
+
+impl Meaning {
+    /// The meaning of a finding that concerns no core check.
+    pub const NOT_CORE: Self = Self {
+        core_check: None,
+        effect: FencingEffect::None,
+    };
+
+    /// Returns whether the finding fails a core check. Any finding that disputes fencing also fails that check.
+    pub fn fails(self, check: CoreCheck) -> bool {
+        self.core_check == Some(check)
+            || (check == CoreCheck::Fencing && self.effect.disputes_fencing())
+    }
+}
