@@ -1,6 +1,7 @@
 //! Runs the rules on source files and builds the report.
 //!
-//! This file sorts the sources and collects the findings. [`loading`] parses one source, and [`running`] calls the rules.
+//! [`Linter::review`] has the steps: the rules with the causes of their findings, the allows, and the previews of what
+//! remains. [`loading`] parses one source, and [`running`] calls the rules.
 
 mod alternatives;
 mod causes;
@@ -12,12 +13,15 @@ pub(crate) mod checks;
 mod commands;
 mod config;
 mod continuation;
+mod core_checks;
+mod diagnostic;
 pub(crate) mod fix;
 mod loading;
 pub(crate) mod preview;
 pub(crate) mod project;
 mod read_errors;
 mod related;
+mod revealed;
 mod role;
 mod running;
 pub(crate) mod selector;
@@ -26,27 +30,27 @@ mod survey;
 pub(crate) mod threads;
 pub(crate) mod trial;
 
+use std::collections::BTreeMap;
+
 use cib_model::SourceFile;
 use cib_model::input::{FileId, FileKind};
 use cib_model::secrets::Secrets;
 use cib_rules::Rule;
 use cib_rules::finding::Finding;
 pub use config::Config;
-use foldhash::HashSet;
+use diagnostic::Diagnostic;
 use loading::placeholder_cib;
 use preview::Previews;
 use related::RelatedFiles;
-use survey::CibInfo;
+use survey::{CibInfo, Wanted};
 
 use crate::linter::suppress::review::{Origin, Review};
 use crate::linter::threads::Processors;
-use crate::report::links::{FindingId, Links};
 use crate::report::not_checked::{syntax, unjudged};
-use crate::report::suggestion::Suggestions;
+use crate::report::record::State;
 use crate::report::{FileReport, Report, ReportedFinding};
 
-/// Findings, each with the rule that produced it.
-type RuleFindings = Vec<(&'static Rule, Finding)>;
+type Diagnostics = Vec<Diagnostic>;
 
 /// Runs rules over configurations.
 #[derive(Debug, Default)]
@@ -56,8 +60,6 @@ pub struct Linter {
     /// Whether only the location, severity and message of each finding are needed.
     is_brief: bool,
     previews: Previews,
-    /// The findings that get no preview, because they are accepted or known.
-    hidden: HashSet<FindingId>,
 }
 
 impl Linter {
@@ -119,13 +121,32 @@ impl Linter {
     ///
     /// Accepted findings are left out; [`review`](Self::review) returns them too.
     pub fn lint_cluster(&self, sources: &[SourceFile]) -> Report {
-        self.filter(self.lint_unfiltered(sources, false), sources)
-            .report
+        let mut review = self.filter(self.lint_unfiltered(sources, Wanted::default()), sources);
+        review.add_previews(self.previews(&review, 0, sources));
+        review.report
     }
 
-    /// Returns all findings, accepted or not, and the record of what was not checked. `with_causes` also finds
-    /// which findings follow from others.
-    pub(crate) fn lint_unfiltered(&self, sources: &[SourceFile], with_causes: bool) -> Review {
+    /// Lints the files of one cluster like [`lint_cluster`](Self::lint_cluster), and also returns the findings accepted
+    /// by [`Config::allows`] or by comments in the files.
+    pub fn review(&self, sources: &[SourceFile]) -> Review {
+        let mut review = self.review_before_previews(sources);
+        review.add_previews(self.previews(&review, 0, sources));
+        review
+    }
+
+    /// Like [`review`](Self::review), for callers that apply a baseline before they ask for [`previews`](Self::previews).
+    pub(crate) fn review_before_previews(&self, sources: &[SourceFile]) -> Review {
+        /// Up to this size, even a brief report says which findings follow from others.
+        const SMALL: usize = 1 << 17;
+        let wanted = Wanted {
+            causes: !self.is_brief || sources.iter().all(|source| source.text().len() <= SMALL),
+            core_checks: true,
+        };
+        self.filter(self.lint_unfiltered(sources, wanted), sources)
+    }
+
+    /// Returns all findings, accepted or not, and the record of what was not checked.
+    fn lint_unfiltered(&self, sources: &[SourceFile], wanted: Wanted) -> Review {
         let is_cib = |at: &usize| FileKind::is_read_as_cib(&sources[*at]);
         let (cibs, others): (Vec<_>, Vec<_>) = (0..sources.len()).partition(is_cib);
         let main_file = match cibs[..] {
@@ -157,9 +178,12 @@ impl Linter {
             }
         }
         for (cib, related) in clusters {
-            let mut survey = CibInfo::default();
-            survey.links = with_causes.then(Links::default);
-            self.add_cluster_findings(sources, cib, related, &secrets, survey, &mut review);
+            let nothing = placeholder_cib();
+            let source = cib.map_or(&nothing, |at| &sources[at]);
+            let mut survey = CibInfo::new(wanted);
+            let found = self.lint_source(source, related, &mut survey);
+            add_findings(found, cib, sources, &secrets, &mut review);
+            survey.add_to(&mut review, cib.unwrap_or(main_file), source, &secrets);
         }
         let unread = syntax::companion_entries(sources, &related.companions, &secrets);
         review.not_checked.extend(unread);
@@ -178,78 +202,61 @@ impl Linter {
         review
     }
 
-    /// Lints one CIB with its related files, and adds the findings to the report of each file.
-    fn add_cluster_findings(
-        &self,
-        sources: &[SourceFile],
-        cib: Option<usize>,
-        related: &RelatedFiles<'_>,
-        secrets: &Secrets<'_>,
-        mut survey: CibInfo,
-        review: &mut Review,
-    ) {
-        let nothing = placeholder_cib();
-        let source = cib.and_then(|at| sources.get(at)).unwrap_or(&nothing);
-        let found = self.lint_source(source, related, &mut survey);
-        review.not_checked.extend(unjudged::tasks(source));
-        review.not_checked.extend(survey.entries(source, secrets));
-        if cib.is_some() || review.upgrades.is_empty() {
-            review.upgrades.extend(survey.upgrade.take());
-            review.rolling_upgrades.extend(survey.rolling_upgrade);
-        }
-        let files = &mut review.report.files;
-        let at = |file| match file {
-            FileId::Cib => cib,
-            FileId::Companion(at) => Some(at),
-        };
-        if let Some(file) = cib.and_then(|at| files.get_mut(at)) {
-            file.findings.reserve(found.iter().map(Vec::len).sum());
-        }
-        let mut suggestions = Suggestions::default();
-        for (rule, mut finding) in found.into_iter().flatten() {
-            let Some(file_index) = at(finding.primary.file) else {
-                continue;
-            };
-            let source_of = |file| at(file).and_then(|at| sources.get(at));
-            if let (Some(source), Some(file)) = (sources.get(file_index), files.get_mut(file_index))
-            {
-                let plural = finding.plural.take();
-                let suggestion = survey.suggestions.get(finding.help.as_deref());
-                let mut finding = ReportedFinding::new(rule, finding, secrets, source, source_of);
-                if let Some(suggestion) = suggestion {
-                    finding.help = Some(suggestions.add(suggestion.redacted(secrets)));
-                }
-                if let (Some(mut plural), Some(links)) = (plural, &mut survey.links) {
-                    secrets.hide_in_message(plural.to_mut());
-                    links.plurals.insert(FindingId::of(&finding), plural);
-                }
-                file.findings.push(finding);
-            }
-        }
-        if let Some(cib) = cib
-            && let Some(origin) = review.origins.get_mut(cib)
-        {
-            origin.main_file = cib;
-            origin.identity = survey.identity.redacted(secrets);
-            origin.profile_note = survey.profile_note;
-            origin.language = survey.language;
-            origin.last_written = survey.last_written;
-            if let Some(time) = &mut origin.last_written {
-                secrets.hide_in_value(time);
-            }
-            origin.links = survey.links.unwrap_or_default();
-            origin.links.suggestions = suggestions;
-        }
-    }
-
     /// Returns the number of threads to use for a file of this size.
     fn threads(&self, source: &SourceFile) -> usize {
         self.processors.threads(source.text().len())
     }
 
-    fn push_if_enabled(&self, findings: &mut RuleFindings, rule: &'static Rule, finding: Finding) {
+    fn push_if_enabled(&self, findings: &mut Diagnostics, rule: &'static Rule, finding: Finding) {
         if self.is_enabled(rule.id) {
-            findings.push((rule, finding));
+            findings.push(Diagnostic::new(rule, finding));
         }
+    }
+}
+
+/// Adds the findings of one cluster to the report of each file, and their records to its origin.
+fn add_findings(
+    found: Vec<Diagnostics>,
+    cib: Option<usize>,
+    sources: &[SourceFile],
+    secrets: &Secrets<'_>,
+    review: &mut Review,
+) {
+    let index_of = |file| match file {
+        FileId::Cib => cib,
+        FileId::Companion(at) => Some(at).filter(|at| *at < sources.len()),
+    };
+    let files = &mut review.report.files;
+    if let Some(cib) = cib {
+        files[cib]
+            .findings
+            .reserve(found.iter().map(Vec::len).sum());
+    }
+    let mut records: BTreeMap<usize, Vec<_>> = BTreeMap::new();
+    for Diagnostic {
+        mut finding,
+        mut record,
+    } in found.into_iter().flatten()
+    {
+        let Some(file) = index_of(finding.primary.file) else {
+            continue;
+        };
+        if record.state == State::Open {
+            record.plural = finding.plural.take();
+            if let Some(plural) = &mut record.plural
+                && !secrets.is_empty()
+            {
+                secrets.hide_in_message(plural.to_mut());
+            }
+            let source_of = |file| Some(&sources[index_of(file)?]);
+            let finding =
+                ReportedFinding::new(record.rule, finding, secrets, &sources[file], source_of);
+            record.attach_to(&finding);
+            files[file].findings.push(finding);
+        }
+        records.entry(file).or_default().push(record);
+    }
+    for (file, records) in records {
+        review.origins[file].records.extend(records);
     }
 }

@@ -17,6 +17,8 @@
 
 #[cfg(feature = "cli")]
 mod checkstyle;
+#[cfg(feature = "cli")]
+mod closing;
 mod common;
 #[cfg(feature = "html")]
 mod compat;
@@ -37,6 +39,8 @@ mod statistics;
 
 #[cfg(feature = "cli")]
 pub use checkstyle::{checkstyle, checkstyle_review};
+#[cfg(feature = "cli")]
+pub(crate) use closing::not_checked_line;
 #[cfg(feature = "html")]
 pub use compat::*;
 pub use concise::concise;

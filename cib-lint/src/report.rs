@@ -1,14 +1,14 @@
 //! The lint report: findings with their lines and columns.
 
-pub(crate) mod broken_fencing;
+pub(crate) mod core_checks;
 pub(crate) mod effect;
 mod fix;
 #[cfg(feature = "html")]
 pub(crate) mod hints;
 pub(crate) mod identity;
-pub(crate) mod links;
 pub(crate) mod not_checked;
 pub(crate) mod profile_hint;
+pub(crate) mod record;
 pub(crate) mod suggestion;
 
 use cib_model::input::FileId;

@@ -49,6 +49,7 @@ pub struct Settings {
     pub(crate) agents: Vec<PathBuf>,
     pub(crate) exclude: Vec<String>,
     pub(crate) fail_on: Option<Severity>,
+    pub(crate) strict: bool,
     pub(crate) baseline: Option<PathBuf>,
     pub(crate) known_cases: Vec<KnownCase>,
     /// The files that `checks` names.
@@ -65,6 +66,7 @@ struct File {
     severity: BTreeMap<Spanned<String>, Spanned<String>>,
     commands: Option<Spanned<String>>,
     fail_on: Option<Spanned<String>>,
+    strict: bool,
     pacemaker: Option<Spanned<String>>,
     platform: Option<Spanned<String>>,
     corosync_version: Option<Spanned<String>>,
@@ -138,6 +140,7 @@ impl Settings {
             ignore: reader.list(&file.ignore, choice)?,
             agents: file.agents.iter().map(|path| folder.join(path)).collect(),
             exclude: reader.list(&file.exclude, exclusion)?,
+            strict: file.strict,
             fail_on: reader.optional(file.fail_on.as_ref(), severity)?,
             baseline: file.baseline.map(|path| folder.join(path)),
             known_cases: reader.known_cases(&file.drill)?,
@@ -147,7 +150,7 @@ impl Settings {
         })
     }
 
-    /// Returns the settings of a linter, and reads the folders of `agents` for that. `exclude`, `fail-on`, `baseline` and
+    /// Returns the settings of a linter, and reads the folders of `agents` for that. `exclude`, `fail-on`, `strict`, `baseline` and
     /// `[drill]` concern only the command.
     pub fn config(&self) -> Result<Config, SettingsError> {
         if let Some(conflict) = values::conflicting_profiles(&self.config.profiles) {

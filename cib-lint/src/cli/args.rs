@@ -48,7 +48,7 @@ const AFTER_HELP: &str = "\
 Exit status:
   0  no findings at or above the severity of --fail-on
   1  findings
-  2  usage error, or a file cannot be fully read or written
+  2  usage error, a file cannot be fully read or written, or --strict fails
 
 Examples:
   cib-lint cib.xml corosync.conf    check the files of a cluster together
@@ -139,6 +139,12 @@ pub(super) struct LintArgs {
     /// Exit with 1 for findings of this severity or higher [default: warning]
     #[arg(long, value_name = "SEVERITY", help_heading = REPORT)]
     pub(super) fail_on: Option<FailOn>,
+    /// Exit with 2 if a core check or one of your own checks could not be decided
+    ///
+    /// The core checks are: fencing of every node, self-fencing, connections and URIs, votes and quorum. The last one needs
+    /// corosync.conf.
+    #[arg(long, help_heading = REPORT)]
+    pub(super) strict: bool,
     /// Report only findings that are not in this earlier JSON report or configuration
     #[arg(long, value_name = "FILE", help_heading = REPORT)]
     pub(super) baseline: Option<PathBuf>,

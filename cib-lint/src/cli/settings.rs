@@ -58,5 +58,6 @@ fn apply(settings: &Settings, args: &mut LintArgs) {
     if args.baseline.is_none() {
         args.baseline.clone_from(&settings.baseline);
     }
+    args.strict |= settings.strict;
     args.fail_on = args.fail_on.or(settings.fail_on.map(Into::into));
 }

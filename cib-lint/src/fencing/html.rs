@@ -9,10 +9,15 @@ use super::{Coverage, Device, FencedNode, FencingReport, svg};
 use crate::text::html::inline_markup;
 
 /// Returns the summary in the colour of the worst node, and the picture with the list.
-pub(crate) fn verdict_and_picture(report: &FencingReport) -> (Markup, Markup) {
+pub(crate) fn verdict_and_picture(
+    report: &FencingReport,
+    timeouts: Option<&Timeouts>,
+) -> (Markup, Markup) {
     let class = match report.tally() {
         tally if tally.not_fenced > 0 => Some("error"),
-        tally if tally.undecided > 0 => Some("warning"),
+        tally if tally.undecided > 0 || timeouts.is_some_and(Timeouts::is_broken) => {
+            Some("warning")
+        }
         _ => None,
     };
     let picture = html! {
@@ -24,7 +29,7 @@ pub(crate) fn verdict_and_picture(report: &FencingReport) -> (Markup, Markup) {
         }
     };
     (
-        html! { span class=[class] { (labels::summary(report)) } },
+        html! { span class=[class] { (labels::verdict(report, timeouts)) } },
         picture,
     )
 }

@@ -89,6 +89,15 @@ pub(crate) fn summary(report: &FencingReport) -> String {
     parts.join(", ")
 }
 
+/// Returns the [`summary`], and mentions a broken chain of timeouts.
+pub(super) fn verdict(report: &FencingReport, timeouts: Option<&super::Timeouts>) -> String {
+    let mut verdict = summary(report);
+    if timeouts.is_some_and(super::Timeouts::is_broken) {
+        verdict.push_str("; the chain of timeouts is broken");
+    }
+    verdict
+}
+
 /// Returns the findings of the lint about the devices of all nodes, each once.
 pub(super) fn findings(report: &FencingReport) -> Vec<&str> {
     let weaknesses = report.nodes.iter().flat_map(|node| &node.weaknesses);
@@ -134,7 +143,7 @@ impl FencedNode {
             Coverage::WithItsHost => "can be fenced by stopping its resource",
             Coverage::ByWatchdog => "can be fenced by its own watchdog",
             Coverage::Undecided if weakness(FINDING).is_some() => {
-                "unknown: see the findings about its devices"
+                "unknown: see the findings about its fencing"
             }
             Coverage::Undecided => "unknown: the configuration does not tell",
         }

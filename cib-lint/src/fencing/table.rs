@@ -86,10 +86,12 @@ pub fn table_with_timeouts(
     }
     let style = match report.tally() {
         tally if tally.not_fenced > 0 => Style::Bad,
-        tally if tally.undecided > 0 => Style::Doubtful,
+        tally if tally.undecided > 0 || timeouts.is_some_and(Timeouts::is_broken) => {
+            Style::Doubtful
+        }
         _ => Style::Good,
     };
-    page.paragraph(&labels::summary(report), style);
+    page.paragraph(&labels::verdict(report, timeouts), style);
     page.write(out)
 }
 

@@ -130,6 +130,11 @@ impl Timeouts {
         }
     }
 
+    /// Returns whether a timeout is too short for those below it.
+    pub(super) fn is_broken(&self) -> bool {
+        self.chain.iter().any(Timeout::is_too_short)
+    }
+
     /// Adds the timeouts and the failover time to the terminal table.
     pub(super) fn add_to(&self, page: &mut Page) {
         let mut row = |value: &str, column, text: &str, style| {
@@ -138,12 +143,11 @@ impl Timeouts {
         if !self.chain.is_empty() {
             row("", 0, "Timeouts", Style::Strong);
         }
-        let is_broken = |it: &Timeout| it.requirements.iter().any(|it| !it.is_tolerable);
         let rows = self
             .chain
             .iter()
             .enumerate()
-            .filter(|(at, it)| *at < MAX_ROWS || is_broken(it));
+            .filter(|(at, it)| *at < MAX_ROWS || it.is_too_short());
         for (_, timeout) in rows.clone() {
             let value = format!("{:>VALUE_WIDTH$}", time(timeout.value_ms));
             let default = if timeout.is_default { " (default)" } else { "" };
@@ -170,6 +174,14 @@ impl Timeouts {
             row("", 0, &text, Style::Faint);
         }
         page.blank_line();
+    }
+}
+
+impl Timeout {
+    fn is_too_short(&self) -> bool {
+        self.requirements
+            .iter()
+            .any(|requirement| !requirement.is_tolerable)
     }
 }
 

@@ -9,9 +9,10 @@ use cib_rules::reading::{
     CIB_NEVER_PUSHED, CIB_PUSH_STALE, COMMAND_ID_UNKNOWN, COMMAND_UNSUPPORTED,
 };
 
+use super::diagnostic::Diagnostic;
 use super::read_errors::syntax_finding;
 use super::survey::CibInfo;
-use super::{Linter, RuleFindings};
+use super::{Diagnostics, Linter};
 use crate::report::not_checked::unjudged;
 
 impl Linter {
@@ -22,7 +23,7 @@ impl Linter {
         translation: &Translation,
         parsed: &Parsed<'_>,
         survey: &mut CibInfo,
-    ) -> RuleFindings {
+    ) -> Diagnostics {
         survey
             .unjudged
             .extend(unjudged::operations(source, operations(translation)));
@@ -46,7 +47,7 @@ impl Linter {
         &self,
         translation: &Translation,
         parsed: &Parsed<'_>,
-    ) -> RuleFindings {
+    ) -> Diagnostics {
         if !parsed.is_script || !self.is_enabled(COMMAND_UNSUPPORTED.id) {
             return Vec::new();
         }
@@ -62,7 +63,7 @@ impl Linter {
             |id: &str| Some(cluster.resolved(cluster.resource(id)?)?.class() == "stonith");
         unsupported_commands(translation, tools, is_device)
             .iter()
-            .map(|error| (COMMAND_UNSUPPORTED, syntax_finding(error)))
+            .map(|error| Diagnostic::new(COMMAND_UNSUPPORTED, syntax_finding(error)))
             .collect()
     }
 }

@@ -1,12 +1,14 @@
 //! Turns a source into a parsed CIB for the rules: well-formed XML as it is, malformed XML as far as it can be
 //! recovered, and any other text through its translation.
 
+use super::diagnostic::Diagnostic;
 use super::read_errors::{foreign_document, map_to_original, syntax_finding};
 use super::related::{RelatedFiles, map_to_text};
-use super::survey::CibInfo;
-use super::{Config, Linter, RuleFindings, alternatives, continuation, role, threads};
+use super::survey::{CibInfo, Wanted};
+use super::{Config, Diagnostics, Linter, alternatives, continuation, role, threads};
 use crate::linter::selector::is_own_id;
 use crate::report::not_checked::Cause;
+use crate::report::suggestion::Document;
 use cib_model::cib::WellFormed;
 use cib_model::input::{FileId, Translation};
 use cib_model::internal::{Play, generated_files};
@@ -15,10 +17,11 @@ use cib_model::secrets::Secrets;
 use cib_model::text::Language;
 use cib_model::xml::{Root, XmlRecovery};
 use cib_model::{Parsed, SourceFile, Span, parse};
-use cib_rules::finding::Finding;
-use cib_rules::{Rule, reading};
+use cib_rules::reading;
 use foldhash::HashSet;
 use std::sync::OnceLock;
+
+const PLACEHOLDER: &str = "<tags/>";
 
 impl Linter {
     /// Returns the findings for a source and its related files, in several lists.
@@ -27,8 +30,12 @@ impl Linter {
         source: &SourceFile,
         related: &RelatedFiles<'_>,
         survey: &mut CibInfo,
-    ) -> Vec<RuleFindings> {
+    ) -> Vec<Diagnostics> {
+        if is_placeholder(source) {
+            survey.document = Document::Placeholder;
+        }
         if let Some(translation) = Translation::of(source) {
+            survey.document = Document::Translated;
             return vec![self.lint_translated(source, &translation, related, survey)];
         }
         // Nearly every configuration has findings, so compute the secrets and the line index in the background.
@@ -63,7 +70,7 @@ impl Linter {
         related: &RelatedFiles<'_>,
         threads: usize,
         survey: &mut CibInfo,
-    ) -> Result<Vec<RuleFindings>, Span> {
+    ) -> Result<Vec<Diagnostics>, Span> {
         // Schema validation needs only the text, and only the rules need its result, so it can run in parallel with
         // parsing.
         let validation = OnceLock::new();
@@ -94,7 +101,8 @@ impl Linter {
         recovery: &XmlRecovery,
         related: &RelatedFiles<'_>,
         survey: &mut CibInfo,
-    ) -> RuleFindings {
+    ) -> Diagnostics {
+        survey.document = Document::Recovered;
         survey.add_syntax_errors(Cause::Syntax, recovery.flaws());
         let mut findings = Vec::new();
         for flaw in recovery.flaws() {
@@ -119,7 +127,7 @@ impl Linter {
         translation: &Translation,
         related: &RelatedFiles<'_>,
         survey: &mut CibInfo,
-    ) -> RuleFindings {
+    ) -> Diagnostics {
         survey.language = Some(translation.language());
         let parsed = translation.parse();
         let is_script = parsed.as_ref().is_ok_and(|it| it.is_script);
@@ -171,7 +179,10 @@ impl Linter {
         {
             // A missing backslash is one mistake: drop the findings that disappear when it is added.
             let original = |place| translation.original(place);
-            let unused = &mut CibInfo::default();
+            let unused = &mut CibInfo::new(Wanted {
+                causes: false,
+                ..survey.wanted
+            });
             let remaining = self.lint_derived(&parsed, related, language, unused, original);
             let remaining: HashSet<_> = remaining
                 .iter()
@@ -181,8 +192,8 @@ impl Linter {
         }
         self.add_alternative_findings(translation, &mut found, survey);
         if let Some(generated) = generated_files(translation) {
-            found.retain_mut(|(rule, finding)| {
-                map_to_text(finding, generated) || is_own_id(rule.id)
+            found.retain_mut(|found| {
+                map_to_text(&mut found.finding, generated) || is_own_id(found.rule().id)
             });
         }
         found.retain(|it| !alternatives::is_between_branches(it, translation));
@@ -198,7 +209,7 @@ impl Linter {
         language: Language,
         survey: &mut CibInfo,
         original: impl Fn(Span) -> Option<Span>,
-    ) -> RuleFindings {
+    ) -> Diagnostics {
         let Config {
             schema, pacemaker, ..
         } = self.config;
@@ -206,19 +217,20 @@ impl Linter {
         let found = self.run_rules(parsed, || &validation, related, language, survey, &|span| {
             original(span).is_some()
         });
-        let mapped = found.into_iter().flatten().filter_map(|(rule, finding)| {
-            // A team's check also applies to what the text only implies.
-            let start = is_own_id(rule.id).then(|| Span::new(0, 0));
-            Some((
-                rule,
-                map_to_original(finding, |span| original(span).or(start))?,
-            ))
-        });
+        let mapped = found
+            .into_iter()
+            .flatten()
+            .filter_map(|Diagnostic { finding, record }| {
+                // A team's check also applies to what the text only implies.
+                let start = is_own_id(record.rule.id).then(|| Span::new(0, 0));
+                let finding = map_to_original(finding, |span| original(span).or(start))?;
+                Some(Diagnostic { finding, record })
+            });
         mapped.collect()
     }
 
     /// Lints only the related files, for a CIB that cannot be read.
-    fn lint_companions(&self, related: &RelatedFiles<'_>) -> RuleFindings {
+    fn lint_companions(&self, related: &RelatedFiles<'_>) -> Diagnostics {
         if related.companions.is_empty() && related.hosts.is_empty() {
             return Vec::new();
         }
@@ -228,10 +240,8 @@ impl Linter {
 }
 
 /// Identifies a finding by its rule and position, which stay the same if text is added to the ends of lines in `cib`.
-fn finding_key(
-    (rule, finding): &(&'static Rule, Finding),
-    cib: &SourceFile,
-) -> (&'static str, u32, u32) {
+fn finding_key(found: &Diagnostic, cib: &SourceFile) -> (&'static str, u32, u32) {
+    let (rule, finding) = (found.rule(), &found.finding);
     let start = finding.primary.span.start();
     match finding.primary.file {
         FileId::Cib => {
@@ -244,5 +254,39 @@ fn finding_key(
 
 /// Returns a placeholder CIB in which no rule finds anything, for linting related files alone.
 pub(super) fn placeholder_cib() -> SourceFile {
-    SourceFile::new("", "<tags/>")
+    SourceFile::new("", PLACEHOLDER)
+}
+
+pub(super) fn is_placeholder(source: &SourceFile) -> bool {
+    source.name().is_empty() && source.text() == PLACEHOLDER
+}
+
+/// Parses a document of a source again, and calls `read` with it, its related files and the syntax of the source.
+pub(super) fn with_document<T>(
+    document: Document,
+    source: &SourceFile,
+    translation: Option<&Translation>,
+    related: &RelatedFiles<'_>,
+    read: impl FnOnce(&Parsed<'_>, &RelatedFiles<'_>, Language) -> T,
+) -> Option<T> {
+    Some(match document {
+        Document::Xml => read(&parse(source).ok()?, related, Language::Xml),
+        Document::Placeholder => read(&parse(&placeholder_cib()).ok()?, related, Language::Xml),
+        Document::Recovered => read(
+            &parse(XmlRecovery::of(source).rest()?).ok()?,
+            related,
+            Language::Xml,
+        ),
+        Document::Translated => {
+            let translation = translation?;
+            let completed = related.with_generated(translation);
+            let related = completed.as_ref().unwrap_or(related);
+            read(&translation.parse().ok()?, related, translation.language())
+        }
+        Document::Alternative(index) => {
+            let alternative = translation?.alternatives().get(index)?;
+            let related = alternatives::related_files(translation?);
+            read(&alternative.parse().ok()?, &related, alternative.language())
+        }
+    })
 }

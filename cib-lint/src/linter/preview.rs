@@ -1,36 +1,29 @@
 //! Adds the command of each suggestion to its help, with what it does to the running cluster.
 //!
-//! A preview applies the suggestion to a copy of the document. The engine of `cib-lint diff` predicts the actions, and the
+//! Previews come last, so that accepted and known findings do not use up their budget. A preview applies the suggestion to a copy of the document. The engine of `cib-lint diff` predicts the actions, and the
 //! rules check the copy. A harmful command is withheld, and a safe fix that acts on a service becomes unsafe.
 
-mod repeat;
+mod previewer;
 
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 
-use cib_model::change::{Change, Commands};
 use cib_model::diff::{Diff, DiffOptions};
+use cib_model::input::{FileKind, Translation};
 use cib_model::secrets::Secrets;
-use cib_model::text::{Edit, Language};
-use cib_model::{Cluster, SourceFile, parse};
-use cib_rules::finding::Finding;
-use cib_rules::{Rule, Safety, Severity};
+use cib_model::{Cluster, Parsed, SourceFile, parse};
+use cib_rules::{Safety, Severity};
+use foldhash::{HashMap, HashSet};
+use previewer::Previewer;
 
-use super::causes::severity;
+use super::loading::with_document;
+use super::project::cibs;
 use super::related::RelatedFiles;
-use super::survey::CibInfo;
-use super::trial::{Original, Trial};
-use super::{Linter, RuleFindings};
+use super::suppress::review::Review;
+use super::{Diagnostics, Linter};
 use crate::report::effect::Effect;
-use crate::report::links::FindingId;
-use crate::report::suggestion::Suggestion;
-
-/// The maximum number of simulated previews for one document.
-const MAX_PREVIEWS: usize = 32;
-/// The maximum size of all previews of one document, in bytes.
-const MAX_PREVIEW_BYTES: usize = 2 << 20;
-/// The number of bytes that cost as much time as one pair of a node and a primitive in the scheduler.
-const BYTES_PER_PAIR: usize = 60;
-const INCOMPLETE: &str = "the configuration is not complete";
+use crate::report::record::{FindingId, Record, State};
+use crate::report::suggestion::{Document, Proposal, Suggestion};
 
 /// The suggestions that an output shows with their commands.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -44,188 +37,160 @@ pub(crate) enum Previews {
     All,
 }
 
-/// Previews the suggestions for one document.
-pub(super) struct Previewer<'p, 'c> {
-    linter: &'p Linter,
-    cluster: &'p Cluster<'c>,
-    related: &'p RelatedFiles<'p>,
-    commands: Commands<'p, 'c>,
-    previews_left: usize,
-    /// Whether a preview was left out because of the budget.
-    is_exhausted: bool,
+/// The result of a preview for one finding.
+pub(crate) struct Preview {
+    /// `None` if the finding has no help.
+    suggestion: Option<Suggestion>,
+    /// Whether a fix that its rule calls safe acts on a service.
+    is_unsafe: bool,
 }
 
-impl<'p, 'c> Previewer<'p, 'c> {
-    pub(super) fn new(
-        linter: &'p Linter,
-        cluster: &'p Cluster<'c>,
-        related: &'p RelatedFiles<'p>,
-        language: Language,
-    ) -> Self {
-        let pairs = cluster
-            .nodes()
-            .map_or(0, <[_]>::len)
-            .saturating_mul(cluster.primitives().len());
-        let size = cluster
-            .parsed()
-            .source
-            .text()
-            .len()
-            .max(pairs.saturating_mul(BYTES_PER_PAIR));
-        Self {
-            linter,
-            cluster,
-            related,
-            commands: Commands::new(cluster, language),
-            previews_left: MAX_PREVIEWS.min(MAX_PREVIEW_BYTES / size.max(1)),
-            is_exhausted: false,
+/// Records the changes that the rules propose, while their spans still refer to the document that the rules saw.
+pub(super) fn add_proposals(found: &mut [Diagnostics], document: Document) {
+    for (rule, own) in found.iter_mut().enumerate() {
+        for (position, found) in own.iter_mut().enumerate() {
+            let finding = &mut found.finding;
+            if finding.fix.is_some() || !finding.changes.is_empty() {
+                found.record.proposal = Some(Box::new(Proposal {
+                    document,
+                    turn: (position, rule),
+                    advice: finding.help.clone(),
+                    changes: std::mem::take(&mut finding.changes),
+                    fix: finding.fix.clone(),
+                }));
+            }
         }
     }
+}
 
-    /// Completes the help of all findings, and records its parts in `survey`.
-    pub(super) fn add_all(mut self, found: &mut [RuleFindings], survey: &mut CibInfo) {
-        let linter = self.linter;
-        if linter.previews == Previews::None || survey.omits_commands {
-            return;
-        }
-        let shown_severity = |entry: &(&'static Rule, Finding)| {
-            linter
-                .configured_severity(entry.0)
-                .unwrap_or(severity(entry))
-        };
-        let all = found.iter_mut().flat_map(|own| own.iter_mut().enumerate());
-        let mut all: Vec<_> = all
-            .filter(|(_, (_, it))| it.fix.is_some() || !it.changes.is_empty())
-            .collect();
-        // The rules take turns, the worst finding first, so that one rule cannot use up the budget.
-        all.sort_by_cached_key(|(at, it)| (*at, Reverse(shown_severity(it))));
-        let mut previewed = Vec::new();
-        for (_, found) in all {
-            let id = FindingId::new(found.0, &found.1.subject, &found.1.message);
-            if linter.hidden.contains(&id) {
-                continue;
+impl Review {
+    /// Completes the help of the findings that have a preview, and corrects the safety of their fixes.
+    pub(crate) fn add_previews(&mut self, mut previews: HashMap<FindingId, Preview>) {
+        for (file, origin) in self.report.files.iter_mut().zip(&mut self.origins) {
+            for record in origin.records.iter_mut() {
+                record.proposal = None;
             }
-            let is_consequence = survey
-                .links
-                .as_ref()
-                .is_some_and(|it| it.causes.contains_key(&id));
-            let is_shown = linter.previews == Previews::All
-                || shown_severity(found) > Severity::Info && !is_consequence;
-            let (own_severity, left) = (severity(found), self.previews_left);
-            let finding = &mut found.1;
-            if let Some(suggestion) = self.suggest(finding, own_severity, is_shown) {
-                finding.help = Some(survey.suggestions.add(suggestion));
-            }
-            previewed.extend((self.previews_left < left).then_some(id));
-        }
-        if self.is_exhausted
-            && let Some(links) = &mut survey.links
-        {
-            links.exhausted_by = previewed;
-        }
-    }
-
-    /// Returns the suggestion for one finding, and corrects the safety of its fix.
-    fn suggest(
-        &mut self,
-        finding: &mut Finding,
-        severity: Severity,
-        is_shown: bool,
-    ) -> Option<Suggestion> {
-        let language = self.commands.language();
-        let safe_fix = finding.fix.as_ref().filter(|it| it.safety == Safety::Safe);
-        let changes = match &finding.fix {
-            Some(fix)
-                if finding.changes.is_empty()
-                    && (language != Language::Xml || safe_fix.is_some()) =>
-            {
-                self.commands.changes_by(&fix.edits)
-            }
-            _ => std::mem::take(&mut finding.changes),
-        };
-        let mut command = self.commands.of(&changes);
-        let is_runnable = command.is_some() && language != Language::Xml;
-        let mut effect = match safe_fix {
-            _ if is_runnable && is_shown => Some(self.preview(&changes, None, Some(severity))),
-            // The summary counts the safe fixes, even of findings that are not shown.
-            Some(fix) => Some(self.preview(&changes, Some(&fix.edits), None)),
-            None => is_runnable.then(|| {
-                self.implied(&changes)
-                    .because("the finding is not shown in full")
-            }),
-        };
-        if let Some(fix) = finding.fix.as_mut().filter(|it| it.safety == Safety::Safe) {
-            match &mut effect {
-                Some(effect) if effect.is_disruptive => fix.safety = Safety::Unsafe,
-                // Without a simulation, the rule knows better than the kind of edit whether anything moves.
-                Some(effect) if is_runnable && !effect.is_withheld => effect.summary = None,
-                Some(_) if is_runnable => {}
-                _ => effect = None,
+            for finding in &mut file.findings {
+                if previews.is_empty() {
+                    break;
+                }
+                let Some(record) = origin.records.of_mut(finding) else {
+                    continue;
+                };
+                let Some(preview) = previews.remove(&record.id) else {
+                    continue;
+                };
+                if let Some(fix) = &mut finding.fix
+                    && preview.is_unsafe
+                {
+                    fix.safety = Safety::Unsafe;
+                }
+                if let Some(suggestion) = preview.suggestion {
+                    finding.help = Some(suggestion.help());
+                    let has_parts = suggestion.command.is_some() || suggestion.effect.is_some();
+                    record.suggestion = has_parts.then(|| Box::new(suggestion));
+                }
             }
         }
-        command.take_if(|_| effect.as_ref().is_some_and(|it| it.is_withheld));
-        Some(Suggestion::new(
-            finding.help.take()?,
-            command,
-            language,
-            effect,
-        ))
-    }
-
-    /// Returns the effect of changes, or of the `edits` that make them. A command for a finding of this `severity` is
-    /// withheld if it does harm.
-    fn preview(
-        &mut self,
-        changes: &[Change],
-        edits: Option<&[Edit]>,
-        severity: Option<Severity>,
-    ) -> Effect {
-        let implied = self.implied(changes);
-        let is_operation = |it| matches!(it, &Change::Monitor { .. } | &Change::Operation { .. });
-        let only_operations = edits.is_none() && changes.iter().all(is_operation);
-        // Most suggestions only add or adjust operations. Without recorded failures, that acts on no service.
-        if only_operations && implied.summary.is_none() && self.cluster.node_statuses().is_empty() {
-            return implied.because("only operations change");
-        }
-        let Some(left) = self.previews_left.checked_sub(1) else {
-            self.is_exhausted = true;
-            let mut effect = implied.because("the limit of previews for one file was reached");
-            // Within the budget, this command might be withheld.
-            if severity.is_some() && !only_operations {
-                effect.mark_unchecked();
-            }
-            return effect;
-        };
-        self.previews_left = left;
-        let judge = |trial: &Trial<'_, '_, '_>| {
-            let effect = trial.effect();
-            let Some(harm) = severity.and_then(|own| trial.harm(effect.as_ref(), |new| new > own))
-            else {
-                return effect;
-            };
-            let mut effect = effect.unwrap_or_else(|| self.implied(changes).because(INCOMPLETE));
-            effect.withhold(&harm.to_string());
-            Some(effect)
-        };
-        let original = Original {
-            linter: self.linter,
-            cluster: self.cluster,
-            related: self.related,
-        };
-        let edits = edits
-            .map(<[_]>::to_vec)
-            .or_else(|| self.commands.edits_for(changes));
-        edits
-            .and_then(|edits| original.try_edits(&edits, judge))
-            .unwrap_or_else(|| implied.because(INCOMPLETE))
-    }
-
-    fn implied(&self, changes: &[Change]) -> Effect {
-        Effect::implied(changes.iter().filter_map(|it| self.commands.impact(it)))
     }
 }
 
 impl Linter {
+    /// Previews the open findings that were found in `sources`, whose files start at this index of the review.
+    pub(crate) fn previews(
+        &self,
+        review: &Review,
+        first_file: usize,
+        sources: &[SourceFile],
+    ) -> HashMap<FindingId, Preview> {
+        let mut previews = HashMap::default();
+        if self.previews == Previews::None {
+            return previews;
+        }
+        let mut by_cluster: BTreeMap<usize, Vec<&Record>> = BTreeMap::new();
+        for origin in review.origins_of(first_file..first_file + sources.len()) {
+            let open = origin
+                .records
+                .iter()
+                .filter(|record| record.state == State::Open);
+            by_cluster
+                .entry(origin.main_file - first_file)
+                .or_default()
+                .extend(open);
+        }
+        by_cluster.retain(|_, open| open.iter().any(|record| record.proposal.is_some()));
+        if by_cluster.is_empty() {
+            return previews;
+        }
+        let (related, none) = (RelatedFiles::read(sources), RelatedFiles::default());
+        let has_several_cibs = cibs(sources).nth(1).is_some();
+        for (main_file, open) in by_cluster {
+            let source = &sources[main_file];
+            let is_alone = has_several_cibs && FileKind::is_read_as_cib(source);
+            previews.extend(self.preview_cluster(
+                source,
+                if is_alone { &none } else { &related },
+                &open,
+            ));
+        }
+        let secrets = Secrets::of(sources);
+        for preview in previews.values_mut() {
+            preview.suggestion = preview.suggestion.as_ref().map(|it| it.redacted(&secrets));
+        }
+        previews
+    }
+
+    /// Previews the proposals among the open findings of one cluster. Each of its documents has its own budget.
+    fn preview_cluster(
+        &self,
+        source: &SourceFile,
+        related: &RelatedFiles<'_>,
+        open: &[&Record],
+    ) -> Vec<(FindingId, Preview)> {
+        let severity = |record: &Record| {
+            self.configured_severity(record.rule)
+                .unwrap_or(record.severity)
+        };
+        let ids: HashSet<_> = open.iter().map(|record| record.id).collect();
+        let is_shown = |record: &Record| {
+            let is_consequence = record.cause.is_some_and(|cause| ids.contains(&cause));
+            self.previews == Previews::All || (severity(record) > Severity::Info && !is_consequence)
+        };
+        let mut proposals: Vec<_> = open
+            .iter()
+            .filter_map(|record| Some((*record, record.proposal.as_deref()?)))
+            .collect();
+        // The rules take turns, the worst finding first, so that one rule cannot use up the budget.
+        proposals.sort_by_cached_key(|(record, Proposal { document, turn, .. })| {
+            (*document, turn.0, Reverse(severity(record)), turn.1)
+        });
+        let (translation, mut previews) = (Translation::of(source), Vec::new());
+        for own in proposals.chunk_by(|one, other| one.1.document == other.1.document) {
+            let preview_all = |parsed: &Parsed<'_>, related: &RelatedFiles<'_>, language| {
+                let cluster = self
+                    .config
+                    .cluster(parsed, &related.companions)
+                    .with_hosts(&related.hosts);
+                let language = self.config.commands.unwrap_or(language);
+                let mut previewer = Previewer::new(self, &cluster, related, language);
+                for (record, proposal) in own {
+                    previews.push((
+                        record.id,
+                        previewer.suggest(proposal, record.severity, is_shown(record)),
+                    ));
+                }
+            };
+            with_document(
+                own[0].1.document,
+                source,
+                translation.as_ref(),
+                related,
+                preview_all,
+            );
+        }
+        previews
+    }
+
     /// Returns the effect of replacing one XML text with another, with secrets redacted. `None` if one is malformed.
     pub(crate) fn effect_between(
         &self,

@@ -24,7 +24,7 @@ impl<'c> RelatedFiles<'c> {
     }
 
     /// Adds the files that the commands or the Ansible role write. Returns `None` if there are none.
-    pub(super) fn with_generated(&self, translation: &'c Translation) -> Option<RelatedFiles<'_>> {
+    pub(super) fn with_generated(&self, translation: &'c Translation) -> Option<Self> {
         let generated = generated_files(translation)?;
         let mut files = Self::read(self.sources);
         if let Some(companions) = generated.complete(&files.companions) {

@@ -1,21 +1,25 @@
 //! Runs the rules and the own checks on a parsed CIB.
 
-use super::causes::Trials;
-use super::preview::Previewer;
+use super::causes::link_causes;
+use super::diagnostic::Diagnostic;
+use super::preview::{Previews, add_proposals};
 use super::read_errors::malformed_libvirt_xml_finding;
 use super::related::RelatedFiles;
 use super::survey::CibInfo;
-use super::{Config, Linter, RuleFindings, checks, threads, trial};
-use crate::report::broken_fencing::breaks_fencing;
-use crate::report::links::FindingId;
+use super::{Config, Diagnostics, Linter, checks, core_checks, threads, trial};
 use crate::report::not_checked::{Cause, NotChecked, Topic};
+use crate::report::record::State;
 use cib_model::analysis::Upgrade;
 use cib_model::resolved::Model;
 use cib_model::schema::ValidationReport;
 use cib_model::text::Language;
 use cib_model::{Cluster, Parsed, Span};
-use cib_rules::internal::{meaning, traits};
+use cib_rules::internal::{Meaning, Skip, meaning, take_skips, traits};
 use cib_rules::{Context, Rule, reading};
+use foldhash::HashSet;
+
+/// The rules that gave up, each with its reason.
+type Skips = Vec<(&'static Rule, Skip)>;
 
 impl Linter {
     /// Runs the rules on a parsed CIB and its related files. Returns one list of findings for each rule.
@@ -27,7 +31,7 @@ impl Linter {
         language: Language,
         survey: &mut CibInfo,
         is_written: &dyn Fn(Span) -> bool,
-    ) -> Vec<RuleFindings> {
+    ) -> Vec<Diagnostics> {
         let mut findings = Vec::new();
         for malformed in &related.companions.malformed {
             let finding = malformed_libvirt_xml_finding(malformed).in_file(malformed.file);
@@ -39,59 +43,85 @@ impl Linter {
             .with_hosts(&related.hosts);
         survey.inspect(parsed.source.name(), &cluster, &related.companions, self);
         // In crm and pcs text, the related locations decide whether a conflict is real.
-        let needs_details = !self.is_brief || language != Language::Xml || survey.links.is_some();
-        let language = self.config.commands.unwrap_or(language);
+        let needs_details = !self.is_brief || language != Language::Xml || survey.wanted.causes;
         let context = self.context(&cluster, validate(), related);
         let rules = &self.config.rules;
         // Each thread has its own context, which collects the findings of one rule at a time.
-        let mut found = threads::map(self.threads(parsed.source), rules, || {
+        let results = threads::map(self.threads(parsed.source), rules, || {
             let mut context = context.fork();
             move |rule| {
-                (rule.check)(&mut context);
-                let mut found = RuleFindings::new();
-                for mut finding in context.take_findings() {
-                    if !needs_details {
+                let (mut found, skips) = run(rule, &mut context);
+                // The fix of a broken device can reveal other findings.
+                for Diagnostic { finding, record } in &mut found {
+                    if !needs_details && !record.meaning.effect.disputes_fencing() {
                         (finding.help, finding.fix, finding.related) = (None, None, Vec::new());
                     }
-                    found.push((*rule, finding));
                 }
-                found
+                (found, skips)
             }
         });
-        self.excuse_shipped_agents(&cluster, &mut found, survey);
-        // Causes and previews both lint corrected copies, so they come after all findings are known.
-        if let Some(links) = &mut survey.links {
-            let trials = Trials {
-                original: trial::Original {
-                    linter: self,
-                    cluster: &cluster,
-                    related,
-                },
-                rules,
-                found: &found,
-            };
-            trials.link(links);
-            for (rule, finding) in found.iter().flatten() {
-                if breaks_fencing(rule, meaning(&cluster, rule, finding)) {
-                    links.broken_fencing.insert(FindingId::new(
-                        rule,
-                        &finding.subject,
-                        &finding.message,
-                    ));
-                }
-            }
+        let (mut found, skips): (Vec<_>, Vec<_>) = results.into_iter().unzip();
+        let mut skips = skips.concat();
+        if survey.wanted.core_checks {
+            survey.areas = core_checks::areas(&cluster, &related.companions, self);
         }
-        Previewer::new(self, &cluster, related, language).add_all(&mut found, survey);
+        survey.add_skips(parsed.source.name(), &skips);
+        self.excuse_shipped_agents(&cluster, &mut found, survey);
+        let original = trial::Original {
+            linter: self,
+            cluster: &cluster,
+            related,
+        };
+        if survey.wanted.causes {
+            link_causes(original, &mut found);
+        }
+        original.reveal(&mut found);
+        if self.previews != Previews::None && !survey.omits_commands {
+            add_proposals(&mut found, survey.document);
+        }
+        if survey.wanted.core_checks {
+            let mut ignored = [self.run_ignored_core_rules(context.fork(), &mut skips)];
+            self.excuse_shipped_agents(&cluster, &mut ignored, survey);
+            found.extend(ignored);
+            survey.core = Some(core_checks::outcomes(
+                &cluster,
+                &related.companions,
+                &skips,
+                self,
+            ));
+        }
         findings.extend(self.run_checks(rules, &cluster, related, is_written, survey));
         found.push(findings);
         found
+    }
+
+    /// Runs the remaining rules of the selected core checks: ignoring a rule hides its findings, but passes no check.
+    fn run_ignored_core_rules(&self, mut context: Context<'_>, skips: &mut Skips) -> Diagnostics {
+        let enabled: HashSet<_> = self.config.rules.iter().map(|rule| rule.id).collect();
+        let selected = core_checks::selected(self);
+        let mut all = Vec::new();
+        for rule in cib_rules::ALL {
+            if enabled.contains(rule.id) || selected.is_empty() || traits(rule).core_check.is_none()
+            {
+                continue;
+            }
+            let (found, own_skips) = run(rule, &mut context);
+            skips.extend(own_skips);
+            for mut found in found {
+                found.record.state = State::Ignored;
+                if found.record.meaning != Meaning::NOT_CORE {
+                    all.push(found);
+                }
+            }
+        }
+        all
     }
 
     /// Drops what the catalogue of agents says about those that a repository brings along, unless it has their metadata.
     fn excuse_shipped_agents(
         &self,
         cluster: &Cluster<'_>,
-        found: &mut [RuleFindings],
+        found: &mut [Diagnostics],
         survey: &mut CibInfo,
     ) {
         for shipped in &self.config.shipped_agents {
@@ -109,8 +139,8 @@ impl Linter {
                     .collect();
                 subjects.push(primitive.id());
                 for findings in &mut *found {
-                    findings.retain(|(rule, finding)| {
-                        !traits(rule).uses_agent_metadata
+                    findings.retain(|Diagnostic { finding, record }| {
+                        !traits(record.rule).uses_agent_metadata
                             || !subjects.contains(&&*finding.subject.id)
                     });
                 }
@@ -135,7 +165,7 @@ impl Linter {
         related: &RelatedFiles<'_>,
         is_written: &dyn Fn(Span) -> bool,
         survey: &mut CibInfo,
-    ) -> RuleFindings {
+    ) -> Diagnostics {
         let (mut model, mut findings) = (None, Vec::new());
         for check in self
             .config
@@ -153,7 +183,12 @@ impl Linter {
                 is_written,
             });
             survey.add_undecided(check.rule, &outcome.unknown, cluster, companions);
-            findings.extend(outcome.findings.into_iter().map(|it| (check.rule, it)));
+            findings.extend(
+                outcome
+                    .findings
+                    .into_iter()
+                    .map(|finding| Diagnostic::new(check.rule, finding)),
+            );
         }
         findings
     }
@@ -164,7 +199,7 @@ impl Linter {
         cluster: &Cluster<'_>,
         related: &RelatedFiles<'_>,
         rules: &[&'static Rule],
-    ) -> RuleFindings {
+    ) -> Diagnostics {
         let Config {
             schema, pacemaker, ..
         } = self.config;
@@ -173,8 +208,7 @@ impl Linter {
         let mut found =
             self.run_checks(rules, cluster, related, &|_| true, &mut CibInfo::default());
         for rule in rules {
-            (rule.check)(&mut context);
-            found.extend(context.take_findings().into_iter().map(|it| (*rule, it)));
+            found.extend(run(rule, &mut context).0);
         }
         found
     }
@@ -197,4 +231,17 @@ impl Linter {
         context.drills_all = self.config.drill;
         context
     }
+}
+
+/// Runs one rule. Returns its findings, and the reasons why it gave up.
+fn run(rule: &'static Rule, context: &mut Context<'_>) -> (Diagnostics, Skips) {
+    (rule.check)(context);
+    let mut found = Vec::new();
+    for finding in context.take_findings() {
+        let mut diagnostic = Diagnostic::new(rule, finding);
+        diagnostic.record.meaning = meaning(context.cluster, rule, &diagnostic.finding);
+        found.push(diagnostic);
+    }
+    let skips = take_skips(context).into_iter().map(|skip| (rule, skip));
+    (found, skips.collect())
 }

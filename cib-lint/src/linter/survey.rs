@@ -1,20 +1,31 @@
 //! Collects information about a CIB besides its findings.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use cib_model::input::Companions;
 use cib_model::internal::RollingUpgrade;
 use cib_model::secrets::Secrets;
-use cib_model::text::{Language, SyntaxError, prose_list};
+use cib_model::text::{Language, SyntaxError, prose_list, quote_value};
 use cib_model::{Cluster, SourceFile, Span};
-use cib_rules::Rule;
-use cib_rules::internal::ids;
+use cib_rules::internal::{Skip, ids};
+use cib_rules::{Area, Rule};
 use foldhash::HashSet;
 
+use super::loading::is_placeholder;
+use super::suppress::review::Review;
 use super::{Config, Linter};
+use crate::report::core_checks::Outcomes;
 use crate::report::identity::Identity;
-use crate::report::links::Links;
 use crate::report::not_checked::{Cause, NotChecked, syntax, unjudged};
 use crate::report::profile_hint::profile_hint;
-use crate::report::suggestion::Suggestions;
+use crate::report::suggestion::Document;
+
+/// The results that a caller needs besides the findings.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Wanted {
+    pub(super) causes: bool,
+    pub(super) core_checks: bool,
+}
 
 /// The identity of a cluster, and the parts of its CIB that were not checked.
 #[derive(Default)]
@@ -28,10 +39,13 @@ pub(super) struct CibInfo {
     /// Both ends of the upgrade that is checked, such as "from Pacemaker 2.1.5 to Pacemaker 3.0.0".
     pub(super) upgrade: Option<String>,
     pub(super) rolling_upgrade: Option<RollingUpgrade>,
-    /// The causes of the findings. `None` if they are not needed.
-    pub(super) links: Option<Links>,
-    /// The parts of the help texts, which can still contain secrets.
-    pub(super) suggestions: Suggestions,
+    pub(super) wanted: Wanted,
+    /// The CIB that the rules are running on.
+    pub(super) document: Document,
+    /// The results of the core checks, apart from the findings. `None` until a CIB has been read.
+    pub(super) core: Option<Outcomes>,
+    /// The areas in which the cluster has something, and no rule gave up.
+    pub(super) areas: Vec<Area>,
     /// Whether the help gets no commands.
     pub(super) omits_commands: bool,
     unread: Vec<(Cause, Span, String)>,
@@ -39,6 +53,13 @@ pub(super) struct CibInfo {
 }
 
 impl CibInfo {
+    pub(super) fn new(wanted: Wanted) -> Self {
+        Self {
+            wanted,
+            ..Self::default()
+        }
+    }
+
     /// Records text that could not be read.
     pub(super) fn add_unread(&mut self, span: Span, message: &str) {
         self.unread.push((Cause::Syntax, span, message.to_owned()));
@@ -128,8 +149,65 @@ impl CibInfo {
         }
     }
 
+    /// Adds all that was collected about `source` to the review of the cluster with this main file.
+    pub(super) fn add_to(
+        self,
+        review: &mut Review,
+        main_file: usize,
+        source: &SourceFile,
+        secrets: &Secrets<'_>,
+    ) {
+        let mut entries = unjudged::tasks(source);
+        entries.extend(self.entries(source, secrets));
+        for mut entry in entries {
+            entry.main_file = Some(main_file);
+            review.not_checked.push(entry);
+        }
+        let has_cib = !is_placeholder(source);
+        if has_cib || review.upgrades.is_empty() {
+            review.upgrades.extend(self.upgrade);
+            review.rolling_upgrades.extend(self.rolling_upgrade);
+        }
+        let Some(origin) = review.origins.get_mut(main_file) else {
+            return;
+        };
+        if self.wanted.core_checks {
+            origin.core = Some(self.core.unwrap_or_else(Outcomes::unread).redacted(secrets));
+            origin.areas = self.areas;
+        }
+        if has_cib {
+            origin.main_file = main_file;
+            origin.identity = self.identity.redacted(secrets);
+            origin.profile_note = self.profile_note;
+            origin.language = self.language;
+            origin.last_written = self.last_written;
+            if let Some(time) = &mut origin.last_written {
+                secrets.hide_in_value(time);
+            }
+        }
+    }
+
+    /// Records the rules that gave up, with one entry for each reason.
+    pub(super) fn add_skips(&mut self, file: &str, skips: &[(&'static Rule, Skip)]) {
+        let mut by_reason: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+        for (rule, skip) in skips {
+            self.areas.retain(|area| *area != rule.area);
+            by_reason
+                .entry((&skip.reason, skip.help))
+                .or_default()
+                .insert(rule.id);
+        }
+        for ((reason, help), rules) in by_reason {
+            let rules = prose_list(rules.into_iter().map(quote_value), "and");
+            let mut entry =
+                NotChecked::new(Cause::Rule, file, format!("{rules}, because {reason}"));
+            entry.help = Some(help.to_owned());
+            self.unjudged.push(entry);
+        }
+    }
+
     /// Returns the `not_checked` entries, with secrets redacted.
-    pub(super) fn entries(&self, source: &SourceFile, secrets: &Secrets<'_>) -> Vec<NotChecked> {
+    fn entries(&self, source: &SourceFile, secrets: &Secrets<'_>) -> Vec<NotChecked> {
         let unread = self.unread.iter();
         let unread = unread.map(|(cause, span, message)| NotChecked {
             cause: *cause,

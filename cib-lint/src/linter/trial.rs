@@ -7,13 +7,10 @@ use cib_model::Cluster;
 use cib_model::input::Companions;
 use cib_model::internal::with_files_of;
 use cib_model::text::{Edit, apply_edits, quote_value};
-use cib_rules::internal::meaning;
 use cib_rules::{Rule, Severity};
 
-use super::causes::severity;
 use super::related::RelatedFiles;
-use super::{Config, Linter, RuleFindings};
-use crate::report::broken_fencing::breaks_fencing;
+use super::{Config, Diagnostics, Linter};
 use crate::report::effect::Effect;
 
 /// Calls `judge` with an edited copy of a cluster. Returns `None` if that is not well-formed.
@@ -23,10 +20,7 @@ pub(crate) fn with_edits<T>(
     edits: &[Edit],
     judge: impl FnOnce(&Cluster<'_>) -> Option<T>,
 ) -> Option<T> {
-    let mut edits = edits.to_vec();
-    edits.sort_by_key(|edit| edit.span);
-    // An edit can lie inside an element that another one removes.
-    edits.dedup_by(|next, last| next.span.start() < last.span.end());
+    let edits = disjoint(edits);
     let parsed = cluster.parsed();
     let source = parsed
         .source
@@ -36,6 +30,14 @@ pub(crate) fn with_edits<T>(
         config.cluster(&copy, &Companions::default()),
         cluster,
     ))
+}
+
+/// Sorts edits, and drops each one that overlaps the one before: it can lie inside an element that another one removes.
+pub(super) fn disjoint(edits: &[Edit]) -> Vec<Edit> {
+    let mut edits = edits.to_vec();
+    edits.sort_by_key(|edit| edit.span);
+    edits.dedup_by(|next, last| next.span.start() < last.span.end());
+    edits
 }
 
 /// A cluster as it is, with all that its findings depend on.
@@ -77,13 +79,13 @@ impl Original<'_, '_> {
         })
     }
 
-    pub(super) fn findings(self, rules: &[&'static Rule]) -> RuleFindings {
+    pub(super) fn findings(self, rules: &[&'static Rule]) -> Diagnostics {
         self.linter.rerun(self.cluster, self.related, rules)
     }
 }
 
 impl Trial<'_, '_, '_> {
-    pub(super) fn findings(&self, rules: &[&'static Rule]) -> RuleFindings {
+    pub(super) fn findings(&self, rules: &[&'static Rule]) -> Diagnostics {
         self.original
             .linter
             .rerun(self.copy, self.original.related, rules)
@@ -117,19 +119,19 @@ impl Trial<'_, '_, '_> {
             return None;
         }
         let mut findings = self.findings(cib_rules::ALL).into_iter();
-        let (rule, _) = findings
-            .find(|(rule, finding)| breaks_fencing(rule, meaning(cluster, rule, finding)))?;
-        Some(rule)
+        findings
+            .find(|found| found.record.breaks_fencing())
+            .map(|found| found.rule())
     }
 
     fn rule_with_more_findings(&self, counts: impl Fn(Severity) -> bool) -> Option<&'static str> {
         if !counts(Severity::Error) {
             return None;
         }
-        let count_by_rule = |findings: RuleFindings| {
+        let count_by_rule = |findings: Diagnostics| {
             let mut numbers = BTreeMap::<_, usize>::new();
-            for found in findings.iter().filter(|found| counts(severity(found))) {
-                *numbers.entry(found.0.id).or_default() += 1;
+            for found in findings.iter().filter(|found| counts(found.severity())) {
+                *numbers.entry(found.rule().id).or_default() += 1;
             }
             numbers
         };

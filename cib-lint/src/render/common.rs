@@ -1,6 +1,7 @@
 //! Code that several output formats use.
 
 mod consequence;
+pub(super) mod core_rows;
 pub(super) mod fingerprint;
 pub(super) mod fleet;
 pub(super) mod group;

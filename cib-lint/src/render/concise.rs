@@ -6,7 +6,7 @@ use std::io::{self, Write};
 
 use crate::linter::suppress::review::Origin;
 use crate::report::Report;
-use crate::report::links::FindingId;
+use crate::report::record::State;
 use crate::text::sanitize::plain;
 
 /// Writes `path:line:column: severity[rule] message` for every finding, and nothing else.
@@ -21,19 +21,13 @@ pub(crate) fn concise_with_causes(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let mut rules = HashMap::default();
-    if origins.iter().any(|origin| !origin.links.causes.is_empty()) {
-        rules.extend(
-            report
-                .findings()
-                .map(|finding| (FindingId::of(finding), finding.rule.id)),
-        );
+    let records = || origins.iter().flat_map(|origin| origin.records.iter());
+    if records().any(|record| record.cause.is_some()) {
+        let open = records().filter(|record| record.state == State::Open);
+        rules.extend(open.map(|record| (record.id, record.rule.id)));
     }
     let mut line = Vec::new();
     for (index, file) in report.files.iter().enumerate() {
-        let causes = origins
-            .get(index)
-            .map(|origin| &origins[origin.main_file].links.causes)
-            .filter(|causes| !causes.is_empty());
         let name = plain(&file.name);
         for finding in &file.findings {
             let start = finding.primary.start;
@@ -44,8 +38,11 @@ pub(crate) fn concise_with_causes(
             for part in [severity, "[", finding.rule.id, "] ", &message] {
                 line.extend_from_slice(part.as_bytes());
             }
-            if let Some(cause) =
-                causes.and_then(|causes| rules.get(causes.get(&FindingId::of(finding))?))
+            if !rules.is_empty()
+                && let Some(record) = origins
+                    .get(index)
+                    .and_then(|origin| origin.records.of(finding))
+                && let Some(cause) = record.cause.and_then(|id| rules.get(&id))
             {
                 write!(line, " (follows from {cause})")?;
             }

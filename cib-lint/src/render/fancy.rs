@@ -8,10 +8,12 @@ use cib_model::SourceFile;
 use cib_rules::Severity;
 use excerpt::Excerpts;
 
+use super::closing::{self, Line};
 use super::common::fleet;
 use super::common::problems::{MAX_LISTED, Problem, by_urgency, entries, merge_similar, problems};
 use super::common::summary::{Totals, profile_notes, suppressed_note};
 use crate::linter::suppress::review::{Origin, Review};
+use crate::report::core_checks::Status;
 use crate::report::not_checked::lines;
 use crate::report::{Report, ReportedFix, hints};
 use crate::text::sanitize::plain;
@@ -42,8 +44,8 @@ pub fn fancy(
     view.write_summary(&view.totals.in_report(report), Vec::new(), out)
 }
 
-/// Writes the open findings like [`fancy`], each cause with its consequences, the number of accepted findings, and what
-/// was not checked.
+/// Writes the open findings like [`fancy`], each cause with its consequences, the number of accepted findings, the
+/// results of the core checks, and what else was not checked.
 pub fn fancy_review(
     review: &Review,
     sources: &[SourceFile],
@@ -102,10 +104,10 @@ impl<'r> TerminalView<'r> {
         self.write_clusters(review, out)?;
         self.write_findings(sources, out)?;
         let mut notes = lines::unread_lines(review.unreported());
-        notes.extend(lines::unchecked_lines(&review.not_checked));
         notes.extend(suppressed_note(review));
         notes.extend(profile_notes(review));
-        self.write_summary(&self.totals.verdict(review), notes, out)
+        self.write_summary(&self.totals.verdict(review), notes, out)?;
+        self.write_closing_lines(&closing::lines(review), out)
     }
 
     pub(crate) fn write_findings(
@@ -236,7 +238,6 @@ impl<'r> TerminalView<'r> {
         if self.report.files.is_empty() {
             return Ok(());
         }
-        writeln!(out, "{verdict}")?;
         if let [first, _, ..] = &self.problems[..]
             && first.severity > Severity::Info
         {
@@ -257,9 +258,40 @@ impl<'r> TerminalView<'r> {
                 .first()
                 .map(|it| hints::explain(it.first.finding.rule)),
         );
-        notes
+        for note in &notes {
+            writeln!(out, "{}", self.wrap(0, note))?;
+        }
+        if !notes.is_empty() {
+            writeln!(out)?;
+        }
+        writeln!(out, "{}", self.wrap(0, verdict))
+    }
+
+    /// Writes a table with the labels on the left.
+    fn write_closing_lines(&self, lines: &[Line], out: &mut dyn Write) -> io::Result<()> {
+        let label_width = lines
             .iter()
-            .try_for_each(|note| writeln!(out, "{}", self.wrap(0, note)))
+            .map(|line| line.label.len())
+            .max()
+            .unwrap_or_default();
+        let indent = " ".repeat(label_width + 4);
+        for Line {
+            status,
+            label,
+            text,
+        } in lines
+        {
+            let style = match status {
+                Status::Failed => Style::Bad,
+                Status::Passed => Style::Good,
+                Status::NotChecked => Style::Doubtful,
+                Status::NotApplicable | Status::NotSelected => Style::Faint,
+            };
+            let label = style.paint(&format!("{label:label_width$}"), self.look.color);
+            let text = wrap_unbroken(words_and_code(&plain(text)), self.look.width - indent.len());
+            writeln!(out, "  {label}  {}", text.join(&format!("\n{indent}")))?;
+        }
+        Ok(())
     }
 
     /// Sanitizes and wraps a text, with a hanging indent. Text in backticks is not broken, because it may be a command.

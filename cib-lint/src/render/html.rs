@@ -5,6 +5,7 @@
 mod card;
 mod file;
 mod overview;
+mod passed;
 mod policy;
 mod side;
 
@@ -117,6 +118,7 @@ fn body(
         (overview::head(review, &Totals::of(problems), clusters))
         main {
             (overview::fleet(review))
+            (passed::core_checks(review))
             (overview::priorities(problems, report.files.len() > 1))
             (overview::sections(report, clusters))
             h2 #findings { "Findings" }

@@ -10,7 +10,8 @@ use cib_model::text::Position;
 use serde::{Serialize, Serializer};
 
 use super::common::problems::entries;
-use crate::linter::suppress::review::{Origin, Review};
+use crate::linter::suppress::review::{CoreResult, Origin, Review};
+use crate::report::core_checks::Words;
 use crate::report::effect::Effect;
 use crate::report::identity::Identity;
 use crate::report::not_checked::NotChecked;
@@ -22,7 +23,7 @@ pub fn json(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     write_pretty(report, out)
 }
 
-/// Writes the open findings like [`json`], with `allowed`, `not_checked`, and the clusters and fingerprints that a
+/// Writes the open findings like [`json`], with `allowed`, `not_checked`, `core_checks`, and the clusters and fingerprints that a
 /// baseline needs.
 pub fn json_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     write_pretty(review, out)
@@ -53,6 +54,12 @@ impl Serialize for Review {
         });
         let mut report = JsonReport::new(&self.report, &self.origins);
         report.not_checked = Some(&self.not_checked);
+        let results = self.core_checks().into_iter();
+        report.core_checks = Some(
+            results
+                .map(|result| JsonCoreCheck::new(result, &self.report))
+                .collect(),
+        );
         report.allowed = Some(allowed.collect());
         report.serialize(serializer)
     }
@@ -79,6 +86,29 @@ struct JsonReport<'a> {
     allowed: Option<Vec<JsonAllowed<'a>>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     not_checked: Option<&'a [NotChecked]>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    core_checks: Option<Vec<JsonCoreCheck<'a>>>,
+}
+
+#[derive(Serialize)]
+struct JsonCoreCheck<'a> {
+    file: &'a str,
+    check: &'static str,
+    result: &'static str,
+    reason: Option<String>,
+    help: Option<String>,
+}
+
+impl<'a> JsonCoreCheck<'a> {
+    fn new(result: CoreResult, report: &'a Report) -> Self {
+        Self {
+            file: &report.files[result.file].name,
+            check: Words::of(result.check).id,
+            result: result.outcome.status.name(),
+            reason: result.outcome.reason,
+            help: result.outcome.help,
+        }
+    }
 }
 
 #[derive(Serialize)]
@@ -230,6 +260,7 @@ impl<'a> JsonReport<'a> {
             summary: JsonCounts::new(report.counts()),
             allowed: None,
             not_checked: None,
+            core_checks: None,
         }
     }
 }

@@ -2,9 +2,9 @@
 
 use std::io::{self, Write};
 
-use super::common::fleet;
 use super::common::problems::{Problem, by_urgency, problems};
 use super::common::summary::Totals;
+use super::common::{core_rows, fleet};
 use crate::linter::suppress::review::Review;
 use crate::report::Report;
 use crate::text::markdown::inline;
@@ -15,7 +15,8 @@ pub fn markdown(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     write(&Totals::of(&problems).in_report(report), &[], problems, out)
 }
 
-/// Writes the open findings like [`markdown`], each cause with its consequences, and a list of what was not checked.
+/// Writes the open findings like [`markdown`], each cause with its consequences, and a list of the core checks and
+/// of what was not checked.
 pub fn markdown_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     let problems = problems(&review.report, &review.origins);
     write(
@@ -24,9 +25,17 @@ pub fn markdown_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
         problems,
         out,
     )?;
-    let entries = review.unreported();
-    if !entries.is_empty() {
+    let (rows, entries) = (core_rows::rows(review), review.unreported());
+    if !rows.is_empty() || !entries.is_empty() {
         writeln!(out)?;
+    }
+    for row in rows {
+        writeln!(
+            out,
+            "- **{}**: {}",
+            row.outcome.status.label(),
+            inline(&row.text())
+        )?;
     }
     for entry in entries {
         writeln!(out, "- {}", inline(&entry.to_string()))?;

@@ -29,6 +29,8 @@ pub struct NotChecked {
     pub help: Option<String>,
     /// Entries with the same cause and topic differ only in names, so a terminal shows one of them.
     pub(crate) topic: Topic,
+    /// The index of the CIB in the report, if the entry is about one.
+    pub(crate) main_file: Option<usize>,
 }
 
 /// The reason why a part of the input was not checked.
@@ -57,6 +59,8 @@ pub enum Cause {
     Check,
     /// The input cannot show something, so the checks have assumed what is usual.
     Assumed,
+    /// A rule gave up, for example because the cluster is too large to simulate.
+    Rule,
 }
 
 /// What an entry is about, where its cause leaves that open.
@@ -72,6 +76,10 @@ pub(crate) enum Topic {
     Template,
     QuotedFile,
     ShippedAgent,
+    /// All that a script leaves to others.
+    Remainder,
+    /// A command that was not followed, with the consent of the user.
+    Accepted,
 }
 
 impl Cause {
@@ -94,6 +102,7 @@ impl Cause {
             Self::Excerpt => "excerpt",
             Self::Check => "check",
             Self::Assumed => "assumed",
+            Self::Rule => "rule",
         }
     }
 
@@ -113,6 +122,7 @@ impl NotChecked {
             message: message.to_string(),
             help: None,
             topic: Topic::General,
+            main_file: None,
         }
     }
 
@@ -120,21 +130,43 @@ impl NotChecked {
         Self { topic, ..self }
     }
 
-    /// Returns the message and the help as one line, for formats that show the location separately.
-    pub(crate) fn text(&self) -> String {
-        let lead = match self.cause {
-            Cause::Input | Cause::Skipped => "",
-            Cause::Syntax => "could not be read: ",
-            Cause::Assumed => "assumed: ",
-            Cause::Command | Cause::Partial => "read in part: ",
-            Cause::Status | Cause::Nodes | Cause::Agent | Cause::Excerpt | Cause::Check => {
-                "not checked: "
-            }
-        };
+    /// Returns whether the cluster may differ from what the rules saw, and the user has not accepted that.
+    pub(crate) fn leaves_cluster_open(&self) -> bool {
+        match self.cause {
+            Cause::Partial => self.topic != Topic::Accepted,
+            cause => cause.is_unread() || self.topic == Topic::UnfollowedTasks,
+        }
+    }
+
+    /// Returns the words that introduce the message, such as "not checked". `None` if it needs none.
+    pub(crate) fn label(&self) -> Option<&'static str> {
+        match self.cause {
+            Cause::Input | Cause::Skipped => None,
+            Cause::Syntax => Some("could not be read"),
+            Cause::Assumed => Some("assumed"),
+            Cause::Command | Cause::Partial => Some("read in part"),
+            Cause::Status
+            | Cause::Nodes
+            | Cause::Agent
+            | Cause::Excerpt
+            | Cause::Check
+            | Cause::Rule => Some("not checked"),
+        }
+    }
+
+    pub(crate) fn message_and_help(&self) -> String {
         let message = plain(&self.message);
         match &self.help {
-            Some(help) => format!("{lead}{message}; {}", plain(help)),
-            None => format!("{lead}{message}"),
+            Some(help) => format!("{message}; {}", plain(help)),
+            None => message.into_owned(),
+        }
+    }
+
+    /// Returns the label, the message and the help as one line, for formats that show the location separately.
+    pub(crate) fn text(&self) -> String {
+        match self.label() {
+            Some(label) => format!("{label}: {}", self.message_and_help()),
+            None => self.message_and_help(),
         }
     }
 }

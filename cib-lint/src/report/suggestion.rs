@@ -7,11 +7,39 @@
 //! `pcs resource update vip cidr_netmask=24 netmask=`
 //! ```
 
+use cib_model::change::Change;
 use cib_model::secrets::Secrets;
 use cib_model::text::Language;
-use foldhash::HashMap;
+use cib_rules::Fix;
 
 use super::effect::Effect;
+
+/// The CIB that the rules saw, which the edits of a finding refer to.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Document {
+    /// The source itself, which is well-formed XML.
+    #[default]
+    Xml,
+    /// The part of malformed XML that could be recovered.
+    Recovered,
+    /// The translation of crm or pcs text.
+    Translated,
+    /// The alternative of the translation that has this index.
+    Alternative(usize),
+    /// An empty CIB, beside related files.
+    Placeholder,
+}
+
+/// The change that a rule proposes for a finding, as the rule wrote it: it can contain secrets.
+#[derive(Debug, Clone)]
+pub(crate) struct Proposal {
+    pub(crate) document: Document,
+    /// The position of the finding among those of its rule, and the position of the rule.
+    pub(crate) turn: (usize, usize),
+    pub(crate) advice: Option<String>,
+    pub(crate) changes: Vec<Change>,
+    pub(crate) fix: Option<Fix>,
+}
 
 /// The parts of a finding's help.
 #[derive(Debug, Clone)]
@@ -62,7 +90,7 @@ impl Suggestion {
         redacted
     }
 
-    fn help(&self) -> String {
+    pub(crate) fn help(&self) -> String {
         let mut help = self.advice.clone();
         if let Some(effect) = self.effect_summary() {
             help.extend([" (this ", effect, ")"]);
@@ -77,29 +105,4 @@ impl Suggestion {
 fn append_code(text: &mut String, separator: &str, code: &str) {
     let colon = if text.ends_with('?') { "" } else { ":" };
     text.extend([colon, separator, "`", code, "`"]);
-}
-
-/// The suggestions of one cluster. The public findings can get no field for them, so their help serves as the key.
-#[derive(Debug, Default)]
-pub(crate) struct Suggestions(HashMap<String, Suggestion>);
-
-impl Suggestions {
-    /// Records a suggestion, and returns the help for its finding.
-    pub(crate) fn add(&mut self, suggestion: Suggestion) -> String {
-        if suggestion.command.is_none() && suggestion.effect.is_none() {
-            return suggestion.advice;
-        }
-        let help = suggestion.help();
-        self.0.insert(help.clone(), suggestion);
-        help
-    }
-
-    /// Returns the parts of a finding's help. `None` if it is only advice.
-    pub(crate) fn get(&self, help: Option<&str>) -> Option<&Suggestion> {
-        self.0.get(help?)
-    }
-
-    pub(crate) fn append(&mut self, other: Self) {
-        self.0.extend(other.0);
-    }
 }

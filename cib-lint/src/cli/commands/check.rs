@@ -1,7 +1,11 @@
 //! The default command: checks the clusters, writes the reports, and decides the exit status.
 
+mod results;
+
 use cib_model::SourceFile;
 use cib_model::internal::RollingUpgrade;
+pub(in crate::cli) use results::LintResults;
+use results::lint_all;
 
 use super::coverage::Coverage;
 use super::fix::{self, WriteBackError};
@@ -10,22 +14,15 @@ use crate::cli::input::{self, Input, InputError, InputFile};
 use crate::cli::output::cluster_reports::{ClusterReports, releases_and_fencing};
 use crate::cli::output::{self, ReportData, Stream};
 use crate::cli::settings::scope::{self, ClusterJob, SettingsScope};
-use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS, baseline, parallel};
+use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS, baseline};
 use crate::input::{Note, multiple_cibs_note};
 use crate::linter::project;
 use crate::linter::suppress::review::Review;
+use crate::render;
+use crate::report::core_checks::{Outcome, Status, Words};
 use crate::report::not_checked::{Cause, NotChecked, lines};
 use crate::text::phrases::count;
-
-/// The findings of all clusters.
-#[derive(Default)]
-pub(in crate::cli) struct LintResults {
-    pub(in crate::cli) review: Review,
-    /// The source of each file of the report.
-    pub(in crate::cli) sources: Vec<SourceFile>,
-    /// The index of the scope of each file of the report.
-    pub(in crate::cli) scopes: Vec<usize>,
-}
+use crate::text::sanitize::plain;
 
 pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     let mut inputs = input::read_all(args);
@@ -91,9 +88,9 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     checked.review.not_checked.splice(..0, not_checked);
     baseline::apply_all(&scopes, &mut checked)?;
     coverage.pass_partial_files(&scopes, &mut checked);
-    let linter_of = |file: usize| &scopes[checked.scopes[file]].linter;
-    checked.review.repeat_previews(&checked.sources, linter_of);
+    checked.add_previews(&scopes);
     let status = exit_status(&scopes, &checked, args.report.exit_zero);
+    let undecided = undecided_if_strict(&scopes, &checked);
     let reported = ReportData {
         review: checked.review,
         sources: checked.sources,
@@ -113,6 +110,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
         args.stream_format(stream),
         args.quiet,
         status,
+        undecided.as_deref(),
     );
     if let Some(summary) = coverage.summary(&reported.review).filter(|_| !args.quiet) {
         output::print_message(&summary);
@@ -127,7 +125,11 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     }
     // Skip the destructors: the process is about to exit.
     std::mem::forget((reported, scopes));
-    Ok(if is_written { status } else { EXIT_ERROR })
+    Ok(if is_written && undecided.is_none() {
+        status
+    } else {
+        EXIT_ERROR
+    })
 }
 
 fn describe_rolling_upgrade(answer: RollingUpgrade) -> String {
@@ -206,51 +208,6 @@ fn fix_file(
     Ok(fixed.source)
 }
 
-/// Lints all clusters. An `[[allow]]` entry that matches nothing in any of its clusters becomes a finding.
-fn lint_all(scopes: &[SettingsScope], mut jobs: Vec<ClusterJob<SourceFile>>) -> LintResults {
-    if jobs.is_empty() {
-        jobs.push(ClusterJob {
-            scope: 0,
-            files: Vec::new(),
-        });
-    }
-    let review = |job: &ClusterJob<SourceFile>| scopes[job.scope].linter.review(&job.files);
-    let reviews = match &jobs[..] {
-        [job] => vec![parallel::with_progress("checking", || review(job))],
-        jobs => parallel::map(jobs, "clusters checked", review),
-    };
-    let mut checked = LintResults::default();
-    let mut unused: Vec<Option<Vec<usize>>> = vec![None; scopes.len()];
-    for (job, mut review) in jobs.into_iter().zip(reviews) {
-        let own = std::mem::take(&mut review.unused);
-        match &mut unused[job.scope] {
-            Some(unused) => unused.retain(|at| own.binary_search(at).is_ok()),
-            first => *first = Some(own),
-        }
-        if let [source] = &job.files[..] {
-            review.locate_unchecked_tasks(source);
-        }
-        checked.review.append(review);
-        checked.scopes.extend(job.files.iter().map(|_| job.scope));
-        checked.sources.extend(job.files);
-    }
-    for owner in checked.review.split_plays(&mut checked.sources) {
-        checked.scopes.push(checked.scopes[owner]);
-    }
-    for (at, (scope, unused)) in scopes.iter().zip(unused).enumerate() {
-        let (Some(settings), Some(unused)) = (&scope.settings, unused) else {
-            continue;
-        };
-        checked.review.unused = unused;
-        checked.review.report_unused(&scope.linter, settings);
-        if checked.review.report.files.len() > checked.sources.len() {
-            checked.sources.push(settings.with_text(settings.text()));
-            checked.scopes.push(at);
-        }
-    }
-    checked
-}
-
 /// Computes the exit status. Input that could not be read never passes. A syntax error is also a finding, so it gives 1
 /// unless that finding is suppressed.
 fn exit_status(scopes: &[SettingsScope], checked: &LintResults, exit_zero: bool) -> u8 {
@@ -271,6 +228,41 @@ fn exit_status(scopes: &[SettingsScope], checked: &LintResults, exit_zero: bool)
     }
 }
 
+/// Describes the first check that was not decided in a cluster with `--strict` or its setting.
+fn undecided_if_strict(scopes: &[SettingsScope], checked: &LintResults) -> Option<String> {
+    let review = &checked.review;
+    let is_strict = |file: usize| scopes[checked.scopes[file]].args.strict;
+    let mut undecided = Vec::new();
+    for result in review.core_checks() {
+        let Outcome {
+            status,
+            reason,
+            help,
+        } = result.outcome;
+        if status == Status::NotChecked && is_strict(result.file) {
+            let (file, title) = (
+                &review.report.files[result.file].name,
+                Words::of(result.check).title,
+            );
+            let details: Vec<_> = reason.into_iter().chain(help).collect();
+            undecided.push(format!(
+                "{file}: not checked: {title}: {}",
+                details.join("; ")
+            ));
+        }
+    }
+    for entry in &review.not_checked {
+        if entry.cause == Cause::Check && entry.main_file.is_some_and(is_strict) {
+            undecided.push(entry.to_string());
+        }
+    }
+    let (first, checks) = (
+        undecided.first()?,
+        count(undecided.len(), "undecided check"),
+    );
+    Some(format!("--strict fails with {checks}; {}", plain(first)))
+}
+
 /// Writes all reports, and returns whether that succeeded.
 fn write_reports(reported: &ReportData, args: &LintArgs, stream: Stream, color: Color) -> bool {
     let files = args.report.files(args.stream_format(stream));
@@ -287,7 +279,13 @@ fn write_reports(reported: &ReportData, args: &LintArgs, stream: Stream, color: 
 
 /// Prints on stderr what was not checked, unless the report already shows it. Unread input is an error, so
 /// `--quiet` does not hide it.
-fn print_not_checked(review: &Review, format: Format, is_quiet: bool, status: u8) {
+fn print_not_checked(
+    review: &Review,
+    format: Format,
+    is_quiet: bool,
+    status: u8,
+    undecided: Option<&str>,
+) {
     // With exit status 2, the log must show the reason even if a finding also reports it.
     let entries = match (status, format) {
         (_, Format::Fancy) if !is_quiet => Vec::new(),
@@ -315,8 +313,10 @@ fn print_not_checked(review: &Review, format: Format, is_quiet: bool, status: u8
             count(commands.count(), "command")
         ));
     }
-    if format == Format::Concise && !is_quiet {
-        lines.extend(lines::unchecked_lines(&review.not_checked));
+    if let Some(undecided) = undecided {
+        lines.push(undecided.to_owned());
+    } else if format == Format::Concise && !is_quiet {
+        lines.extend(render::not_checked_line(review));
     }
     output::print_messages(&lines);
 }

@@ -12,7 +12,7 @@ use crate::cli::settings::scope::SettingsScope;
 use crate::input::Note;
 use crate::linter::selector::RuleSelector;
 use crate::linter::suppress::review::Review;
-use crate::report::not_checked::Cause;
+use crate::report::not_checked::{Cause, Topic};
 use crate::text::phrases::count;
 use crate::text::sanitize::plain;
 
@@ -58,9 +58,12 @@ impl Coverage {
         let ignoring = files.filter(|(_, scope)| is_ignored(&scopes[**scope]));
         let ignoring: HashSet<_> = ignoring.map(|(source, _)| source.name()).collect();
         for entry in &mut checked.review.not_checked {
-            if entry.cause == Cause::Command
-                && (self.found.contains(&entry.file) || ignoring.contains(&*entry.file))
-            {
+            if entry.cause != Cause::Command {
+                continue;
+            }
+            if ignoring.contains(&*entry.file) {
+                (entry.cause, entry.topic) = (Cause::Partial, Topic::Accepted);
+            } else if self.found.contains(&entry.file) {
                 entry.cause = Cause::Partial;
             }
         }

@@ -3,15 +3,12 @@
 use cib_model::text::Edit;
 use cib_model::xml::Root;
 use cib_model::{Cluster, SourceFile, Span};
-use cib_rules::Rule;
-use cib_rules::finding::Finding;
 use foldhash::{HashMap, HashSet};
 
 use super::{Attempt, Candidate, FixRejection};
-use crate::linter::RuleFindings;
-use crate::linter::causes::severity;
+use crate::linter::Diagnostics;
+use crate::linter::diagnostic::Diagnostic;
 use crate::linter::trial::{Harm, Original, Trial};
-use crate::report::links::FindingId;
 
 /// A reason, with the value for [`Attempt::effect`].
 type Rejection = (FixRejection, Option<String>);
@@ -93,7 +90,7 @@ impl<'r, 'c> FixVerifier<'r, 'c> {
 
         // Nobody reads a fix before it is applied, so it may not trade its finding for an equal one. Milder ones are fine:
         // a device that works again reveals its other problems.
-        let mildest = resolved.iter().copied().map(severity).min();
+        let mildest = resolved.iter().copied().map(Diagnostic::severity).min();
         match trial.harm(trial.effect().as_ref(), |new| Some(new) >= mildest) {
             Some(Harm::Findings(rule)) => return Err((FixRejection::MoreFindings(rule), None)),
             Some(harm) => {
@@ -104,11 +101,12 @@ impl<'r, 'c> FixVerifier<'r, 'c> {
             None => {}
         }
         // A rule may report its next finding only once the first is gone, so its total says nothing.
-        let (old, new) = (count_by_id(&before), count_by_id(&trial.findings(&rules)));
+        let after = trial.findings(&rules);
+        let (old, new) = (count_by_content(&before), count_by_content(&after));
         if resolved
             .into_iter()
-            .map(id)
-            .any(|id| new.get(&id) >= old.get(&id))
+            .map(content)
+            .any(|content| new.get(&content) >= old.get(&content))
         {
             return Err((FixRejection::NoEffect, None));
         }
@@ -128,10 +126,7 @@ impl<'r, 'c> FixVerifier<'r, 'c> {
 }
 
 /// Returns the findings that offer these fixes, as their rules report them: with secrets, and with their own severity.
-fn findings_of<'f>(
-    fixes: &[Candidate<'_>],
-    all: &'f RuleFindings,
-) -> Vec<&'f (&'static Rule, Finding)> {
+fn findings_of<'f>(fixes: &[Candidate<'_>], all: &'f Diagnostics) -> Vec<&'f Diagnostic> {
     let keys: HashSet<_> = fixes
         .iter()
         .map(|it| {
@@ -142,11 +137,10 @@ fn findings_of<'f>(
             )
         })
         .collect();
-    let is_fixed = |(rule, finding): &&(&Rule, Finding)| {
-        finding
-            .fix
-            .as_ref()
-            .is_some_and(|fix| keys.contains(&(rule.id, finding.primary.span, spans(&fix.edits))))
+    let is_fixed = |Diagnostic { finding, record }: &&Diagnostic| {
+        finding.fix.as_ref().is_some_and(|fix| {
+            keys.contains(&(record.rule.id, finding.primary.span, spans(&fix.edits)))
+        })
     };
     all.iter().filter(is_fixed).collect()
 }
@@ -155,14 +149,17 @@ fn spans(edits: &[Edit]) -> Vec<Span> {
     edits.iter().map(|edit| edit.span).collect()
 }
 
-fn id((rule, finding): &(&Rule, Finding)) -> FindingId {
-    FindingId::new(rule, &finding.subject, &finding.message)
+/// The rule, the subject and the message of a finding, which stay the same when other text is edited.
+type Content<'f> = ((&'f str, &'f str, &'f str), &'f str);
+
+fn content(found: &Diagnostic) -> Content<'_> {
+    (found.problem(), &found.finding.message)
 }
 
-fn count_by_id(findings: &RuleFindings) -> HashMap<FindingId, usize> {
+fn count_by_content(findings: &Diagnostics) -> HashMap<Content<'_>, usize> {
     let mut counts = HashMap::default();
     for finding in findings {
-        *counts.entry(id(finding)).or_default() += 1;
+        *counts.entry(content(finding)).or_default() += 1;
     }
     counts
 }

@@ -13,7 +13,7 @@ use known::KnownFinding;
 
 use crate::linter::suppress::review::{Origin, Review};
 use crate::report::identity::Identity;
-use crate::report::links::FindingId;
+use crate::report::record::State;
 use crate::report::{Report, ReportedFinding};
 
 /// The findings of an earlier run. They are recognized even if they have moved in the file.
@@ -149,31 +149,33 @@ impl Baseline {
         let files = review.report.files.iter_mut().zip(clusters).enumerate();
         for (at, (file, cluster)) in files.filter(|(at, _)| wanted(*at)) {
             let origin = review.origins.get(at);
-            let before = file.findings.len();
-            let mut known = HashSet::default();
+            let mut known = Vec::new();
             // Identical findings first: a similar one must not use up their entry.
             for is_exact in [true, false] {
                 let matches = |finding: &mut ReportedFinding| {
                     self.remove_match(cluster, finding, origin, is_exact)
                 };
-                known.extend(
-                    file.findings
-                        .extract_if(.., matches)
-                        .map(|it| FindingId::of(&it)),
-                );
+                known.extend(file.findings.extract_if(.., matches));
             }
-            if let Some(origin) = origin.filter(|_| self.lacks_consequences) {
-                let is_implied = |finding: &ReportedFinding| {
-                    let cause = origin.links.causes.get(&FindingId::of(finding));
+            if let Some(origin) = origin
+                && self.lacks_consequences
+            {
+                let records = known
+                    .iter()
+                    .filter_map(|finding| origin.records.of(finding));
+                let causes: HashSet<_> = records.map(|record| record.id).collect();
+                known.extend(file.findings.extract_if(.., |finding| {
+                    let cause = origin.records.of(finding).and_then(|record| record.cause);
                     ONCE_IMPLIED.contains(&finding.rule.id)
-                        && cause.is_some_and(|it| known.contains(it))
-                };
-                file.findings.retain(|finding| !is_implied(finding));
+                        && cause.is_some_and(|id| causes.contains(&id))
+                }));
             }
             if let Some(origin) = review.origins.get_mut(at) {
-                origin.hidden.extend(known);
+                for finding in &known {
+                    origin.records.close(finding, State::Known);
+                }
             }
-            review.known += before - file.findings.len();
+            review.known += known.len();
             if cluster.is_none() {
                 unpaired.push(at);
             }

@@ -1,5 +1,6 @@
 //! Separates open findings from those that the user accepts.
 
+mod core_checks;
 mod index;
 mod origin;
 #[cfg(feature = "cli")]
@@ -7,20 +8,24 @@ mod plays;
 
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
+use std::ops::Range;
 
 use cib_model::SourceFile;
 use cib_model::internal::RollingUpgrade;
 use cib_model::secrets::{Secrets, masked_text};
 use cib_rules::finding::Finding;
 use cib_rules::{Rule, Severity, reading};
+pub(crate) use core_checks::CoreResult;
 use foldhash::HashSet;
 use index::{CommentSweep, SettingsIndex};
 pub(crate) use origin::Origin;
+#[cfg(feature = "cli")]
+pub(crate) use plays::SplitPlay;
 
 use crate::linter::Linter;
 use crate::linter::suppress::allow::{Allow, Directives};
-use crate::report::links::FindingId;
-use crate::report::not_checked::{Cause, NotChecked};
+use crate::report::not_checked::{Cause, NotChecked, Topic};
+use crate::report::record::{Record, State};
 use crate::report::suggestion::Suggestion;
 use crate::report::{FileReport, Report, ReportedFinding};
 
@@ -67,14 +72,17 @@ impl Review {
 
     /// Returns the open finding whose correction also removes this one.
     pub fn cause_of(&self, finding: &ReportedFinding) -> Option<&ReportedFinding> {
-        let cluster = self.cluster_of(finding)?;
-        let cause = self.origins[cluster]
-            .links
-            .causes
-            .get(&FindingId::of(finding))?;
-        self.report
-            .findings()
-            .find(|other| FindingId::of(other) == *cause && self.cluster_of(other) == Some(cluster))
+        let cause = self.record_of(finding)?.cause?;
+        let mut files = self.report.files.iter().zip(&self.origins);
+        files.find_map(|(file, origin)| {
+            let is_cause = |other: &&_| {
+                origin
+                    .records
+                    .of(other)
+                    .is_some_and(|record| record.id == cause)
+            };
+            file.findings.iter().find(is_cause)
+        })
     }
 
     /// Returns the crm or pcs command that removes a finding; see [`Config::commands`](crate::linter::Config::commands).
@@ -91,19 +99,32 @@ impl Review {
     }
 
     fn suggestion_of(&self, finding: &ReportedFinding) -> Option<&Suggestion> {
-        self.origins
-            .iter()
-            .find_map(|origin| origin.links.suggestions.get(finding.help.as_deref()))
+        self.record_of(finding)?.suggestion.as_deref()
     }
 
-    /// Returns the index of the main file for an open finding of this review.
-    fn cluster_of(&self, finding: &ReportedFinding) -> Option<usize> {
-        let file = self.report.files.iter().position(|file| {
+    /// Returns the record of a finding. Identical files have identical findings, so the address decides first.
+    fn record_of(&self, finding: &ReportedFinding) -> Option<&Record> {
+        let has_it = |file: &FileReport| {
             file.findings
                 .as_ptr_range()
                 .contains(&std::ptr::from_ref(finding))
-        })?;
-        Some(self.origins.get(file)?.main_file)
+        };
+        let own = self
+            .report
+            .files
+            .iter()
+            .position(has_it)
+            .and_then(|file| self.origins.get(file));
+        own.into_iter()
+            .chain(&self.origins)
+            .find_map(|origin| origin.records.of(finding))
+    }
+
+    /// Returns the origins of all files whose cluster has its main file in this range.
+    pub(crate) fn origins_of(&self, main_files: Range<usize>) -> impl Iterator<Item = &Origin> {
+        self.origins
+            .iter()
+            .filter(move |origin| main_files.contains(&origin.main_file))
     }
 
     /// Returns the `not_checked` entries that the report does not already show as a finding.
@@ -157,7 +178,7 @@ impl Review {
             .filter(|it| it.cause == Cause::Command)
         {
             if !open.contains(&(&*entry.file, entry.position.map(|it| it.line))) {
-                entry.cause = Cause::Partial;
+                (entry.cause, entry.topic) = (Cause::Partial, Topic::Accepted);
             }
         }
     }
@@ -172,7 +193,10 @@ impl Review {
             }));
         let unused: HashSet<_> = other.unused.into_iter().collect();
         self.unused.retain(|at| unused.contains(at));
-        self.not_checked.extend(other.not_checked);
+        for mut entry in other.not_checked {
+            entry.main_file = entry.main_file.map(|file| file + files);
+            self.not_checked.push(entry);
+        }
         self.origins
             .extend((self.origins.len()..files).map(Origin::new));
         for mut origin in other.origins {
@@ -208,18 +232,6 @@ impl Review {
 }
 
 impl Linter {
-    /// Lints the files of one cluster like [`lint_cluster`](Self::lint_cluster), and also returns the findings accepted
-    /// by [`Config::allows`](crate::linter::Config::allows) or by comments in the files.
-    pub fn review(&self, sources: &[SourceFile]) -> Review {
-        /// Up to this size, even a brief report says which findings follow from others.
-        const SMALL: usize = 1 << 17;
-        let with_causes =
-            !self.is_brief() || sources.iter().all(|source| source.text().len() <= SMALL);
-        let mut review = self.filter(self.lint_unfiltered(sources, with_causes), sources);
-        review.repeat_previews(sources, |_| self);
-        review
-    }
-
     /// Applies the severity overrides and the allows to all findings for these sources.
     pub(in crate::linter) fn filter(&self, mut review: Review, sources: &[SourceFile]) -> Review {
         let report = &mut review.report;
@@ -233,8 +245,9 @@ impl Linter {
             }
             let before = filter.allowed.len();
             filter.filter_file(at, source, report, self);
-            let allowed = filter.allowed[before..].iter();
-            origin.hidden = allowed.map(|it| FindingId::of(&it.finding)).collect();
+            for allowed in &filter.allowed[before..] {
+                origin.records.close(&allowed.finding, State::Accepted);
+            }
         }
         let runs = |allow: &Allow| self.is_enabled(allow.rule.id);
         let unused = self.config().allows.iter().zip(&filter.used).enumerate();

@@ -12,7 +12,7 @@ use foldhash::HashMap;
 use super::consequence::Consequence;
 use super::group::{first_clause, merge_by_key, names, wording};
 use crate::linter::suppress::review::Origin;
-use crate::report::links::FindingId;
+use crate::report::record::Record;
 use crate::report::suggestion::Suggestion;
 use crate::report::{Report, ReportedFinding};
 use crate::text::phrases::count;
@@ -40,20 +40,22 @@ pub(crate) struct Entry<'r> {
 pub(crate) fn entries<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Entry<'r>> {
     let (mut entries, mut causes, mut index) = (Vec::new(), Vec::new(), HashMap::default());
     for (at, file) in report.files.iter().enumerate() {
-        let cluster = origins.get(at).map(|it| it.main_file);
-        let links = cluster.and_then(|at| Some(&origins.get(at)?.links));
         for finding in &file.findings {
-            let id = FindingId::of(finding);
-            index.entry((cluster, id)).or_insert(entries.len());
-            causes.push(links.and_then(|it| Some((cluster, *it.causes.get(&id)?))));
+            let record = origins
+                .get(at)
+                .and_then(|origin| origin.records.of(finding));
+            if let Some(record) = record {
+                index.entry(record.id).or_insert(entries.len());
+            }
+            causes.push(record.and_then(|record| record.cause));
             entries.push(Entry {
                 file: at,
                 file_name: &file.name,
                 finding,
                 cause: None,
-                breaks_fencing: links.is_some_and(|it| it.broken_fencing.contains(&id)),
-                suggestion: links.and_then(|links| links.suggestions.get(finding.help.as_deref())),
-                plural: links.and_then(|it| Some(&**it.plurals.get(&id)?)),
+                breaks_fencing: record.is_some_and(Record::breaks_fencing),
+                suggestion: record.and_then(|record| record.suggestion.as_deref()),
+                plural: record.and_then(|record| record.plural.as_deref()),
             });
         }
     }

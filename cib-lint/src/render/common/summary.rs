@@ -1,10 +1,12 @@
 //! Summary lines with the number of findings.
 
 use cib_rules::Severity;
+use cib_rules::internal::CoreCheck;
 
 use super::problems::Problem;
 use crate::linter::suppress::review::Review;
 use crate::report::Report;
+use crate::report::core_checks::Status;
 use crate::text::phrases::count;
 use crate::text::sanitize::plain;
 
@@ -50,11 +52,13 @@ impl Totals {
 
     /// Like [`Self::in_report`], or that the check is incomplete: there may be problems in what could not be read.
     pub(crate) fn verdict(&self, review: &Review) -> String {
-        if review.is_complete() || !self.0.is_empty() {
-            self.in_place(&scope(review))
-        } else {
-            "Incomplete check: part of the input could not be read.".to_owned()
+        if !self.0.is_empty() {
+            return self.in_place(&scope(review));
         }
+        if !review.is_complete() {
+            return "Incomplete check: part of the input could not be read.".to_owned();
+        }
+        self.in_place(&(scope(review) + fencing_caveat(review)))
     }
 
     /// Returns a text such as "2 errors, 1 warning".
@@ -77,6 +81,25 @@ impl Totals {
         } else {
             format!("{} in {place}", self.describe())
         }
+    }
+}
+
+/// Returns what must follow "No problems found" if fencing has not passed.
+fn fencing_caveat(review: &Review) -> &'static str {
+    let results = review.core_checks();
+    let fencing = results
+        .iter()
+        .filter(|result| result.check == CoreCheck::Fencing);
+    let statuses: Vec<_> = fencing.map(|result| result.outcome.status).collect();
+    let is_unchecked = |status: &Status| matches!(status, Status::NotChecked | Status::NotSelected);
+    if statuses.contains(&Status::Failed) {
+        ", but the check of fencing has failed"
+    } else if !statuses.iter().any(is_unchecked) {
+        ""
+    } else if statuses.iter().all(is_unchecked) {
+        ", but fencing was not checked"
+    } else {
+        ", but fencing was not checked in some"
     }
 }
 

@@ -5,7 +5,7 @@ use foldhash::HashSet;
 use maud::{Markup, html};
 
 use super::card::advice;
-use super::{HtmlOptions, counts};
+use super::{HtmlOptions, counts, passed};
 use crate::drill;
 use crate::fencing::{self, Timeouts};
 use crate::linter::suppress::review::Review;
@@ -55,17 +55,18 @@ pub(super) fn clusters<'r>(options: &HtmlOptions<'r>) -> Vec<ClusterView<'r>> {
     let clusters = fencing.iter().enumerate().filter_map(|(file, fencing)| {
         let fencing = fencing.as_ref()?;
         let status = statuses.get(file).and_then(Option::as_ref);
+        let timeouts = timeouts.get(file).and_then(Option::as_ref);
         Some(ClusterView {
             has_outage: status.is_some_and(StatusReport::has_alarm)
                 || fencing.gaps().next().is_some()
                 || drills.get(file).and_then(Option::as_ref).is_some_and(drill::predicts_outage),
             file,
             overview: overviews.get(file).and_then(Option::as_ref).map(show::html::section),
-            timeouts: timeouts.get(file).and_then(Option::as_ref).map(Timeouts::html),
+            timeouts: timeouts.map(Timeouts::html),
             name: fencing.cluster.as_deref(),
             nodes: fencing.nodes.len(),
             status: status.map(|it| (status::section(it), it.has_alarm())),
-            fencing: fencing::verdict_and_picture(fencing),
+            fencing: fencing::verdict_and_picture(fencing, timeouts),
             drill: drills.get(file).map(|drill| match drill {
                 Some(drill) => drill::verdict_and_table(drill),
                 None => (
@@ -231,6 +232,7 @@ pub(super) fn coverage(review: &Review) -> Markup {
         section #coverage {
             h2 { "What was checked" }
             p { (report.rules.len()) " rules ran on " (scope(review)) ". No node, fence device or service was contacted." }
+            (passed::areas(review))
             @for note in notes.chain(suppressed_note(review)) { p.place { (inline_markup(&note)) } }
             @for entry in review.unreported() { p.place { (inline_markup(&entry.to_string())) } }
             @for (file, origin) in report.files.iter().zip(&review.origins) { @if let Some(time) = &origin.last_written { p.place { (plain(&file.name)) " was last written on " (name(time)) } } }

@@ -1,5 +1,7 @@
 //! Formats the record of what was not checked as a few lines for a terminal.
 
+#[cfg(feature = "cli")]
+use super::Cause;
 use super::NotChecked;
 use crate::text::phrases::count;
 
@@ -18,62 +20,71 @@ pub(crate) fn unread_lines<'e>(entries: impl IntoIterator<Item = &'e NotChecked>
     lines
 }
 
-/// Returns the lines about readable input that could not be checked: one for each kind, however many clusters there
-/// are, and one for each of the team's own checks, up to a limit.
+/// An entry about readable input that could not be checked, and the number of similar ones that it stands for.
 #[cfg(feature = "cli")]
-pub(crate) fn unchecked_lines(entries: &[NotChecked]) -> Vec<String> {
-    use super::Cause;
+pub(crate) struct Note<'e> {
+    pub(crate) entry: &'e NotChecked,
+    more: usize,
+}
 
+#[cfg(feature = "cli")]
+impl Note<'_> {
+    /// Returns the end of the line, such as " (also in 2 more files)". It may be empty.
+    pub(crate) fn remainder(&self) -> String {
+        match (self.more, self.entry.cause) {
+            (0, _) => String::new(),
+            (more, Cause::Check) => format!(
+                " (and {}; `--format json` lists all)",
+                count(more, "more check")
+            ),
+            (more, _) => format!(" (also in {})", count(more, "more file")),
+        }
+    }
+}
+
+/// Returns one note for each kind of entry, however many clusters there are, and one for each of the team's own checks, up
+/// to a limit.
+#[cfg(feature = "cli")]
+pub(crate) fn notes(entries: &[NotChecked]) -> Vec<Note<'_>> {
     let causes = [
         Cause::Status,
         Cause::Nodes,
+        Cause::Rule,
         Cause::Agent,
         Cause::Excerpt,
         Cause::Partial,
         Cause::Assumed,
+        Cause::Check,
     ];
-    let mut lines: Vec<_> = causes
-        .into_iter()
-        .flat_map(|cause| lines_of(entries, cause))
-        .collect();
-    let mut checks = entries.iter().filter(|it| it.cause == Cause::Check);
-    lines.extend(
-        checks
-            .by_ref()
-            .take(MAX_UNREAD_LINES)
-            .map(NotChecked::to_string),
-    );
-    match checks.count() {
-        0 => {}
-        more => lines.push(format!(
-            "not checked: {}; `--format json` lists all",
-            count(more, "more check")
-        )),
+    let mut all = Vec::new();
+    for cause in causes {
+        let mut notes: Vec<Note<'_>> = Vec::new();
+        for entry in entries
+            .iter()
+            .filter(|entry| entry.cause == cause && entry.position.is_none())
+        {
+            let similar = match cause {
+                Cause::Check => notes.get_mut(MAX_UNREAD_LINES - 1),
+                Cause::Rule => notes.iter_mut().find(|note| note.entry.help == entry.help),
+                _ => notes
+                    .iter_mut()
+                    .find(|note| note.entry.topic == entry.topic),
+            };
+            match similar {
+                Some(note) => note.more += 1,
+                None => notes.push(Note { entry, more: 0 }),
+            }
+        }
+        all.extend(notes);
     }
-    lines
+    all
 }
 
-/// Returns one line for each topic among the entries of a cause.
+/// Returns a line for each of the [`notes`].
 #[cfg(feature = "cli")]
-fn lines_of(entries: &[NotChecked], cause: super::Cause) -> Vec<String> {
-    let mut groups: Vec<(&NotChecked, usize)> = Vec::new();
-    for entry in entries
-        .iter()
-        .filter(|entry| entry.cause == cause && entry.position.is_none())
-    {
-        match groups
-            .iter_mut()
-            .find(|(first, _)| first.topic == entry.topic)
-        {
-            Some((_, more)) => *more += 1,
-            None => groups.push((entry, 0)),
-        }
-    }
-    groups
-        .into_iter()
-        .map(|(first, more)| match more {
-            0 => first.to_string(),
-            _ => format!("{first} (also in {})", count(more, "more file")),
-        })
+pub(crate) fn unchecked_lines(entries: &[NotChecked]) -> Vec<String> {
+    let notes = notes(entries).into_iter();
+    notes
+        .map(|note| format!("{}{}", note.entry, note.remainder()))
         .collect()
 }

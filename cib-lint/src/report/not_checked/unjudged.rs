@@ -115,7 +115,7 @@ pub(crate) fn script(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
         || {
             let message = format!("what the file leaves to others ({})", groups.join("; "));
             let help = "check the output of `cibadmin --query`";
-            entry(file, cluster, Cause::Excerpt, message, help)
+            entry(file, cluster, Cause::Excerpt, message, help).about(Topic::Remainder)
         },
     )
 }
@@ -381,6 +381,6 @@ fn entry(
 }
 
 /// Formats "`a`, `b`, `c` and 2 more".
-fn list(names: &BTreeSet<String>) -> String {
+pub(crate) fn list(names: &BTreeSet<String>) -> String {
     truncated_list(names.iter().map(|it| quote_value(it)), MAX_NAMES)
 }

@@ -77,6 +77,10 @@ fn check(cx: &mut Context<'_>) {
             OnOwnTarget::Forbidden | OnOwnTarget::Free | OnOwnTarget::Undecided => continue,
         };
         if cx.has_broken_list(device) {
+            cx.skip(
+                "the targets of a fence device are wrong",
+                "correct its host list first",
+            );
             continue;
         }
         let (id, name) = (quote_value(device.id()), quote_value(target.name));

@@ -1,12 +1,14 @@
-//! The data that a baseline needs about a file besides its findings: its cluster, and the offending values.
+//! What a review knows about a file besides its public findings: its cluster, the records, and the offending values.
 
 use cib_model::secrets::{Secrets, masked_text};
 use cib_model::text::Language;
 use cib_model::{SourceFile, Span};
+use cib_rules::Area;
 
 use crate::report::ReportedFinding;
+use crate::report::core_checks::Outcomes;
 use crate::report::identity::Identity;
-use crate::report::links::{FindingId, Links};
+use crate::report::record::Records;
 use crate::text::stable_hash;
 
 /// The maximum number of bytes of a span that are hashed.
@@ -21,10 +23,12 @@ pub(crate) struct Origin {
     pub(crate) identity: Identity,
     /// The tool whose syntax the file uses. `None` for XML and for daemon configuration files.
     pub(crate) language: Option<Language>,
-    /// The relations between the findings of its cluster. Empty unless it is the main file.
-    pub(crate) links: Links,
-    /// The findings in this file that an allow or a baseline has removed.
-    pub(crate) hidden: Vec<FindingId>,
+    /// The records of all findings in this file, open or not.
+    pub(crate) records: Records,
+    /// The results of the core checks, apart from the findings. `None` unless it is the main file.
+    pub(crate) core: Option<Outcomes>,
+    /// The areas that were checked in its cluster. Empty unless it is the main file.
+    pub(crate) areas: Vec<Area>,
     /// The value of `cib-last-written`: the local time of a node, without a zone.
     pub(crate) last_written: Option<String>,
     /// The profiles that were checked, or the one that would fit.

@@ -17,72 +17,105 @@ struct Splitter<'s> {
     original_count: usize,
 }
 
+/// A joined source that was replaced by its playbook.
+pub(crate) struct SplitPlay {
+    /// The index of the playbook among the sources.
+    pub(crate) owner: usize,
+    pub(crate) joined: SourceFile,
+    /// The number of its other files that were appended to the sources.
+    pub(crate) added_files: usize,
+}
+
 impl Review {
-    /// Replaces each joined source with its playbook, and appends the other files that findings refer to. Returns the
-    /// index of the playbook for each of these.
-    pub(crate) fn split_plays(&mut self, sources: &mut Vec<SourceFile>) -> Vec<usize> {
-        let (original_count, mut owners) = (sources.len(), Vec::new());
+    /// Replaces each joined source with its playbook, and appends the other files that findings refer to.
+    pub(crate) fn split_plays(&mut self, sources: &mut Vec<SourceFile>) -> Vec<SplitPlay> {
+        let (original_count, mut plays) = (sources.len(), Vec::new());
         for owner in 0..original_count {
             let Some((name, span)) = Play::of(&sources[owner]).map(|play| &play.files[0]) else {
                 continue;
             };
-            let playbook = part_of(&sources[owner], name, *span);
-            let joined = &std::mem::replace(&mut sources[owner], playbook);
-            let Some(play) = Play::of(joined) else {
-                continue;
-            };
-            let mut splitter = Splitter {
-                joined,
-                play,
+            let (playbook, count) = (part_of(&sources[owner], name, *span), sources.len());
+            let joined = std::mem::replace(&mut sources[owner], playbook);
+            self.split_play(&joined, owner, original_count, sources);
+            let added_files = sources.len() - count;
+            plays.push(SplitPlay {
                 owner,
-                sources,
-                original_count,
-            };
-            let mut findings = std::mem::take(&mut self.report.files[owner].findings);
-            let homes: Vec<_> = findings
-                .iter_mut()
-                .map(|finding| splitter.move_finding(finding))
-                .collect();
-            for allowed in self
-                .allowed
-                .iter_mut()
-                .filter(|allowed| allowed.file == owner)
-            {
-                allowed.file = splitter.move_finding(&mut allowed.finding);
+                joined,
+                added_files,
+            });
+        }
+        plays
+    }
+
+    fn split_play(
+        &mut self,
+        joined: &SourceFile,
+        owner: usize,
+        original_count: usize,
+        sources: &mut Vec<SourceFile>,
+    ) {
+        let Some(play) = Play::of(joined) else {
+            return;
+        };
+        let mut splitter = Splitter {
+            joined,
+            play,
+            owner,
+            sources,
+            original_count,
+        };
+        let mut findings = std::mem::take(&mut self.report.files[owner].findings);
+        let records = &mut self.origins[owner].records;
+        let records: Vec<_> = findings
+            .iter()
+            .map(|finding| records.take(finding))
+            .collect();
+        let homes: Vec<_> = findings
+            .iter_mut()
+            .map(|finding| splitter.move_finding(finding))
+            .collect();
+        for allowed in self
+            .allowed
+            .iter_mut()
+            .filter(|allowed| allowed.file == owner)
+        {
+            allowed.file = splitter.move_finding(&mut allowed.finding);
+        }
+        for source in &sources[self.report.files.len()..] {
+            self.report.files.push(FileReport {
+                name: source.name().to_owned(),
+                findings: Vec::new(),
+            });
+            self.origins.push(Origin::new(owner));
+        }
+        for ((finding, record), home) in findings.into_iter().zip(records).zip(&homes) {
+            // Several playbooks can use one role, and several inventories one playbook.
+            let mut known = self
+                .report
+                .files
+                .iter()
+                .filter(|file| file.name == sources[*home].name())
+                .flat_map(|file| &file.findings);
+            let is_repeated = known.any(|other| {
+                other.primary.span == finding.primary.span && other.message == finding.message
+            });
+            if let Some(mut record) = record {
+                // The record of a repeated finding stays with the playbook, whose core check it fails too.
+                let file = if is_repeated { owner } else { *home };
+                record.attach_to(&finding);
+                self.origins[file].records.extend([record]);
             }
-            for source in &sources[self.report.files.len()..] {
-                self.report.files.push(FileReport {
-                    name: source.name().to_owned(),
-                    findings: Vec::new(),
-                });
-                self.origins.push(Origin::new(owner));
-                owners.push(owner);
-            }
-            for (finding, home) in findings.into_iter().zip(&homes) {
-                // Several playbooks can use one role, and several inventories one playbook.
-                let mut known = self
-                    .report
-                    .files
-                    .iter()
-                    .filter(|file| file.name == sources[*home].name())
-                    .flat_map(|file| &file.findings);
-                if !known.any(|other| {
-                    other.primary.span == finding.primary.span && other.message == finding.message
-                }) {
-                    self.report.files[*home].findings.push(finding);
-                }
-            }
-            // Previews cannot be repeated without the joined source.
-            self.origins[owner].links.exhausted_by.clear();
-            let secrets = Secrets::of([joined]);
-            for home in std::collections::BTreeSet::from_iter(homes) {
-                let findings = &mut self.report.files[home].findings;
-                findings.sort_by_key(|finding| (finding.primary.span, finding.rule.id));
-                self.origins[home].language = self.origins[owner].language;
-                self.origins[home].hash_values(findings, &sources[home], &secrets);
+            if !is_repeated {
+                self.report.files[*home].findings.push(finding);
             }
         }
-        owners
+        let secrets = Secrets::of([joined]);
+        for home in std::collections::BTreeSet::from_iter(homes) {
+            let findings = &mut self.report.files[home].findings;
+            findings.sort_by_key(|finding| (finding.primary.span, finding.rule.id));
+            self.origins[home].language = self.origins[owner].language;
+            self.origins[home].hash_values(findings, &sources[home], &secrets);
+        }
     }
 
     /// Gives each part that was not checked its own file and line.

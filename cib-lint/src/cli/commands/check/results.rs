@@ -1,0 +1,104 @@
+//! Lints all clusters of a run, and joins their reviews.
+
+use std::ops::Range;
+
+use cib_model::SourceFile;
+
+use crate::cli::parallel;
+use crate::cli::settings::scope::{ClusterJob, SettingsScope};
+use crate::linter::suppress::review::{Review, SplitPlay};
+
+/// The findings of all clusters.
+#[derive(Default)]
+pub(in crate::cli) struct LintResults {
+    pub(in crate::cli) review: Review,
+    /// The source of each file of the report.
+    pub(in crate::cli) sources: Vec<SourceFile>,
+    /// The index of the scope of each file of the report.
+    pub(in crate::cli) scopes: Vec<usize>,
+    /// The files that were linted together.
+    jobs: Vec<Range<usize>>,
+    plays: Vec<SplitPlay>,
+}
+
+impl LintResults {
+    /// Previews the suggestions of the findings that are still open.
+    pub(super) fn add_previews(&mut self, scopes: &[SettingsScope]) {
+        // The proposals of a play refer to its joined text.
+        self.swap_plays();
+        let preview = |files: &Range<usize>| {
+            let linter = &scopes[self.scopes[files.start]].linter;
+            linter.previews(&self.review, files.start, &self.sources[files.clone()])
+        };
+        let previews = match &self.jobs[..] {
+            [job] => vec![parallel::with_progress("previewing", || preview(job))],
+            jobs => parallel::map(jobs, "clusters previewed", preview),
+        };
+        self.review
+            .add_previews(previews.into_iter().flatten().collect());
+        self.swap_plays();
+    }
+
+    fn swap_plays(&mut self) {
+        for play in &mut self.plays {
+            std::mem::swap(&mut self.sources[play.owner], &mut play.joined);
+        }
+    }
+}
+
+/// Lints all clusters. An `[[allow]]` entry that matches nothing in any of its clusters becomes a finding.
+pub(super) fn lint_all(
+    scopes: &[SettingsScope],
+    mut jobs: Vec<ClusterJob<SourceFile>>,
+) -> LintResults {
+    if jobs.is_empty() {
+        jobs.push(ClusterJob {
+            scope: 0,
+            files: Vec::new(),
+        });
+    }
+    let review =
+        |job: &ClusterJob<SourceFile>| scopes[job.scope].linter.review_before_previews(&job.files);
+    let reviews = match &jobs[..] {
+        [job] => vec![parallel::with_progress("checking", || review(job))],
+        jobs => parallel::map(jobs, "clusters checked", review),
+    };
+    let mut checked = LintResults::default();
+    let mut unused: Vec<Option<Vec<usize>>> = vec![None; scopes.len()];
+    for (job, mut review) in jobs.into_iter().zip(reviews) {
+        let own = std::mem::take(&mut review.unused);
+        match &mut unused[job.scope] {
+            Some(unused) => unused.retain(|at| own.binary_search(at).is_ok()),
+            first => *first = Some(own),
+        }
+        if let [source] = &job.files[..] {
+            review.locate_unchecked_tasks(source);
+        }
+        checked.review.append(review);
+        let first = checked.sources.len();
+        if !job.files.is_empty() {
+            checked.jobs.push(first..first + job.files.len());
+        }
+        checked.scopes.extend(job.files.iter().map(|_| job.scope));
+        checked.sources.extend(job.files);
+    }
+    checked.plays = checked.review.split_plays(&mut checked.sources);
+    for play in &checked.plays {
+        let scope = checked.scopes[play.owner];
+        checked
+            .scopes
+            .extend(std::iter::repeat_n(scope, play.added_files));
+    }
+    for (at, (scope, unused)) in scopes.iter().zip(unused).enumerate() {
+        let (Some(settings), Some(unused)) = (&scope.settings, unused) else {
+            continue;
+        };
+        checked.review.unused = unused;
+        checked.review.report_unused(&scope.linter, settings);
+        if checked.review.report.files.len() > checked.sources.len() {
+            checked.sources.push(settings.with_text(settings.text()));
+            checked.scopes.push(at);
+        }
+    }
+    checked
+}

@@ -1,0 +1,294 @@
+//! Decides whether a configuration lets the core checks pass. A finding can still fail them.
+
+use std::collections::BTreeSet;
+
+use cib_model::Cluster;
+use cib_model::cluster::{FenceDevice, FencingVerdict, NodeFencing, NodeKind};
+use cib_model::facts::{self, Through};
+use cib_model::input::Companions;
+use cib_model::internal::{fencing_members, undecided_nodes};
+use cib_rules::internal::{CoreCheck, Skip, traits};
+use cib_rules::{Area, Rule};
+
+use super::Linter;
+use super::loading::is_placeholder;
+use crate::report::core_checks::{Outcome, Outcomes, Status};
+use crate::report::not_checked::unjudged::list;
+
+/// The size of the largest supported cluster. More nodes add nothing to a summary.
+const MAX_NODES: usize = 32;
+const QUERY: &str = "check the output of `cibadmin --query`";
+const SEE_FENCING: &str = "run `cib-lint fencing`";
+
+/// Returns the checks of which the user has selected a rule. A check of an upgrade selects none.
+pub(super) fn selected(linter: &Linter) -> BTreeSet<CoreCheck> {
+    if linter.config.target_release().is_some() {
+        return BTreeSet::new();
+    }
+    let rules = linter.config.rules.iter();
+    let rules = rules.filter(|rule| matches!(rule.area, Area::Fencing | Area::Quorum));
+    rules.filter_map(|rule| traits(rule).core_check).collect()
+}
+
+/// Returns the result that each check has without findings.
+pub(super) fn outcomes(
+    cluster: &Cluster<'_>,
+    companions: &Companions<'_>,
+    skips: &[(&'static Rule, Skip)],
+    linter: &Linter,
+) -> Outcomes {
+    let selected = selected(linter);
+    let unfenceable = cluster.unfenceable_nodes(companions);
+    let unfenceable = unfenceable.filter(|fencing| fencing.node.kind != NodeKind::Leftover);
+    let unfenceable: Vec<_> = unfenceable
+        .take(if selected.is_empty() { 0 } else { MAX_NODES })
+        .collect();
+    Outcomes(CoreCheck::ALL.map(|check| {
+        if !selected.contains(&check) {
+            return Outcome::new(Status::NotSelected, "other rules are selected");
+        }
+        if is_placeholder(cluster.parsed().source) {
+            return Outcome::with_help_only(Status::NotChecked, "also pass the CIB of the cluster");
+        }
+        let outcome = match check {
+            CoreCheck::Fencing => fencing(cluster, companions, &unfenceable),
+            CoreCheck::SelfFencing => self_fencing(cluster, &unfenceable),
+            CoreCheck::Connections => connections(cluster),
+            CoreCheck::Quorum => quorum(cluster, companions),
+        };
+        match skips
+            .iter()
+            .find(|(rule, _)| traits(rule).core_check == Some(check))
+        {
+            Some((_, skip)) if outcome.status == Status::Passed => {
+                Outcome::new(Status::NotChecked, &skip.reason).help(skip.help)
+            }
+            _ => outcome,
+        }
+    }))
+}
+
+fn fencing(
+    cluster: &Cluster<'_>,
+    companions: &Companions<'_>,
+    unfenceable: &[NodeFencing<'_, '_>],
+) -> Outcome {
+    if cluster.has_one_node() {
+        return Outcome::new(Status::NotApplicable, "the cluster has one node");
+    }
+    if cluster.fencing_enabled() == Some(false) {
+        return Outcome::new(Status::Failed, "fencing is disabled")
+            .help("set up fence devices, then enable it");
+    }
+    if !unfenceable.is_empty() {
+        let reason = format!("{} cannot be fenced", names(unfenceable));
+        return Outcome::new(Status::Failed, reason).help(SEE_FENCING);
+    }
+    let Some(nodes) = cluster.nodes() else {
+        return match fencing_members(cluster) {
+            Some(members) => {
+                let names = list(&members.iter().map(|node| node.name.to_string()).collect());
+                let reason = format!("the nodes are not listed (assumed: {names})");
+                Outcome::new(Status::NotChecked, reason).help(QUERY)
+            }
+            None if cluster.knows_fence_devices() => {
+                Outcome::new(Status::NotChecked, "the nodes are not listed").help(QUERY)
+            }
+            None => excerpt(),
+        };
+    };
+    let undecided = undecided_nodes(cluster, companions);
+    if cluster.fencing_enabled().is_none() && !cluster.knows_options() {
+        return excerpt();
+    }
+    if !undecided.is_empty() {
+        if cluster.fence_devices().is_empty() {
+            return excerpt();
+        }
+        let names = list(&undecided.into_iter().map(str::to_owned).collect());
+        let reason = format!("the file does not tell whether {names} can be fenced");
+        return Outcome::new(Status::NotChecked, reason).help(SEE_FENCING);
+    }
+    if cluster.fencing_enabled().is_none() {
+        return Outcome::new(
+            Status::NotChecked,
+            "a rule or variable decides `stonith-enabled`",
+        )
+        .help(QUERY);
+    }
+    let has_condition = |node| {
+        cluster
+            .fencing_condition(&cluster.fencing_with(node, companions))
+            .is_some()
+    };
+    if nodes.iter().take(MAX_NODES).any(has_condition) {
+        return Outcome::new(
+            Status::Passed,
+            "on a condition that `cib-lint fencing` shows",
+        );
+    }
+    Outcome::PASSED
+}
+
+fn self_fencing(cluster: &Cluster<'_>, unfenceable: &[NodeFencing<'_, '_>]) -> Outcome {
+    let mut alone = unfenceable.to_vec();
+    alone.retain(|fencing| fencing.verdict == FencingVerdict::OnlyByItself);
+    if !alone.is_empty() && !cluster.has_one_node() {
+        let reason = format!("no other node can fence {}", names(&alone));
+        return Outcome::new(Status::Failed, reason).help(SEE_FENCING);
+    }
+    if let Some(outcome) = without_devices(cluster) {
+        return outcome;
+    }
+    if cluster.knows_constraints() {
+        Outcome::PASSED
+    } else {
+        excerpt()
+    }
+}
+
+fn connections(cluster: &Cluster<'_>) -> Outcome {
+    if let Some(outcome) = without_devices(cluster) {
+        return outcome;
+    }
+    let devices: Vec<_> = cluster
+        .fence_devices()
+        .iter()
+        .filter(|device| may_connect(device))
+        .collect();
+    if devices.is_empty() {
+        return Outcome::new(Status::NotApplicable, "no fence device connects to a host");
+    }
+    let (mut unknown_agents, mut unknown_values) = (BTreeSet::new(), BTreeSet::new());
+    for device in devices {
+        if device.resource.known_agent().is_none() {
+            unknown_agents.insert(device.agent().to_owned());
+        }
+        for setting in cluster.parameters_given_to(&device.resource).iter() {
+            if setting.is_hidden()
+                && !facts::is_secret(setting.name)
+                && !setting.name.starts_with("pcmk_")
+            {
+                unknown_values.insert(setting.name.to_owned());
+            }
+        }
+    }
+    if !unknown_agents.is_empty() {
+        let reason = format!("the parameters of {} are not known", list(&unknown_agents));
+        return Outcome::new(Status::NotChecked, reason)
+            .help("run `cib-lint --installed-agents` on a node");
+    }
+    if !unknown_values.is_empty() {
+        let reason = format!("the value of {} is not known", list(&unknown_values));
+        return Outcome::new(Status::NotChecked, reason).help(QUERY);
+    }
+    Outcome::PASSED
+}
+
+fn quorum(cluster: &Cluster<'_>, companions: &Companions<'_>) -> Outcome {
+    if !cluster.knows_options() {
+        return excerpt();
+    }
+    if cluster
+        .option("no-quorum-policy")
+        .is_some_and(|policy| policy.is_hidden())
+    {
+        return Outcome::new(
+            Status::NotChecked,
+            "the value of `no-quorum-policy` is not known",
+        )
+        .help(QUERY);
+    }
+    if companions.corosync.is_empty() {
+        return Outcome::with_help_only(Status::NotChecked, "also pass corosync.conf");
+    }
+    if companions.corosync.iter().all(|conf| conf.is_excerpt()) {
+        return Outcome::new(
+            Status::NotChecked,
+            "some settings of corosync are left out or computed",
+        )
+        .help("pass the corosync.conf of a node");
+    }
+    Outcome::PASSED
+}
+
+/// Returns the outcome of a check of the devices if the document has none.
+fn without_devices(cluster: &Cluster<'_>) -> Option<Outcome> {
+    if !cluster.fence_devices().is_empty() {
+        None
+    } else if cluster.knows_fence_devices() {
+        Some(Outcome::new(
+            Status::NotApplicable,
+            "there is no fence device",
+        ))
+    } else {
+        Some(excerpt())
+    }
+}
+
+fn excerpt() -> Outcome {
+    Outcome::new(Status::NotChecked, Outcome::EXCERPT).help(QUERY)
+}
+
+fn may_connect(device: &FenceDevice<'_>) -> bool {
+    device.known.is_none_or(|agent| {
+        agent
+            .through
+            .is_some_and(|through| through != Through::Disk)
+    })
+}
+
+fn names(nodes: &[NodeFencing<'_, '_>]) -> String {
+    list(
+        &nodes
+            .iter()
+            .map(|fencing| fencing.node.name.to_string())
+            .collect(),
+    )
+}
+
+/// Returns the areas with a selected rule in which the cluster has something to check. Fencing and quorum have the core
+/// checks instead.
+pub(super) fn areas(
+    cluster: &Cluster<'_>,
+    companions: &Companions<'_>,
+    linter: &Linter,
+) -> Vec<Area> {
+    let cib = cluster.cib;
+    let has_resource = |tags: &[&str]| {
+        cluster
+            .resources()
+            .iter()
+            .any(|resource| tags.contains(&resource.tag()))
+    };
+    let nodes = cluster.nodes().unwrap_or_default();
+    let applies = |area: &Area| match area {
+        Area::Acls => cib
+            .configuration
+            .as_ref()
+            .is_some_and(|sections| sections.acls.is_some()),
+        Area::Alerts => cib.alerts().next().is_some(),
+        Area::Bundles => has_resource(&["bundle"]),
+        Area::Clones => has_resource(&["clone", "master"]),
+        Area::ClusterOptions => cib.property_sets().next().is_some(),
+        Area::Colocation => cib.colocations().next().is_some(),
+        Area::Corosync => !companions.corosync.is_empty(),
+        Area::FencingTopology => cib.fencing_levels().next().is_some(),
+        Area::Groups => has_resource(&["group"]),
+        Area::Location => cib.locations().next().is_some(),
+        Area::Nodes => !nodes.is_empty(),
+        Area::Operations | Area::Primitives => !cluster.primitives().is_empty(),
+        Area::Ordering => cib.orders().next().is_some(),
+        Area::Remote => nodes
+            .iter()
+            .any(|node| matches!(node.kind, NodeKind::Remote | NodeKind::Guest)),
+        Area::Rules => cib.locations().any(|location| !location.rules.is_empty()),
+        Area::Schema => !is_placeholder(cluster.parsed().source),
+        Area::Status => !cluster.node_statuses().is_empty(),
+        Area::Tags => cib.tags().next().is_some() || cib.templates().next().is_some(),
+        Area::Tickets => cib.tickets().next().is_some(),
+        Area::Fencing | Area::Quorum => false,
+    };
+    let selected: BTreeSet<_> = linter.config.rules.iter().map(|rule| rule.area).collect();
+    selected.into_iter().filter(applies).collect()
+}

@@ -1,0 +1,155 @@
+//! Judges the suggestions for one document, within a budget of simulations.
+
+use cib_model::Cluster;
+use cib_model::change::{Change, Commands};
+use cib_model::text::{Edit, Language};
+use cib_rules::{Safety, Severity};
+
+use super::Preview;
+use crate::linter::Linter;
+use crate::linter::related::RelatedFiles;
+use crate::linter::trial::{Original, Trial};
+use crate::report::effect::Effect;
+use crate::report::suggestion::{Proposal, Suggestion};
+
+/// The maximum number of simulated previews for one document.
+const MAX_PREVIEWS: usize = 32;
+/// The maximum size of all previews of one document, in bytes.
+const MAX_PREVIEW_BYTES: usize = 2 << 20;
+/// The number of bytes that cost as much time as one pair of a node and a primitive in the scheduler.
+const BYTES_PER_PAIR: usize = 60;
+const INCOMPLETE: &str = "the configuration is not complete";
+
+/// Previews the suggestions for one document.
+pub(super) struct Previewer<'p, 'c> {
+    linter: &'p Linter,
+    cluster: &'p Cluster<'c>,
+    related: &'p RelatedFiles<'p>,
+    commands: Commands<'p, 'c>,
+    previews_left: usize,
+}
+
+impl<'p, 'c> Previewer<'p, 'c> {
+    pub(super) fn new(
+        linter: &'p Linter,
+        cluster: &'p Cluster<'c>,
+        related: &'p RelatedFiles<'p>,
+        language: Language,
+    ) -> Self {
+        let pairs = cluster
+            .nodes()
+            .map_or(0, <[_]>::len)
+            .saturating_mul(cluster.primitives().len());
+        let size = cluster
+            .parsed()
+            .source
+            .text()
+            .len()
+            .max(pairs.saturating_mul(BYTES_PER_PAIR));
+        Self {
+            linter,
+            cluster,
+            related,
+            commands: Commands::new(cluster, language),
+            previews_left: MAX_PREVIEWS.min(MAX_PREVIEW_BYTES / size.max(1)),
+        }
+    }
+
+    /// Returns the preview for a finding of this severity. `is_shown` says whether the output has its command.
+    pub(super) fn suggest(
+        &mut self,
+        proposal: &Proposal,
+        severity: Severity,
+        is_shown: bool,
+    ) -> Preview {
+        let language = self.commands.language();
+        let safe_fix = proposal.fix.as_ref().filter(|it| it.safety == Safety::Safe);
+        let changes = match &proposal.fix {
+            Some(fix)
+                if proposal.changes.is_empty()
+                    && (language != Language::Xml || safe_fix.is_some()) =>
+            {
+                self.commands.changes_by(&fix.edits)
+            }
+            _ => proposal.changes.clone(),
+        };
+        let mut command = self.commands.of(&changes);
+        let is_runnable = command.is_some() && language != Language::Xml;
+        let mut effect = match safe_fix {
+            _ if is_runnable && is_shown => Some(self.preview(&changes, None, Some(severity))),
+            // The summary counts the safe fixes, even of findings that are not shown.
+            Some(fix) => Some(self.preview(&changes, Some(&fix.edits), None)),
+            None => is_runnable.then(|| {
+                self.implied(&changes)
+                    .because("the finding is not shown in full")
+            }),
+        };
+        let mut is_unsafe = false;
+        if safe_fix.is_some() {
+            match &mut effect {
+                Some(effect) if effect.is_disruptive => is_unsafe = true,
+                // Without a simulation, the rule knows better than the kind of edit whether anything moves.
+                Some(effect) if is_runnable && !effect.is_withheld => effect.summary = None,
+                Some(_) if is_runnable => {}
+                _ => effect = None,
+            }
+        }
+        command.take_if(|_| effect.as_ref().is_some_and(|it| it.is_withheld));
+        let advice = proposal.advice.clone();
+        Preview {
+            suggestion: advice.map(|advice| Suggestion::new(advice, command, language, effect)),
+            is_unsafe,
+        }
+    }
+
+    /// Returns the effect of changes, or of the `edits` that make them. A command for a finding of this `severity` is
+    /// withheld if it does harm.
+    fn preview(
+        &mut self,
+        changes: &[Change],
+        edits: Option<&[Edit]>,
+        severity: Option<Severity>,
+    ) -> Effect {
+        let implied = self.implied(changes);
+        let is_operation = |it| matches!(it, &Change::Monitor { .. } | &Change::Operation { .. });
+        let only_operations = edits.is_none() && changes.iter().all(is_operation);
+        // Most suggestions only add or adjust operations. Without recorded failures, that acts on no service.
+        if only_operations && implied.summary.is_none() && self.cluster.node_statuses().is_empty() {
+            return implied.because("only operations change");
+        }
+        let Some(left) = self.previews_left.checked_sub(1) else {
+            let mut effect = implied.because("the limit of previews for one file was reached");
+            // Within the budget, this command might be withheld.
+            if severity.is_some() && !only_operations {
+                effect.mark_unchecked();
+            }
+            return effect;
+        };
+        self.previews_left = left;
+        let judge = |trial: &Trial<'_, '_, '_>| {
+            let effect = trial.effect();
+            let Some(harm) = severity.and_then(|own| trial.harm(effect.as_ref(), |new| new > own))
+            else {
+                return effect;
+            };
+            let mut effect = effect.unwrap_or_else(|| self.implied(changes).because(INCOMPLETE));
+            effect.withhold(&harm.to_string());
+            Some(effect)
+        };
+        let original = Original {
+            linter: self.linter,
+            cluster: self.cluster,
+            related: self.related,
+        };
+        let edits = edits
+            .map(<[_]>::to_vec)
+            .or_else(|| self.commands.edits_for(changes));
+        edits
+            .and_then(|edits| original.try_edits(&edits, judge))
+            .unwrap_or_else(|| implied.because(INCOMPLETE))
+    }
+
+    fn implied(&self, changes: &[Change]) -> Effect {
+        Effect::implied(changes.iter().filter_map(|it| self.commands.impact(it)))
+    }
+}

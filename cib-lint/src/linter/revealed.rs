@@ -1,0 +1,102 @@
+//! Finds the problems that a broken fence device hides, such as a fence race behind a wrong host map.
+//!
+//! Without this, repairing the device would bring new findings, and look like a regression.
+
+use cib_model::Span;
+use cib_model::input::FileId;
+use cib_model::text::Edit;
+use cib_rules::internal::{FencingEffect, traits};
+
+use super::Diagnostics;
+use super::diagnostic::Diagnostic;
+use super::trial::{Original, disjoint};
+
+impl Original<'_, '_> {
+    /// Corrects the broken devices in a copy, and adds what the rules that need working devices find there. `found` has the
+    /// findings of each enabled rule.
+    pub(super) fn reveal(self, found: &mut [Diagnostics]) {
+        let mut edits = Vec::new();
+        for broken in found.iter().flatten() {
+            let effect = broken.record.meaning.effect;
+            if matches!(
+                effect,
+                FencingEffect::DeviceFails | FencingEffect::FalseSuccess
+            ) && broken.finding.primary.file == FileId::Cib
+            {
+                edits.extend_from_slice(broken.correction());
+            }
+        }
+        let enabled = &self.linter.config.rules;
+        let mut rules = enabled.clone();
+        rules.retain(|rule| traits(rule).needs_working_devices);
+        if edits.is_empty() || rules.is_empty() {
+            return;
+        }
+        let edits = disjoint(&edits);
+        let revealed = self.try_edits(&edits, |trial| Some(trial.findings(&rules)));
+        let mut revealed = revealed.unwrap_or_default();
+        for (rule, own) in enabled.iter().zip(found) {
+            let new: Vec<_> = revealed
+                .extract_if(.., |new| new.rule().id == rule.id)
+                .collect();
+            let worst = |all: &[Diagnostic]| all.iter().map(Diagnostic::severity).max();
+            if worst(&new) > worst(own) {
+                *own = new.into_iter().map(|new| moved_back(new, &edits)).collect();
+            }
+        }
+    }
+}
+
+/// Moves a finding from the edited copy to the original text.
+fn moved_back(mut found: Diagnostic, edits: &[Edit]) -> Diagnostic {
+    let finding = &mut found.finding;
+    (finding.fix, finding.correction) = (None, Vec::new());
+    for label in finding.related.iter_mut().chain([&mut finding.primary]) {
+        if label.file == FileId::Cib {
+            label.span = span_before(edits, label.span);
+        }
+    }
+    found
+}
+
+/// Returns the span that a span of the edited text had before. A part of a replacement gives all that was replaced.
+fn span_before(edits: &[Edit], span: Span) -> Span {
+    let (mut start, mut end) = (span.start(), span.end());
+    // Undoing the edits from the first to the last keeps the start of each where it was in the original.
+    for edit in edits {
+        let (old_end, length) = (edit.span.end(), edit.text.len());
+        let new_end = edit
+            .span
+            .start()
+            .saturating_add(u32::try_from(length).unwrap_or(u32::MAX));
+        if start >= new_end {
+            start = start - new_end + old_end;
+        } else {
+            start = start.min(edit.span.start());
+        }
+        if end >= new_end {
+            end = end - new_end + old_end;
+        } else if end > edit.span.start() {
+            end = old_end;
+        }
+    }
+    Span::new(start, end.max(start))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn maps_spans_back_across_edits() {
+        // `a b c` becomes `xxx b yy`.
+        let edit = |start, text: &str| Edit {
+            span: Span::new(start, start + 1),
+            text: text.to_owned(),
+        };
+        let edits = [edit(0, "xxx"), edit(4, "yy")];
+        assert_eq!(span_before(&edits, Span::new(4, 5)), Span::new(2, 3));
+        assert_eq!(span_before(&edits, Span::new(1, 2)), Span::new(0, 1));
+        assert_eq!(span_before(&edits, Span::new(4, 8)), Span::new(2, 5));
+    }
+}

@@ -1,0 +1,98 @@
+//! The last lines of a terminal report: the core checks, and what else was not checked.
+
+use cib_rules::internal::CoreCheck;
+
+use super::common::core_rows::{self, Row};
+use crate::linter::suppress::review::Review;
+use crate::report::core_checks::{Outcome, Status};
+use crate::report::not_checked::lines::{self, Note};
+use crate::report::not_checked::{Cause, Topic};
+use crate::text::sanitize::plain;
+
+/// The maximum number of items in the single line of the concise format.
+const MAX_ITEMS: usize = 3;
+
+/// A line with a label such as "passed".
+pub(super) struct Line {
+    pub(super) status: Status,
+    pub(super) label: &'static str,
+    pub(super) text: String,
+}
+
+/// Returns the core checks, followed by the notes that they do not replace.
+pub(super) fn lines(review: &Review) -> Vec<Line> {
+    let rows = core_rows::rows(review);
+    let notes = note_lines(review, &rows);
+    rows.iter().map(row_line).chain(notes).collect()
+}
+
+/// Returns one line with what was not checked, for a format whose report has only findings.
+pub(crate) fn not_checked_line(review: &Review) -> Option<String> {
+    let mut rows = core_rows::rows(review);
+    rows.retain(|row| row.outcome.status == Status::NotChecked);
+    let notes = note_lines(review, &rows);
+    // A missing `corosync.conf` is usual, and must not displace the rest.
+    let (usual, urgent): (Vec<_>, Vec<_>) = rows
+        .iter()
+        .partition(|row| row.checks == [CoreCheck::Quorum]);
+    let urgent = urgent.into_iter().map(row_line);
+    let lines: Vec<_> = urgent
+        .chain(notes)
+        .chain(usual.into_iter().map(row_line))
+        .collect();
+    let mut items = Vec::new();
+    for line in lines.iter().take(MAX_ITEMS) {
+        items.push(format!("{}: {}", line.label, line.text));
+    }
+    if lines.len() > MAX_ITEMS {
+        items.push(format!(
+            "`--format text` lists {} more",
+            lines.len() - MAX_ITEMS
+        ));
+    }
+    (!items.is_empty()).then(|| items.join(" | "))
+}
+
+fn row_line(row: &Row) -> Line {
+    let status = row.outcome.status;
+    Line {
+        status,
+        label: status.label(),
+        text: row.text(),
+    }
+}
+
+fn note_lines(review: &Review, rows: &[Row]) -> Vec<Line> {
+    let mut lines = Vec::new();
+    for note in lines::notes(&review.not_checked) {
+        if rows.iter().any(|row| replaces(row, &note)) {
+            continue;
+        }
+        let mut text = note.entry.message_and_help() + &note.remainder();
+        if review.report.files.len() > 1 {
+            text = format!("{}: {text}", plain(&note.entry.file));
+        }
+        lines.push(Line {
+            status: Status::NotChecked,
+            label: note.entry.label().unwrap_or_default(),
+            text,
+        });
+    }
+    lines
+}
+
+/// Returns whether the row of a core check says what a note would.
+fn replaces(row: &Row, note: &Note<'_>) -> bool {
+    let entry = note.entry;
+    if row.outcome.status != Status::NotChecked {
+        return false;
+    }
+    if entry.cause == Cause::Nodes || entry.topic == Topic::Fencing {
+        return row.checks.contains(&CoreCheck::Fencing);
+    }
+    match row.outcome.reason.as_deref() {
+        Some(Outcome::EXCERPT) => entry.topic == Topic::Remainder,
+        Some(reason) => entry.cause == Cause::Rule && entry.message.ends_with(reason),
+        None => false,
+    }
+}

@@ -1,0 +1,76 @@
+//! The parts of the HTML report that say what has passed: the core checks, and the other areas.
+
+use std::collections::BTreeSet;
+
+use cib_rules::{Area, Severity};
+use maud::{Markup, html};
+
+use crate::linter::suppress::review::Review;
+use crate::render::common::core_rows;
+use crate::report::core_checks::Status;
+use crate::text::html::inline_markup;
+
+pub(super) fn core_checks(review: &Review) -> Markup {
+    let rows = core_rows::rows(review);
+    html! {
+        @if !rows.is_empty() {
+            section.drill #core-checks {
+                h2 { "Core checks" }
+                table.labelled {
+                    @for row in rows {
+                        @let status = row.outcome.status;
+                        @let class = match status {
+                            Status::Failed => Some("error"),
+                            Status::NotChecked => Some("warning"),
+                            _ => None,
+                        };
+                        tr {
+                            th scope="row" { span class=[class] { (status.label()) } }
+                            td { (inline_markup(&row.text())) }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// Lists the areas in which the clusters have something to check, and no warning or error, not even an accepted one.
+pub(super) fn areas(review: &Review) -> Markup {
+    let mut areas = BTreeSet::<Area>::new();
+    if review.is_complete() {
+        areas.extend(review.origins.iter().flat_map(|origin| &origin.areas));
+    }
+    for record in review
+        .origins
+        .iter()
+        .flat_map(|origin| origin.records.iter())
+    {
+        if record.severity > Severity::Info {
+            areas.remove(&record.rule.area);
+        }
+    }
+    let rules_in = |area| {
+        review
+            .report
+            .rules
+            .iter()
+            .filter(|rule| rule.area == area)
+            .count()
+    };
+    html! {
+        @if !areas.is_empty() {
+            div.drill {
+                table.labelled {
+                    caption { "Passed without a warning or error" }
+                    @for area in areas {
+                        tr {
+                            th scope="row" { (area.name()) }
+                            td { (inline_markup(area.description())) " Rules: " (rules_in(area)) "." }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
