@@ -33,6 +33,8 @@ pub enum FencingEffect {
     None,
     /// Fencing works, but a second mistake or failure makes it do harm unnoticed.
     Unreliable,
+    /// A target cannot be fenced by the device, and the verdict of the model already says so.
+    InVerdict,
     /// The device may fail. The fencer then tries the next one.
     DeviceFails,
     /// The device may report success while the node keeps running. The fencer then tries no other.
@@ -128,9 +130,17 @@ impl Meaning {
         effect: FencingEffect::None,
     };
 
-    /// Returns whether the finding fails a core check. Any finding that disputes fencing also fails that check.
+    /// Returns whether the finding fails a core check: its own, or one that its effect defeats too.
     pub fn fails(self, check: CoreCheck) -> bool {
-        self.core_check == Some(check)
-            || (check == CoreCheck::Fencing && self.effect.disputes_fencing())
+        match check {
+            _ if self.core_check == Some(check) => true,
+            CoreCheck::Fencing => self.effect.disputes_fencing(),
+            // A device that fails with its own target has the wrong address.
+            CoreCheck::Connections => {
+                self.core_check == Some(CoreCheck::SelfFencing)
+                    && self.effect == FencingEffect::DeviceFails
+            }
+            CoreCheck::SelfFencing | CoreCheck::Quorum => false,
+        }
     }
 }

@@ -7,6 +7,7 @@ use cib_model::input::FileKind;
 use cib_model::internal::is_drbd_constraint;
 use cib_model::text::prose_list;
 use cib_model::{Cluster, SourceFile, Version};
+use cib_rules::internal::traits;
 use cib_rules::{Area, Category};
 use foldhash::{HashMap, HashSet};
 
@@ -137,6 +138,21 @@ pub(super) fn find(
             || changed.contains(&finding.subject.id)
             || matches!(finding.rule.area, Area::Fencing | Area::Quorum)
     };
+    // Until every node has a working device, the severity of a weak point is only an estimate.
+    let had_gaps = old_fencing.as_ref().is_some_and(|report| {
+        report
+            .nodes
+            .iter()
+            .any(|node| node.coverage.is_gap() || node.coverage == Coverage::Undecided)
+    });
+    let is_regraded = |finding: &ReportedFinding| {
+        let has_rule =
+            |all: &[ReportedFinding]| all.iter().any(|other| other.rule.id == finding.rule.id);
+        had_gaps
+            && traits(finding.rule).needs_working_devices
+            && has_rule(&old_findings)
+            && has_rule(&new_findings)
+    };
     let consequences = |is_worse: bool,
                         reports: [&Option<FencingReport>; 2],
                         findings: [&[ReportedFinding]; 2]| {
@@ -150,6 +166,7 @@ pub(super) fn find(
         let only = only_in(findings, &renames)
             .into_iter()
             .filter(is_comparable)
+            .filter(|finding| !is_regraded(finding))
             // A finding that goes with its resource is not solved.
             .filter(|it| is_worse || !removed.contains(&it.subject.id));
         all.extend(only.map(|finding| Consequence {

@@ -105,13 +105,27 @@ impl FencingReport {
                 }
             }
         }
+        let mut split = split(cluster, quorum_in_even_split(companions));
+        // Delays decide a split only between devices that work.
+        let is_doubtful = |node: &FencedNode| {
+            node.kind == Kind::Member && (node.coverage.is_gap() || node.is_disputed(cluster))
+        };
+        if let Some(split) = &mut split
+            && matches!(
+                split.outcome,
+                Outcome::FirstWins | Outcome::SecondWins | Outcome::Either | Outcome::ByPriority
+            )
+            && nodes.iter().any(is_doubtful)
+        {
+            split.outcome = Outcome::Undecided;
+        }
         let mut report = Self {
             cluster: name.map(|name| name.value.as_str().to_owned()),
             pacemaker: cluster.version.to_string(),
             enabled: cluster.fencing_enabled(),
             idle: unused_devices(cluster, &nodes),
             nodes,
-            split: split(cluster, quorum_in_even_split(companions)),
+            split,
         };
         report.redact(&cluster.secrets());
         Some(report)

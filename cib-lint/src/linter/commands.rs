@@ -1,9 +1,7 @@
 //! Checks the commands of a script themselves, apart from the configuration that they build.
 
 use cib_model::input::{Companions, Translation};
-use cib_model::internal::{
-    Mistake, ToolReleases, mistakes, operations, tool_releases, unsupported_commands,
-};
+use cib_model::internal::{Mistake, ToolReleases, mistakes, tool_releases, unsupported_commands};
 use cib_model::{Parsed, SourceFile};
 use cib_rules::reading::{
     CIB_NEVER_PUSHED, CIB_PUSH_STALE, COMMAND_ID_UNKNOWN, COMMAND_UNSUPPORTED,
@@ -26,7 +24,7 @@ impl Linter {
     ) -> Diagnostics {
         survey
             .unjudged
-            .extend(unjudged::operations(source, operations(translation)));
+            .extend(unjudged::operations(source, translation));
         survey
             .unjudged
             .extend(unjudged::bare_setup(source, translation, parsed));

@@ -44,6 +44,10 @@ pub(super) fn outcomes(
         .take(if selected.is_empty() { 0 } else { MAX_NODES })
         .collect();
     Outcomes(CoreCheck::ALL.map(|check| {
+        if linter.config.target_release().is_some() {
+            return Outcome::new(Status::NotSelected, "--target checks only the upgrade")
+                .help("omit it for the other rules");
+        }
         if !selected.contains(&check) {
             return Outcome::new(Status::NotSelected, "other rules are selected");
         }
@@ -91,7 +95,7 @@ fn fencing(
                 let reason = format!("the nodes are not listed (assumed: {names})");
                 Outcome::new(Status::NotChecked, reason).help(QUERY)
             }
-            None if cluster.knows_fence_devices() => {
+            None if cluster.knows_fence_devices() && cluster.knows_options() => {
                 Outcome::new(Status::NotChecked, "the nodes are not listed").help(QUERY)
             }
             None => excerpt(),

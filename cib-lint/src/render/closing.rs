@@ -7,6 +7,7 @@ use crate::linter::suppress::review::Review;
 use crate::report::core_checks::{Outcome, Status};
 use crate::report::not_checked::lines::{self, Note};
 use crate::report::not_checked::{Cause, Topic};
+use crate::text::phrases::count;
 use crate::text::sanitize::plain;
 
 /// The maximum number of items in the single line of the concise format.
@@ -29,7 +30,8 @@ pub(super) fn lines(review: &Review) -> Vec<Line> {
 /// Returns one line with what was not checked, for a format whose report has only findings.
 pub(crate) fn not_checked_line(review: &Review) -> Option<String> {
     let mut rows = core_rows::rows(review);
-    rows.retain(|row| row.outcome.status == Status::NotChecked);
+    // Input that was not read has its own messages.
+    rows.retain(|row| row.outcome.status == Status::NotChecked && row.outcome != Outcome::unread());
     let notes = note_lines(review, &rows);
     // A missing `corosync.conf` is usual, and must not displace the rest.
     let (usual, urgent): (Vec<_>, Vec<_>) = rows
@@ -50,7 +52,18 @@ pub(crate) fn not_checked_line(review: &Review) -> Option<String> {
             lines.len() - MAX_ITEMS
         ));
     }
-    (!items.is_empty()).then(|| items.join(" | "))
+    let place = match main_files(review)[..] {
+        [file] => plain(file).into_owned(),
+        ref files => count(files.len(), "cluster"),
+    };
+    (!items.is_empty()).then(|| format!("{place}: {}", items.join(" | ")))
+}
+
+/// Returns the name of the main file of each cluster.
+fn main_files(review: &Review) -> Vec<&str> {
+    let files = review.report.files.iter().zip(&review.origins);
+    let main = files.filter(|(_, origin)| origin.core.is_some());
+    main.map(|(file, _)| file.name.as_str()).collect()
 }
 
 fn row_line(row: &Row) -> Line {
@@ -63,13 +76,13 @@ fn row_line(row: &Row) -> Line {
 }
 
 fn note_lines(review: &Review, rows: &[Row]) -> Vec<Line> {
-    let mut lines = Vec::new();
+    let (mut lines, main_files) = (Vec::new(), main_files(review));
     for note in lines::notes(&review.not_checked) {
         if rows.iter().any(|row| replaces(row, &note)) {
             continue;
         }
         let mut text = note.entry.message_and_help() + &note.remainder();
-        if review.report.files.len() > 1 {
+        if main_files != [&note.entry.file] {
             text = format!("{}: {text}", plain(&note.entry.file));
         }
         lines.push(Line {
@@ -87,7 +100,7 @@ fn replaces(row: &Row, note: &Note<'_>) -> bool {
     if row.outcome.status != Status::NotChecked {
         return false;
     }
-    if entry.cause == Cause::Nodes || entry.topic == Topic::Fencing {
+    if entry.cause == Cause::Nodes {
         return row.checks.contains(&CoreCheck::Fencing);
     }
     match row.outcome.reason.as_deref() {

@@ -54,7 +54,10 @@ fn after_init_only_new_findings_are_reported() {
     let reasoned = settings.replace("reason = \"\"", "reason = \"as it was\"");
     std::fs::write(sandbox.path("cib-lint.toml"), reasoned).unwrap();
     let result = sandbox.run(&["cib.xml", "--fail-on", "info"]);
-    assert_eq!((result.code, &*result.stdout, &*result.stderr), (0, "", ""));
+    assert_eq!(
+        (result.code, &*result.stdout, &*result.other_messages()),
+        (0, "", "")
+    );
 
     let changed = CIB.replace("uname=\"node2\"", "uname=\"node1\"");
     std::fs::write(sandbox.path("cib.xml"), changed).unwrap();

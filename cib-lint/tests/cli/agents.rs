@@ -45,7 +45,12 @@ fn assert_agent_unknown(result: &RunResult) {
 
 #[track_caller]
 fn assert_agent_known(result: &RunResult) {
-    assert_eq!((result.code, &*result.stderr), (0, ""), "{}", result.stdout);
+    assert_eq!(
+        (result.code, &*result.other_messages()),
+        (0, ""),
+        "{}",
+        result.stdout
+    );
     assert!(
         !result.stdout.contains("agent-misspelt"),
         "{}",

@@ -456,9 +456,9 @@ fn reads_host_files_of_each_node() {
         assert!(result.stdout.contains(expected), "{}", result.stdout);
     }
     assert!(
-        result.code == 1 && !result.stderr.contains("not checked"),
+        result.code == 1 && !result.other_messages().contains("not checked"),
         "{}",
-        result.stderr
+        result.other_messages()
     );
 }
 

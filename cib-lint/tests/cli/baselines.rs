@@ -213,7 +213,7 @@ fn every_input_format_works_as_baseline() {
     ] {
         let result = sandbox.run(&["cib.xml", "--baseline", baseline]);
         assert_eq!(
-            (result.code, &*result.stderr),
+            (result.code, &*result.other_messages()),
             (0, ""),
             "{baseline}: {}",
             result.stdout

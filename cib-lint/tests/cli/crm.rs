@@ -16,7 +16,7 @@ fn lints_crm_text_from_file_and_stdin() {
     let file = sandbox.run(&["cluster.crm"]);
     let expected = "cluster.crm:3:11: warning[fence-device-without-monitor] ";
     assert!(file.stdout.contains(expected), "{}", file.stdout);
-    assert_eq!((file.code, &*file.stderr), (1, ""));
+    assert_eq!((file.code, &*file.other_messages()), (1, ""));
     let fed = sandbox.feed(&["-"], TEXT);
     assert_eq!(fed.stdout, file.stdout.replace("cluster.crm", "<stdin>"));
 }

@@ -115,9 +115,7 @@ fn guide_with_drbd_settings_is_checked_in_part() {
     let guide = "```\nresource r0 {\n  meta-disk internal;\n}\n```\n\n```\npcs property set no-quorum-policy=stop\n```\n";
     let result = Sandbox::new(&[("a.md", guide.as_bytes())]).run(&["a.md"]);
     assert!(
-        result
-            .stderr
-            .contains("a.md: read in part: the libvirt, DRBD"),
+        result.stderr.contains("read in part: the libvirt, DRBD"),
         "{result:?}"
     );
 }

@@ -37,7 +37,10 @@ fn assert_syntax_error(bytes: &[u8]) -> String {
 #[test]
 fn clean_file_exits_0() {
     let result = lint(CLEAN.as_bytes());
-    assert_eq!((result.code, &*result.stdout, &*result.stderr), (0, "", ""));
+    assert_eq!(
+        (result.code, &*result.stdout, &*result.other_messages()),
+        (0, "", "")
+    );
 }
 
 #[test]
@@ -45,7 +48,11 @@ fn findings_exit_1_in_every_format() {
     let sandbox = Sandbox::new(&[("cib.xml", BROKEN.as_bytes())]);
     for format in ["fancy", "concise", "json", "sarif"] {
         let result = sandbox.run(&["--format", format, "cib.xml"]);
-        assert_eq!((result.code, &*result.stderr), (1, ""), "{format}");
+        assert_eq!(
+            (result.code, &*result.other_messages()),
+            (1, ""),
+            "{format}"
+        );
         assert!(result.stdout.contains("xml-syntax"), "{format}");
     }
 }
@@ -55,7 +62,11 @@ fn clean_file_exits_0_in_every_format() {
     let sandbox = Sandbox::new(&[("cib.xml", CLEAN.as_bytes())]);
     for format in ["fancy", "concise", "json", "sarif"] {
         let result = sandbox.run(&["--format", format, "cib.xml"]);
-        assert_eq!((result.code, &*result.stderr), (0, ""), "{format}");
+        assert_eq!(
+            (result.code, &*result.other_messages()),
+            (0, ""),
+            "{format}"
+        );
     }
 }
 
@@ -200,7 +211,7 @@ fn unreadable_file_does_not_stop_other_files() {
     let result = sandbox.run(&["a.xml", "b.xml", "c.xml"]);
     assert_eq!(result.code, 2);
     assert_eq!(result.stdout.lines().count(), 2);
-    assert_eq!(result.stderr.lines().count(), 1);
+    assert_eq!(result.other_messages().lines().count(), 1);
     let result = sandbox.run(&["--format", "json", "a.xml", "b.xml", "c.xml"]);
     let report: serde_json::Value = serde_json::from_str(&result.stdout).unwrap();
     assert_eq!(report["files"][1]["name"], "c.xml");

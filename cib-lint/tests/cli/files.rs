@@ -38,13 +38,13 @@ fn corosync_conf_may_be_latin1_but_not_utf16() {
     let latin1 = b"# r\xe9seau\nquorum {\n}\n";
     let sandbox = Sandbox::new(&[("corosync.conf", latin1), ("picture.png", b"\x89PNG\0")]);
     assert_eq!(reported_files(&sandbox, &["."]), ["./corosync.conf"]);
-    assert_eq!(&*sandbox.run(&["."]).stderr, "");
+    assert_eq!(&*sandbox.run(&["."]).other_messages(), "");
     for mark in ["", "\u{feff}"] {
         let text = format!("{mark}{COROSYNC}");
         let utf16: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
         let result = Sandbox::new(&[("corosync.conf", &utf16)]).run(&["."]);
         let error = "./corosync.conf:1:1: error[corosync-malformed] the file is in UTF-16 instead of UTF-8: corosync refuses to start\n";
-        assert_eq!((result.code, &*result.stderr), (1, ""));
+        assert_eq!((result.code, &*result.other_messages()), (1, ""));
         assert!(result.stdout.starts_with(error), "{}", result.stdout);
     }
 }
@@ -73,7 +73,7 @@ fn notes_that_several_cibs_are_checked_separately() {
     let note = "found 2 CIBs: each file is checked on its own";
     assert!(result.stderr.contains(note), "{}", result.stderr);
     let result = sandbox.run(&["a.xml", "b.xml"]);
-    assert_eq!(&*result.stderr, "");
+    assert_eq!(&*result.other_messages(), "");
 }
 
 #[test]
@@ -89,7 +89,7 @@ fn single_element_is_linted_like_query_result() {
         let lint = |text: String| {
             let sandbox = Sandbox::new(&[("found.xml", text.as_bytes())]);
             let result = sandbox.run(&["found.xml"]);
-            assert_eq!(result.stderr, "", "{text}");
+            assert_eq!(result.other_messages(), "", "{text}");
             result.stdout
         };
         let alone = lint(format!("\n{element}\n"));

@@ -110,7 +110,7 @@ fn never_applies_manual_fixes() {
         "  fix: set `stonith-enabled` to `true`, once every node has a fence device (manual)\n";
     assert!(result.stdout.contains(offer), "{}", result.stdout);
     assert!(
-        result.stdout.contains("\n1 error in cib.xml\nrun "),
+        result.stdout.contains("(manual)\n\nrun "),
         "{}",
         result.stdout
     );
@@ -256,7 +256,7 @@ fn fixing_stdin_prints_text_and_reports_on_stderr() {
     assert_eq!(report["files"][0]["name"], "<stdin>");
     let result = sandbox.feed(&["--fix", "-"], CLEAN.as_bytes());
     assert_eq!(
-        (result.code, &*result.stdout, &*result.stderr),
+        (result.code, &*result.stdout, &*result.other_messages()),
         (0, CLEAN, "")
     );
     let result = sandbox.feed(&["--fix", "-"], BROKEN.as_bytes());

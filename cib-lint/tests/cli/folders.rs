@@ -129,7 +129,7 @@ fn several_clusters_in_a_folder_are_all_linted() {
             files_with_findings(&result),
             [format!("./{first}"), format!("./{second}")]
         );
-        assert_eq!(&*result.stderr, "");
+        assert_eq!(&*result.other_messages(), "");
     }
 }
 
@@ -145,7 +145,7 @@ fn lints_newest_of_several_versions() {
     ]);
     assert_eq!(files_with_findings(&result), ["./cib-2.raw"]);
     assert_eq!(
-        result.stderr,
+        result.other_messages(),
         "cib-lint: not checked: `./cib-1.raw`, `./cib-3.raw` are copies or other versions of `./cib-2.raw`; \
          name a file to check it\n"
     );
@@ -237,7 +237,7 @@ fn silently_skips_unrelated_files() {
         ),
     ]);
     assert_eq!(
-        (&*result.stderr, files_with_findings(&result)),
+        (&*result.other_messages(), files_with_findings(&result)),
         ("", vec!["./corosync.conf"])
     );
 }
@@ -291,7 +291,7 @@ fn reports_dangling_symlink_named_like_configuration() {
     let link = |name| std::os::unix::fs::symlink("gone", sandbox.0.path().join(name)).unwrap();
     link("notes.txt");
     link(".#cib.xml");
-    assert_eq!(&*sandbox.run(&["."]).stderr, "");
+    assert_eq!(&*sandbox.run(&["."]).other_messages(), "");
     link("cib-new.xml");
     let result = sandbox.run(&["."]);
     let expected = "cib-lint: cannot read ./cib-new.xml: ";

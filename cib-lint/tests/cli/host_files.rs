@@ -45,7 +45,11 @@ fn finds_host_files_in_folders_of_nodes() {
             "{}",
             result.stdout
         );
-        assert!(!result.stderr.contains("not checked"), "{}", result.stderr);
+        assert!(
+            !result.other_messages().contains("not checked"),
+            "{}",
+            result.other_messages()
+        );
     }
 }
 

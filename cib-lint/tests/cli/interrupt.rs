@@ -144,5 +144,5 @@ fn ignored_signal_stays_ignored() {
     send_signal(&child, Signal::SIGHUP);
     fs::write(sandbox.path("go"), "").unwrap();
     let result: RunResult = child.wait_with_output().unwrap().into();
-    assert_eq!((result.code, &*result.stderr), (0, ""));
+    assert_eq!((result.code, &*result.other_messages()), (0, ""));
 }

@@ -62,5 +62,5 @@ fn live_reads_cib_larger_than_pipe_buffer() {
     let result = run_live(
         "echo '<resources><!--'; head -c 1000000 /dev/zero | tr '\\0' x; echo '--></resources>'",
     );
-    assert_eq!((result.code, &*result.stderr), (0, ""));
+    assert_eq!((result.code, &*result.other_messages()), (0, ""));
 }

@@ -17,6 +17,7 @@ mod bytes;
 mod causes;
 mod ci;
 mod commands;
+mod core_checks;
 mod corosync_release;
 mod crm;
 mod diff;

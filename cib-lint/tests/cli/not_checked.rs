@@ -146,10 +146,15 @@ fn json_and_sarif_follow_their_schemas() {
 }
 
 #[test]
-fn healthy_cluster_has_nothing_unchecked() {
+fn healthy_cib_leaves_only_quorum_unchecked() {
     let sandbox = Sandbox::new(&[("cib.xml", healthy().as_bytes())]);
     let result = sandbox.run(&["--format", "fancy", "cib.xml"]);
-    let expected = (0, "No problems found in cib.xml.\n", "");
+    let summary = "\
+No problems found in cib.xml.
+  passed       every node has fencing; no device fences itself; addresses and URIs are valid
+  not checked  votes and quorum: also pass corosync.conf
+";
+    let expected = (0, summary, "");
     assert_eq!((result.code, &*result.stdout, &*result.stderr), expected);
     for command in [&[][..], &["fencing"], &["needs"], &["drill"]] {
         let report = json(
@@ -165,23 +170,25 @@ fn skipped_failures_are_named_without_failing() {
     let sandbox = Sandbox::new(&[("cib.xml", with_failure().as_bytes())]);
     let result = sandbox.run(&["cib.xml", "--fail-on", "error"]);
     let expected = "cib-lint: cib.xml: not checked: the status section, with failures of `db`; \
-                    see what is down and why with `cib-lint status`\n";
-    assert_eq!((result.code, &*result.stderr), (0, expected));
+                    see what is down and why with `cib-lint status`";
+    assert!(
+        result.code == 0 && result.stderr.starts_with(expected),
+        "{result:?}"
+    );
     let result = sandbox.run(&["cib.xml", "--category", "state"]);
     assert_eq!((result.code, &*result.stderr), (1, ""));
 }
 
 #[test]
-fn many_clusters_give_at_most_three_notes() {
+fn many_clusters_give_one_line_of_notes() {
     let unknown = with_failure().replace("class=\"systemd\"", "class=\"ocf\" provider=\"own\"");
     let start = unknown.find("<nodes>").unwrap();
     let end = unknown.find("<resources>").unwrap();
     let cib = [&unknown[..start], "<nodes/>", &unknown[end..]].concat();
     let sandbox = Sandbox::new(&[("a.xml", cib.as_bytes()), ("b.xml", cib.as_bytes())]);
     let result = sandbox.run(&["a.xml", "b.xml"]);
-    let lines: Vec<_> = result.stderr.lines().collect();
-    assert_eq!(lines.len(), 3, "{}", result.stderr);
-    assert!(lines.iter().all(|it| it.ends_with("(also in 1 more file)")));
+    assert_eq!(result.stderr.lines().count(), 1, "{}", result.stderr);
+    assert_eq!(result.stderr.matches("(also in 1 more file)").count(), 2);
 }
 
 #[test]
@@ -236,8 +243,8 @@ fn own_reports_are_not_input() {
         for _ in 0..2 {
             let result = sandbox.run(&["c", "--output", &output]);
             assert_eq!(
-                (result.code, &result.stdout, &*result.stderr),
-                (1, &alone.stdout, ""),
+                (result.code, &result.stdout, &result.stderr),
+                (1, &alone.stdout, &alone.stderr),
                 "{format}"
             );
         }

@@ -51,7 +51,7 @@ fn fencing_that_a_variable_decides_is_unknown() {
             "{commands}: {lint:?}"
         );
         assert_eq!(
-            lint.stderr.contains("not checked: whether `a`"),
+            lint.stderr.contains("does not tell whether `a`"),
             is_open,
             "{commands}: {lint:?}"
         );

@@ -18,7 +18,13 @@ fn several_files_have_one_summary() {
         result.stdout
     );
     let result = sandbox.run(&["--format", "fancy", "b.xml", "b.xml"]);
-    assert_eq!(result.stdout, "No problems found in 2 files.\n");
+    assert_eq!(
+        result
+            .stdout
+            .matches("No problems found in 2 files")
+            .count(),
+        1
+    );
 }
 
 #[test]

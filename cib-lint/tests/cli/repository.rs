@@ -71,10 +71,10 @@ fn notes_about_skipped_files_take_three_lines() {
     }
     let result = sandbox.run(&["."]);
     assert_eq!(
-        (result.code, result.stderr.lines().count()),
+        (result.code, result.other_messages().lines().count()),
         (0, 3),
         "{}",
-        result.stderr
+        result.other_messages()
     );
     assert!(
         result.stderr.contains("6 more skipped"),
@@ -128,10 +128,10 @@ fn skips_editor_and_os_leftovers() {
         ("cib.xml.sha256", b"0123abcd  cib.xml\n"),
     ];
     let result = Sandbox::new(&files).run(&["."]);
-    assert_eq!((result.code, &*result.stderr), (0, ""));
+    assert_eq!((result.code, &*result.other_messages()), (0, ""));
     let result = Sandbox::new(&[]).feed(&["-"], &tar(&files));
     assert_eq!(
-        (result.code, result.stderr.lines().count()),
+        (result.code, result.other_messages().lines().count()),
         (0, 1),
         "{}",
         result.stderr
@@ -217,5 +217,5 @@ fn settings_may_be_latin_1() {
         ("cib-lint.toml", &settings),
     ]);
     let result = sandbox.run(&["cib.xml"]);
-    assert_eq!((result.code, &*result.stderr), (0, ""));
+    assert_eq!((result.code, &*result.other_messages()), (0, ""));
 }

@@ -280,12 +280,10 @@ fn verdict_names_both_ends_of_the_upgrade() {
         ("rhel9", el9),
         ("trixie", "Debian 13 (Pacemaker 3.0.0)"),
     ] {
-        assert_eq!(
-            verdict(known, &["--target", target]),
-            format!(
-                "No problems found in cib.xml for the upgrade from Pacemaker 2.1.5 to {end}.\n"
-            )
-        );
+        let text = verdict(known, &["--target", target]).replace("\n  ", " ");
+        let start =
+            format!("No problems found in cib.xml for the upgrade from Pacemaker 2.1.5 to {end},");
+        assert!(text.starts_with(&start), "{text}");
     }
     let upstart = r#"<resources><primitive id="web" class="upstart" type="web"/></resources>"#;
     let expected =
@@ -299,11 +297,11 @@ fn verdict_names_both_ends_of_the_upgrade() {
 #[test]
 fn clean_upgrade_check_says_what_it_left_out() {
     let sandbox = Sandbox::new(&[("cib.xml", crate::CLEAN.as_bytes())]);
-    let stderr = |options: &[&str]| {
+    let summary = |options: &[&str]| {
         sandbox
             .run(&[options, &["--format", "fancy", "cib.xml"]].concat())
-            .stderr
+            .stdout
     };
-    assert!(stderr(&["--target", "3.0"]).contains("checks only the upgrade"));
-    assert!(!stderr(&[]).contains("checks only the upgrade"));
+    assert!(summary(&["--target", "3.0"]).contains("checks only the upgrade"));
+    assert!(!summary(&[]).contains("checks only the upgrade"));
 }

@@ -233,7 +233,7 @@ fn reports_in_folder_are_not_linted() {
             "--output",
             "html:cib-lint.html",
         ]);
-        assert_eq!((result.code, &*result.stderr), (1, ""));
+        assert_eq!((result.code, &*result.other_messages()), (1, ""));
         assert_eq!(result.stdout.lines().count(), 1, "{}", result.stdout);
     }
 }

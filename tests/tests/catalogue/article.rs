@@ -65,6 +65,7 @@ fn finds_all_flaws_in_article_as_printed() {
             "error node-without-fencing mon-conteneur-2",
             "warning fence-device-without-ban p_fence_mon_conteneur",
             "warning fence-device-without-monitor p_fence_mon_conteneur",
+            "warning fence-race p_fence_mon_conteneur",
             "error hypervisor-uri-without-host lxc+tcp",
             "warning hypervisor-uri-unencrypted tcp",
             "warning fence-device-without-ban p_fence_mon_conteneur-2",
@@ -196,6 +197,7 @@ fn finds_all_flaws_in_article_commands() {
     assert_eq!(
         findings_in("commands.txt"),
         [
+            "warning fence-race p_fence_mon_conteneur",
             "error hypervisor-uri-without-host lxc+tcp",
             "warning hypervisor-uri-unencrypted tcp",
             "error line-unreadable op monitor interval=\"60\"",

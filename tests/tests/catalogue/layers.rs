@@ -37,7 +37,7 @@ const EXCEPTIONS: [&str; 1] = [
     "cib-model/src/cluster.rs imports compat",
 ];
 
-fn rust_files(folder: &Path) -> Vec<PathBuf> {
+pub(crate) fn rust_files(folder: &Path) -> Vec<PathBuf> {
     let paths = fs::read_dir(folder)
         .unwrap()
         .map(|entry| entry.unwrap().path());

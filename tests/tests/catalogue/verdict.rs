@@ -1,73 +1,41 @@
-//! No report says that a node can be fenced beside a finding that says otherwise.
-//!
-//! Every bad example of every fencing rule is checked, so a new rule must either affect the verdict or be listed here.
+//! The reports agree with what the rules declare: no report says that a node can be fenced, or that a core check has
+//! passed, beside a finding that says otherwise.
 
 #![expect(
     clippy::unwrap_used,
     reason = "this file has only tests and their helpers"
 )]
 
-use cib_lint::Severity;
-use cib_lint::fencing::{Coverage, FencedNode, of_files};
+use std::fmt::Write as _;
+
+use cib_lint::fencing::{Coverage, FencedNode, FencingReport, of_files};
+use cib_lint::status::{self, StatusOptions};
+use cib_lint::{Linter, Project};
+use cib_model::schema::ValidationReport;
+use cib_model::value::DateTime;
+use cib_model::xml::Root;
 use cib_model::{Cluster, SourceFile, parse};
-use cib_rules::{ALL, Area, Category, Example};
+use cib_rules::finding::Finding;
+use cib_rules::internal::{CoreCheck, Meaning, meaning, traits};
+use cib_rules::{ALL, Context, Example, Rule};
 use cib_tests::cases::{self, unmark, whole_document};
 
-use crate::examples::linter;
+use crate::examples::config;
 
-/// The rules whose warnings and errors do not deny that the nodes can be fenced.
-const COMPATIBLE: &[&str] = &[
-    // About the time or the order of fencing.
-    "fence-delay-above-limit",
-    "fence-delay-unreadable",
-    "fence-delays-equal",
-    "fence-race",
-    "priority-fencing-delay-without-priority",
-    "reboot-timeout-ignored",
-    "timeout-chain-broken",
-    "watchdog-timeout-with-sbd-disk",
-    // Fencing fails only after a second failure or mistake.
-    "fence-device-depends-on-resource",
-    "fence-device-prefers-target",
-    "fence-device-without-ban",
-    "fence-device-without-monitor",
-    "fence-method-cycle",
-    "fence-shared-hypervisor",
-    "hypervisor-uri-alias",
-    "libvirt-off-unverified",
-    "missing-counts-as-off",
-    // About a value that Pacemaker or the agent ignores. The verdict ignores it too.
-    "fence-device-with-rules",
-    "fence-parameter-ignored",
-    "fence-parameter-misspelt",
-    "fence-parameter-repeated",
-    "fencing-level-never-tried",
-    "fencing-level-replaced",
-    "fencing-level-unknown-target",
-    "host-list-cut",
-    "host-list-unread",
-    "hostlist-extra-colon",
-    "hypervisor-uri-parameter-ignored",
-    // Not about stopping a failed node.
-    "domain-defined-twice",
-    "fence-device-never-unfences",
-    "fencing-level-starts-copies",
-    "healthy-node-fenced",
-    "requires-unfencing-on-fence-device",
-];
-
-/// Parts of such messages in other rules: an action that the cluster does not request, an entry for a node that has
-/// left, and a worst-case time.
-const COMPATIBLE_MESSAGES: [&str; 3] = ["instead of `off`", "`node9`", "may wait"];
+fn is_cib(text: &str) -> bool {
+    parse(&SourceFile::new("", text)).is_ok_and(|parsed| parsed.root != Root::Unknown)
+}
 
 /// Returns the files of an example, with the nodes and required parameters that it leaves out.
 fn completed(example: &Example) -> Vec<SourceFile> {
     let mut sources = Vec::new();
     for (name, marked) in example.texts() {
         let mut text = unmark(marked).0;
-        if marked == example.xml {
+        if marked == example.xml && is_cib(&text) {
             let nodes = r#"<nodes><node id="1" uname="node1"/><node id="2" uname="node2"/><node id="3" uname="node3"/></nodes>"#;
-            text = with_required_parameters(&whole_document(&text).0.replace("<nodes/>", nodes));
+            text = with_status(&with_required_parameters(
+                &whole_document(&text).0.replace("<nodes/>", nodes),
+            ));
         }
         sources.push(SourceFile::new(name, text));
     }
@@ -96,63 +64,142 @@ fn with_required_parameters(text: &str) -> String {
     text
 }
 
-/// Returns whether a node has exactly one device, and so no fallback.
-fn has_one_device(node: &FencedNode) -> bool {
-    node.ways.iter().flat_map(|way| &way.devices).count() == 1
+/// Adds a status in which all nodes are online, unless there is one.
+fn with_status(text: &str) -> String {
+    let source = SourceFile::new("cib.xml", text);
+    let parsed = parse(&source).unwrap();
+    let mut status = String::new();
+    for node in parsed.cib.nodes() {
+        if let (Some(id), Some(name)) = (&node.id, &node.uname) {
+            let (id, name) = (id.as_str(), name.as_str());
+            let online = r#"in_ccm="true" crmd="online" join="member" expected="member""#;
+            write!(status, r#"<node_state id="{id}" uname="{name}" {online}/>"#).unwrap();
+        }
+    }
+    if parsed.cib.status.is_some() || parsed.cib.have_quorum.is_some() {
+        return text.to_owned();
+    }
+    text.replacen("<cib ", r#"<cib have-quorum="1" dc-uuid="1" "#, 1)
+        .replace("</cib>", &format!("<status>{status}</status></cib>"))
+}
+
+/// Returns the findings of a rule that concern a core check.
+fn core_findings(
+    rule: &'static Rule,
+    example: &Example,
+    sources: &[SourceFile],
+) -> Vec<(Finding, Meaning)> {
+    let found = Project::load_each(sources, &config(&[rule], example), |project| {
+        let validation = ValidationReport::new(project.cluster.parsed(), None, None);
+        let mut context = Context::new(project.cluster, &validation, project.companions);
+        context.hosts = project.hosts;
+        (rule.check)(&mut context);
+        let mut found = Vec::new();
+        for finding in context.take_findings() {
+            let meaning = meaning(project.cluster, rule, &finding);
+            if meaning != Meaning::NOT_CORE {
+                found.push((finding, meaning));
+            }
+        }
+        Some(found)
+    });
+    found.into_iter().flatten().flatten().collect()
+}
+
+/// Returns the result of each core check, with all rules.
+fn core_results(example: &Example, sources: &[SourceFile]) -> Vec<String> {
+    let review = Linter::new(config(ALL, example)).review(sources);
+    let report = serde_json::to_value(review).unwrap();
+    let checks = report["core_checks"].as_array().unwrap().iter();
+    checks
+        .map(|check| check["result"].as_str().unwrap().to_owned())
+        .collect()
+}
+
+fn can_be_fenced(node: &FencedNode) -> bool {
+    !node.coverage.is_gap() && node.coverage != Coverage::Undecided
+}
+
+/// Returns whether `fencing` gives an all-clear that a finding disputes. A second device or level may be a fallback.
+fn is_false_all_clear(fencing: &FencingReport, finding: &Finding) -> bool {
+    let has_no_fallback = |node: &&FencedNode| match &node.ways[..] {
+        [way] if way.level.is_some() => true,
+        [_, _, ..] => !can_be_fenced(node),
+        ways => {
+            let devices = ways.iter().flat_map(|way| &way.devices).count();
+            // Many examples have a device for only one of the nodes.
+            devices == 1
+                || (devices == 0 && (can_be_fenced(node) || finding.message.contains(&node.name)))
+        }
+    };
+    let nodes: Vec<_> = fencing.nodes.iter().filter(has_no_fallback).collect();
+    // An entry for a node that has left concerns no other.
+    !nodes.is_empty()
+        && nodes.into_iter().all(can_be_fenced)
+        && !finding.message.contains("`node9`")
+}
+
+/// Returns whether monitoring says nothing about fencing. `false` if the example has no status.
+fn is_monitoring_silent(example: &Example, sources: &[SourceFile]) -> bool {
+    let reports = status::of_files(
+        sources,
+        example.pacemaker,
+        &StatusOptions::at(DateTime::utc(2026, 1, 1)),
+    );
+    reports.into_iter().flatten().any(|report| {
+        let mut output = Vec::new();
+        status::nagios(Ok(&report), &mut output).unwrap();
+        !String::from_utf8(output).unwrap().contains("fenc")
+    })
 }
 
 #[test]
-fn no_finding_contradicts_can_be_fenced() {
-    let (mut checked, mut contradictions) = (0, Vec::new());
-    for rule in ALL {
-        let is_harmful = matches!(
-            rule.category,
-            Category::Safety | Category::Availability | Category::Correctness
-        );
-        if !matches!(rule.area, Area::Fencing | Area::FencingTopology)
-            || !is_harmful
-            || COMPATIBLE.contains(&rule.id)
-        {
-            continue;
-        }
+fn reports_agree_with_declared_traits() {
+    let (mut examples, mut disputing, mut contradictions) = (0, 0, Vec::new());
+    for rule in ALL.iter().filter(|rule| traits(rule).core_check.is_some()) {
         for example in cases::bad(rule)
             .iter()
-            .filter(|example| example.xml.contains("stonith"))
+            .filter(|example| example.target.is_none() && example.platform.is_none())
         {
             let sources = completed(example);
-            let report = linter(&[rule], example).lint_cluster(&sources);
-            let finding = report
-                .findings()
-                .find(|finding| finding.severity > Severity::Info);
+            let findings = core_findings(rule, example, &sources);
+            if findings.is_empty() {
+                continue;
+            }
+            examples += 1;
+            let mut contradict = |report: &str| {
+                contradictions.push(format!("{report}: {}: {}", rule.id, example.title))
+            };
+            let results = core_results(example, &sources);
+            for (check, result) in CoreCheck::ALL.into_iter().zip(&results) {
+                if findings.iter().any(|(_, meaning)| meaning.fails(check)) && result != "failed" {
+                    contradict(&format!("{check:?}"));
+                }
+            }
             let fencing = of_files(&sources, example.pacemaker)
                 .into_iter()
                 .flatten()
                 .next();
-            let (Some(finding), Some(fencing)) = (finding, fencing) else {
-                continue;
-            };
-            if COMPATIBLE_MESSAGES
-                .iter()
-                .any(|part| finding.message.contains(part))
-            {
-                continue;
+            let Some(fencing) = fencing else { continue };
+            if results[0] == "passed" && !fencing.nodes.iter().all(can_be_fenced) {
+                contradict("the check of fencing");
             }
-            // Many examples have a device for only one of the nodes.
-            let is_concerned = |node: &&FencedNode| {
-                has_one_device(node)
-                    || (node.coverage != Coverage::Covered
-                        && (!node.ways.is_empty() || finding.message.contains(&node.name)))
+            let Some((finding, _)) = findings
+                .iter()
+                .find(|(_, meaning)| meaning.effect.disputes_fencing())
+            else {
+                continue;
             };
-            let nodes: Vec<_> = fencing.nodes.iter().filter(is_concerned).collect();
-            checked += usize::from(!nodes.is_empty());
-            if !nodes.is_empty() && nodes.iter().all(|node| node.coverage == Coverage::Covered) {
-                contradictions.push(format!(
-                    "{} ({}): {}",
-                    rule.id, finding.subject, finding.message
-                ));
+            disputing += 1;
+            if is_false_all_clear(&fencing, finding) {
+                contradict("fencing");
+            }
+            if !fencing.nodes.iter().all(can_be_fenced) && is_monitoring_silent(example, &sources) {
+                contradict("monitoring");
             }
         }
     }
+    println!("{examples} examples concern a core check, and {disputing} of them dispute fencing");
     assert!(contradictions.is_empty(), "{}", contradictions.join("\n"));
-    assert!(checked >= 100, "{checked}");
+    assert!(disputing >= 100, "{disputing}");
 }

@@ -115,14 +115,6 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     if let Some(summary) = coverage.summary(&reported.review).filter(|_| !args.quiet) {
         output::print_message(&summary);
     }
-    let is_clean = reported.review.report.worst().is_none();
-    if is_clean
-        && args.target.is_some()
-        && !args.quiet
-        && args.stream_format(stream) == Format::Fancy
-    {
-        output::print_message(&"--target checks only the upgrade; omit it for the other rules");
-    }
     // Skip the destructors: the process is about to exit.
     std::mem::forget((reported, scopes));
     Ok(if is_written && undecided.is_none() {

@@ -44,6 +44,7 @@ const HEADER: &str = "\
 # select = [\"safety\", \"area:fencing\"]   # run only these rules, categories or areas
 # ignore = [\"style\"]                      # do not run these
 # fail-on = \"error\"                       # exit status 1 only for errors
+# strict = true                           # exit status 2 if a check cannot be decided
 # pacemaker = \"2.1.5\"                     # check for this Pacemaker release
 # profile = [\"sap-hana\"]                  # also check vendor recommendations
 #

@@ -123,7 +123,9 @@ impl Doubts {
     ) -> Vec<Disputed> {
         let all_targets = |device: &FenceDevice<'_>| (device.id().to_owned(), None);
         let disputed = match meaning(cluster, rule, finding).effect {
-            FencingEffect::None | FencingEffect::Unreliable => Vec::new(),
+            FencingEffect::None | FencingEffect::Unreliable | FencingEffect::InVerdict => {
+                Vec::new()
+            }
             FencingEffect::DeviceFails => {
                 self.add_devices(self.scopes_of(rule, finding), Doubt::Failure)
             }

@@ -126,9 +126,7 @@ pub(crate) fn bare_setup(
     translation: &Translation,
     parsed: &Parsed<'_>,
 ) -> Option<NotChecked> {
-    let sets_up =
-        Play::of(source).map_or_else(|| sets_up_cluster(translation), |play| play.has_setup);
-    (sets_up && parsed.cib.resources().next().is_none()).then(|| NotChecked {
+    (sets_up(source, translation) && parsed.cib.resources().next().is_none()).then(|| NotChecked {
         help: Some("check the output of `cibadmin --query`".to_owned()),
         ..NotChecked::new(
             Cause::Excerpt,
@@ -137,6 +135,10 @@ pub(crate) fn bare_setup(
         )
         .about(Topic::Fencing)
     })
+}
+
+fn sets_up(source: &SourceFile, translation: &Translation) -> bool {
+    Play::of(source).map_or_else(|| sets_up_cluster(translation), |play| play.has_setup)
 }
 
 /// Returns an entry for several orders or colocations without any resource, in which loops and conflicts are not found.
@@ -204,17 +206,20 @@ pub(crate) fn variables(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked>
 }
 
 /// Returns an entry for the calls of a script that act on the running cluster.
-pub(crate) fn operations(source: &SourceFile, calls: &[Span]) -> Option<NotChecked> {
+pub(crate) fn operations(source: &SourceFile, translation: &Translation) -> Option<NotChecked> {
+    // A new cluster has no services to disturb.
+    if sets_up(source, translation) {
+        return None;
+    }
+    let calls = cib_model::internal::operations(translation);
     if let Some(play) = Play::of(source) {
-        // A new cluster has no services to disturb.
         return task_entry(
             source,
             play,
             calls,
             Topic::Operations,
             "the effect on the running cluster of",
-        )
-        .filter(|_| !play.has_setup);
+        );
     }
     let lines: BTreeSet<_> = calls
         .iter()

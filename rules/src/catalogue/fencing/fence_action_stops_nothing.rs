@@ -97,7 +97,8 @@ fn check(cx: &mut Context<'_>) {
         let mut finding = Finding::for_device(device, setting.value.span(), message)
             .help(help)
             .fix_by_removing(cluster, setting.pair, Safety::Unsafe);
-        if !facts::leaves_node_running(action) {
+        // Clusters usually request `reboot`. If this one requests `off`, the verdict of the model says so.
+        if !replaced.contains(&FenceAction::Reboot) {
             finding = finding.means(CoreCheck::Fencing, FencingEffect::Unreliable);
         }
         cx.report(finding);

@@ -60,7 +60,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::SelfFencing, FencingEffect::None);
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::SelfFencing, FencingEffect::None)
+};
 
 /// The agents that log in to the hypervisor from each node.
 const LIBVIRT_AGENTS: [&str; 2] = ["external/libvirt", "fence_virsh"];

@@ -70,7 +70,7 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits {
     needs_working_devices: true,
-    ..Traits::core(CoreCheck::Fencing, FencingEffect::None)
+    ..Traits::NOT_CORE
 };
 
 fn check(cx: &mut Context<'_>) {
@@ -81,6 +81,15 @@ fn check(cx: &mut Context<'_>) {
         .flat_map(|it| &it.guests)
         .map(|it| it.name.clone())
         .collect();
+    // Another failure does not matter to a node that cannot be fenced anyway.
+    if cx.has_unfenceable_node() {
+        let unfenceable = cluster.unfenceable_nodes(cx.companions);
+        let unfenceable: HashSet<_> = unfenceable.map(|fencing| fencing.node.name).collect();
+        for host in &mut hosts {
+            host.dependents
+                .retain(|node| !unfenceable.contains(&node.name));
+        }
+    }
     hosts.retain(|host| !host.dependents.is_empty());
     let dependents: usize = hosts.iter().map(|host| host.dependents.len()).sum();
     let is_alone = has_one_vote(cx) || cluster.nodes().is_none() && dependents < 2;

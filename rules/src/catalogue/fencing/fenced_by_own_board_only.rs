@@ -52,7 +52,7 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::None);
+pub(crate) const TRAITS: Traits = Traits::NOT_CORE;
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;

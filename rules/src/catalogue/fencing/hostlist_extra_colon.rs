@@ -45,7 +45,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::None);
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::None)
+};
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;

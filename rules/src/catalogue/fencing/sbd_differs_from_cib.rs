@@ -88,7 +88,7 @@ fn other_disks<'c>(
     let (disks, id) = (config.devices(), quote_value(device.id()));
     if disks.is_empty() {
         let message = format!(
-            "the fence device {id} writes to a disk, but `SBD_DEVICE` is not set: no node reads the message"
+            "the fence device {id} writes to a disk, but `SBD_DEVICE` is not set: a node with this file does not read the message"
         );
         let finding = Finding::on_host("SBD_DEVICE", (config.file, config.start), message);
         return Some(

@@ -40,7 +40,7 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits {
     has_fix: true,
-    ..Traits::core(CoreCheck::Fencing, FencingEffect::FalseSuccess)
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::LevelFails)
 };
 
 fn check(cx: &mut Context<'_>) {

@@ -86,7 +86,7 @@ fn failed(mut failures: Vec<&Record>) -> Outcome {
     let rules = failures.iter().map(|record| quote_value(record.rule.id));
     let rules = truncated_list(rules, MAX_RULES);
     let (why, help) = match state {
-        State::Open => return Outcome::with_help_only(Status::Failed, format!("correct {rules}")),
+        State::Open => return Outcome::with_help_only(Status::Failed, format!("fix {rules}")),
         State::Accepted => ("accepted", "remove the allow to see it"),
         State::Known => ("known from the baseline", "omit the baseline to see it"),
         State::Ignored => ("ignored", "select the rule to see it"),

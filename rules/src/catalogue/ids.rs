@@ -1,0 +1,14 @@
+//! The ids of the rules that other crates refer to one by one. Unlike strings, they are checked by the compiler.
+
+#![expect(missing_docs, reason = "each constant has the name of its rule")]
+
+use super::{fencing, location, primitives, status};
+
+pub const FENCE_VIRSH_DEFAULT_DRIVER: &str = fencing::fence_virsh_default_driver::RULE.id;
+pub const FENCING_DISABLED: &str = fencing::fencing_disabled::RULE.id;
+pub const HYPERVISOR_URI_IMPLICIT_TLS: &str = fencing::hypervisor_uri_implicit_tls::RULE.id;
+pub const HYPERVISOR_URI_UNENCRYPTED: &str = fencing::hypervisor_uri_unencrypted::RULE.id;
+pub const NODE_WITHOUT_FENCING: &str = fencing::node_without_fencing::RULE.id;
+pub const PARAMETER_UNKNOWN: &str = primitives::parameter_unknown::RULE.id;
+pub const RESOURCE_FAILED: &str = status::resource_failed::RULE.id;
+pub const SERVICE_WITHOUT_FAILOVER: &str = location::service_without_failover::RULE.id;
