@@ -17,6 +17,10 @@ if [[ -z ${CIB_CHANGES:-} && -d ../shared/trials/changes ]]; then
     CIB_CHANGE_ORACLE=$(realpath ../shared/testbed/change-oracle.py)
     export CIB_CHANGES CIB_CHANGE_ORACLE
 fi
+if [[ -z ${CIB_RECORDINGS:-} && -d ../shared/trials/recordings ]]; then
+    CIB_RECORDINGS=$(realpath ../shared/trials/recordings)
+    export CIB_RECORDINGS
+fi
 
 # Installs Debian packages.
 apt_install() {

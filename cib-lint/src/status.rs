@@ -71,7 +71,7 @@ use cib_model::value::DateTime;
 pub use history::event::{Certainty, Event, EventKind};
 pub use history::incident::Incident;
 #[cfg(feature = "html")]
-pub(crate) use html::section;
+pub(crate) use html::{history_title, section};
 pub use json::json;
 pub use logs::LogLine;
 pub use monitoring::{Verdict, nagios, prometheus};
@@ -182,6 +182,13 @@ pub struct StatusReport {
         allow(dead_code, reason = "only the page draws it")
     )]
     timeline: history::timeline::Timeline,
+    /// The name of the cluster of a history, or else that of its first node.
+    #[serde(skip)]
+    #[cfg_attr(
+        not(feature = "html"),
+        allow(dead_code, reason = "only the page shows it")
+    )]
+    cluster_name: Option<String>,
     #[serde(skip)]
     is_verbose: bool,
 }

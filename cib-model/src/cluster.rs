@@ -43,7 +43,7 @@ mod resources;
 pub(crate) mod rules;
 mod settings;
 mod start_order;
-mod status;
+pub(crate) mod status;
 
 use std::collections::BTreeSet;
 use std::sync::OnceLock;

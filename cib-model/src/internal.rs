@@ -26,6 +26,7 @@ pub use crate::cluster::plug_defect::{PlugDefect, plug_defect};
 pub use crate::cluster::recorded_failures::ignored_failures;
 pub use crate::cluster::replication::broken_replication;
 pub use crate::cluster::shipping::{MissingAgent, missing_agent, missing_cluster_glue};
+pub use crate::cluster::status::fencing_history::{FencingResult, fencing_results};
 #[cfg(feature = "simulation")]
 pub use crate::diff::objects::placement_summaries;
 #[cfg(feature = "simulation")]

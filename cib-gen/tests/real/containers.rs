@@ -10,6 +10,7 @@
 
 mod drill;
 mod four_guests;
+mod history;
 mod moves;
 mod page;
 mod plans;

@@ -139,11 +139,15 @@ pub(crate) fn is_log(path: &Path) -> bool {
         "journal",
     ];
     let name = name(path);
-    STARTS.iter().any(|start| name.starts_with(start))
+    // sos keeps the end of a large log as `var.log.pacemaker.pacemaker.log.tailed`.
+    let is_tail_of = |start: &str| name.ends_with(".tailed") && name.contains(&format!(".{start}"));
+    STARTS
+        .iter()
+        .any(|start| name.starts_with(start) || is_tail_of(start))
         && !words(&name).iter().any(|word| {
             matches!(
                 *word,
-                "info" | "conf" | "service" | "socket" | "xml" | "crm"
+                "info" | "conf" | "service" | "socket" | "xml" | "crm" | "usage" | "boots"
             )
         })
         && !is_archive(path)

@@ -168,7 +168,7 @@ fn connections(cluster: &Cluster<'_>) -> Outcome {
         if device.resource.known_agent().is_none() {
             unknown_agents.insert(device.agent().to_owned());
         }
-        for setting in cluster.parameters_given_to(&device.resource).iter() {
+        for setting in &cluster.parameters_given_to(&device.resource) {
             if setting.is_hidden()
                 && !facts::is_secret(setting.name)
                 && !setting.name.starts_with("pcmk_")

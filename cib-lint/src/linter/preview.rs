@@ -123,19 +123,18 @@ impl Linter {
             return previews;
         }
         let (related, none) = (RelatedFiles::read(sources), RelatedFiles::default());
+        let secrets = Secrets::of(sources);
         let has_several_cibs = cibs(sources).nth(1).is_some();
         for (main_file, open) in by_cluster {
             let source = &sources[main_file];
             let is_alone = has_several_cibs && FileKind::is_read_as_cib(source);
-            previews.extend(self.preview_cluster(
-                source,
-                if is_alone { &none } else { &related },
-                &open,
-            ));
-        }
-        let secrets = Secrets::of(sources);
-        for preview in previews.values_mut() {
-            preview.suggestion = preview.suggestion.as_ref().map(|it| it.redacted(&secrets));
+            let related = if is_alone { &none } else { &related };
+            for (id, mut preview) in self.preview_cluster(source, related, &open) {
+                preview.suggestion = preview
+                    .suggestion
+                    .map(|suggestion| suggestion.redacted(&secrets));
+                previews.insert(id, preview);
+            }
         }
         previews
     }

@@ -10,6 +10,7 @@ use super::{Config, Diagnostics, Linter, checks, core_checks, threads, trial};
 use crate::report::not_checked::{Cause, NotChecked, Topic};
 use crate::report::record::State;
 use cib_model::analysis::Upgrade;
+use cib_model::cib::Operation;
 use cib_model::resolved::Model;
 use cib_model::schema::ValidationReport;
 use cib_model::text::Language;
@@ -133,10 +134,7 @@ impl Linter {
                     continue;
                 }
                 let operations = cluster.operations(primitive);
-                let mut subjects: Vec<_> = operations
-                    .into_iter()
-                    .map(|operation| operation.id())
-                    .collect();
+                let mut subjects: Vec<_> = operations.into_iter().map(Operation::id).collect();
                 subjects.push(primitive.id());
                 for findings in &mut *found {
                     findings.retain(|Diagnostic { finding, record }| {

@@ -24,8 +24,9 @@ use crate::fencing::{FencingReport, Timeouts};
 use crate::linter::suppress::review::Review;
 use crate::show::Overview;
 use crate::status::{self, StatusReport};
+use crate::text::html::inline_markup;
 use crate::text::phrases::name;
-use crate::text::sanitize::TOOL;
+use crate::text::sanitize::{TOOL, plain};
 
 const STYLE: &str = include_str!("html/report.css");
 const SCRIPT: &str = include_str!("html/report.js");
@@ -78,11 +79,16 @@ pub fn html_review(
 /// Writes a page with only a status report.
 pub fn html_status(report: &StatusReport, out: &mut dyn Write) -> io::Result<()> {
     let (summary, details) = status::section(report);
+    let title = status::history_title(report);
     let body = markup! {
-        header.head { h1 { (summary) } p.place { (TOOL.0) " " (TOOL.1) } }
+        header.head { h1 { @if let Some(title) = &title { (inline_markup(title)) } @else { (summary) } } p.place { (TOOL.0) " " (TOOL.1) } }
         main { section.drill { (details) } }
     };
-    write_document(&markup! { "status" }, &body, out)
+    let title = title.map_or_else(
+        || "status".to_owned(),
+        |title| plain(&title).replace('`', ""),
+    );
+    write_document(&markup! { (title) }, &body, out)
 }
 
 fn write_document(title: &Markup, body: &Markup, out: &mut dyn Write) -> io::Result<()> {

@@ -125,6 +125,7 @@ impl StatusReport {
             history: None,
             incidents: Vec::new(),
             timeline: Timeline::default(),
+            cluster_name: None,
             is_verbose: options.is_verbose,
             not_checked: Vec::new(),
             probe: None,

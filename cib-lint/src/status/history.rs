@@ -4,30 +4,41 @@
 //! |---|---|
 //! | `series` | sorts the files, and follows one side of a split |
 //! | `moment`, `reaction` | read one input, and run the scheduler on it |
-//! | `step` | compares two: `events`, `actions`, `fencing` and `changes` |
+//! | `step` | compares two: `events`, `actions`, `fencing` and `changes`, unless there is a `gap` |
+//! | `fencing`, `membership`, `results` | add what only the logs and the fencer have recorded |
 //! | `timeline`, `picture` | follow each service over time |
 //! | `grouping`, `incident`, `findings` | group the events by trigger, and describe each group |
+//! | `evidence`, `clauses`, `rows` | list an incident in order of time |
 
 mod actions;
 mod changes;
+mod clauses;
 pub(super) mod event;
 mod events;
+mod evidence;
 mod fencing;
 mod findings;
+mod gap;
 mod grouping;
 pub(super) mod incident;
+mod membership;
 mod moment;
 #[cfg(feature = "html")]
 pub(super) mod picture;
 mod reaction;
+mod results;
+mod rows;
 pub(crate) mod series;
 mod step;
 pub(super) mod timeline;
 
 use cib_model::value::DateTime;
 use cib_model::{Cluster, Version};
-use event::{Certainty, Event, EventKind};
+use event::{Certainty, Event, EventKind, Source};
+use evidence::Evidence;
 use incident::Incident;
+use membership::Member;
+use rows::Detail;
 use series::{SavedCib, Series};
 use step::Step;
 use timeline::Timeline;
@@ -35,6 +46,7 @@ use timeline::Timeline;
 use super::logs::{LogScanner, Logs};
 use super::{State, StatusError, StatusOptions, StatusReport};
 use crate::linter::Config;
+use crate::report::identity::Identity;
 
 /// The number of the latest incidents that are shown in detail, and compared with the lint.
 pub(super) const MAX_DETAILED: usize = 40;
@@ -74,9 +86,18 @@ impl StatusReport {
             let mut report = Self::new(cluster, options)?;
             let mut scanner = scanner(cluster, &series, &steps, options.now);
             read_logs(&mut scanner);
-            let (logs, notes) = scanner.finish();
+            let (mut logs, notes) = scanner.finish();
+            logs.collect_attempts(options.fencing_history.as_ref());
             report.not_checked = [series.unread.clone(), notes].concat();
             fencing::reconcile(&mut steps, &logs);
+            membership::judge_sides(&mut steps);
+            membership::add_logged_losses(&mut steps, &logs, &members(cluster));
+            results::confirm(&mut steps, &logs);
+            let mut events = steps.iter().flat_map(|step| &step.events);
+            if headers.len() < 2 && !events.any(|event| event.source == Source::Record) {
+                return Err(series.too_few_inputs());
+            }
+            report.cluster_name = cluster_name(cluster);
             prepare(&mut steps, files, cluster);
             if let Some(unrecorded) = steps.last() {
                 report.leave_open(&unrecorded.events);
@@ -126,16 +147,22 @@ impl StatusReport {
                     .iter()
                     .any(|outage| filter.overlaps(outage.start, outage.end))
                 || filter.lies_in(&group.events)
+                || (group.is_gap()
+                    && start.is_some_and(|start| filter.overlaps(start, group.events[0].until)))
             {
                 let findings = if self.incidents.len() < MAX_DETAILED {
                     findings::of(&group, series)
                 } else {
                     Vec::new()
                 };
-                self.incidents.push(Incident {
-                    findings,
-                    ..Incident::new(group, &own, logs, next)
-                });
+                let evidence = Evidence::new(&group.events, logs, next);
+                let detail = if self.is_verbose {
+                    Detail::Every
+                } else {
+                    Detail::Brief
+                };
+                self.incidents
+                    .push(Incident::new(group, &own, evidence, findings, detail));
             }
             next = start;
         }
@@ -172,6 +199,21 @@ impl StatusReport {
     }
 }
 
+fn members(cluster: &Cluster<'_>) -> Vec<Member> {
+    let nodes = cluster.cib.nodes().filter_map(|node| {
+        Some(Member {
+            id: node.id.as_ref()?.as_str().to_owned(),
+            name: node.uname.as_ref()?.as_str().to_owned(),
+        })
+    });
+    nodes.collect()
+}
+
+fn cluster_name(cluster: &Cluster<'_>) -> Option<String> {
+    let identity = Identity::from_cib(cluster.cib).redacted(&cluster.secrets());
+    identity.label().map(str::to_owned)
+}
+
 fn scanner(
     cluster: &Cluster<'_>,
     series: &Series<'_>,
@@ -192,6 +234,9 @@ fn scanner(
             scanner.add_input(&series.files[step.file].name, time);
         }
         for event in &step.events {
+            if event.certainty == Certainty::Planned {
+                scanner.planned.extend(event.resource.clone());
+            }
             if let (Some(resource), Some(period)) =
                 (&event.resource, event.failure.and_then(|it| it.period))
             {
@@ -206,15 +251,8 @@ fn scanner(
 fn prepare(steps: &mut [Step], files: &[SavedCib], cluster: &Cluster<'_>) {
     let secrets = cluster.secrets();
     for step in steps {
-        if step.time.is_some()
-            || step
-                .events
-                .iter()
-                .all(|event| event.certainty != Certainty::Planned)
-        {
-            step.events
-                .sort_by_key(|event| (event.seconds.is_none(), event.seconds));
-        }
+        step.events
+            .sort_by_key(|event| (event.seconds.is_none(), event.seconds));
         for event in &mut step.events {
             event.file.clone_from(&files[step.file].name);
             event
@@ -227,6 +265,10 @@ fn prepare(steps: &mut [Step], files: &[SavedCib], cluster: &Cluster<'_>) {
         }
         for reason in &mut step.reasons {
             secrets.hide_in_message(&mut reason.text);
+        }
+        for (id, node) in &mut step.stranded {
+            secrets.hide_in_value(id);
+            secrets.hide_in_value(node);
         }
         for (id, nodes) in &mut step.serving {
             nodes

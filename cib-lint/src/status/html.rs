@@ -1,5 +1,6 @@
 //! The status report as a part of an HTML page.
 
+use cib_model::text::quote_value;
 use maud::{Markup, PreEscaped, html};
 
 use super::history::{MAX_DETAILED, picture};
@@ -33,6 +34,26 @@ pub(crate) fn section(report: &StatusReport) -> (Markup, Markup) {
     (summary, details)
 }
 
+/// Returns the name of the cluster with the latest of its worst incidents. `None` unless the report has a history.
+pub(crate) fn history_title(report: &StatusReport) -> Option<String> {
+    let cluster = format!("Cluster {}", quote_value(report.cluster_name.as_ref()?));
+    let Some(worst) = report
+        .incidents
+        .iter()
+        .max_by_key(|incident| incident.weight())
+    else {
+        return Some(format!("{cluster}: no incident"));
+    };
+    let time = worst
+        .headline_time()
+        .map(|time| format!(", {} UTC", readable_time(time)));
+    Some(format!(
+        "{cluster}{}: {}",
+        time.unwrap_or_default(),
+        worst.summary
+    ))
+}
+
 fn row(
     subject: &str,
     (state, is_alarm): (State, bool),
@@ -63,12 +84,13 @@ fn history(report: &StatusReport) -> Markup {
         }
         @for incident in &report.incidents {
             table.labelled {
-                caption { (incident.time.as_deref().map(readable_time).unwrap_or_default()) " " (inline_markup(&incident.summary)) }
-                @for (label, text) in incident.rows() {
-                    tr { th scope="row" { (label) } td { (inline_markup(&text)) } }
+                caption { (incident.headline_time().map(readable_time).unwrap_or_default()) " " (inline_markup(&incident.summary)) }
+                @for row in &incident.rows {
+                    tr { th scope="row" { (row.label) } td { (inline_markup(&row.text)) } }
                 }
             }
         }
         h2 { "At the end of this history" }
+        p { (inline_markup(&report.headline())) }
     }
 }

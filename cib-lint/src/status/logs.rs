@@ -1,12 +1,16 @@
-//! Quotes the few log lines that explain a failure, a lost node or its fencing. They are selected by program and time; only
-//! the results of the fencer are interpreted.
+//! Quotes the few log lines that explain a failure, a lost node or its fencing. They are selected by program and time.
+//! `records` interprets the few that are events of their own.
 
 mod line;
 mod problems;
+mod records;
 mod scanner;
+mod stamp;
 mod zones;
 
+use cib_model::internal::FencingResult;
 use cib_model::value::DateTime;
+pub(super) use records::BY_HAND;
 pub(crate) use scanner::LogScanner;
 use serde::Serialize;
 
@@ -33,6 +37,16 @@ impl LogLine {
         )
         .replace('`', "'")
     }
+
+    /// Returns the line for a list that shows the time beside it.
+    pub(super) fn describe_without_time(&self) -> String {
+        let source = if self.node.is_empty() {
+            "log".to_owned()
+        } else {
+            format!("log of {}", self.node)
+        };
+        format!("{source}: {}", self.text).replace('`', "'")
+    }
 }
 
 #[derive(PartialEq, Eq)]
@@ -41,6 +55,8 @@ enum Topic {
     Fencer,
     FenceAgent,
     Membership,
+    /// The result of an operation.
+    Operation,
 }
 
 struct Entry {
@@ -53,44 +69,7 @@ struct Entry {
     message: String,
 }
 
-/// The end of an attempt to fence a node.
-pub(super) struct Attempt<'l> {
-    pub(super) time: i64,
-    pub(super) target: &'l str,
-    /// The client, such as `stonith_admin.512@node1`.
-    pub(super) requester: &'l str,
-    pub(super) has_succeeded: bool,
-    /// Whether an administrator has only confirmed that the node is off.
-    pub(super) is_manual: bool,
-}
-
 impl Entry {
-    /// Reads `Operation 'reboot' targeting n2 by n1 for pacemaker-controld.51@n1: OK`. Before 2.0.3, it is `reboot of n2`.
-    fn attempt(&self) -> Option<Attempt<'_>> {
-        let (request, result) = self.message.strip_prefix("Operation ")?.split_once(": ")?;
-        let words: Vec<_> = request
-            .split(' ')
-            .map(|word| word.trim_matches('\''))
-            .collect();
-        let [
-            "reboot" | "off" | "poweroff",
-            "of" | "targeting",
-            target,
-            ..,
-        ] = words[..]
-        else {
-            return None;
-        };
-        let requester = words.iter().skip_while(|word| **word != "for").nth(1)?;
-        (self.topic == Topic::Fencer).then(|| Attempt {
-            time: self.time,
-            target,
-            requester,
-            is_manual: request.contains(" by a human "),
-            has_succeeded: result.starts_with("OK"),
-        })
-    }
-
     fn names(&self, name: &str) -> bool {
         self.message
             .split([' ', '\'', '[', ':'])
@@ -112,32 +91,14 @@ impl Entry {
 pub(super) struct Logs {
     entries: Vec<Entry>,
     is_zone_known: bool,
+    /// The results of the fencer, by time. Each appears once, although every node logs it.
+    attempts: Vec<FencingResult>,
 }
 
 impl Logs {
     fn during(&self, (start, end): (i64, i64)) -> impl DoubleEndedIterator<Item = &Entry> + Clone {
         let later = &self.entries[self.entries.partition_point(|entry| entry.time < start)..];
         later[..later.partition_point(|entry| entry.time <= end)].iter()
-    }
-
-    /// Returns each attempt once, although every node logs it. Without a zone, they could be taken for further ones.
-    pub(super) fn attempts(&self, period: (i64, i64)) -> Vec<Attempt<'_>> {
-        let mut attempts: Vec<Attempt<'_>> = Vec::new();
-        if !self.is_zone_known {
-            return attempts;
-        }
-        for new in self.during(period).filter_map(Entry::attempt) {
-            let tolerance = if new.has_succeeded { 10 } else { 1 };
-            let mut recent = attempts
-                .iter()
-                .rev()
-                .take_while(|old| new.time - old.time <= tolerance);
-            if !recent.any(|old| (old.target, old.has_succeeded) == (new.target, new.has_succeeded))
-            {
-                attempts.push(new);
-            }
-        }
-        attempts
     }
 
     /// Returns the agent's lines about a failed operation: its errors, or else its last words.
@@ -179,7 +140,7 @@ impl Logs {
                 .copied()
                 .filter(move |entry| entry.is_from(node) == is_own)
         };
-        [quote(of(true), 2), quote(of(false), 3)].concat()
+        [quote(of(true), 3), quote(of(false), 3)].concat()
     }
 
     /// Returns the request to fence a node, the first errors, and the last result.

@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use super::history::MAX_DETAILED;
 use super::wording::readable_time;
-use super::{Certainty, Incident, Problem, State, StatusReport, Step, Verdict};
+use super::{Incident, Problem, State, StatusReport, Step, Verdict};
 use crate::text::phrases::{name, short_comma_list};
 use crate::text::sanitize::plain;
 use crate::text::terminal::{Page, Style, pad, visible_width, words_and_code, wrap_unbroken};
@@ -143,14 +143,13 @@ fn add_step(page: &mut Page, step: &Step, column: usize) {
 
 fn add_history(page: &mut Page, report: &StatusReport) {
     const COLUMN: usize = 21;
-    let time = |time: &Option<String>| {
-        time.as_deref()
-            .map_or_else(|| "time not known".to_owned(), readable_time)
-    };
     let add_summary = |page: &mut Page, incident: &Incident| {
+        let time = incident
+            .headline_time()
+            .map_or_else(|| "time not known".to_owned(), readable_time);
         add_row(
             page,
-            &page.paint(&time(&incident.time), Style::Strong),
+            &page.paint(&time, Style::Strong),
             COLUMN,
             &incident.summary,
         );
@@ -179,30 +178,13 @@ fn add_history(page: &mut Page, report: &StatusReport) {
         );
     }
     for incident in &incidents[skipped..] {
-        let rows = incident.rows();
-        if rows.is_empty() && has_overview && !report.is_verbose {
+        if incident.rows.is_empty() && has_overview {
             continue;
         }
         page.blank_line();
         add_summary(page, incident);
-        for (label, text) in rows {
-            add_row(page, &format!("  {label}"), 11, &text);
-        }
-        if !report.is_verbose {
-            continue;
-        }
-        for event in &incident.events {
-            let evidence = match event.certainty {
-                Certainty::Confirmed => "",
-                Certainty::Inferred => " (inferred)",
-                Certainty::Planned => " (planned)",
-            };
-            add_row(
-                page,
-                &format!("  {:19}  {}", time(&event.time), event.kind.label()),
-                COLUMN + 13,
-                &format!("{}{evidence}", event.message),
-            );
+        for row in &incident.rows {
+            add_row(page, &format!("  {}", row.label), 12, &row.text);
         }
     }
     page.blank_line();

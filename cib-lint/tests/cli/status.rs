@@ -3,7 +3,9 @@
 mod fencing;
 mod history;
 mod incidents;
+mod logs;
 mod monitoring;
+mod subsets;
 mod variants;
 mod verdicts;
 

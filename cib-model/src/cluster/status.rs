@@ -3,7 +3,7 @@
 mod activity;
 pub(crate) mod durations;
 mod failures;
-mod fencing_history;
+pub(crate) mod fencing_history;
 mod history;
 mod migration;
 mod node_conditions;

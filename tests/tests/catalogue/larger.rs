@@ -2,7 +2,8 @@
 
 #![expect(
     clippy::unwrap_used,
-    reason = "this file has only tests and their helpers"
+    clippy::print_stdout,
+    reason = "this file has only tests and their helpers, and prints its figures"
 )]
 
 use std::fmt::Write as _;

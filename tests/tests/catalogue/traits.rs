@@ -1,10 +1,5 @@
 //! The rules declare their traits, and no other crate keeps a list of them.
 
-#![expect(
-    clippy::unwrap_used,
-    reason = "this file has only tests and their helpers"
-)]
-
 use std::fs;
 use std::path::Path;
 

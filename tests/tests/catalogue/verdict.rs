@@ -3,7 +3,8 @@
 
 #![expect(
     clippy::unwrap_used,
-    reason = "this file has only tests and their helpers"
+    clippy::print_stdout,
+    reason = "this file has only tests and their helpers, and prints its figures"
 )]
 
 use std::fmt::Write as _;
@@ -168,7 +169,7 @@ fn reports_agree_with_declared_traits() {
             }
             examples += 1;
             let mut contradict = |report: &str| {
-                contradictions.push(format!("{report}: {}: {}", rule.id, example.title))
+                contradictions.push(format!("{report}: {}: {}", rule.id, example.title));
             };
             let results = core_results(example, &sources);
             for (check, result) in CoreCheck::ALL.into_iter().zip(&results) {

@@ -98,8 +98,8 @@ fn diagnose(
             commands: args.commands.map_or(defaults.commands, Into::into),
             resource,
             is_current: *live,
-            since: args.since,
-            until: args.until,
+            since: args.since.map(|time| time.resolve(defaults.now)),
+            until: args.until.map(|time| time.resolve(defaults.now)),
             is_verbose: args.verbose,
             fencing_history,
 

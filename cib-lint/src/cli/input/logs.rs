@@ -54,7 +54,7 @@ pub(in crate::cli) fn read(paths: &[PathBuf], limit_gib: u64, scanner: &mut LogS
 
 fn read_file(path: &Path, limit: u64, scanner: &mut LogScanner) -> io::Result<()> {
     if names::is_log(path) || is_log_file(path) {
-        scan_log(File::open(path)?, limit, scanner)
+        scan_log(&path.to_string_lossy(), File::open(path)?, limit, scanner)
     } else if ArchiveKind::detect(File::open(path)?) == Some(ArchiveKind::Packed) {
         scan_archive(File::open(path)?, limit, scanner)
     } else {

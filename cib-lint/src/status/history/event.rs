@@ -32,6 +32,25 @@ pub struct Event {
     /// Whether a fencing was only confirmed by an administrator.
     #[serde(skip)]
     pub(super) is_manual: bool,
+    #[serde(skip)]
+    pub(super) source: Source,
+    /// The end of a gap, if it is known.
+    #[serde(skip)]
+    pub(super) until: Option<i64>,
+    /// The node whose scheduler asked for a fencing, and so has the reason in its files.
+    #[serde(skip)]
+    pub(super) requested_on: Option<String>,
+}
+
+/// What shows an [`Event`], and its time.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Source {
+    /// A scheduler input.
+    Input,
+    /// The inputs before and after a gap differ. Its time is not known, so it is sorted like the gap.
+    Gap,
+    /// A log, or the history of the fencer.
+    Record,
 }
 
 /// The kind of an [`Event`].
@@ -86,6 +105,14 @@ impl EventKind {
         )
     }
 
+    /// Returns whether a resource runs, or is promoted, after this action.
+    pub(super) fn brings_up(self) -> bool {
+        matches!(
+            self,
+            Self::Start | Self::Restart | Self::Move | Self::Promote
+        )
+    }
+
     pub(in crate::status) fn label(self) -> &'static str {
         match self {
             Self::Failure => "FAILURE",
@@ -137,6 +164,9 @@ impl Event {
             predicate: String::new(),
             failure: None,
             is_manual: false,
+            source: Source::Input,
+            until: None,
+            requested_on: None,
         };
         event.set_time(time);
         event
@@ -174,6 +204,11 @@ impl Event {
         self.time = self
             .seconds
             .map(|it| DateTime::from_epoch_seconds(it).to_string());
+    }
+
+    /// Returns whether a node was fenced, and not only meant to be.
+    pub(super) fn is_done_fencing(&self) -> bool {
+        self.kind == EventKind::Fenced && self.certainty != Certainty::Planned
     }
 
     /// Returns the resource, or else the node.

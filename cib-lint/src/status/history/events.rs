@@ -8,23 +8,11 @@ use cib_model::text::quote_value;
 use super::event::{Certainty, Event, EventKind};
 use super::moment::{Moment, Presence};
 use super::{actions, fencing};
-use crate::status::wording::{self, names};
+use crate::status::wording::names;
 
 /// Returns the events between two moments. Those of the same second are in order.
 pub(super) fn between(old: &Moment<'_>, new: &Moment<'_>) -> Vec<Event> {
     let mut events = failures(Some(old), new);
-    if let Some(sign) = gap(old, new) {
-        let end = new
-            .time
-            .map(|time| format!(" until {}", wording::time(time)))
-            .unwrap_or_default();
-        let message = format!("inputs are missing{end}: {sign}; add those of all nodes");
-        events.insert(
-            0,
-            Event::new(EventKind::Gap, old.time, message).with_certainty(Certainty::Inferred),
-        );
-        return events;
-    }
     let actions = actions::between(old, new);
     let fenced: Vec<_> = new
         .nodes
@@ -44,73 +32,34 @@ pub(super) fn between(old: &Moment<'_>, new: &Moment<'_>) -> Vec<Event> {
     events.extend(expiries(Some(old), new));
     events.extend(fenced);
     events.extend(actions);
-    if let Some(rival) = &new.header.rival {
-        let dc = quote_value(&new.header.dc);
-        let message = format!(
-            "the cluster split: {dc} and {} both ran, and each had lost the other; this history follows {dc}",
-            quote_value(rival)
-        );
-        events.push(Event::new(EventKind::Split, new.time, message));
-    }
+    events.extend(split(new));
     events.extend(presences);
     events.extend(cleanups(old, new));
     events.extend(cluster_events(old, new));
     events
 }
 
-/// Returns the sign that inputs are missing. Without a gap, the new results are from the transition of `old`.
-fn gap(old: &Moment<'_>, new: &Moment<'_>) -> Option<&'static str> {
-    let transitions = |moment: &Moment<'_>| -> BTreeSet<_> {
-        moment
-            .actions
-            .values()
-            .filter_map(|it| it.transition.clone())
-            .collect()
-    };
-    let unseen = &transitions(new) - &transitions(old);
-    // Each retry of a failed fencing is a transition without an input.
-    let is_fencing = old.nodes.values().any(|node| node.fencing.is_some());
-    let has_several = unseen
-        .first()
-        .zip(unseen.last())
-        .is_some_and(|(first, last)| first.0 != last.0 || (last.1 - first.1 > 2 && !is_fencing));
-    let has_dc_restarted = old.actions.iter().any(|(place, before)| {
-        place.1 == old.header.dc
-            && old.is_settled(&place.1)
-            && new
-                .actions
-                .get(place)
-                .is_some_and(|after| (0..before.call).contains(&after.call))
-    });
-    let is_late = old
-        .time
-        .zip(new.time)
-        .is_none_or(|(old, new)| new - old > 600);
-    let changes = new.header.version[1].saturating_sub(old.header.version[1]);
-    let is_unplanned = old.reaction.is_idle
-        && actions::between(old, new)
-            .iter()
-            .any(|event| event.kind != EventKind::Start);
-    if new.header.skips_a_number {
-        Some("the numbers of the files jump")
-    } else if has_several || (is_unplanned && changes > 1) {
-        Some("the next file has results of other transitions")
-    } else if has_dc_restarted {
-        Some("the node that saved them has restarted")
-    } else if is_late && changes > 4 {
-        Some("the version of the configuration jumps")
-    } else {
-        None
-    }
+fn split(moment: &Moment<'_>) -> Option<Event> {
+    let (dc, rival) = (
+        quote_value(&moment.header.dc),
+        quote_value(moment.header.rival.as_ref()?),
+    );
+    let message = format!(
+        "the cluster split: {dc} and {rival} both ran, and each had lost the other; this history follows {dc}"
+    );
+    Some(Event::new(EventKind::Split, moment.time, message))
 }
 
-/// Returns the failures and lost nodes in the first input.
-pub(super) fn initial(first: &Moment<'_>) -> Vec<Event> {
-    let mut events = failures(None, first);
-    events.extend(expiries(None, first));
-    for (name, node) in &first.nodes {
+/// Returns what an input shows by itself: its failures and lost nodes. `old` is the last input before a gap, if any.
+pub(super) fn without_predecessor(old: Option<&Moment<'_>>, new: &Moment<'_>) -> Vec<Event> {
+    let mut events = failures(old, new);
+    if old.is_none() {
+        events.extend(expiries(None, new));
+    }
+    events.extend(split(new));
+    for (name, node) in &new.nodes {
         if let Presence::Lost(reason) = node.presence {
-            events.push(Event::of_node(EventKind::Lost, name, first.time, reason));
+            events.push(Event::of_node(EventKind::Lost, name, new.time, reason));
         }
     }
     events

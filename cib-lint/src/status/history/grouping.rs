@@ -2,7 +2,7 @@
 
 use foldhash::HashMap;
 
-use super::event::{Event, EventKind};
+use super::event::{Event, EventKind, Source};
 use super::reaction::Reason;
 use super::step::Step;
 
@@ -11,7 +11,7 @@ const AT_ONCE: i64 = 3;
 /// The seconds within which an event can be an effect of the one before.
 const SOON: i64 = 60;
 /// The seconds within which a node is back from a reboot.
-const REBOOT: i64 = 900;
+pub(super) const REBOOT: i64 = 900;
 
 /// The events of one incident. The first is its trigger, if an input shows that.
 #[derive(Default)]
@@ -25,6 +25,12 @@ pub(super) struct Group {
 }
 
 impl Group {
+    pub(super) fn is_gap(&self) -> bool {
+        self.events
+            .first()
+            .is_some_and(|first| first.kind == EventKind::Gap)
+    }
+
     fn ended_within(&self, seconds: i64, time: Option<i64>) -> bool {
         self.end
             .zip(time)
@@ -90,6 +96,12 @@ pub(super) fn group(steps: Vec<Step>) -> Vec<Group> {
     for mut step in steps {
         let mut latest_trigger = None;
         for event in std::mem::take(&mut step.events) {
+            if event.source == Source::Gap
+                && let Some(gap) = groups.iter_mut().rfind(|group| group.is_gap())
+            {
+                gap.events.push(event);
+                continue;
+            }
             let is_result = event.kind.is_action()
                 || matches!(event.kind, EventKind::Fenced | EventKind::Lost)
                 || event.failure.is_some_and(|it| !it.is_monitor);
@@ -112,9 +124,12 @@ pub(super) fn group(steps: Vec<Step>) -> Vec<Group> {
             if event.kind == EventKind::Fenced && owner.is_none() {
                 owners.clear();
             }
+            // After a gap, an input also shows old events, to which the scheduler has long reacted.
+            let age = step.time.zip(event.seconds).map(|(now, then)| now - then);
+            let is_old = step.lacks_predecessor && age.is_some_and(|age| age > SOON);
             if event.kind == EventKind::Gap {
-                owners.clear();
-            } else if !event.kind.is_action() {
+                (owners, latest_trigger) = (HashMap::default(), None);
+            } else if !event.kind.is_action() && !is_old {
                 latest_trigger = latest_trigger.max(Some(at));
             }
             let group = &mut groups[at];
@@ -127,13 +142,7 @@ pub(super) fn group(steps: Vec<Step>) -> Vec<Group> {
         if step.planned.is_empty() {
             continue;
         }
-        let is_open = |last: &Group| {
-            last.ended_within(SOON, step.time)
-                && last
-                    .events
-                    .first()
-                    .is_none_or(|it| it.kind != EventKind::Gap)
-        };
+        let is_open = |last: &Group| last.ended_within(SOON, step.time) && !last.is_gap();
         if latest_trigger.is_none() && !groups.last().is_some_and(is_open) {
             groups.push(Group {
                 file: step.file,
@@ -142,16 +151,6 @@ pub(super) fn group(steps: Vec<Step>) -> Vec<Group> {
             });
         }
         let at = latest_trigger.unwrap_or(groups.len() - 1);
-        // A return after the recovery is no cause of the incident.
-        if groups[at]
-            .events
-            .iter()
-            .any(|event| event.kind == EventKind::Fenced)
-        {
-            step.reasons
-                .iter_mut()
-                .for_each(|reason| reason.text.insert_str(0, "later, "));
-        }
         groups[at]
             .reasons
             .extend(step.reasons.into_iter().map(|reason| (reason, step.file)));

@@ -1,17 +1,19 @@
 //! Describes a group of events: the harm, the trigger, the reasons, and what Pacemaker did.
 
-use cib_model::text::{quote_value, truncated_list};
+use cib_model::text::quote_value;
 use serde::Serialize;
 
+use super::clauses::{self, Clause};
 use super::event::{Certainty, Event, EventKind};
+use super::evidence::Evidence;
 use super::grouping::Group;
+use super::reaction::Reason;
+use super::rows::{self, Detail, Row};
 use super::timeline::Outage;
-use crate::status::logs::{self, LogLine, Logs};
-use crate::status::wording::names;
+use crate::status::logs::LogLine;
 use crate::text::phrases::count;
 
 const MAX_CAUSES: usize = 4;
-const MAX_CLAUSES: usize = 10;
 
 /// The events that one trigger caused.
 #[derive(Debug, Clone, Serialize)]
@@ -33,173 +35,139 @@ pub struct Incident {
     pub findings: Vec<String>,
     /// All its events.
     pub events: Vec<Event>,
+    /// The incident as one list in order of time.
+    #[serde(skip)]
+    pub(in crate::status) rows: Vec<Row>,
 }
 
 impl Incident {
-    /// `next` is the time of the next incident.
     pub(super) fn new(
         group: Group,
         outages: &[Outage<'_>],
-        logs: &Logs,
-        next: Option<i64>,
+        evidence: Evidence,
+        findings: Vec<String>,
+        detail: Detail,
     ) -> Self {
-        let (events, first) = (&group.events, &group.events[0]);
-        let has_trigger = !first.kind.is_action() && first.certainty != Certainty::Planned;
-        let trigger = if has_trigger {
-            first.message.clone()
-        } else {
-            let is_start = events.iter().all(|event| {
-                matches!(
-                    event.kind,
-                    EventKind::Start | EventKind::Promote | EventKind::Attribute
-                ) && event.certainty != Certainty::Planned
-            });
-            if is_start {
-                "resources started"
-            } else {
-                "no input shows what caused these actions"
-            }
-            .to_owned()
-        };
-        let later = &events[usize::from(has_trigger)..];
-        let is_cause = |event: &&Event| match event.kind {
-            EventKind::Attribute => {
-                first.kind == EventKind::Attribute && event.seconds == first.seconds
-            }
-            kind => {
-                !kind.is_action()
-                    && !matches!(
-                        kind,
-                        EventKind::Fenced | EventKind::Node | EventKind::Quorum
-                    )
-            }
-        };
-        let causes = counted(
-            later
-                .iter()
-                .filter(is_cause)
-                .map(|event| event.message.clone()),
-        );
-        let mut because: Vec<_> = causes
-            .iter()
-            .take(MAX_CAUSES)
-            .map(
-                |(text, times)| match times + usize::from(*text == trigger) {
-                    1 => text.clone(),
-                    times => format!("{times} times, {text}"),
-                },
-            )
-            .collect();
-        because.extend((causes.len() > MAX_CAUSES).then(|| {
-            format!(
-                "{} (see --verbose)",
-                count(causes.len() - MAX_CAUSES, "more event")
-            )
-        }));
-        because.extend(
-            counted(group.reasons.iter().map(|(reason, _)| reason.text.clone()))
-                .into_iter()
-                .map(|(text, _)| text)
-                .take(MAX_CAUSES),
-        );
-        let mut incident = Self {
-            time: first.time.clone(),
-            summary: summary(events, outages).unwrap_or_else(|| trigger.clone()),
-            trigger,
-            because,
-            log: Vec::new(),
-            then: reactions(later),
-            findings: Vec::new(),
-            events: group.events,
-        };
-        incident.quote(logs, next);
-        incident
-    }
-
-    fn quote(&mut self, logs: &Logs, next: Option<i64>) {
-        let Some(start) = self.events[0].seconds else {
-            return;
-        };
-        for event in self
-            .events
-            .iter()
-            .filter(|event| event.failure.is_some())
-            .take(MAX_CAUSES)
-        {
-            if let (Some(resource), Some(node), Some(period)) = (
-                &event.resource,
-                &event.node,
-                event.failure.and_then(|it| it.period),
-            ) {
-                self.log.extend(logs.of_failure(resource, node, period));
-            }
-        }
-        let mut seen = foldhash::HashSet::default();
-        for event in self
-            .events
-            .iter()
-            .rev()
-            .filter(|event| matches!(event.kind, EventKind::Lost | EventKind::Fenced))
-        {
-            let (Some(node), Some(time)) = (&event.node, event.seconds) else {
-                continue;
+        let events = &group.events;
+        let missing_trigger = missing_trigger(events);
+        let trigger = missing_trigger
+            .clone()
+            .unwrap_or_else(|| events[0].message.clone());
+        let mut reasons = evidence.reasons.clone();
+        for (reason, _) in &group.reasons {
+            let is_its_restart = |event: &Event| {
+                event.kind == EventKind::Restart && event.subject() == Some(&reason.subject)
             };
-            if event.kind == EventKind::Lost {
-                let lines = logs.of_loss(node, time);
-                if lines
-                    .iter()
-                    .any(|line| line.node == *node && line.text.contains("[TOTEM"))
-                {
-                    self.because.insert(
-                        0,
-                        format!(
-                            "{} was still running, and had lost contact too",
-                            quote_value(node)
-                        ),
-                    );
-                }
-                self.log.extend(lines);
-            }
-            if !seen.insert(node) {
-                continue;
-            }
-            let is_done = event.kind == EventKind::Fenced && event.certainty != Certainty::Planned;
-            let period = (
-                start - 1,
-                if is_done {
-                    time + 1
-                } else {
-                    next.unwrap_or(i64::MAX)
-                },
-            );
-            self.log.extend(logs.of_fencing(node, period));
-            let failed = logs
-                .attempts(period)
-                .iter()
-                .filter(|it| it.target == node && !it.has_succeeded)
-                .count();
-            if failed > 0 {
-                self.because.push(format!(
-                    "{} to fence {} failed",
-                    count(failed, "attempt"),
-                    quote_value(node)
-                ));
+            let is_void = reason.is_for_restart && !events.iter().any(is_its_restart);
+            if !is_void && !reasons.iter().any(|known| known.text == reason.text) {
+                reasons.push(reason.clone());
             }
         }
-        logs::sort(&mut self.log);
+        let clauses = clauses::of(events);
+        let later = &clauses[usize::from(missing_trigger.is_none()).min(clauses.len())..];
+        let summary = summary(events, outages).unwrap_or_else(|| trigger.clone());
+        let mut rows = rows::of(events, missing_trigger, &reasons, &evidence, detail);
+        // A single event needs no list.
+        if events.len() == 1 && rows.len() == 1 && summary == trigger && detail == Detail::Brief {
+            rows.clear();
+        }
+        rows.extend(findings.iter().map(|text| Row::new("finding", text)));
+        Self {
+            time: events[0].time.clone(),
+            summary,
+            trigger,
+            because: causes(events, later, &reasons, &evidence),
+            then: clauses::reactions(later),
+            log: evidence.lines,
+            findings,
+            rows,
+            events: group.events,
+        }
     }
 
-    /// Returns the label and text of each line below the summary.
-    pub(in crate::status) fn rows(&self) -> Vec<(&'static str, String)> {
-        let mut rows = Vec::from_iter(
-            (self.trigger != self.summary).then(|| ("trigger", self.trigger.clone())),
-        );
-        rows.extend(self.because.iter().map(|text| ("because", text.clone())));
-        rows.extend(self.log.iter().map(|line| ("log", line.describe())));
-        rows.extend((!self.then.is_empty()).then(|| ("then", self.then.join("; "))));
-        rows.extend(self.findings.iter().map(|text| ("finding", text.clone())));
-        rows
+    /// Returns the time beside the summary. That starts with the fencing, if there was one.
+    pub(in crate::status) fn headline_time(&self) -> Option<&str> {
+        let fencing = self.events.iter().find(|event| event.is_done_fencing());
+        fencing.map_or(&self.time, |event| &event.time).as_deref()
     }
+
+    /// Returns how much the incident matters: a fencing most, then an outage.
+    #[cfg(feature = "html")]
+    pub(in crate::status) fn weight(&self) -> (bool, bool) {
+        let has_fencing = self
+            .events
+            .iter()
+            .any(|event| event.kind == EventKind::Fenced);
+        (has_fencing, self.summary != self.trigger)
+    }
+}
+
+/// Says what is known instead if the first event is not the trigger.
+fn missing_trigger(events: &[Event]) -> Option<String> {
+    let first = &events[0];
+    if let (Some(origin), Some(node)) = (&first.requested_on, &first.node) {
+        let files = if origin.is_empty() {
+            "all nodes".to_owned()
+        } else {
+            quote_value(origin)
+        };
+        return Some(format!(
+            "no input shows why {} was fenced; add the files of {files}",
+            quote_value(node)
+        ));
+    }
+    if !first.kind.is_action() && first.certainty != Certainty::Planned {
+        return None;
+    }
+    let is_start = events.iter().all(|event| {
+        matches!(
+            event.kind,
+            EventKind::Start | EventKind::Promote | EventKind::Attribute
+        ) && event.certainty != Certainty::Planned
+    });
+    let text = if is_start {
+        "resources started"
+    } else {
+        "no input shows what caused these actions"
+    };
+    Some(text.to_owned())
+}
+
+/// Returns the further failures and changes, and the reasons of the scheduler.
+fn causes(
+    events: &[Event],
+    later: &[Clause<'_>],
+    reasons: &[Reason],
+    evidence: &Evidence,
+) -> Vec<String> {
+    let causes: Vec<_> = later.iter().filter(|clause| clause.is_cause()).collect();
+    let mut texts: Vec<_> = causes
+        .iter()
+        .take(MAX_CAUSES)
+        .map(|clause| clause.text())
+        .collect();
+    if causes.len() > MAX_CAUSES {
+        texts.push(format!(
+            "{} (see --verbose)",
+            count(causes.len() - MAX_CAUSES, "more event")
+        ));
+    }
+    // A move back after the recovery is a consequence of the fencing, and so is its reason.
+    let fenced = events
+        .iter()
+        .find(|event| event.is_done_fencing())
+        .and_then(|event| event.seconds);
+    let reasons = reasons
+        .iter()
+        .filter(|reason| fenced.is_none() || reason.time < fenced);
+    texts.extend(reasons.take(MAX_CAUSES).map(|reason| reason.text.clone()));
+    texts.extend(
+        evidence
+            .failed_attempts
+            .iter()
+            .map(|(_, text)| text.clone()),
+    );
+    texts
 }
 
 /// Returns each text once, with the number of its occurrences.
@@ -214,23 +182,11 @@ fn counted(texts: impl Iterator<Item = String>) -> Vec<(String, usize)> {
     counts
 }
 
-fn fenced(event: &Event) -> String {
-    if event.is_manual {
-        return event.message.clone();
-    }
-    let verb = match event.certainty {
-        Certainty::Confirmed => "was",
-        Certainty::Inferred => "was probably",
-        Certainty::Planned => "was to be",
-    };
-    format!("{} {verb} fenced", names(&event.node))
-}
-
 fn summary(events: &[Event], outages: &[Outage<'_>]) -> Option<String> {
     let mut parts: Vec<_> = events
         .iter()
         .filter(|event| event.kind == EventKind::Fenced)
-        .map(fenced)
+        .map(clauses::fenced)
         .collect();
     // A node is gone for some seconds before the others notice.
     let since = if events.iter().any(|event| event.kind == EventKind::Lost) {
@@ -261,53 +217,4 @@ fn summary(events: &[Event], outages: &[Outage<'_>]) -> Option<String> {
         });
     }
     (!parts.is_empty()).then(|| parts.join("; "))
-}
-
-/// Describes the actions. Resources share a clause if the same happened to them between two events of nodes.
-fn reactions(events: &[Event]) -> Vec<String> {
-    let mut clauses: Vec<(Vec<&String>, String)> = Vec::new();
-    for (at, event) in events.iter().enumerate() {
-        let starts_again = || {
-            events[at..]
-                .iter()
-                .any(|it| it.resource == event.resource && it.kind == EventKind::Start)
-        };
-        match (event.kind, &event.resource) {
-            (EventKind::Fenced, _) => clauses.push((Vec::new(), fenced(event))),
-            (EventKind::Node | EventKind::Quorum, _) => {
-                clauses.push((Vec::new(), event.message.clone()));
-            }
-            (EventKind::Stop, _) if event.certainty == Certainty::Inferred || starts_again() => {}
-            (kind, Some(id)) if kind.is_action() => {
-                let mut open = clauses.iter_mut().rev().take_while(|(ids, text)| {
-                    !ids.is_empty() && (!ids.contains(&id) || *text == event.predicate)
-                });
-                match open.find(|(_, text)| *text == event.predicate) {
-                    Some((ids, _)) if ids.contains(&id) => {}
-                    Some((ids, _)) => ids.push(id),
-                    None => clauses.push((vec![id], event.predicate.clone())),
-                }
-            }
-            _ => {}
-        }
-    }
-    let mut texts: Vec<_> = clauses
-        .iter()
-        .map(|(ids, text)| match text.strip_prefix("was ") {
-            _ if ids.is_empty() => text.clone(),
-            Some(rest) if ids.len() > 1 => format!("{} were {rest}", names(ids)),
-            _ => format!("{} {text}", names(ids)),
-        })
-        .collect();
-    if texts.len() > MAX_CLAUSES {
-        let rest = texts.split_off(MAX_CLAUSES - 1);
-        texts.push(truncated_list(rest.iter(), 1));
-    }
-    if events
-        .iter()
-        .any(|event| event.certainty == Certainty::Planned)
-    {
-        texts.push("no file shows the result".to_owned());
-    }
-    texts
 }

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::event::{Certainty, EventKind};
+use super::event::Certainty;
 use super::incident::Incident;
 use super::timeline::Timeline;
 use crate::picture::{Canvas, STYLE, TextStyle, to_i64};
@@ -123,8 +123,7 @@ pub(in crate::status) fn svg(timeline: &Timeline, incidents: &[Incident]) -> Opt
         (TextStyle::FAINT, "line unsure"),
         [24, bottom],
     );
-    let fenced = events()
-        .filter(|event| event.kind == EventKind::Fenced && event.certainty != Certainty::Planned);
+    let fenced = events().filter(|event| event.is_done_fencing());
     let fenced = fenced.filter_map(|event| {
         let doubt = if event.certainty == Certainty::Inferred {
             "probably "
@@ -133,7 +132,11 @@ pub(in crate::status) fn svg(timeline: &Timeline, incidents: &[Incident]) -> Opt
         };
         Some((
             event.seconds?,
-            format!("{} {doubt}fenced", name(event.node.as_ref()?)),
+            format!(
+                "{} {} {doubt}fenced",
+                event.time.as_ref()?.get(11..19)?,
+                name(event.node.as_ref()?)
+            ),
         ))
     });
     draw_marks(

@@ -19,6 +19,10 @@ pub(super) struct Reason {
     pub(super) text: String,
     /// The line of the responsible setting.
     pub(super) line: Option<u32>,
+    /// The time of the decision. `None` for the cause of a loss, which only a log shows.
+    pub(super) time: Option<i64>,
+    /// Whether the reason is void unless the subject does restart on its node.
+    pub(super) is_for_restart: bool,
 }
 
 #[derive(Clone, Default)]
@@ -63,6 +67,8 @@ impl Reaction {
                 subject: fencing.node.to_owned(),
                 text,
                 line: None,
+                time: None,
+                is_for_restart: false,
             });
         }
         let mut actions = forecast.lasting_actions(snapshot);
@@ -108,17 +114,53 @@ impl Reaction {
         reaction
             .reasons
             .extend(reasons.into_iter().map(|(.., reason)| reason).take(2));
+        reaction.reasons.extend(group_restart(snapshot, &actions));
+        for reason in &mut reaction.reasons {
+            reason.time = Some(time.unwrap_or_default());
+        }
         for event in &mut reaction.planned {
             event.certainty = Certainty::Planned;
         }
         reaction
     }
+}
 
-    pub(super) fn concerns(&self, subject: &str) -> bool {
-        self.planned
-            .iter()
-            .any(|event| event.subject().is_some_and(|own| own == subject))
-    }
+/// Returns the reason why the members of a group restart after one that has failed. `actions` start with those of failed
+/// resources.
+fn group_restart<'v>(snapshot: &Snapshot<'v>, actions: &[&PlanAction<'v>]) -> Option<Reason> {
+    let cluster = snapshot.cluster;
+    let restarts = |id: &str| {
+        let mut actions = actions.iter();
+        actions.any(|action| action.resource == id && action.kind == ActionKind::Restart)
+    };
+    let failed = actions.first()?.resource;
+    snapshot
+        .failures
+        .iter()
+        .find(|failure| failure.resource == failed)?;
+    let group = cluster
+        .container_of(cluster.resource(failed)?)
+        .filter(|container| container.is_group())?;
+    let members = cluster
+        .primitives_within(group)
+        .into_iter()
+        .map(|member| member.id());
+    let followers: Vec<_> = members
+        .skip_while(|id| *id != failed)
+        .skip(1)
+        .filter(|id| restarts(id))
+        .collect();
+    Some(Reason {
+        subject: (*followers.first()?).to_owned(),
+        text: format!(
+            "the group {} restarts all members after {}",
+            quote_value(group.id()),
+            quote_value(failed)
+        ),
+        line: None,
+        time: None,
+        is_for_restart: true,
+    })
 }
 
 fn is_staying(snapshot: &Snapshot<'_>, forecast: &Forecast<'_>, node: &str) -> bool {
@@ -166,6 +208,8 @@ fn explain<'v>(
                 subject: action.resource.to_owned(),
                 text,
                 line: None,
+                time: None,
+                is_for_restart: false,
             },
         )];
     }
@@ -213,6 +257,8 @@ fn explain<'v>(
                 subject: action.resource.to_owned(),
                 text,
                 line,
+                time: None,
+                is_for_restart: false,
             },
         ));
     }

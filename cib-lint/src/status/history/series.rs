@@ -42,6 +42,7 @@ pub(super) struct Header {
     /// Whether the numbers of the files show that the one before is missing.
     pub(super) skips_a_number: bool,
     identity: Identity,
+    members: Vec<String>,
     /// The nodes that have left, and whether each is unclean.
     absent: Vec<(String, bool)>,
 }
@@ -83,6 +84,12 @@ impl Header {
             rival: None,
             skips_a_number: false,
             identity: Identity::from_cib(cib),
+            members: cluster
+                .members()
+                .unwrap_or_default()
+                .iter()
+                .map(|node| node.name.to_string())
+                .collect(),
         })
     }
 
@@ -98,6 +105,8 @@ pub(super) struct Series<'f> {
     pub(super) secrets: BTreeSet<String>,
     have_secrets_changed: bool,
     pub(super) unread: Vec<NotChecked>,
+    /// The cluster nodes of which there is no scheduler input.
+    pub(super) absent_nodes: BTreeSet<String>,
 }
 
 impl<'f> Series<'f> {
@@ -108,6 +117,7 @@ impl<'f> Series<'f> {
             secrets: BTreeSet::new(),
             have_secrets_changed: false,
             unread: Vec::new(),
+            absent_nodes: BTreeSet::new(),
         }
     }
 
@@ -127,7 +137,7 @@ impl<'f> Series<'f> {
         Ok(read(&self.config.cluster(&parsed, &Companions::default())))
     }
 
-    /// Returns at least two files of one cluster, in chronological order.
+    /// Returns at least one file of one cluster, in chronological order.
     pub(super) fn sort(&mut self) -> Result<Vec<Header>, StatusError> {
         let mut headers = self.read_headers();
         headers.sort_by_key(|it| (it.time.is_none(), it.time, it.version));
@@ -149,15 +159,8 @@ impl<'f> Series<'f> {
                 header.time = self.files[header.file].modified;
             }
         }
-        let [first, _, ..] = &headers[..] else {
-            let unread = self
-                .unread
-                .first()
-                .map(|it| format!(" ({})", it.message))
-                .unwrap_or_default();
-            return Err(StatusError::NoHistory(format!(
-                "a history needs at least two scheduler inputs{unread}; name the folder /var/lib/pacemaker/pengine of every node, or an archive from `crm_report`"
-            )));
+        let Some(first) = headers.first() else {
+            return Err(self.too_few_inputs());
         };
         if let Some(other) = headers
             .iter()
@@ -168,8 +171,27 @@ impl<'f> Series<'f> {
                 "{first} and {other} belong to different clusters; name the files of one cluster"
             )));
         }
+        self.absent_nodes
+            .extend(headers.iter().flat_map(|header| &header.members).cloned());
+        for input in headers
+            .iter()
+            .filter(|header| header.time.is_some() || last_input.is_none())
+        {
+            self.absent_nodes.remove(&input.dc);
+        }
         drop_losing_partitions(&mut headers);
         Ok(headers)
+    }
+
+    pub(super) fn too_few_inputs(&self) -> StatusError {
+        let unread = self
+            .unread
+            .first()
+            .map(|entry| format!(" ({})", entry.message));
+        StatusError::NoHistory(format!(
+            "a history needs at least two scheduler inputs{}; name the folder /var/lib/pacemaker/pengine of every node, or an archive from `crm_report`",
+            unread.unwrap_or_default()
+        ))
     }
 
     fn read_headers(&mut self) -> Vec<Header> {

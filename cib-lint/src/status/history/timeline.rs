@@ -1,6 +1,6 @@
 //! Where each service ran over time.
 
-use super::event::{Certainty, Event, EventKind};
+use super::event::{Certainty, Event, EventKind, Source};
 use super::step::Step;
 
 /// The nodes of a service from a time on. Empty while it is down, and `None` if that is not known or it does not exist.
@@ -32,8 +32,17 @@ impl Timeline {
                 let is_planned = |event: &Event| {
                     event.certainty == Certainty::Planned && event.resource.as_ref() == Some(id)
                 };
+                add_logged(phases, id, step);
                 if step.has_gap() || step.events.iter().any(is_planned) {
                     push(phases, before, None);
+                }
+            }
+            for (id, node) in &step.stranded {
+                if !timeline.lanes.iter().any(|(own, _)| own == id) {
+                    timeline.lanes.push((id.clone(), Vec::new()));
+                }
+                for (_, phases) in timeline.lanes.iter_mut().filter(|(own, _)| own == id) {
+                    push(phases, now, Some(vec![node.clone()]));
                 }
             }
             for (id, nodes) in &step.serving {
@@ -79,6 +88,26 @@ fn push(phases: &mut Vec<Phase>, time: i64, nodes: Option<Vec<String>>) {
     }
 }
 
+/// Adds the last action on a service that only a log confirms.
+fn add_logged(phases: &mut Vec<Phase>, id: &String, step: &Step) {
+    let mut events = step.events.iter();
+    let last =
+        events.rfind(|event| event.source == Source::Record && event.resource.as_ref() == Some(id));
+    let Some((event, time)) = last.and_then(|event| Some((event, event.seconds?))) else {
+        return;
+    };
+    let is_down = phases
+        .last()
+        .is_some_and(|(_, nodes)| nodes.as_ref().is_some_and(Vec::is_empty));
+    // The log does not tell where the other instances of a clone run.
+    let is_known = event.kind.brings_up() && (is_down || event.kind == EventKind::Move);
+    push(
+        phases,
+        time,
+        is_known.then(|| Vec::from_iter(event.node.clone())),
+    );
+}
+
 /// Adds what a step did to a service, between the times of two inputs.
 fn update(
     phases: &mut Vec<Phase>,
@@ -89,10 +118,10 @@ fn update(
 ) {
     use EventKind::{Demote, Failure, Fenced, Lost, Move, Node, Promote, Restart, Start, Stop};
     // It can come up and fail again between two inputs.
-    let last_start = step.events.iter().rfind(|event| {
-        matches!(event.kind, Start | Restart | Move | Promote)
-            && event.resource.as_ref() == Some(id)
-    });
+    let last_start = step
+        .events
+        .iter()
+        .rfind(|event| event.kind.brings_up() && event.resource.as_ref() == Some(id));
     if let Some(start) = last_start
         && nodes.is_empty()
         && phases

@@ -12,6 +12,7 @@ use super::line::Line;
 use super::zones::{MAX_OFFSET, ZONE_STEP, Zones};
 use super::{Entry, Logs, Topic};
 use crate::report::not_checked::{Cause, NotChecked};
+use crate::text::phrases::short_list;
 
 const MAX_ENTRIES: usize = 150_000;
 const MAX_LINE_BYTES: u64 = 4096;
@@ -24,6 +25,8 @@ pub(crate) struct LogScanner {
     near: i64,
     /// The start and end of each failed operation, by resource.
     failures: HashMap<String, BTreeSet<(i64, i64)>>,
+    /// The resources with an action whose result is in no scheduler input.
+    pub(in crate::status) planned: HashSet<String>,
     /// The resource of each systemd unit.
     units: HashMap<String, String>,
     /// The resources whose password the CIB hides, so that it cannot be masked in the output of their agents.
@@ -35,6 +38,8 @@ pub(crate) struct LogScanner {
     zones: Zones,
     /// Each entry has its local time, and the offset if its line states one.
     entries: Vec<(Entry, Option<i64>)>,
+    /// The logs of which no line was understood.
+    unknown_logs: Vec<String>,
     notes: Vec<NotChecked>,
 }
 
@@ -96,9 +101,10 @@ impl LogScanner {
     }
 
     /// Reads a log that is not compressed.
-    pub(crate) fn read(&mut self, log: &mut dyn Read) -> io::Result<()> {
+    pub(crate) fn read(&mut self, name: &str, log: &mut dyn Read) -> io::Result<()> {
         let mut log = BufReader::with_capacity(64 << 10, log);
         let (mut bytes, mut host) = (Vec::new(), String::new());
+        let (mut has_text, mut is_understood) = (false, false);
         while log
             .by_ref()
             .take(MAX_LINE_BYTES)
@@ -107,7 +113,10 @@ impl LogScanner {
         {
             let text =
                 str::from_utf8(&bytes).map_or_else(|_| String::from_utf8_lossy(&bytes), Into::into);
+            // `journalctl` writes remarks such as `-- No entries --`.
+            has_text |= !text.starts_with("-- ") && !text.trim().is_empty();
             if let Some(line) = Line::parse(&text) {
+                is_understood = true;
                 if !line.host.is_empty() {
                     line.host.clone_into(&mut host);
                 }
@@ -120,6 +129,9 @@ impl LogScanner {
                 ));
             }
             bytes.clear();
+        }
+        if has_text && !is_understood {
+            self.unknown_logs.push(name.to_owned());
         }
         Ok(())
     }
@@ -141,7 +153,7 @@ impl LogScanner {
             }
             _ => return None,
         };
-        let (local, _) = line.time(self.near)?;
+        let (local, _) = line.stamp.time(self.near)?;
         for time in times {
             self.zones.add(host, local, time);
         }
@@ -151,7 +163,10 @@ impl LogScanner {
     fn select(&mut self, line: &Line<'_>, host: &str) -> Option<()> {
         let topic = self.topic(line)?;
         let (level, message) = line.level_and_message();
-        let is_problem = matches!(level, "warn" | "warning" | "error" | "crit");
+        let is_problem = matches!(
+            level,
+            "warn" | "warning" | "error" | "crit" | "alert" | "emerg"
+        );
         let is_wanted = match topic {
             _ if matches!(level, "debug" | "trace") => false,
             Topic::Fencer => {
@@ -162,15 +177,22 @@ impl LogScanner {
                             .any(|action| message.contains(action)))
             }
             Topic::Membership => {
+                // Corosync writes no level to syslog and the journal.
+                let warnings = ["was not scheduled", "has no active links"];
                 is_problem
+                    || warnings.iter().any(|warning| message.contains(warning))
                     || (message.contains("[TOTEM")
                         && !["Retransmit", "Initializing", "now up", "Configuring"]
                             .iter()
                             .any(|word| message.contains(word)))
             }
+            Topic::Operation => message
+                .split(' ')
+                .nth(5)
+                .is_some_and(|resource| self.planned.contains(resource)),
             Topic::Resource(_) | Topic::FenceAgent => true,
         };
-        let (time, offset) = is_wanted.then(|| line.time(self.near))??;
+        let (time, offset) = is_wanted.then(|| line.stamp.time(self.near))??;
         if let Topic::Resource(id) = &topic {
             // The zone may not be known yet, so keep the line if it fits in any zone.
             let mut periods = self
@@ -212,6 +234,7 @@ impl LogScanner {
         match daemon(line) {
             "fenced" | "stonith-ng" if has_output() => fence_agent,
             "fenced" | "stonith-ng" => Some(Topic::Fencer),
+            "controld" | "crmd" if line.rest.contains("Result of ") => Some(Topic::Operation),
             "corosync" | "sbd" | "pacemakerd" => Some(Topic::Membership),
             // `fs_stop_0[1756] error output [ umount: target is busy ]`
             "execd" | "lrmd" | "remoted" if has_output() => resource(
@@ -254,10 +277,19 @@ impl LogScanner {
                 "the logs do not show their time zone: their times are taken as UTC",
             ));
         }
+        if let Some(first) = self.unknown_logs.first() {
+            let names = short_list(&self.unknown_logs, 3);
+            let message = format!(
+                "no line of {names} has a known format; save the journal with `journalctl -o short-iso`"
+            );
+            self.notes
+                .push(NotChecked::new(Cause::Skipped, first, message));
+        }
         (
             Logs {
                 entries,
                 is_zone_known,
+                attempts: Vec::new(),
             },
             self.notes,
         )

@@ -3,11 +3,11 @@
 use super::validated;
 use crate::sandbox::Sandbox;
 
-fn series(name: &str) -> String {
+pub(super) fn series(name: &str) -> String {
     format!("{}/tests/status/series/{name}", env!("CARGO_MANIFEST_DIR"))
 }
 
-fn run(files: &[(&str, &[u8])], arguments: &[&str]) -> String {
+pub(super) fn run(files: &[(&str, &[u8])], arguments: &[&str]) -> String {
     let ran = Sandbox::new(files).run(&[&["status"], arguments].concat());
     assert_ne!(ran.code, 2, "{ran:?}");
     (ran.stdout + &ran.stderr)
@@ -20,7 +20,7 @@ fn run(files: &[(&str, &[u8])], arguments: &[&str]) -> String {
 fn says_only_what_the_inputs_show() {
     for (name, wanted, unwanted) in [
         ("gap", "inputs are missing", "was fenced"),
-        ("end", "shop was to restart on ash; no file shows", "FAILED"),
+        ("end", "shop was to restart on ash no file shows", "FAILED"),
         ("attribute", "uplink on ash changed from 1 to 0", "moved"),
         ("split", "the cluster split", "ash left"),
         ("manual-fencing", "08:14:00 elm was fenced", "08:00:01 elm"),
@@ -69,7 +69,10 @@ fn quotes_the_agent_in_any_time_zone() {
             &[("messages.1", LOG)],
             &[arguments, &["messages.1"]].concat(),
         );
-        assert!(text.contains("ash 08:10:00 Dummy(shop): "), "{text}");
+        assert!(
+            text.contains("08:10:00") && text.contains(" Dummy(shop): "),
+            "{text}"
+        );
         assert!(
             !["too early", "unrelated", "Kq81"]
                 .iter()
@@ -90,9 +93,7 @@ fn log_names_the_requester_and_may_be_damaged() {
     ];
     let text = run(&files, &["--history", ".", &series("manual-fencing")]);
     assert!(
-        text.contains(
-            "08:13:58 elm was fenced trigger elm was fenced at the request of stonith_admin on ash"
-        ),
+        text.contains("08:13:58 trigger: elm was fenced at the request of stonith_admin on ash"),
         "{text}"
     );
     assert!(
@@ -103,15 +104,44 @@ fn log_names_the_requester_and_may_be_damaged() {
 
 #[test]
 fn confirmation_by_hand_is_no_fencing() {
-    let log = b"2026-06-01T08:13:58+0000 ash pacemaker-fenced[4]:  notice: Operation 'off' targeting elm by a human for stonith_admin.77@ash: OK\n";
-    let text = run(
-        &[("journal.txt", log)],
-        &["--history", ".", &series("manual-fencing")],
-    );
-    assert!(
-        text.contains("elm was declared off by hand") && !text.contains("elm was fenced"),
-        "{text}"
-    );
+    // Pacemaker 1.1.23 and 2.0.3 to 2.0.5 write `on`.
+    for word in ["by", "on"] {
+        let log = format!(
+            "2026-06-01T08:13:58+0000 ash pacemaker-fenced[4]:  notice: Operation 'off' targeting elm {word} a human for stonith_admin.77@ash: OK\n"
+        );
+        let text = run(
+            &[("journal.txt", log.as_bytes())],
+            &["--history", ".", &series("manual-fencing")],
+        );
+        assert!(
+            text.contains("elm was declared off by hand") && !text.contains("elm was fenced"),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn period_can_count_back_from_now() {
+    for (since, is_shown) in [
+        ("12h", false),
+        ("2 days ago", true),
+        ("yesterday", true),
+        ("today", false),
+    ] {
+        let folder = series("manual-fencing");
+        let text = run(
+            &[],
+            &[
+                "--history",
+                "--now",
+                "2026-06-02T09:00",
+                "--since",
+                since,
+                &folder,
+            ],
+        );
+        assert_eq!(text.contains("was fenced"), is_shown, "{since}: {text}");
+    }
 }
 
 #[test]

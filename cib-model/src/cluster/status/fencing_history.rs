@@ -27,6 +27,8 @@ pub struct FencingAttempt {
     /// The fencer's reason for a failure. It has none if the agent itself reported the failure.
     pub reason: Option<String>,
     target: String,
+    /// The client that asked for the fencing, and its node, such as `stonith_admin.512@node1`.
+    requester: String,
     is_unfencing: bool,
     has_succeeded: bool,
 }
@@ -65,6 +67,36 @@ impl FencingHistory {
     }
 }
 
+/// The end of an attempt to fence a node, as the fencer's history or its log records it.
+#[derive(Debug, Clone)]
+pub struct FencingResult {
+    /// The time in seconds since the epoch.
+    pub time: i64,
+    /// The node to fence.
+    pub target: String,
+    /// The node that ran the agent, or `a human` if an administrator only confirmed that the node is off.
+    pub executor: Option<String>,
+    /// The client that asked for the fencing, and its node, such as `stonith_admin.512@node1`.
+    pub requester: String,
+    /// Whether the fencer counts the node as fenced.
+    pub has_succeeded: bool,
+}
+
+/// Returns the attempts to fence a node that have ended.
+pub fn fencing_results(history: &FencingHistory) -> impl Iterator<Item = FencingResult> {
+    let attempts = history.attempts.iter();
+    let ended = attempts.filter(|attempt| !attempt.is_pending && !attempt.is_unfencing);
+    ended.filter_map(|attempt| {
+        Some(FencingResult {
+            time: attempt.completed?,
+            target: attempt.target.clone(),
+            executor: attempt.executor.clone(),
+            requester: attempt.requester.clone(),
+            has_succeeded: attempt.has_succeeded,
+        })
+    })
+}
+
 impl FencingAttempt {
     fn new(event: Node<'_, '_>) -> Option<Self> {
         let status = attribute(event, "status").or_else(|| attribute(event, "state"))?;
@@ -74,6 +106,9 @@ impl FencingAttempt {
             executor: attribute(event, "delegate").or_else(|| attribute(event, "origin")),
             reason: attribute(event, "exit-reason"),
             target: attribute(event, "target")?,
+            requester: ["client", "origin"]
+                .map(|name| attribute(event, name).unwrap_or_default())
+                .join("@"),
             is_unfencing: attribute(event, "action")? == "on",
             has_succeeded: status == "success",
         })

@@ -8,10 +8,15 @@ use crate::input::names;
 use crate::status::logs::LogScanner;
 
 /// Reads a log, which can be compressed, up to `limit` bytes.
-pub(crate) fn scan_log(file: impl Read, limit: u64, scanner: &mut LogScanner) -> io::Result<()> {
+pub(crate) fn scan_log(
+    name: &str,
+    file: impl Read,
+    limit: u64,
+    scanner: &mut LogScanner,
+) -> io::Result<()> {
     let meter = &ByteCounter::new(limit);
     let inner = decompress(CountingReader { inner: file, meter }, limit)?;
-    scanner.read(&mut LimitedReader { inner, meter })
+    scanner.read(name, &mut LimitedReader { inner, meter })
 }
 
 /// Reads the logs in an archive and in nested ones.
@@ -40,10 +45,13 @@ fn scan_entry(
     scanner: &mut LogScanner,
 ) -> io::Result<()> {
     let result = match entry.kind {
-        Kind::File if names::is_log(entry.path.as_ref()) => scanner.read(&mut LimitedReader {
-            inner: decompress(content, meter.limit())?,
-            meter,
-        }),
+        Kind::File if names::is_log(entry.path.as_ref()) => scanner.read(
+            &entry.path,
+            &mut LimitedReader {
+                inner: decompress(content, meter.limit())?,
+                meter,
+            },
+        ),
         Kind::File if names::is_archive(entry.path.as_ref()) && depth < MAX_DEPTH => {
             for_each_entry_in_stream(content, meter, &mut |entry, content| {
                 scan_entry(&entry, content, (meter, depth + 1), scanner)
