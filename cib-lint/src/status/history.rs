@@ -145,7 +145,7 @@ impl StatusReport {
             if group.events.iter().any(|event| filter.accepts(event))
                 || own
                     .iter()
-                    .any(|outage| filter.overlaps(outage.start, outage.end))
+                    .any(|outage| filter.overlaps(outage.start, outage.over_by))
                 || filter.lies_in(&group.events)
                 || (group.is_gap()
                     && start.is_some_and(|start| filter.overlaps(start, group.events[0].until)))
@@ -155,7 +155,7 @@ impl StatusReport {
                 } else {
                     Vec::new()
                 };
-                let evidence = Evidence::new(&group.events, logs, next);
+                let evidence = Evidence::new(&group.events, logs, next, &series.absent_nodes);
                 let detail = if self.is_verbose {
                     Detail::Every
                 } else {

@@ -6,6 +6,8 @@ use super::event::{Certainty, Event, EventKind};
 use crate::status::wording::names;
 
 const MAX_REACTIONS: usize = 10;
+/// The seconds within which actions can share a clause, and so its time.
+const TOGETHER: i64 = 5;
 pub(super) const NO_RESULT: &str = "no file shows the result";
 
 /// One or several events that read as one.
@@ -76,7 +78,9 @@ pub(super) fn of(events: &[Event]) -> Vec<Clause<'_>> {
         if let [id] = new.resources[..] {
             // Resources share a clause only between two other events, and while each keeps its own order.
             let mut open = clauses.iter_mut().rev().take_while(|old| {
+                let delay = event.seconds.zip(old.event.seconds);
                 !old.resources.is_empty()
+                    && delay.is_none_or(|(new, old)| new - old <= TOGETHER)
                     && (!old.resources.contains(&id) || old.event.predicate == event.predicate)
             });
             if let Some(same) = open.find(|old| old.event.predicate == event.predicate) {

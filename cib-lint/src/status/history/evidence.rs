@@ -1,9 +1,13 @@
 //! Collects what the logs and the fencer say about one incident.
 
+use std::collections::BTreeSet;
+
 use cib_model::text::quote_value;
 use foldhash::HashSet;
 
 use super::event::{Event, EventKind};
+use super::gap;
+use super::grouping::REBOOT;
 use super::reaction::Reason;
 use crate::status::logs::{self, LogLine, Logs};
 use crate::text::phrases::count;
@@ -18,12 +22,27 @@ pub(super) struct Evidence {
     pub(super) reasons: Vec<Reason>,
     /// The time of the first failed attempt to fence each node, and a sentence with their number.
     pub(super) failed_attempts: Vec<(i64, String)>,
+    /// Whose files can show what these do not.
+    pub(super) help: String,
 }
 
 impl Evidence {
-    /// `next` is the time of the next incident.
-    pub(super) fn new(events: &[Event], logs: &Logs, next: Option<i64>) -> Self {
-        let mut evidence = Self::default();
+    /// `next` is the time of the next incident, and `absent` are the nodes of which there is no input.
+    pub(super) fn new(
+        events: &[Event],
+        logs: &Logs,
+        next: Option<i64>,
+        absent: &BTreeSet<String>,
+    ) -> Self {
+        let origin = events[0].requested_on.as_ref();
+        let help = match origin.filter(|origin| absent.contains(*origin)) {
+            Some(origin) => gap::ask_for(&BTreeSet::from([origin.clone()])),
+            None => gap::ask_for(absent),
+        };
+        let mut evidence = Self {
+            help,
+            ..Self::default()
+        };
         let Some(start) = events[0].seconds else {
             return evidence;
         };
@@ -49,7 +68,8 @@ impl Evidence {
                 continue;
             };
             // The last words of a fenced node may be all that there is about the cause.
-            if event.kind == EventKind::Lost || (index == 0 && event.requested_on.is_some()) {
+            let lacks_cause = index == 0 && event.requested_on.is_some();
+            if event.kind == EventKind::Lost || lacks_cause {
                 evidence.add_loss(event, node, logs.of_loss(node, time));
             }
             if seen.insert(node) {
@@ -58,7 +78,8 @@ impl Evidence {
                 } else {
                     next.unwrap_or(i64::MAX)
                 };
-                evidence.add_fencing(node, logs, (start - 1, end));
+                let before = if lacks_cause { REBOOT } else { 1 };
+                evidence.add_fencing(node, logs, (start - before, end));
             }
         }
         logs::sort(&mut evidence.lines);
@@ -74,7 +95,7 @@ impl Evidence {
             self.reasons.push(Reason {
                 subject: node.to_owned(),
                 text: format!(
-                    "{} was still running, and had lost contact too",
+                    "the network split: {} was still running, and had lost contact too",
                     quote_value(node)
                 ),
                 line: None,

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::actions;
 use super::event::{Certainty, Event, EventKind};
-use super::moment::Moment;
+use super::moment::{Moment, Transition};
 use crate::status::wording::{self, names};
 
 /// Returns the event for a gap between two moments, if there is one. `absent` are the nodes of which there is no input.
@@ -17,12 +17,13 @@ pub(super) fn between(
     let end = new
         .time
         .map(|time| format!(" until {}", wording::time(time)));
-    let help = if new.header.skips_a_number {
-        format!("add the other files of {}", names([&new.header.dc]))
-    } else if absent.is_empty() {
-        "add all files of each node".to_owned()
+    let own = format!("the other files of {}", names([&new.header.dc]));
+    let help = if is_same_controller(old, new) || (new.header.skips_a_number && absent.is_empty()) {
+        format!("add {own}")
+    } else if new.header.skips_a_number {
+        format!("{}, and {own}", ask_for(absent))
     } else {
-        format!("add the files of {}", names(absent))
+        ask_for(absent)
     };
     let message = format!(
         "inputs are missing{}: {sign}; {help}",
@@ -33,15 +34,31 @@ pub(super) fn between(
     Some(event.with_certainty(Certainty::Inferred))
 }
 
+/// Asks for the files of the nodes of which there is no input.
+pub(super) fn ask_for(absent: &BTreeSet<String>) -> String {
+    if absent.is_empty() {
+        "add all files of each node".to_owned()
+    } else {
+        format!("add the files of {}", names(absent))
+    }
+}
+
+/// Returns the controller and the number of each transition that has left a result.
+fn transitions<'m>(moment: &'m Moment<'_>) -> BTreeSet<&'m Transition> {
+    let actions = moment.actions.values();
+    actions.filter_map(|it| it.transition.as_ref()).collect()
+}
+
+/// Returns whether one controller has run all the time, so that no other node has saved inputs.
+fn is_same_controller(old: &Moment<'_>, new: &Moment<'_>) -> bool {
+    let known = transitions(old);
+    let unseen = &transitions(new) - &known;
+    let is_of_known = |new: &&Transition| known.iter().any(|old| old.0 == new.0);
+    old.header.dc == new.header.dc && !unseen.is_empty() && unseen.iter().all(is_of_known)
+}
+
 /// Returns the sign that inputs are missing. Without a gap, the new results are from the transition of `old`.
 fn sign(old: &Moment<'_>, new: &Moment<'_>) -> Option<&'static str> {
-    let transitions = |moment: &Moment<'_>| -> BTreeSet<_> {
-        moment
-            .actions
-            .values()
-            .filter_map(|it| it.transition.clone())
-            .collect()
-    };
     let unseen = &transitions(new) - &transitions(old);
     // Each retry of a failed fencing is a transition without an input.
     let is_fencing = old.nodes.values().any(|node| node.fencing.is_some());

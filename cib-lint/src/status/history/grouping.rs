@@ -20,6 +20,8 @@ pub(super) struct Group {
     /// Each reason, with the index of its file.
     pub(super) reasons: Vec<(Reason, usize)>,
     pub(super) file: usize,
+    /// Whether it begins in the first input after a gap.
+    pub(super) follows_gap: bool,
     /// The time of the last event, apart from attributes.
     end: Option<i64>,
 }
@@ -93,8 +95,10 @@ impl Group {
 pub(super) fn group(steps: Vec<Step>) -> Vec<Group> {
     let mut groups: Vec<Group> = Vec::new();
     let mut owners: HashMap<String, usize> = HashMap::default();
+    // The time and the subjects of the last decisions that had no trigger.
+    let mut unexplained: (Option<i64>, Vec<String>) = (None, Vec::new());
     for mut step in steps {
-        let mut latest_trigger = None;
+        let (mut latest_trigger, follows_gap) = (None, step.has_gap());
         for event in std::mem::take(&mut step.events) {
             if event.source == Source::Gap
                 && let Some(gap) = groups.iter_mut().rfind(|group| group.is_gap())
@@ -116,6 +120,7 @@ pub(super) fn group(steps: Vec<Step>) -> Vec<Group> {
             if owner.is_none() && !continues {
                 groups.push(Group {
                     file: step.file,
+                    follows_gap,
                     ..Group::default()
                 });
             }
@@ -123,6 +128,14 @@ pub(super) fn group(steps: Vec<Step>) -> Vec<Group> {
             // What starts after an unplanned fencing is its result, whatever was planned before.
             if event.kind == EventKind::Fenced && owner.is_none() {
                 owners.clear();
+            }
+            // A cleanup removes the fail count before the failure, and the scheduler reacts in between.
+            let delay = event
+                .seconds
+                .zip(unexplained.0)
+                .map(|(now, then)| now - then);
+            if event.kind == EventKind::Cleanup && delay.is_some_and(|delay| delay <= AT_ONCE) {
+                owners.extend(unexplained.1.drain(..).map(|subject| (subject, at)));
             }
             // After a gap, an input also shows old events, to which the scheduler has long reacted.
             let age = step.time.zip(event.seconds).map(|(now, then)| now - then);
@@ -141,6 +154,9 @@ pub(super) fn group(steps: Vec<Step>) -> Vec<Group> {
         owners.retain(|subject, _| step.pending.contains(subject));
         if step.planned.is_empty() {
             continue;
+        }
+        if latest_trigger.is_none() {
+            unexplained = (step.time, step.planned.clone());
         }
         let is_open = |last: &Group| last.ended_within(SOON, step.time) && !last.is_gap();
         if latest_trigger.is_none() && !groups.last().is_some_and(is_open) {

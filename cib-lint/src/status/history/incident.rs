@@ -4,7 +4,7 @@ use cib_model::text::quote_value;
 use serde::Serialize;
 
 use super::clauses::{self, Clause};
-use super::event::{Certainty, Event, EventKind};
+use super::event::{Certainty, Event, EventKind, Source};
 use super::evidence::Evidence;
 use super::grouping::Group;
 use super::reaction::Reason;
@@ -49,7 +49,7 @@ impl Incident {
         detail: Detail,
     ) -> Self {
         let events = &group.events;
-        let missing_trigger = missing_trigger(events);
+        let missing_trigger = missing_trigger(&group, &evidence.help);
         let trigger = missing_trigger
             .clone()
             .unwrap_or_else(|| events[0].message.clone());
@@ -66,9 +66,17 @@ impl Incident {
         let clauses = clauses::of(events);
         let later = &clauses[usize::from(missing_trigger.is_none()).min(clauses.len())..];
         let summary = summary(events, outages).unwrap_or_else(|| trigger.clone());
+        let is_in_heading = missing_trigger.as_ref() == Some(&summary);
         let mut rows = rows::of(events, missing_trigger, &reasons, &evidence, detail);
+        if is_in_heading {
+            rows.remove(0);
+        }
         // A single event needs no list.
-        if events.len() == 1 && rows.len() == 1 && summary == trigger && detail == Detail::Brief {
+        if events.len() == 1
+            && rows.len() == 1
+            && summary == events[0].message
+            && detail == Detail::Brief
+        {
             rows.clear();
         }
         rows.extend(findings.iter().map(|text| Row::new("finding", text)));
@@ -103,18 +111,15 @@ impl Incident {
 }
 
 /// Says what is known instead if the first event is not the trigger.
-fn missing_trigger(events: &[Event]) -> Option<String> {
-    let first = &events[0];
-    if let (Some(origin), Some(node)) = (&first.requested_on, &first.node) {
-        let files = if origin.is_empty() {
-            "all nodes".to_owned()
-        } else {
-            quote_value(origin)
-        };
-        return Some(format!(
-            "no input shows why {} was fenced; add the files of {files}",
-            quote_value(node)
-        ));
+fn missing_trigger(group: &Group, help: &str) -> Option<String> {
+    let (events, first) = (&group.events, &group.events[0]);
+    if let (Some(_), Some(node)) = (&first.requested_on, &first.node) {
+        let node = quote_value(node);
+        return Some(format!("no input shows why {node} was fenced; {help}"));
+    }
+    // Something has made the cluster start or stop the resource.
+    if group.follows_gap && first.failure.is_some_and(|failure| !failure.is_monitor) {
+        return Some("no input shows what led to this".to_owned());
     }
     if !first.kind.is_action() && first.certainty != Certainty::Planned {
         return None;
@@ -194,6 +199,17 @@ fn summary(events: &[Event], outages: &[Outage<'_>]) -> Option<String> {
     } else {
         ""
     };
+    // Only a log shows this loss, so no input shows what it took down.
+    let is_unseen = |event: &Event| event.kind == EventKind::Lost && event.source == Source::Record;
+    let outages = if events.iter().any(is_unseen) {
+        &[]
+    } else {
+        outages
+    };
+    let is_open = events
+        .iter()
+        .any(|event| event.certainty == Certainty::Planned);
+    let at_least = if is_open { "at least " } else { "" };
     for has_ended in [true, false] {
         let own = outages
             .iter()
@@ -205,7 +221,7 @@ fn summary(events: &[Event], outages: &[Outage<'_>]) -> Option<String> {
         let (subject, verb) = match &counted(own.map(|outage| outage.service.clone()))[..] {
             [] => continue,
             [(only, _)] => (quote_value(only), "was"),
-            all => (count(all.len(), "service"), "were"),
+            all => (format!("{at_least}{}", count(all.len(), "service")), "were"),
         };
         parts.push(match longest {
             Some(seconds @ ..600) => format!("{subject} {verb} down for up to {seconds}s{since}"),

@@ -19,6 +19,9 @@ use crate::status::wording;
 /// A resource and a node.
 pub(super) type Place = (String, String);
 
+/// The UUID of a controller, and the number of one of its transitions.
+pub(super) type Transition = (String, u32);
+
 pub(super) struct Moment<'h> {
     pub(super) header: &'h Header,
     pub(super) time: Option<i64>,
@@ -68,8 +71,7 @@ pub(super) struct Action {
     pub(super) call: i64,
     /// The time at which a stop began, or any other action ended.
     pub(super) time: Option<i64>,
-    /// The UUID of the controller, and the number of its transition.
-    pub(super) transition: Option<(String, u32)>,
+    pub(super) transition: Option<Transition>,
 }
 
 pub(super) struct Failure {

@@ -97,22 +97,27 @@ pub(super) fn of(
         );
     }
     rows.extend(records.map(|(_, row)| row));
-    // No event shows the action that these explain.
-    rows.extend(
-        reasons
-            .into_iter()
-            .map(|reason| Row::new("decided", &reason.text)),
-    );
+    // No event shows that the node was fenced.
+    let is_of_node = |reason: &&Reason| {
+        events
+            .iter()
+            .any(|event| event.node.as_ref() == Some(&reason.subject))
+    };
+    let reasons = reasons.into_iter().filter(is_of_node);
+    rows.extend(reasons.map(|reason| Row::new("decided", &reason.text)));
     if left_out > 0 {
         rows.push(Row::new(
             "",
             format!("and {}; see --verbose", count(left_out, "more event")),
         ));
     }
-    if events
+    let mut planned = events
         .iter()
-        .any(|event| event.certainty == Certainty::Planned)
-    {
+        .filter(|event| event.certainty == Certainty::Planned);
+    // The node that went on has recorded the result of a fencing.
+    if planned.clone().any(|event| event.kind == EventKind::Fenced) {
+        rows.push(Row::new("", format!("{NO_RESULT}; {}", evidence.help)));
+    } else if planned.next().is_some() {
         rows.push(Row::new("", NO_RESULT));
     }
     rows

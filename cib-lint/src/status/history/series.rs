@@ -173,10 +173,8 @@ impl<'f> Series<'f> {
         }
         self.absent_nodes
             .extend(headers.iter().flat_map(|header| &header.members).cloned());
-        for input in headers
-            .iter()
-            .filter(|header| header.time.is_some() || last_input.is_none())
-        {
+        let is_input = |it: &&Header| it.time.is_some() || self.files[it.file].modified.is_some();
+        for input in headers.iter().filter(is_input) {
             self.absent_nodes.remove(&input.dc);
         }
         drop_losing_partitions(&mut headers);
@@ -189,7 +187,7 @@ impl<'f> Series<'f> {
             .first()
             .map(|entry| format!(" ({})", entry.message));
         StatusError::NoHistory(format!(
-            "a history needs at least two scheduler inputs{}; name the folder /var/lib/pacemaker/pengine of every node, or an archive from `crm_report`",
+            "a history needs at least two scheduler inputs, or a CIB and a record of a fencing{}; name the folder /var/lib/pacemaker/pengine of every node, or an archive from `crm_report`",
             unread.unwrap_or_default()
         ))
     }

@@ -120,7 +120,10 @@ impl Step {
             let is_start = matches!(event.kind, EventKind::Start | EventKind::Promote);
             let is_known = earlier.iter().any(|old| old.message == event.message);
             // The start that is left of a move is no new decision.
-            let is_remainder = is_start && earlier.iter().any(|old| old.subject() == Some(subject));
+            let is_remainder = is_start
+                && earlier
+                    .iter()
+                    .any(|old| old.subject() == Some(subject) && old.kind != EventKind::Stop);
             let has_ended = self.events.iter().any(|done| {
                 done.subject() == Some(subject)
                     && (done.kind == event.kind

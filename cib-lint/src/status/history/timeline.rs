@@ -15,8 +15,10 @@ pub(in crate::status) struct Timeline {
 pub(super) struct Outage<'t> {
     pub(super) service: &'t String,
     pub(super) start: i64,
-    /// `None` if no file shows it running again.
+    /// `None` if no file shows its next start.
     pub(super) end: Option<i64>,
+    /// The first time at which a file shows it running again, which can be after a gap.
+    pub(super) over_by: Option<i64>,
 }
 
 impl Timeline {
@@ -69,7 +71,11 @@ impl Timeline {
                         .get(at + 1)
                         .filter(|(_, nodes)| nodes.is_some())
                         .map(|(time, _)| *time);
+                    let running = phases[at..]
+                        .iter()
+                        .find(|(_, nodes)| nodes.as_ref().is_some_and(|it| !it.is_empty()));
                     outages.push(Outage {
+                        over_by: running.map(|(time, _)| *time),
                         service,
                         start: *start,
                         end,

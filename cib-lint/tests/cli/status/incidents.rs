@@ -33,6 +33,46 @@ fn says_only_what_the_inputs_show() {
     }
 }
 
+/// Returns the series in which `shop` is stopped, and two further inputs: it is told to start two seconds later, and starts.
+fn stop_and_start() -> [String; 4] {
+    let read = |name| std::fs::read_to_string(format!("{}/{name}", series("author"))).unwrap();
+    let (running, stopping) = (read("1.xml"), read("2.xml"));
+    let later = |task: &str, call: u32, time: &str, version: &str| {
+        let operation =
+            format!(r#"operation_key="shop_{task}_0" operation="{task}" call-id="{call}""#);
+        stopping
+            .replace(r#"epoch="6" num_updates="0""#, version)
+            .replace("1780301400", time)
+            .replace("Stopped", "Started")
+            .replace(
+                r#"operation_key="shop_start_0" operation="start" call-id="5""#,
+                &operation,
+            )
+            .replacen("1780299910", time, 1)
+            .replace("5:1:0:", &format!("5:{call}:0:"))
+    };
+    let starting = later("stop", 6, "1780301402", r#"epoch="7" num_updates="0""#);
+    let started = later("start", 7, "1780301403", r#"epoch="7" num_updates="2""#);
+    [running, stopping, starting, started]
+}
+
+#[test]
+fn start_after_a_stop_belongs_to_its_own_change() {
+    let inputs = stop_and_start();
+    let names = ["1.xml", "2.xml", "3.xml", "4.xml"];
+    let files: Vec<_> = names
+        .into_iter()
+        .zip(inputs.iter().map(String::as_bytes))
+        .collect();
+    let text = run(&files, &[&["--history"], &names[..]].concat());
+    let (stop, start) = text.split_once("from Stopped to Started").unwrap();
+    assert!(
+        stop.contains("shop stopped on ash") && !stop.contains("shop started"),
+        "{text}"
+    );
+    assert!(start.contains("shop started on ash"), "{text}");
+}
+
 #[test]
 fn period_selects_incidents() {
     for (flag, is_shown) in [("--since", true), ("--until", false)] {

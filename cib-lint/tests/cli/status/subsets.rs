@@ -228,6 +228,16 @@ fn fenced_node_learns_of_its_fencing() {
 }
 
 #[test]
+fn loss_in_a_log_gives_no_downtime() {
+    let text = dc_crash(&["/node2/syslog", "/node1", ".after.xml"], &[]);
+    assert_contains(
+        &text,
+        &["node1 was fenced", "trigger: node1 left the cluster"],
+    );
+    assert!(!text.contains("from the detection"), "{text}");
+}
+
+#[test]
 fn failover_belongs_to_the_crash() {
     let text = dc_crash(&["/node1", "/node2", ".after.xml"], &[]);
     assert_eq!(text.matches("web moved").count(), 1, "{text}");
