@@ -1,5 +1,6 @@
 //! Items that only the crates of this workspace need. They are not part of the API, and may change in any release.
 
+pub use crate::analysis::dependencies::unordered_within_limit;
 pub use crate::analysis::timeouts::repair::TimeoutRepair;
 pub use crate::analysis::upgrade::rolling::RollingUpgrade;
 #[cfg(feature = "simulation")]

@@ -28,7 +28,7 @@ pub use storage::{
     AddressApart, MountedTwice, addresses_apart, devices_mounted_twice, sources_mounted_twice,
 };
 pub use uncolocated::{ApartReason, Uncolocated, uncolocated};
-pub use unordered::{Unordered, unordered, unordered_stops};
+pub use unordered::{Unordered, unordered, unordered_stops, unordered_within_limit};
 
 use crate::cib::{Colocation, Setting};
 use crate::cluster::{Cluster, ClusterResource, OrderedAction, ResourceElement};

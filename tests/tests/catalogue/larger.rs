@@ -65,3 +65,28 @@ fn unrelated_resources_hide_no_finding() {
     assert!(lost.is_empty(), "{}", lost.join("\n"));
     assert!(kept > 200 && skipped > 0, "{kept}, {skipped}");
 }
+
+#[test]
+fn many_colocated_mounts_are_named_as_skipped() {
+    let rule = ALL
+        .iter()
+        .find(|rule| rule.id == "start-before-needed-resource")
+        .unwrap();
+    for (mounts, is_skipped) in [(16, false), (17, true)] {
+        let mut xml = r#"<resources><group id="g">"#.to_owned();
+        for number in 0..mounts {
+            write!(
+                xml,
+                r#"<primitive id="fs{number}" class="ocf" provider="heartbeat" type="Filesystem"/>"#
+            )
+            .unwrap();
+        }
+        xml += r#"<primitive id="db" class="systemd" type="mariadb"/></group></resources>"#;
+        let cib = format!(
+            "<cib><configuration><crm_config/><nodes/>{xml}<constraints/></configuration></cib>"
+        );
+        let review = linter(&[rule], &rule.bad[0]).review(&[SourceFile::new("cib.xml", cib)]);
+        let mut notes = review.not_checked.iter();
+        assert_eq!(notes.any(|note| note.message.contains(rule.id)), is_skipped);
+    }
+}

@@ -41,8 +41,16 @@ pub fn unordered<'v, 'c>(
     cluster: &'v Cluster<'c>,
     needs: &[Need<'v, 'c>],
 ) -> Vec<Unordered<'v, 'c>> {
+    unordered_within_limit(cluster, needs).0
+}
+
+/// Like [`unordered`]. Also returns whether a set of colocated resources was too large to check.
+pub fn unordered_within_limit<'v, 'c>(
+    cluster: &'v Cluster<'c>,
+    needs: &[Need<'v, 'c>],
+) -> (Vec<Unordered<'v, 'c>>, bool) {
     if !knows_dependencies(cluster) {
-        return Vec::new();
+        return (Vec::new(), false);
     }
     let mut pairs = cluster.colocations();
     pairs.retain(ColocatedPair::is_together);
@@ -53,7 +61,7 @@ pub fn unordered<'v, 'c>(
         .iter()
         .map(|it| (it.dependent().at, it.thing.name))
         .collect();
-    let mut found = Vec::new();
+    let (mut found, mut is_over_limit) = (Vec::new(), false);
     for set in &partition.sets {
         let providers = |kind| providers_for(&partition, set, kind);
         let storage = match providers(ResourceKind::Mount) {
@@ -72,10 +80,11 @@ pub fn unordered<'v, 'c>(
             ),
         ] {
             let dependents = set.of(kind);
-            if providers.is_empty()
-                || dependents.is_empty()
-                || dependents.len().max(providers.len()) > MAX_CHECKED
-            {
+            if providers.is_empty() || dependents.is_empty() {
+                continue;
+            }
+            if dependents.len().max(providers.len()) > MAX_CHECKED {
+                is_over_limit = true;
                 continue;
             }
             let mut reported = HashSet::default();
@@ -97,7 +106,7 @@ pub fn unordered<'v, 'c>(
         .collect();
     let services = unordered_services(cluster, &pairs).into_iter();
     found.extend(services.filter(|it| !reported.contains(&cluster.outermost(it.dependent).at)));
-    found
+    (found, is_over_limit)
 }
 
 /// Returns the services that must run with another service, and that no order constraint names.

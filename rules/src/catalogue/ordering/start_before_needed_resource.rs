@@ -5,6 +5,7 @@ use cib_model::analysis::{self, Need, NeedOrder, Unordered};
 use cib_model::cib::Attr;
 use cib_model::cluster::ClusterResource;
 use cib_model::facts::ResourceKind;
+use cib_model::internal::unordered_within_limit;
 use foldhash::HashSet;
 
 use crate::prelude::*;
@@ -107,8 +108,15 @@ fn check(cx: &mut Context<'_>) {
             finding(cluster, &need),
         ));
     }
-    for unordered in analysis::unordered(cluster, &cx.needs()) {
+    let (unordered, is_over_limit) = unordered_within_limit(cluster, &cx.needs());
+    for unordered in unordered {
         cx.report(finding_by_kind(cluster, &unordered));
+    }
+    if is_over_limit {
+        cx.skip(
+            "more than 16 services, file systems, devices or addresses are colocated",
+            "check their order by hand",
+        );
     }
     let mut reported = HashSet::default();
     let mut is_new = |need: &Need<'_, '_>| {
