@@ -231,6 +231,11 @@ struct Agent {
     #[serde(default)]
     confirms: bool,
     plug: Option<String>,
+    node: Option<String>,
+    #[serde(default)]
+    hypervisor: Vec<String>,
+    #[serde(default)]
+    searches: Vec<String>,
 }
 
 #[derive(Deserialize)]
@@ -242,6 +247,7 @@ struct FenceParameters {
     host_checks: Vec<String>,
     leave_running: Vec<String>,
     answered_by_agent: Vec<String>,
+    since: std::collections::BTreeMap<String, String>,
     ignored: Vec<IgnoredFenceParameter>,
 }
 
@@ -508,6 +514,7 @@ fn write_fence_agents(code: &mut String) -> Result<(), Box<dyn Error>> {
         code,
         "static PLUG_PARAMETERS: &[(&str, &str)] = &{plugs:?};"
     )?;
+    write_agent_roles(code, &agents)?;
     // The public `TargetSyntax` has no variant for these lists.
     let mut with_machines = Vec::new();
     for agent in &mut agents {
@@ -551,6 +558,28 @@ fn write_fence_agents(code: &mut String) -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
+/// Writes the parameters that name the target or its hypervisor. The public `FenceAgent` has no fields for them.
+fn write_agent_roles(code: &mut String, agents: &[Agent]) -> Result<(), Box<dyn Error>> {
+    let (mut nodes, mut hypervisors) = (Vec::new(), Vec::new());
+    for agent in agents {
+        for name in std::iter::once(&agent.name).chain(&agent.also) {
+            nodes.extend(agent.node.as_ref().map(|parameter| (name, parameter)));
+            if !agent.hypervisor.is_empty() {
+                hypervisors.push(format!(
+                    "HypervisorParameters {{ agent: {name:?}, names: &{:?}, searches: &{:?} }}",
+                    agent.hypervisor, agent.searches
+                ));
+            }
+        }
+    }
+    writeln!(
+        code,
+        "static NODE_PARAMETERS: &[(&str, &str)] = &{nodes:?};\nstatic HYPERVISOR_PARAMETERS: &[HypervisorParameters] = &[{}];",
+        hypervisors.join(", ")
+    )?;
+    Ok(())
+}
+
 fn write_fence_parameters(code: &mut String) -> Result<(), Box<dyn Error>> {
     let table = read_table::<FenceParameters>("fence_params.toml")?;
     let mut names = table.parameters;
@@ -566,6 +595,14 @@ fn write_fence_parameters(code: &mut String) -> Result<(), Box<dyn Error>> {
     ] {
         writeln!(code, "static {name}: &[&str] = &{words:?};")?;
     }
+    writeln!(
+        code,
+        "static FENCE_PARAMETERS_SINCE: &[(&str, Version)] = &["
+    )?;
+    for (name, release) in &table.since {
+        writeln!(code, "    ({name:?}, {}),", version_code(release)?)?;
+    }
+    writeln!(code, "];")?;
     let ignored = table.ignored;
     writeln!(
         code,

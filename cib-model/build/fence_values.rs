@@ -26,6 +26,11 @@ struct Check {
     unless: Vec<String>,
     certain: bool,
     repair: bool,
+    early: bool,
+    only: Option<String>,
+    before: Option<String>,
+    source: Option<String>,
+    since: Option<String>,
     problem: String,
     help: String,
 }
@@ -66,14 +71,21 @@ fn write_check(code: &mut String, table: &Table, check: &Check) -> Result<(), Bo
     for (name, part) in &table.patterns {
         pattern = pattern.replace(&format!("<{name}>"), part);
     }
+    if check.since.is_some() && check.source.is_none() {
+        return Err(format!("{agents:?}: a release needs a source").into());
+    }
+    let origin = check.only.as_deref().unwrap_or("any");
     writeln!(
         code,
-        "    ValueCheck {{ agents: &{agents:?}, names: &{:?}, pattern: {pattern:?}, regex: std::sync::OnceLock::new(), must_match: {}, unless: &{:?}, is_certain: {}, has_repair: {}, problem: {:?}, help: {:?} }},",
+        "    ValueCheck {{ agents: &{agents:?}, names: &{:?}, pattern: {pattern:?}, regex: std::sync::OnceLock::new(), must_match: {}, unless: &{:?}, is_certain: {}, has_repair: {}, is_early: {}, origin: PlugOrigin::{}, before: {}, problem: {:?}, help: {:?} }},",
         check.names,
         check.valid.is_some(),
         check.unless,
         check.certain,
         check.repair,
+        check.early,
+        super::variant_name(origin),
+        super::optional_version_code(check.before.as_deref())?,
         check.problem,
         check.help,
     )?;

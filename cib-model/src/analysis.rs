@@ -39,7 +39,7 @@
 //! [`OrderingLoop`], the shortest cycle in it.
 
 mod colocation_conflicts;
-mod dependencies;
+pub(crate) mod dependencies;
 mod ordering_loops;
 pub(crate) mod timeouts;
 pub(crate) mod upgrade;

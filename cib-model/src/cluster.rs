@@ -190,7 +190,7 @@ pub struct Cluster<'c> {
     // For each fence device, the nodes that may use it.
     executors: Vec<OnceLock<Executors>>,
     topology: Topology<'c>,
-    // The IP addresses that resources manage. Only fence device endpoints are compared with them.
+    // The IP addresses that resources manage, each with the index of its primitive.
     address_holders: OnceLock<HashMap<String, usize>>,
     // The endpoint that all fencing of all cluster nodes depends on, if there is one.
     common_endpoint: OnceLock<Option<(facts::Through, String)>>,

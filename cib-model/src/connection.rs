@@ -12,6 +12,7 @@
 //! assert_eq!(defects[0].help, "write `kvm1.example.net`, and set `ipport` to `2222`");
 //! ```
 
+mod command;
 mod conflicts;
 mod file;
 mod host;
@@ -71,6 +72,8 @@ pub enum DefectKind {
     UriParameterIgnored,
     /// A password in a URI.
     UriPassword,
+    /// A setting with which the agent can report success before the machine has stopped.
+    EarlySuccess,
 }
 
 impl Defect {
@@ -164,6 +167,10 @@ fn check_value(agent: &str, metadata: Option<&Agent>, name: &str, value: &str) -
         }
         ConnectionType::Host => host::check(text, HostSyntax::Plain),
         ConnectionType::HostAndPort => host::check(host::without_port(text), HostSyntax::Plain),
+        ConnectionType::HostAndOptions => {
+            host::check(host::without_options(text), HostSyntax::Plain)
+        }
+        ConnectionType::Command => command::check(name, text),
         ConnectionType::SshHost => host::check(text, HostSyntax::Ssh),
         ConnectionType::Port => {
             let default = parameter(name).and_then(|it| it.default.as_deref()?.parse().ok());

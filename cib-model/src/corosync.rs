@@ -13,7 +13,7 @@
 
 mod nodes;
 mod parse;
-mod quorum;
+pub(crate) mod quorum;
 mod release;
 mod totem;
 pub(crate) mod votes;

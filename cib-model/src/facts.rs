@@ -18,6 +18,7 @@ mod connections;
 mod corosync;
 mod dependencies;
 mod drbd;
+pub(crate) mod fence_parameters;
 pub(crate) mod fence_values;
 mod libvirt;
 mod pacemaker;
@@ -52,7 +53,8 @@ pub use dependencies::{
 };
 pub(crate) use dependencies::{Waits, waits};
 pub(crate) use drbd::{DrbdKeyword, DrbdType, drbd_keywords, drbd_keywords_in};
-use fence_values::ValueCheck;
+use fence_parameters::HypervisorParameters;
+use fence_values::{PlugOrigin, ValueCheck};
 pub use libvirt::daemons::{
     DaemonSetting, DaemonSettingKind, DomainType, LibvirtDaemon, daemon_of_driver, daemon_setting,
     daemon_settings, domain_type, domain_types, libvirt_daemon, libvirt_daemons,
@@ -87,7 +89,8 @@ pub use requirements::{AgentRequirement, Demand, ParameterType, needs_notify};
 pub(crate) use requirements::{Within, requirements_of};
 pub use secrets::is_secret;
 pub(crate) use secrets::{
-    PasswordOption, is_secret_setting, password_options, strip_authorization_scheme,
+    PasswordOption, is_password_as_command, is_secret_setting, password_options,
+    strip_authorization_scheme,
 };
 pub use timeouts::{Harm, Inequality, Timer, inequalities};
 pub use units::units_of_agent;

@@ -13,6 +13,7 @@
 //! ```
 
 mod detect;
+pub(crate) mod disk_name;
 mod drbd;
 mod fstab;
 mod lvm;

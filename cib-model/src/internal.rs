@@ -1,5 +1,12 @@
 //! Items that only the crates of this workspace need. They are not part of the API, and may change in any release.
 
+pub use crate::analysis::dependencies::disks::{
+    DataDisk, DiskPath, UnguardedDisk, data_disks, disks_of, sbd_disks, unguarded_disks,
+    uses_reservations,
+};
+pub use crate::analysis::dependencies::infrastructure::{
+    Consumer, InfrastructureNeed, Provided, infrastructure_needs,
+};
 pub use crate::analysis::timeouts::repair::TimeoutRepair;
 pub use crate::analysis::upgrade::rolling::RollingUpgrade;
 #[cfg(feature = "simulation")]
@@ -26,6 +33,7 @@ pub use crate::cluster::plug_defect::{PlugDefect, plug_defect};
 pub use crate::cluster::recorded_failures::ignored_failures;
 pub use crate::cluster::replication::broken_replication;
 pub use crate::cluster::shipping::{MissingAgent, missing_agent, missing_cluster_glue};
+pub use crate::corosync::quorum::heuristics_commands;
 #[cfg(feature = "simulation")]
 pub use crate::diff::objects::placement_summaries;
 #[cfg(feature = "simulation")]
@@ -38,9 +46,11 @@ pub use crate::facts::agent::catalogue::newest_package_of_agent;
 pub use crate::facts::agent::suggestion::similar_fence_agents;
 #[cfg(feature = "readers")]
 pub use crate::facts::command_forms::ToolReleases;
+pub use crate::facts::fence_parameters::{later_release_of_fence_parameter, node_parameter};
 pub use crate::facts::fence_values::{ValueCheck, has_machine_list};
 pub use crate::facts::replication::is_drbd_constraint;
 pub use crate::facts::synonyms::parameter_synonyms;
+pub use crate::host::disk_name::DiskName;
 pub use crate::input::companions::GENERATED_COROSYNC;
 #[cfg(feature = "readers")]
 pub use crate::input::document::play::Play;

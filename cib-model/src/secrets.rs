@@ -21,6 +21,7 @@ mod host;
 mod keywords;
 mod lines;
 mod messages;
+mod misplaced;
 mod prefilter;
 #[cfg(feature = "readers")]
 mod role;
@@ -92,7 +93,9 @@ fn password_in_value(value: &str, closed: bool) -> Option<Range<usize>> {
 /// assert!(!has_secret("ip", "192.0.2.1"));
 /// ```
 pub fn has_secret(name: &str, value: &str) -> bool {
-    facts::is_secret(name) || password_in_value(value, true).is_some()
+    facts::is_secret(name)
+        || facts::is_password_as_command(name, value)
+        || password_in_value(value, true).is_some()
 }
 
 /// Extends a password range by a second secret, which runs from `start` to the end of the value.
@@ -199,6 +202,7 @@ fn xml_secrets(text: &str) -> Vec<Range<usize>> {
     for chunk in wanted {
         search.scan_chunk(chunk);
     }
+    search.found.extend(misplaced::passwords(text));
     let found = merge_ranges(search.found);
     let repeated = exit_reasons::repeated_secrets(text, &found);
     merge_ranges([found, repeated].concat())

@@ -129,6 +129,7 @@ mod corosync {
     pub(super) mod corosync_consensus_short;
     pub(super) mod corosync_crypto_refused;
     pub(super) mod corosync_debug_left_on;
+    pub(super) mod corosync_depends_on_resource;
     pub(super) mod corosync_files_differ;
     pub(super) mod corosync_interface_refused;
     pub(super) mod corosync_key_in_file;
@@ -162,6 +163,7 @@ mod corosync {
 }
 
 mod fencing {
+    pub(super) mod dlm_fencing_disabled;
     pub(super) mod domain_defined_twice;
     pub(super) mod domain_definition_invalid;
     pub(super) mod domain_without_fence_device;
@@ -188,12 +190,14 @@ mod fencing {
     pub(super) mod fence_device_with_several_sets;
     pub(super) mod fence_device_without_ban;
     pub(super) mod fence_device_without_monitor;
+    pub(super) mod fence_disk_name_unstable;
     pub(super) mod fence_domain_numeric;
     pub(super) mod fence_domain_of_another_node;
     pub(super) mod fence_domain_of_other_driver;
     pub(super) mod fence_domain_unknown;
     pub(super) mod fence_endpoint_in_cluster;
     pub(super) mod fence_endpoint_on_target;
+    pub(super) mod fence_file_on_cluster_storage;
     pub(super) mod fence_file_unusable;
     pub(super) mod fence_host_unverified;
     pub(super) mod fence_list_timeout_too_long;
@@ -215,6 +219,7 @@ mod fencing {
     pub(super) mod fence_race;
     pub(super) mod fence_scsi_without_devices;
     pub(super) mod fence_shared_hypervisor;
+    pub(super) mod fence_success_premature;
     pub(super) mod fence_target_not_in_hostlist;
     pub(super) mod fence_target_unknown;
     pub(super) mod fence_timeout_too_short;
@@ -279,12 +284,15 @@ mod fencing {
     pub(super) mod requires_unfencing_without_device;
     pub(super) mod reset_method_reboot;
     pub(super) mod sbd_differs_from_cib;
+    pub(super) mod sbd_disk_not_dedicated;
     pub(super) mod sbd_not_running;
     pub(super) mod sbd_setting_risky;
+    pub(super) mod shared_disk_not_fenced;
     pub(super) mod shared_storage_without_fencing;
     pub(super) mod startup_fencing_disabled;
     pub(super) mod storage_used_before_fencing;
     pub(super) mod timeout_chain_broken;
+    pub(super) mod unfencing_device_banned;
     pub(super) mod watchdog_device_refused;
     pub(super) mod watchdog_fencing_of_two_nodes;
     pub(super) mod watchdog_timeout_automatic;
@@ -472,6 +480,7 @@ mod primitives {
 mod quorum {
     pub(super) mod expected_votes_differ;
     pub(super) mod fence_delay_with_quorum_device;
+    pub(super) mod heuristics_command_fails;
     pub(super) mod heuristics_command_relative;
     pub(super) mod heuristics_without_command;
     pub(super) mod last_man_standing_without_wait_for_all;
@@ -482,10 +491,12 @@ mod quorum {
     pub(super) mod no_quorum_ignored_without_fencing;
     pub(super) mod no_quorum_not_frozen_with_dlm;
     pub(super) mod no_quorum_policy_invalid;
+    pub(super) mod qdevice_algorithm_unsuitable;
     pub(super) mod qdevice_setting_refused;
     pub(super) mod qdevice_votes_mismatch;
     pub(super) mod qdevice_without_model;
     pub(super) mod qnetd_on_member;
+    pub(super) mod quorum_depends_on_one_hypervisor;
     pub(super) mod quorum_depends_on_one_node;
     pub(super) mod quorum_provider_missing;
     pub(super) mod quorum_setting_ignored;

@@ -77,6 +77,8 @@ pub(crate) const DUMMY_AGENT: &str =
 pub(crate) const PACEMAKER_DUMMY_AGENT: &str = pacemaker!("main/agents/ocf/Dummy.in");
 
 pub(crate) const TRENTO: &str = "https://github.com/trento-project/checks";
+pub(crate) const DLM_CONTROLD: &str = "https://manpages.debian.org/dlm_controld.8";
+pub(crate) const FENCE_SCSI: &str = "https://manpages.debian.org/fence_scsi.8";
 pub(crate) const SBD: &str = "https://manpages.debian.org/sbd.8";
 pub(crate) const DRBD_CONF: &str = "https://manpages.debian.org/drbd.conf.5";
 pub(crate) const DRBD_GUIDE: &str = "https://linbit.com/drbd-user-guide/drbd-guide-9_0-en/";

@@ -5,12 +5,15 @@
 //! If several resources provide the same thing, constraints with one of them are enough.
 //!
 //! `inferred` adds needs from the parameters of any agent. `unordered` and `uncolocated` know only the kind of each
-//! resource, and find constraints that are probably missing.
+//! resource, and find constraints that are probably missing. `infrastructure` matches fence devices, SBD and corosync with the
+//! same providers, and `disks` compares the disks of fence devices with those of resources.
 
 mod checker;
 mod colocated;
 mod confined;
+pub(crate) mod disks;
 mod inferred;
+pub(crate) mod infrastructure;
 mod ordered;
 mod partition;
 mod providers;

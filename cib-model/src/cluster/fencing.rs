@@ -293,8 +293,8 @@ impl<'c> Cluster<'c> {
         device: &FenceDevice<'c>,
         node: &str,
     ) -> Option<(Duration, Duration)> {
-        let base = self.device_parameter(device, "pcmk_delay_base");
-        let max = self.device_parameter(device, "pcmk_delay_max");
+        let base = self.fencer_parameter(device, "pcmk_delay_base");
+        let max = self.fencer_parameter(device, "pcmk_delay_max");
         if [base, max]
             .iter()
             .flatten()
@@ -343,7 +343,7 @@ impl<'c> Cluster<'c> {
     pub fn longest_delay(&self, device: &FenceDevice<'c>) -> Option<(Setting<'c>, Duration)> {
         self.first_parameter(device, &["pcmk_delay_base", "pcmk_delay_max"])?;
         let nodes = self.nodes()?;
-        let base = self.device_parameter(device, "pcmk_delay_base");
+        let base = self.fencer_parameter(device, "pcmk_delay_base");
         let is_same_for_all =
             base.is_none_or(|it| device::delay::is_single_delay(it.value.as_str(), self.version));
         let sample_size = if is_same_for_all { 1 } else { usize::MAX };

@@ -3,6 +3,7 @@
 use super::{Cluster, ClusterNode};
 use crate::corosync::votes::Votes;
 use crate::facts::Platform;
+use crate::host::is_same_host;
 use crate::input::Companions;
 
 /// The facts from outside the CIB, which an edited copy of the CIB must keep.
@@ -29,7 +30,8 @@ pub fn with_files_of<'c>(mut cluster: Cluster<'c>, other: &Cluster<'_>) -> Clust
 }
 
 impl Cluster<'_> {
-    /// Returns whether the `online` members keep quorum without the `lost` ones. `None` unless `corosync.conf` has them all.
+    /// Returns whether the `online` members keep quorum without the `lost` hosts, which may be members or run the quorum
+    /// device. `None` unless `corosync.conf` has all members.
     pub(crate) fn keeps_quorum(&self, online: &[&str], lost: &[&str]) -> Option<bool> {
         let votes = self.node_files.votes.as_ref()?;
         let (mut before, mut after) = (Vec::new(), Vec::new());
@@ -40,6 +42,13 @@ impl Cluster<'_> {
             if !lost.iter().any(|name| node.is_named(name)) {
                 after.push(index);
             }
+        }
+        if let Some(host) = &votes.device_host
+            && lost.iter().any(|name| is_same_host(name, host))
+        {
+            let mut votes = votes.clone();
+            votes.device_answers = false;
+            return Some(votes.is_quorate(&before, &after));
         }
         Some(votes.is_quorate(&before, &after))
     }

@@ -41,6 +41,12 @@ pub(super) fn without_port(text: &str) -> &str {
     }
 }
 
+/// Removes the options from `192.0.2.1 -p 6230`.
+pub(super) fn without_options(text: &str) -> &str {
+    text.split_once(" -")
+        .map_or(text, |(host, _)| host.trim_end())
+}
+
 /// Returns whether a host starts with a net-snmp transport prefix, such as `udp6:`.
 pub(super) fn has_snmp_prefix(text: &str) -> bool {
     let prefix = text.split_once(':').map(|(prefix, _)| prefix);

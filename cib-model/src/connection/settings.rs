@@ -20,12 +20,12 @@ pub(super) fn check(
     let failed = checks.iter().find(|check| {
         is_among(name, check.names) && !may_have_one_of(check.unless) && check.rejects(value)
     })?;
-    let mut defect = Defect::fatal(
-        DefectKind::Value,
-        0..value.len(),
-        failed.problem,
-        failed.help,
-    );
+    let kind = if failed.is_early {
+        DefectKind::EarlySuccess
+    } else {
+        DefectKind::Value
+    };
+    let mut defect = Defect::fatal(kind, 0..value.len(), failed.problem, failed.help);
     defect.is_fatal = failed.is_certain;
     if let Some(repaired) = failed.repair(value) {
         defect.help = format!("{}: `{repaired}`", failed.help);

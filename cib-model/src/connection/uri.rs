@@ -200,6 +200,9 @@ fn check_file(
     fact: &UriParameterFact,
     parameter: &UriParameter<'_>,
 ) -> Option<Defect> {
+    if fact.name == "socket" && parameter.value.text.ends_with("-sock-ro") {
+        return Some(read_only_socket_defect(&parameter.value));
+    }
     let is_key = fact.kind == UriValueType::PrivateKey;
     // The ssh command expands `~` in the key, and the hypervisor's shell in the socket.
     let transport = uri.transport_name().to_ascii_lowercase();
@@ -216,6 +219,18 @@ fn check_file(
         defect.range = parameter.name.range.clone();
     }
     Some(defect)
+}
+
+/// Describes a read-only socket. The monitor succeeds through it, but libvirt forbids `destroy` (tested with 9.0).
+fn read_only_socket_defect(path: &UriPart<'_>) -> Defect {
+    let writable = path.text.trim_end_matches("-ro");
+    let defect = Defect::fatal(
+        DefectKind::Value,
+        path.range.clone(),
+        "names a read-only socket: the monitor succeeds, but libvirt refuses to stop a domain",
+        format!("write the writable socket, {}", quote_value(writable)),
+    );
+    defect.with_replacement(writable)
 }
 
 /// Finds values that libvirt rejects only with ssh (`remoteGetUNIXSocket`, `virNetClientSSHHelperCommand`).

@@ -97,3 +97,15 @@ impl<'a, 'c> QuorumDevice<'a, 'c> {
         self.net("algorithm").map_or("ffsplit", |entry| entry.value)
     }
 }
+
+/// Iterates over the `exec_` entries of the quorum device's heuristics.
+pub fn heuristics_commands<'a, 'c>(
+    conf: &'a CorosyncConf<'c>,
+) -> impl Iterator<Item = &'a Entry<'c>> {
+    conf.entries().iter().filter(|entry| {
+        entry.key.starts_with("exec_")
+            && conf
+                .section_of(entry)
+                .is_some_and(|section| section.path == "quorum.device.heuristics")
+    })
+}

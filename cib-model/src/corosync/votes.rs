@@ -8,8 +8,12 @@ use super::{CorosyncConf, EvenSplit, Member};
 #[derive(Debug, Clone)]
 pub(crate) struct Votes {
     pub(crate) members: Vec<Voter>,
-    /// The votes of the quorum device, which is assumed to answer.
+    /// The votes of the quorum device.
     device: u64,
+    /// The host that runs the quorum device.
+    pub(crate) device_host: Option<String>,
+    /// Whether the quorum device gives its votes to the partition.
+    pub(crate) device_answers: bool,
     split: EvenSplit,
     tie_breaker: Option<u64>,
     /// Whether `last_man_standing` lowers the expected votes after nodes have left.
@@ -34,7 +38,9 @@ impl Votes {
         };
         let all: Vec<_> = (0..self.members.len()).collect();
         let expected = sum(if self.shrinks { before } else { &all });
-        match (sum(after).saturating_mul(2).cmp(&expected), self.split) {
+        let missing = if self.device_answers { 0 } else { self.device };
+        let present = sum(after).saturating_sub(missing);
+        match (present.saturating_mul(2).cmp(&expected), self.split) {
             (Ordering::Greater, _) | (Ordering::Equal, EvenSplit::Both) => true,
             (Ordering::Equal, EvenSplit::TieBreaker) => {
                 self.tie_breaker.is_some()
@@ -55,7 +61,10 @@ impl<'c> CorosyncConf<'c> {
             id: member.id(),
             votes: member.votes(),
         };
+        let host = self.quorum_device().and_then(|device| device.net("host"));
         Some(Votes {
+            device_host: host.map(|entry| entry.value.to_owned()),
+            device_answers: true,
             members: self.members().iter().map(voter).collect(),
             device: self.counted_votes()? - self.node_votes()?,
             split: self.even_split()?,

@@ -37,7 +37,9 @@ pub(crate) struct ConnectionParameter {
 pub(crate) enum ConnectionType {
     Host,
     HostAndPort,
+    HostAndOptions,
     SshHost,
+    Command,
     Port,
     File,
     PrivateKey,

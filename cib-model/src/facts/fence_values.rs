@@ -5,7 +5,17 @@ use std::sync::OnceLock;
 use regex_lite::Regex;
 
 use super::{MACHINE_LIST_AGENTS, MISTAKEN_NAMES, PLUG_CHECKS, SETTING_CHECKS};
-use crate::value::placeholder;
+use crate::value::{Version, placeholder};
+
+/// The plugs to which a check applies.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum PlugOrigin {
+    Any,
+    /// The agent receives the plug in its parameter `key`.
+    Key,
+    /// The plug is the name of the node.
+    NodeName,
+}
 
 /// A condition on a plug, or on the value of a parameter.
 #[derive(Debug)]
@@ -17,6 +27,11 @@ pub struct ValueCheck {
     pub(super) must_match: bool,
     pub(super) has_repair: bool,
     pub(crate) unless: &'static [&'static str],
+    /// Whether the agent works with a rejected value, but can report success too early.
+    pub(crate) is_early: bool,
+    pub(crate) origin: PlugOrigin,
+    /// The first Pacemaker release that ships with agents to which the check does not apply.
+    pub(crate) before: Option<Version>,
     /// Whether fencing is certain to fail with a rejected value.
     pub is_certain: bool,
     /// The description of the mistake.

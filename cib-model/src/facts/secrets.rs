@@ -5,6 +5,7 @@ use super::{
     SECRET_NAMES, SECRET_PARTS, SECRET_SETTING_PARTS, SECRET_SETTINGS, SECRET_WORD_PARTS,
     SECRET_WORDS,
 };
+use crate::value::placeholder;
 
 /// Returns whether a parameter name, even a misspelled one, indicates a secret value. Ignores case and word separators.
 ///
@@ -28,6 +29,19 @@ pub fn is_secret(name: &str) -> bool {
         || SECRET_WORD_PARTS.iter().any(|part| name.contains(part))
         || is_typo_of_secret(name.text, &whole);
     looks_secret && !has_non_secret_suffix(&whole)
+}
+
+/// Returns whether a parameter that takes a command has a password instead: `password_script=Winter2026!`.
+///
+/// A single word counts as a program only if it is written like `get-password` or `bmc.sh`.
+pub(crate) fn is_password_as_command(name: &str, value: &str) -> bool {
+    let Some(subject) = name.strip_suffix("_script") else {
+        return false;
+    };
+    let is_of_program = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || "-_.".contains(c);
+    let is_program = value.chars().all(is_of_program) && value.contains(['-', '_', '.']);
+    let is_word = !value.is_empty() && !value.contains(|c: char| c == '/' || c.is_whitespace());
+    subject.contains("passw") && is_word && !is_program && !placeholder::is_unknown(value)
 }
 
 /// Returns whether a setting in `corosync.conf` or in a libvirt daemon's configuration has a secret value.

@@ -11,6 +11,7 @@ mod nesting;
 pub(super) mod prompt;
 mod quoting;
 mod scanner;
+mod secret_expansion;
 mod semicolon;
 mod variables;
 pub(super) mod words;

@@ -12,7 +12,7 @@ use cib_model::cluster::{
 use cib_model::connection::Defect;
 use cib_model::drill::Drill;
 use cib_model::facts::AgentSuggestion;
-use cib_model::internal::similar_fence_agents;
+use cib_model::internal::{InfrastructureNeed, infrastructure_needs, similar_fence_agents};
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
 use crate::context::Context;
@@ -45,6 +45,7 @@ pub(crate) struct QueryCache<'c> {
     pub(super) host_lists: OnceLock<Arc<Diagnoses<'c>>>,
     has_unfenceable_node: OnceLock<bool>,
     needs: OnceLock<SharedList<Need<'c, 'c>>>,
+    infrastructure_needs: OnceLock<SharedList<InfrastructureNeed<'c, 'c>>>,
     uncolocated: OnceLock<SharedList<Uncolocated<'c, 'c>>>,
     unmet_requirements: OnceLock<SharedList<UnmetRequirement<'c, 'c>>>,
     orders: OnceLock<SharedList<ExpandedOrder<'c>>>,
@@ -124,6 +125,12 @@ impl<'c> Context<'c> {
                 .is_some()
         };
         *self.cache.has_unfenceable_node.get_or_init(find)
+    }
+
+    /// Returns the cached result of [`infrastructure_needs`].
+    pub(crate) fn infrastructure_needs(&self) -> SharedList<InfrastructureNeed<'c, 'c>> {
+        let find = || infrastructure_needs(self.cluster, self.companions, self.hosts).into();
+        Arc::clone(self.cache.infrastructure_needs.get_or_init(find))
     }
 
     /// Returns the cached result of [`analysis::needs`].

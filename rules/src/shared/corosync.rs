@@ -5,6 +5,7 @@ use cib_model::cluster::{NoQuorumPolicy, NodeFencing};
 use cib_model::corosync::{CorosyncConf, Entry, Member};
 use cib_model::facts::CorosyncValue;
 use cib_model::input::{FileId, InFile};
+use cib_model::internal::heuristics_commands;
 use cib_model::text::{prose_list, quote_value};
 
 use crate::context::Context;
@@ -56,6 +57,15 @@ pub(crate) fn has_quorum_device(cx: &Context<'_>) -> bool {
     let corosync_confs = corosync_confs(cx);
     let mut devices = corosync_confs.iter().map(|conf| conf.quorum_device());
     respects_quorum && devices.any(|device| device.is_some())
+}
+
+/// Returns the heuristics commands that `corosync-qdevice` runs.
+pub(crate) fn active_heuristics<'a, 'c>(conf: &'a CorosyncConf<'c>) -> Vec<&'a Entry<'c>> {
+    let mode = conf.value("quorum.device.heuristics.mode");
+    if !mode.is_some_and(|mode| matches!(mode.value, "on" | "sync")) {
+        return Vec::new();
+    }
+    heuristics_commands(conf).collect()
 }
 
 /// Returns the fencing of both members of a two-node cluster, if a split causes a fence race that only delays decide.

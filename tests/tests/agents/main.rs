@@ -7,4 +7,5 @@ mod fence_agents;
 mod parameters;
 mod platforms;
 mod reload;
+mod reservations;
 mod validation;

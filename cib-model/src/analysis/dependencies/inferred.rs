@@ -4,7 +4,7 @@
 use super::is_collective;
 use super::providers::resources_with_needs;
 use super::providers::waits_for_dependencies;
-use super::providers::{Requirement, Supply};
+use super::providers::{Requirement, Supply, thing_of_path};
 use crate::cib::Setting;
 use crate::cluster::paths;
 use crate::cluster::{Cluster, ClusterResource, OrderAction, ResolvedPrimitive, ResourceElement};
@@ -60,11 +60,7 @@ pub(super) fn inferred_requirements<'v, 'c>(
                 ..requirement
             };
             for path in paths_in(setting.value.as_str()) {
-                let thing = if path.starts_with("/dev/") {
-                    facts::DEVICE
-                } else {
-                    facts::MOUNT
-                };
+                let thing = thing_of_path(&path);
                 requirements.push(named(Requirement::local(dependent, thing, path)));
             }
             let mentioned = hosts_in(setting.value.as_str())
@@ -199,13 +195,13 @@ fn searchable_parameters<'p, 'c>(
 
 /// Returns the absolute paths in a value such as `--data=/srv/db -v /srv/www:/www`. The part after a colon is in a
 /// container or on another host.
-fn paths_in(value: &str) -> impl Iterator<Item = String> {
+pub(super) fn paths_in(value: &str) -> impl Iterator<Item = String> {
     let words = value.split([' ', '\t', ',', ';', '=', '"', '\'']);
     words.filter_map(|word| paths::normalize(word.split(':').next()?))
 }
 
 /// Returns the words that may be IP addresses in a value such as `nfs://10.0.0.1:2049 [fd00::1]:80`.
-fn hosts_in(value: &str) -> impl Iterator<Item = &str> {
+pub(super) fn hosts_in(value: &str) -> impl Iterator<Item = &str> {
     let words = value.split(|it: char| !it.is_ascii_alphanumeric() && !matches!(it, '.' | ':'));
     words.flat_map(|word| word.split(if word.contains('.') { ':' } else { ' ' }))
 }

@@ -77,11 +77,7 @@ pub(super) fn requirements<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<Requirement<
         }
         requirements.extend(disks_of_guest(cluster, primitive).map(|path| Requirement {
             dependent,
-            thing: if path.starts_with("/dev/") {
-                facts::DEVICE
-            } else {
-                facts::MOUNT
-            },
+            thing: thing_of_path(&path),
             value: path,
             named: None,
             is_anywhere_enough: false,
@@ -89,6 +85,15 @@ pub(super) fn requirements<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<Requirement<
         }));
     }
     requirements
+}
+
+/// Returns whether a path needs a device or a mount.
+pub(super) fn thing_of_path(path: &str) -> Thing {
+    if path.starts_with("/dev/") {
+        facts::DEVICE
+    } else {
+        facts::MOUNT
+    }
 }
 
 /// Iterates over the paths of the disks of a `VirtualDomain`, if its definition was given.
@@ -205,24 +210,36 @@ impl<'s, 'v, 'c> SupplyIndex<'s, 'v, 'c> {
     /// Returns the providers for a requirement in document order. For a path, only the innermost provided directory
     /// counts.
     pub(super) fn providers(&self, requirement: &Requirement<'v, 'c>) -> &[&'s Supply<'v, 'c>] {
+        self.providers_for(
+            requirement.thing,
+            &requirement.value,
+            Some(requirement.dependent),
+        )
+    }
+
+    /// Like [`SupplyIndex::providers`], but the `dependent` need not be a resource.
+    pub(super) fn providers_for(
+        &self,
+        thing: Thing,
+        value: &str,
+        dependent: Option<&ClusterResource<'c>>,
+    ) -> &[&'s Supply<'v, 'c>] {
         let of = |value: &str| {
-            let providers = self
-                .by_value
-                .get(requirement.thing.name)
-                .and_then(|it| it.get(value));
+            let providers = self.by_value.get(thing.name).and_then(|it| it.get(value));
             let providers = providers.map_or(&[][..], Vec::as_slice);
             // A resource that mounts on a directory does not depend on other mounts on that directory.
-            let is_own = !supplies_of_resource(providers, requirement.dependent.at).is_empty();
+            let is_own = dependent
+                .is_some_and(|dependent| !supplies_of_resource(providers, dependent.at).is_empty());
             if is_own { &[] } else { providers }
         };
-        if !requirement.thing.nested {
-            return of(&requirement.value);
+        if !thing.nested {
+            return of(value);
         }
-        if requirement.thing == facts::DEVICE && paths::is_numbered_drbd(&requirement.value) {
+        if thing == facts::DEVICE && paths::is_numbered_drbd(value) {
             return &self.numbered_drbd;
         }
-        let volume = paths::logical_volume(&requirement.value);
-        let names = std::iter::once(requirement.value.as_str()).chain(volume.as_deref());
+        let volume = paths::logical_volume(value);
+        let names = std::iter::once(value).chain(volume.as_deref());
         let mut providers = names.flat_map(paths::ancestors).map(of);
         providers.find(|it| !it.is_empty()).unwrap_or_default()
     }

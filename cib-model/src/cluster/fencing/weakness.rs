@@ -3,12 +3,13 @@
 mod bmc;
 pub(super) mod hypervisor;
 
+use std::net::IpAddr;
+
 use super::attempt::{FencingStep, StepDevice};
 use super::named_nodes::fencing_members;
 use super::{Endpoint, FenceDevice};
-use crate::cib::Attr;
 use crate::cluster::{Cluster, ClusterNode, ResolvedPrimitive};
-use crate::facts::Through;
+use crate::facts::{self, Through};
 use crate::input::Companions;
 use crate::text::hash::HashMap;
 
@@ -109,25 +110,32 @@ impl<'c> Cluster<'c> {
 
     /// Returns the primitive that manages the endpoint's address, as the `ip` of `IPaddr2` or a similar agent.
     pub fn holder_of(&self, endpoint: &Endpoint<'_>) -> Option<&ResolvedPrimitive<'c>> {
+        self.address_holder(&endpoint.host)
+    }
+
+    /// Returns the primitive that manages an IP address.
+    pub(crate) fn address_holder(&self, address: &str) -> Option<&ResolvedPrimitive<'c>> {
         let at = self
             .address_holders
             .get_or_init(|| self.find_address_holders());
-        self.primitives.get(*at.get(&endpoint.host)?)
+        if at.is_empty() {
+            return None;
+        }
+        self.primitives.get(*at.get(&canonical_address(address))?)
     }
 
     /// Maps each IP address that a primitive manages to the index of the first such primitive.
     fn find_address_holders(&self) -> HashMap<String, usize> {
-        let primitives = self.primitives().iter().enumerate();
-        let addresses = primitives.filter(|(_, primitive)| {
-            let agent = primitive.agent().map_or("", Attr::as_str);
-            primitive.class() == "ocf" && agent.starts_with("IPaddr")
-        });
         let mut holders = HashMap::default();
-        for (at, primitive) in addresses {
-            if let Some(ip) = self.parameter(primitive, "ip") {
-                // Use lowercase as endpoints do, because IPv6 addresses contain letters.
-                let ip = ip.value.as_str().trim().to_ascii_lowercase();
-                holders.entry(ip).or_insert(at);
+        for (at, primitive) in self.primitives().iter().enumerate() {
+            let needs = facts::agent_needs(&primitive.checked_agent_name());
+            let gives = needs.into_iter().flat_map(|needs| needs.gives);
+            for given in gives.filter(|given| given.source.thing == facts::ADDRESS) {
+                for (address, _) in self.expand_name_pattern(primitive, given.source.value) {
+                    if !address.is_empty() {
+                        holders.entry(canonical_address(&address)).or_insert(at);
+                    }
+                }
             }
         }
         holders
@@ -163,6 +171,15 @@ impl<'c> Cluster<'c> {
             found = Some(required_endpoint(&stopping_paths(&steps), &same)?);
         }
         found.map(|found| (found.through, found.host))
+    }
+}
+
+/// Returns one spelling of an address: `[2001:DB8:0::1]` is `2001:db8::1`.
+fn canonical_address(text: &str) -> String {
+    let text = text.trim().trim_matches(['[', ']']);
+    match text.parse::<IpAddr>() {
+        Ok(address) => address.to_string(),
+        Err(_) => text.to_ascii_lowercase(),
     }
 }
 

@@ -110,9 +110,11 @@ impl<'c> Cluster<'c> {
             let matches = |wanted: &&str| match *wanted {
                 "*" => !value.is_empty(),
                 "true" => TRUE_WORDS.contains(&value),
-                wanted => wanted.strip_prefix('~').map_or(wanted == value, |part| {
-                    value.to_ascii_lowercase().contains(part)
-                }),
+                wanted => match wanted.split_at_checked(1) {
+                    Some(("~", part)) => value.to_ascii_lowercase().contains(part),
+                    Some(("^", start)) => value.to_ascii_lowercase().starts_with(start),
+                    _ => wanted == value,
+                },
             };
             (!setting.conditional).then(|| values.iter().any(matches))
         };

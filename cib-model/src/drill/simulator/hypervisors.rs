@@ -42,7 +42,9 @@ impl<'v> Drill<'v, '_> {
         let Some(hypervisor) = self.hypervisors().iter().find(|it| it.host == host) else {
             return Vec::new();
         };
-        let lost: Vec<_> = hypervisor.guests.iter().map(|guest| &*guest.name).collect();
+        let mut lost: Vec<_> = hypervisor.guests.iter().map(|guest| &*guest.name).collect();
+        // The host may also run the quorum device.
+        lost.push(host);
         let loses_quorum = acts_without(self, &lost)
             .or_else(|| self.cluster.has_quorum_without(hypervisor))
             == Some(false);

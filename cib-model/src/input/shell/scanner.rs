@@ -6,7 +6,9 @@ use super::expansion::Context;
 use super::loops::{self, Loops, MAX_REPEATED_KIB};
 use super::nesting::Nesting;
 use super::variables::{Assignments, Variables};
-use super::{Command, Line, Separator, Syntax, line_end, quoting, semicolon, words};
+use super::{
+    Command, Line, Separator, Syntax, line_end, quoting, secret_expansion, semicolon, words,
+};
 use crate::input::draft::{SpannedText, values};
 use crate::text::{Span, SyntaxError};
 
@@ -314,6 +316,9 @@ span: self.span(0..0),
     fn push_word(&mut self, range: Range<usize>, command: &mut Command) {
         let span = self.span(range.clone());
         command.span = Some(command.span.map_or(span, |it| it.union(span)));
+        if !command.words.is_empty() && command.error.is_none() {
+            command.error = secret_expansion::check(self.script, range.clone());
+        }
         let fields = self.fields(range, command);
         command.words.extend(fields);
     }

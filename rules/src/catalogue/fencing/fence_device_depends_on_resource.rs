@@ -2,11 +2,14 @@
 
 use cib_model::cib::{Attr, Colocation, Order};
 use cib_model::cluster::{ClusterResource, OrderKind};
+use cib_model::facts::FenceAgent;
+use cib_model::internal::{Consumer, Provided};
 use cib_model::value::{IdRef, Score};
 use cib_model::{Cluster, Span};
 use foldhash::HashSet;
 
 use crate::prelude::*;
+use crate::shared::infrastructure::describe_need;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-depends-on-resource",
@@ -15,12 +18,12 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     since: "0.1.0",
     summary: "A fence device depends on a resource of its own cluster, or the reverse",
-    why: "When a node must be fenced, this resource may have failed too. An address that the cluster manages \
-          can be missing, or active on the node that does not answer: it cannot move before this node is \
+    why: "When a node must be fenced, this resource may have failed too. An address or a virtual \
+          machine that the cluster manages can be missing, or active on the node that does not answer: it cannot move before this node is \
           fenced. A constraint keeps the device from starting, and so from being monitored, until the resource \
           runs. Pacemaker can still fence with the device. A service that depends on a fence device restarts or stops \
           whenever the BMC or the hypervisor does not answer.",
-    remedy: "Use an address that does not depend on the cluster, and remove the constraint.",
+    remedy: "Use a host that does not depend on the cluster, and remove the constraint.",
     references: &[references::FENCING],
     bad: &[Example::new(
         "An address that the cluster manages",
@@ -58,29 +61,7 @@ pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Connections, FencingEf
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    for device in cluster.fence_devices() {
-        let Some(endpoint) = cluster.endpoint(device) else {
-            continue;
-        };
-        let Some(holder) = cluster.holder_of(&endpoint) else {
-            continue;
-        };
-        let message = format!(
-            "the fence device {} needs the address {} of the resource {}: fencing fails when this resource is stopped",
-            quote_value(device.id()),
-            quote_value(&endpoint.host),
-            quote_value(holder.id())
-        );
-        let place = holder.primitive.id.as_ref();
-        cx.report(
-            Finding::for_device(device, endpoint.span(), message)
-                .related(
-                    place.map_or(holder.primitive.place.tag, Attr::span),
-                    "manages the address",
-                )
-                .help("use an address that the cluster does not manage"),
-        );
-    }
+    check_needs(cx);
     let orders = cluster.cib.orders().filter(|order| is_mandatory(order));
     let orders = orders.map(|order| (&order.id, &order.then, &order.first));
     let drawn = |colocation: &&Colocation<'_>| {
@@ -99,6 +80,38 @@ fn check(cx: &mut Context<'_>) {
         }
     }
     check_dependent_services(cx, &devices);
+}
+
+/// Reports the addresses, machines and disks of devices that resources provide.
+fn check_needs(cx: &mut Context<'_>) {
+    for need in cx.infrastructure_needs().iter() {
+        let Consumer::FenceDevice(device, _) = need.consumer else {
+            continue;
+        };
+        let help = match need.kind {
+            Provided::Address => "use an address that the cluster does not manage",
+            // A BMC is often named after its machine: `vm1.ipmi.example.com`.
+            Provided::Machine if device.known.is_some_and(FenceAgent::is_onboard) => continue,
+            Provided::Machine => {
+                "run this machine outside the cluster, or add a fencing level that works without it"
+            }
+            Provided::Device => {
+                "list the shared disks themselves, not a device that the cluster builds on them"
+            }
+            // `fence-file-on-cluster-storage` has the remedy for files.
+            Provided::Mount => continue,
+        };
+        let message = format!(
+            "the fence device {} needs {}: fencing fails when this resource is stopped",
+            quote_value(device.id()),
+            describe_need(need)
+        );
+        cx.report(
+            Finding::for_device(device, need.span, message)
+                .provided_by(need)
+                .help(help),
+        );
+    }
 }
 
 /// Returns the ids of the fence devices, and of the groups and clones that have nothing else.

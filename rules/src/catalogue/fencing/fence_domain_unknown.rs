@@ -1,6 +1,7 @@
 //! `fence-domain-unknown`: a fence device names a domain that no given file defines
 
 use cib_model::cluster::FencedDomain;
+use cib_model::host::is_same_host;
 use cib_model::input::{Companions, InFile};
 use cib_model::internal::suggest_name;
 use cib_model::libvirt::Domain;
@@ -95,8 +96,11 @@ fn finding(
     let finding = Finding::for_device(machine.device, machine.span, message);
     let names = companions.domains.iter().filter_map(|domain| domain.name());
     let meant = suggest_name(machine.domain, names);
-    let mut free_domains = free.iter().filter(|_| meant.is_some());
-    let near = free_domains.find(|domain| domain.name() == meant);
+    // `web1.example.com` and `web1`: one of them has a DNS domain.
+    let is_meant = |name: &str| meant == Some(name) || is_same_host(name, machine.domain);
+    let near = free
+        .iter()
+        .find(|domain| domain.name().is_some_and(is_meant));
     let Some((near, name)) = near.and_then(|near| Some((near, near.name.as_ref()?))) else {
         // The domain is surely missing only if there is one host and its files are given. Another host's files may be
         // omitted.
@@ -109,7 +113,16 @@ fn finding(
             .severity(severity)
             .help("write the domain as `virsh list --all` prints it, or pass its file too");
     };
+    let domain = quote_value(&name.text);
+    let help = if machine.domain == machine.node && machine.device.agent().starts_with("fence_") {
+        format!(
+            "map {} to its domain in `pcmk_host_map`: did you mean {domain}?",
+            quote_value(machine.node)
+        )
+    } else {
+        format!("did you mean {domain}?")
+    };
     finding
         .related_in(near.file, name.span, "a domain without a fence device")
-        .help(format!("did you mean {}?", quote_value(&name.text)))
+        .help(help)
 }

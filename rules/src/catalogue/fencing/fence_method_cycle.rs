@@ -55,11 +55,13 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for (device, setting) in cluster.fence_parameters_named(|name| name == "method") {
         // SBD ignores `method`: it reads the message on the disk, and has only one way to stop the node.
-        let ignores_method =
-            |agent: &FenceAgent| agent.heuristic || agent.through == Some(Through::Disk);
-        if setting.value.as_str() != "cycle"
+        // `fence_gce` resets by default, and waits until the cloud has completed the reset.
+        let is_safe = |agent: &FenceAgent| {
+            agent.heuristic || agent.through == Some(Through::Disk) || agent.name == "fence_gce"
+        };
+        if !setting.value.as_str().eq_ignore_ascii_case("cycle")
             || !device.agent().starts_with("fence_")
-            || device.known.is_some_and(ignores_method)
+            || device.known.is_some_and(is_safe)
         {
             continue;
         }

@@ -3,6 +3,7 @@
 use cib_model::cib::{Attr, Setting};
 use cib_model::cluster::{FenceDevice, ResolvedPrimitive};
 use cib_model::facts::{self, FenceAction};
+use cib_model::internal::later_release_of_fence_parameter;
 use cib_model::{Cluster, Span, Version};
 
 use crate::prelude::*;
@@ -18,7 +19,7 @@ pub(crate) const RULE: Rule = Rule {
           agent reads `stonith-timeout` of a device. `external/libvirt` lists `reboot_method` as a parameter, \
           but reads `reset_method`. `action` never reaches the agent: Pacemaker 3.0 and later ignore it. \
           Earlier releases use `action=\"off\"` as `pcmk_reboot_action`, so nodes that stayed off restart \
-          after an upgrade.",
+          after an upgrade. A release also ignores the `pcmk_` parameters of later ones.",
     remedy: "Remove the parameter. `pcmk_reboot_action` and `pcmk_off_action` set the action of a device, \
           `pcmk_reboot_timeout` and `pcmk_off_timeout` its time; `stonith-action` and `stonith-timeout` are \
           cluster options. `cib-lint --fix` removes the parameter, or renames an `action` that still has an \
@@ -60,6 +61,7 @@ pub(crate) const TRAITS: Traits = Traits {
 };
 
 fn check(cx: &mut Context<'_>) {
+    check_release(cx);
     let cluster = cx.cluster;
     let is_ignored = |primitive: &ResolvedPrimitive<'_>, name: &str| {
         let agent = primitive.agent().map_or("", Attr::as_str);
@@ -98,6 +100,24 @@ fn check(cx: &mut Context<'_>) {
                 .help(help)
                 .fix_by_removing(cluster, setting.pair, safety),
         );
+    }
+}
+
+/// Reports the `pcmk_` parameters that are newer than the release.
+fn check_release(cx: &mut Context<'_>) {
+    let release = cx.cluster.version;
+    let is_recent =
+        |name: &str| later_release_of_fence_parameter(name, Version::new(0, 0, 0)).is_some();
+    for (device, setting) in cx.cluster.fence_parameters_named(is_recent) {
+        if let Some(since) = later_release_of_fence_parameter(setting.name, release) {
+            let name = quote_value(setting.name);
+            let message = format!(
+                "Pacemaker {release} ignores {name} of the fence device {} (new in {since})",
+                quote_value(device.id())
+            );
+            let help = format!("remove {name}, or upgrade to Pacemaker {since} or later");
+            cx.report(Finding::for_device(device, name_span(&setting), message).help(help));
+        }
     }
 }
 

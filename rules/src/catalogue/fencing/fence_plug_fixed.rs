@@ -2,8 +2,8 @@
 
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, Target, Targets, host_name};
-use cib_model::facts::FenceAgent;
-use cib_model::internal::{fencing_members, switched_machines};
+use cib_model::facts::{FenceAgent, Through};
+use cib_model::internal::{fencing_members, node_parameter, switched_machines};
 
 use crate::host_lists::evidence::may_switch_host;
 use crate::prelude::*;
@@ -68,9 +68,10 @@ fn check(cx: &mut Context<'_>) {
         let (message, help) = if has_several_machines(cluster, device) {
             (
                 format!("the fence device {id} always {does}, whichever node must be fenced"),
-                if device.resource.is_of_cluster_glue() {
+                if device.resource.is_of_cluster_glue() || node_parameter(device.agent()).is_some()
+                {
                     format!(
-                        "remove `{}`, so that the agent searches for the name of the node",
+                        "remove `{}`, so that the agent uses the name of the node",
                         plug.name
                     )
                 } else {
@@ -139,7 +140,8 @@ fn contradicting_target<'d, 'c>(
     fixed: &str,
 ) -> Option<&'d Target<'c>> {
     let target = device.only_target()?;
-    let uses_plugs = !device.known.is_some_and(FenceAgent::is_onboard);
+    let uses_plugs = !device.known.is_some_and(FenceAgent::is_onboard)
+        && node_parameter(device.agent()).is_none();
     (uses_plugs && target.plug?.replace('\\', "") != fixed).then_some(target)
 }
 
@@ -157,9 +159,10 @@ fn fences_only_peer(cluster: &Cluster<'_>, device: &FenceDevice<'_>, plug: &str)
 /// names: it lists plugs, or reports the status of its fixed plug.
 fn has_no_target(cluster: &Cluster<'_>, device: &FenceDevice<'_>) -> bool {
     const TARGET_PARAMETERS: [&str; 3] = ["pcmk_host_list", "pcmk_host_map", "pcmk_host_check"];
-    // BMCs have no plugs, and storage agents use keys instead.
+    // BMCs have no plugs, and a storage switch may serve only one node.
     let has_plugs = |agent: &FenceAgent| {
-        !agent.is_onboard() && !agent.storage && !agent.heuristic && !agent.testing
+        let is_storage_switch = agent.storage && agent.through != Some(Through::Disk);
+        !agent.is_onboard() && !is_storage_switch && !agent.heuristic && !agent.testing
     };
     device.known.is_some_and(has_plugs)
         && device.targets == Targets::Unknown

@@ -3,6 +3,7 @@
 use cib_model::Cluster;
 use cib_model::cib::Setting;
 use cib_model::cluster::{FenceDevice, NodeKind, Targets};
+use cib_model::facts::is_secret;
 use cib_model::internal::{
     PlugDefect, PlugSource, SwitchedMachine, ValueCheck, plug_defect, switched_machines,
 };
@@ -18,7 +19,8 @@ pub(crate) const RULE: Rule = Rule {
     summary: "A fence agent cannot find a machine by the plug that it receives",
     why: "Pacemaker passes the name of the node to the agent, unless `pcmk_host_map` or `plug` has another value. \
           Many agents need something else: `fence_aws` an instance id, `fence_pve` a VMID, `fence_openstack` a \
-          UUID, and `fence_apc` the number of an outlet. The monitor uses no plug and succeeds, but fencing \
+          UUID, `fence_apc` the number of an outlet, and `fence_mpath` a reservation key. \
+          The monitor uses no plug and succeeds, but fencing \
           fails. This is a warning if a machine could have such a name.",
     remedy: "Map each node to its machine: `pcmk_host_map=\"node1:101;node2:102\"`. The `list` action of the agent \
           prints the valid plugs.",
@@ -122,6 +124,7 @@ fn form_finding<'c>(
     };
     let passed = match machine.source {
         PlugSource::NodeName => "the name of the node".to_owned(),
+        PlugSource::Fixed(setting) if is_secret(setting.name) => format!("its `{}`", setting.name),
         _ => format!("the plug {name}"),
     };
     let message = format!(

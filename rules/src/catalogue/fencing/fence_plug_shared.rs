@@ -3,7 +3,7 @@
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, Plug, host_name};
 use cib_model::facts::{FenceAgent, Through};
-use cib_model::internal::{SwitchedMachine, switched_machines};
+use cib_model::internal::{SwitchedMachine, disks_of, switched_machines, uses_reservations};
 use foldhash::{HashMap, HashMapExt as _};
 
 use crate::host_lists::evidence::may_switch_host;
@@ -17,7 +17,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     since: "0.1.0",
     summary: "Two nodes share one plug, so fencing one can stop the other",
-    why: "A plug (a machine, an outlet or a domain) belongs to one node. If two nodes have the same plug on \
+    why: "A plug (a machine, an outlet, a domain or a key) belongs to one node. If two nodes have the same plug on \
           the same host, fencing one node can stop the other, and reports success: the failed node keeps \
           running while its resources start elsewhere.",
     remedy: "Give each node its own plug. Often, a line was copied and only the name of the node was changed.",
@@ -53,6 +53,7 @@ pub(crate) const TRAITS: Traits = Traits {
 };
 
 fn check(cx: &mut Context<'_>) {
+    check_keys(cx);
     let cluster = cx.cluster;
     // Maps each switch and outlet to the plugs that use it.
     let mut seen: HashMap<_, Vec<(usize, Plug<'_>)>> = HashMap::new();
@@ -110,6 +111,49 @@ fn check(cx: &mut Context<'_>) {
                 } else {
                     finding.help("give each node its own plug")
                 });
+            }
+        }
+    }
+}
+
+/// Reports two nodes with the same reservation key on the same disk.
+fn check_keys(cx: &mut Context<'_>) {
+    let cluster = cx.cluster;
+    let mut owners: HashMap<_, Plug<'_>> = HashMap::new();
+    for device in cluster
+        .fence_devices()
+        .iter()
+        .filter(|device| uses_reservations(device))
+    {
+        let mut disks: Vec<_> = disks_of(cluster, device)
+            .iter()
+            .map(|disk| disk.path)
+            .collect();
+        if disks.is_empty() {
+            disks.push(device.id());
+        }
+        for plug in cx.intact_plugs(device) {
+            if cluster.nodes().is_some() && cluster.node(plug.node).is_none() {
+                continue;
+            }
+            let key = plug.name.trim_start_matches("0x").trim_start_matches('0');
+            let mut taken = None;
+            for disk in &disks {
+                let owner = *owners.entry((*disk, key)).or_insert(plug);
+                if host_name(owner.node) != host_name(plug.node) {
+                    taken = Some(owner);
+                }
+            }
+            if let Some(taken) = taken {
+                let (node, other) = (quote_value(plug.node), quote_value(taken.node));
+                let message = format!(
+                    "the nodes {other} and {node} share a reservation key: neither can be locked out without the other"
+                );
+                cx.report(
+                    Finding::for_device(device, plug.span, message)
+                        .related(taken.span, format!("the key of {other}"))
+                        .help("give each node its own key"),
+                );
             }
         }
     }

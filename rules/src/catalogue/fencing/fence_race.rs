@@ -1,9 +1,10 @@
 //! `fence-race`: two nodes can fence each other at once in a split
 
-use cib_model::Cluster;
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cluster::{FenceDevice, NodeFencing, StepDevice};
+use cib_model::internal::later_release_of_fence_parameter;
 use cib_model::value::Duration;
+use cib_model::{Cluster, facts};
 
 use crate::prelude::*;
 use crate::shared::corosync::two_node_fence_race;
@@ -96,29 +97,81 @@ fn check(cx: &mut Context<'_>) {
     )
     .label(format!("fences {} without a delay", quote_value(&one.name)));
     if second.name == first.name {
-        // A fixed delay on a shared device would delay both nodes equally.
-        let parameters = ChangeTarget::Parameters(first.name.to_owned());
-        finding = finding
-            .help(format!(
-                "set `pcmk_delay_max` of {} to `15s`, or set `priority-fencing-delay`",
-                quote_value(first.name)
-            ))
-            .change(Change::set(parameters, "pcmk_delay_max", "15s"));
+        finding = advise_shared_delay(cluster, finding, first.name);
     } else {
-        finding = finding.help(format!(
-            "set `priority-fencing-delay`, or set `pcmk_delay_base` on each device that fences the node that should survive, for example {}",
-            quote_value(&one.name)
-        ));
-        for device in of_one.iter().filter(|it| !may_avoid_race(cluster, it)) {
-            let parameters = ChangeTarget::Parameters(device.name.to_owned());
-            finding = finding.change(Change::set(parameters, "pcmk_delay_base", "5s"));
-        }
-        finding = finding.related(
+        finding = advise_own_delay(cluster, finding, &one.name, &of_one).related(
             second.device.map_or(second.span, FenceDevice::span),
             format!("fences {} without a delay", quote_value(&other.name)),
         );
     }
     cx.report(finding);
+}
+
+/// The help for a release that has no suitable delay.
+const UPGRADE_HELP: &str = "upgrade Pacemaker: this release has no delay for these fence devices";
+
+/// Advises a random delay for the device that fences both nodes. A fixed one would delay both equally.
+fn advise_shared_delay(cluster: &Cluster<'_>, finding: Finding, device: &str) -> Finding {
+    if !release_reads(cluster, "pcmk_delay_max") {
+        return finding.help(UPGRADE_HELP);
+    }
+    let alternative = if has_priority_delay(cluster) {
+        ", or set `priority-fencing-delay`"
+    } else {
+        ""
+    };
+    let parameters = ChangeTarget::Parameters(device.to_owned());
+    finding
+        .help(format!(
+            "set `pcmk_delay_max` of {} to `15s`{alternative}",
+            quote_value(device)
+        ))
+        .change(Change::set(parameters, "pcmk_delay_max", "15s"))
+}
+
+/// Advises a delay for the devices that fence `node`, with the best parameter that the release has.
+fn advise_own_delay<'c>(
+    cluster: &Cluster<'c>,
+    finding: Finding,
+    node: &str,
+    devices: &[&StepDevice<'_, 'c>],
+) -> Finding {
+    let mut agents = devices.iter().filter_map(|step| step.device);
+    let (name, value) = if release_reads(cluster, "pcmk_delay_base") {
+        ("pcmk_delay_base", "5s")
+    } else if agents.all(|device| device.resource.reads("delay") == Some(true)) {
+        ("delay", "5")
+    } else if release_reads(cluster, "pcmk_delay_max") {
+        ("pcmk_delay_max", "15s")
+    } else {
+        return finding.help(UPGRADE_HELP);
+    };
+    let alternative = if has_priority_delay(cluster) {
+        "set `priority-fencing-delay`, or "
+    } else {
+        ""
+    };
+    let mut finding = finding.help(format!(
+        "{alternative}set `{name}` on each device that fences the node that should survive, for example {}",
+        quote_value(node)
+    ));
+    for device in devices
+        .iter()
+        .filter(|device| !may_avoid_race(cluster, device))
+    {
+        let parameters = ChangeTarget::Parameters(device.name.to_owned());
+        finding = finding.change(Change::set(parameters, name, value));
+    }
+    finding
+}
+
+fn release_reads(cluster: &Cluster<'_>, parameter: &str) -> bool {
+    later_release_of_fence_parameter(parameter, cluster.version).is_none()
+}
+
+fn has_priority_delay(cluster: &Cluster<'_>) -> bool {
+    facts::cluster_option("priority-fencing-delay")
+        .is_some_and(|option| option.is_known_to(cluster.version))
 }
 
 /// Returns a device that can fence the node at once. All devices of a level run one after the other; without levels,

@@ -3,6 +3,7 @@
 use cib_model::Cluster;
 use cib_model::cluster::{Hypervisor, NoQuorumPolicy};
 use cib_model::corosync::EvenSplit;
+use cib_model::facts::Through;
 use foldhash::HashSet;
 
 use crate::prelude::*;
@@ -93,8 +94,8 @@ fn check(cx: &mut Context<'_>) {
     }
     // A node whose host is not known may fail too, and take quorum with it.
     let mut members = cluster.members().unwrap_or_default().into_iter();
-    let knows_hosts =
-        members.all(|it| all_guests.contains(&it.name) || is_outside_libvirt(cluster, &it.name));
+    let knows_hosts = members
+        .all(|it| all_guests.contains(&it.name) || is_outside_hypervisors(cluster, &it.name));
     let blocking = hosts
         .iter()
         .position(|host| knows_hosts && blocks_failover(cx, host));
@@ -139,11 +140,12 @@ fn finding(cluster: &Cluster<'_>, host: &Hypervisor<'_>, others: &[Hypervisor<'_
     finding
 }
 
-/// Returns whether a node has fence devices, and none of them uses libvirt.
-fn is_outside_libvirt(cluster: &Cluster<'_>, node: &str) -> bool {
+/// Returns whether a node has fence devices, and none of them uses a hypervisor.
+fn is_outside_hypervisors(cluster: &Cluster<'_>, node: &str) -> bool {
     let devices = cluster.devices_for(node).unwrap_or_default();
     let mut agents = devices.iter().filter_map(|device| device.known);
-    !devices.is_empty() && !agents.any(|agent| agent.libvirt)
+    !devices.is_empty()
+        && !agents.any(|agent| agent.libvirt || agent.through == Some(Through::Hypervisor))
 }
 
 /// Returns whether the failure of a host leaves the other nodes with quorum, but unable to fence a guest.

@@ -16,7 +16,8 @@ pub(crate) const RULE: Rule = Rule {
     since: "0.1.0",
     summary: "A fence device needs more time than its timeout allows",
     why: "Agents from the fence-agents package wait for `delay` before they start, for `power_wait` after each \
-          switch, and with `disable_timeout=no` up to `power_timeout` for the new state. Pacemaker does not \
+          switch, and with `disable_timeout=no` up to `power_timeout` for the new state. \
+          `fence_kdump` waits up to `timeout` for the crash. Pacemaker does not \
           know this. It stops the agent after `pcmk_reboot_timeout` or `pcmk_off_timeout`, by default after \
           `stonith-timeout` (60 seconds), and considers fencing failed. Delays of Pacemaker itself, such as \
           `pcmk_delay_max`, are not part of this time. No agent finishes reliably within 5 seconds.",
@@ -117,9 +118,11 @@ fn check_minimum_timeout<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) ->
 fn check_agent_delays<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Finding> {
     let delay = cluster.agent_seconds(device, "delay");
     let wait = cluster.agent_seconds(device, "power_wait");
-    let timeout = cluster
-        .agent_seconds(device, "power_timeout")
-        .filter(|_| cluster.agent_limits_itself(device));
+    let timeout = match device.agent() {
+        "fence_kdump" => cluster.agent_seconds(device, "timeout"),
+        _ if cluster.agent_limits_itself(device) => cluster.agent_seconds(device, "power_timeout"),
+        _ => None,
+    };
     delay.or(wait).or(timeout)?;
     let requested = cluster.uniform_requested_action(device)?;
     let limit = requested.timeout?;

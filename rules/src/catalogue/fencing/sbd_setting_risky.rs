@@ -2,6 +2,7 @@
 
 use cib_model::host::{SbdConfig, UnitTimeout, Word};
 use cib_model::input::{HostFiles, OnHost};
+use cib_model::internal::{DiskName, sbd_disks};
 
 use crate::prelude::*;
 
@@ -43,10 +44,18 @@ SBD_WATCHDOG_DEV=/dev/watchdog
 pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::SbdFails);
 
 fn check(cx: &mut Context<'_>) {
+    let mut found = Vec::new();
     if !cx.hosts.sbd.is_empty() && cx.cluster.uses_sbd(cx.hosts) {
-        let found = cx.hosts.sbd.iter().flat_map(findings);
-        cx.report_distinct(found.chain(watchdog_rivals(cx.hosts)).collect());
+        found.extend(cx.hosts.sbd.iter().flat_map(findings));
+        found.extend(watchdog_rivals(cx.hosts));
     }
+    for disk in sbd_disks(cx.cluster, cx.hosts) {
+        if disk.path.starts_with("/dev/drbd") {
+            let message = "the SBD disk is on DRBD: a fencing message does not reach a node that is disconnected";
+            found.push(Finding::for_disk(&disk, message).help("use a disk that all nodes share"));
+        }
+    }
+    cx.report_distinct(found);
 }
 
 fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
@@ -96,7 +105,7 @@ fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
     });
     let unstable = devices
         .iter()
-        .find(|it| is_kernel_name(it.text))
+        .find(|word| DiskName::parse(word.text).is_some_and(|name| name.is_unstable()))
         .map(|word| {
             let message = format!(
                 "the SBD disk {} can have another name after a reboot",
@@ -110,10 +119,6 @@ fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
             )
             .means(CoreCheck::Fencing, FencingEffect::Unreliable)
         });
-    let replicated = devices.iter().find(|it| it.text.starts_with("/dev/drbd")).map(|word| {
-        let message = "the SBD disk is on DRBD: a fencing message does not reach a node that is disconnected";
-        at("device", *word, message, "use a disk that all nodes share")
-    });
     let clean = config
         .clean_start()
         .filter(|_| !devices.is_empty())
@@ -127,12 +132,10 @@ fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
             )
             .severity(Severity::Info)
         });
-    [
-        watchdog, pacemaker, corosync, debug, unstable, replicated, clean,
-    ]
-    .into_iter()
-    .flatten()
-    .collect()
+    [watchdog, pacemaker, corosync, debug, unstable, clean]
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
 /// Finds the other users of the watchdog, which only one process can open.
@@ -171,14 +174,4 @@ fn watchdog_rivals(hosts: &HostFiles<'_>) -> Vec<Finding> {
         .help(help)
     });
     found.collect()
-}
-
-/// Returns whether the kernel assigns this name in the order in which it finds the disks.
-fn is_kernel_name(device: &str) -> bool {
-    let name = device.strip_prefix("/dev/").filter(|it| !it.contains('/'));
-    name.is_some_and(|name| {
-        ["sd", "vd", "dm-", "nvme"]
-            .iter()
-            .any(|it| name.starts_with(it))
-    })
 }

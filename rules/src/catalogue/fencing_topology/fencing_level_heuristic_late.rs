@@ -1,9 +1,11 @@
 //! `fencing-level-heuristic-late`: a fencing level runs a check or `fence_kdump` too late
 
+use cib_model::Cluster;
 use cib_model::cib::Attr;
-use cib_model::facts::FenceAgent;
+use cib_model::facts::{FenceAction, FenceAgent};
 
 use crate::prelude::*;
+use crate::shared::nmi::nmi_instead_of;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fencing-level-heuristic-late",
@@ -15,7 +17,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "The devices of a level are used in their order. `fence_heuristics_ping` and similar agents decide \
           whether this node may fence at all. After the device that switches off, the answer comes too late, \
           and a negative one makes the level fail although the node is off. `fence_kdump` succeeds only if the \
-          node has crashed, and needs its own level before the others.",
+          node has crashed, and needs its own level before the others, unless it follows a device with \
+          `pcmk_off_action=diag`, which crashes the node.",
     remedy: "List the check first in its level. Put `fence_kdump` alone into the first level.",
     references: &[references::FENCING],
     bad: &[Example::new(
@@ -71,6 +74,10 @@ fn check(cx: &mut Context<'_>) {
             };
             let before = devices.get(..at).unwrap_or_default();
             let fences = |agent: Option<&FenceAgent>| agent.is_none_or(|agent| !agent.heuristic);
+            // `nmi,kdump`: the first device crashes the node, and the second confirms that.
+            if known.confirms && before.iter().any(|(name, ..)| sends_nmi(cluster, name)) {
+                continue;
+            }
             let (wrong, words) = if known.confirms && devices.len() > 1 {
                 (true, "makes the level fail unless the node has crashed")
             } else if known.confirms {
@@ -105,4 +112,10 @@ fn check(cx: &mut Context<'_>) {
             cx.report(Finding::new(subject, span, message).help(help));
         }
     }
+}
+
+/// Returns whether a device crashes its target in a level with several devices, where the fencer requests `off`.
+fn sends_nmi(cluster: &Cluster<'_>, name: &str) -> bool {
+    let device = cluster.fence_device(name);
+    device.is_some_and(|device| nmi_instead_of(cluster, device, FenceAction::Off).is_some())
 }

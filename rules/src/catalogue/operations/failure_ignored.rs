@@ -16,7 +16,8 @@ pub(crate) const RULE: Rule = Rule {
     why: "With `on-fail=ignore`, Pacemaker treats a failed operation as successful. After a failed \
           `stop` it starts the resource on another node, although the resource may still run on \
           the old one: two nodes then write the same data. After a failed start or monitor it does \
-          not recover the resource, and starts everything that depends on it.",
+          not recover the resource, and starts everything that depends on it. The monitor of a remote \
+          connection is how Pacemaker learns that the remote node is lost.",
     remedy: "Remove `on-fail=ignore`, or write `block` to leave a failed stop to an administrator, \
              or `restart` for a monitor. If a failure is harmless, change the agent: it should \
              report success.",
@@ -59,6 +60,8 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::NodeUnfenced);
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let ignores = |value: &OperationValue<'_>| {
@@ -70,10 +73,17 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let is_stop = operation.action() == "stop";
+        let watches_node = operation.action() == "monitor"
+            && primitive.is_agent("ocf", Some("pacemaker"), "remote");
         let (severity, then) = if is_stop {
             (
                 Severity::Warning,
                 "the resource may start elsewhere while it still runs",
+            )
+        } else if watches_node {
+            (
+                Severity::Warning,
+                "if this remote node is lost, it is not fenced, and its resources are not recovered",
             )
         } else {
             (Severity::Info, "Pacemaker treats it as successful")
@@ -91,12 +101,15 @@ fn check(cx: &mut Context<'_>) {
                 "restart",
             )
         };
-        cx.report(
-            Finding::for_operation(operation, value.span, message)
-                .severity(severity)
-                .help(help)
-                .change(Change::operation(operation, "on-fail", default)),
-        );
+        let finding = Finding::for_operation(operation, value.span, message)
+            .severity(severity)
+            .help(help)
+            .change(Change::operation(operation, "on-fail", default));
+        cx.report(if watches_node {
+            finding.related(primitive.span(), "the remote node")
+        } else {
+            finding.not_core()
+        });
     }
     if let Some(value) = cluster.operation_default("on-fail").filter(ignores) {
         let message = "failures of all operations are ignored: after a failed stop, a resource may \
@@ -104,6 +117,7 @@ fn check(cx: &mut Context<'_>) {
         cx.report(
             Finding::new(Subject::new("op_defaults", "on-fail"), value.span, message)
                 .severity(Severity::Warning)
+                .not_core()
                 .help("remove `on-fail` from the operation defaults")
                 .change(Change::unset(ChangeTarget::OperationDefaults, "on-fail")),
         );

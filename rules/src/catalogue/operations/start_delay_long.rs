@@ -11,8 +11,9 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     since: "0.1.0",
     summary: "An operation is delayed by more than five minutes",
-    why: "If `start-delay` exceeds five minutes, Pacemaker treats the operation as successful at \
+    why: "If `start-delay` exceeds five minutes, Pacemaker treats a recurring operation as successful at \
           once and does not wait for it. A resource that fails in the meantime counts as running. \
+          Pacemaker does wait for a delayed start or stop, so recovery is late. \
           Usually the delay should give a slow service more time. This is the task of the agent: a \
           start is complete when the service works.",
     remedy: "Remove `start-delay`. Let the agent wait for the service, with a sufficient timeout.",
@@ -49,8 +50,14 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for (primitive, operation, delay) in cluster.operations_with("start-delay") {
         if Timeout::read(delay.text).is_ok_and(|delay| delay > MAX_START_DELAY) {
+            // The controller confirms only recurring operations early (`do_lrm_rsc_op` in `controld_execd.c`).
+            let consequence = if operation.period() > Duration::ZERO {
+                "until then Pacemaker treats it as successful"
+            } else {
+                "every recovery that needs it waits that long"
+            };
             let message = format!(
-                "the operation {} of {} is delayed by {}: until then Pacemaker treats it as successful",
+                "the operation {} of {} is delayed by {}: {consequence}",
                 quote_value(operation.action()),
                 quote_value(primitive.id()),
                 quote_value(delay.text)

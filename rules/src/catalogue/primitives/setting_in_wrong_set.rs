@@ -1,5 +1,8 @@
 //! `setting-in-wrong-set`: a setting in the wrong kind of set
 
+mod devices;
+mod operations;
+
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cib::{NvPair, ScopedSet, SetKind};
 use cib_model::{Version, facts};
@@ -20,9 +23,11 @@ pub(crate) const RULE: Rule = Rule {
     why: "Pacemaker reads meta-attributes only from `<meta_attributes>`. Among the parameters they \
           go to the agent, which does not know them: `target-role`, for example, does not stop the \
           resource. Pacemaker also ignores options of operations and of the cluster among the \
-          meta-attributes of a resource. No tool reports this, and the default applies.",
+          meta-attributes of a resource. A parameter of a fence device has no effect anywhere but among \
+          its parameters. `crm` stores every name that follows `op` in that operation. No tool reports this, and the default applies.",
     remedy: "Move the setting: meta-attributes to `<meta_attributes>`, options of operations to \
-             the `<op>`, cluster options to `<crm_config>`.",
+             the `<op>`, cluster options to `<crm_config>`. In `crm`, write `params` or `meta` before \
+             the setting.",
     references: &[
         references::RESOURCES,
         references::OPERATIONS,
@@ -54,17 +59,19 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails);
+
 fn check(cx: &mut Context<'_>) {
-    for held in cx.cluster.scoped_sets() {
-        if held.holder.meta_kind().is_none() {
-            continue;
-        }
+    let cluster = cx.cluster;
+    for held in cluster.scoped_sets() {
         for pair in &held.set.pairs {
-            if let Some(finding) = finding(held, pair, cx.cluster.version) {
-                cx.report(finding);
+            cx.report_if(devices::check_pair(cluster, held, pair));
+            if held.holder.meta_kind().is_some() {
+                cx.report_if(finding(held, pair, cluster.version).map(Finding::not_core));
             }
         }
     }
+    operations::check(cx);
 }
 
 fn finding(held: ScopedSet<'_>, pair: &NvPair<'_>, release: Version) -> Option<Finding> {

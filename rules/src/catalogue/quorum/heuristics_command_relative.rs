@@ -1,7 +1,7 @@
 //! `heuristics-command-relative`: a heuristics command of the quorum device has no absolute path
 
 use crate::prelude::*;
-use crate::shared::corosync::{corosync_confs, entry_path};
+use crate::shared::corosync::{active_heuristics, corosync_confs, entry_path};
 
 pub(crate) const RULE: Rule = Rule {
     id: "heuristics-command-relative",
@@ -57,16 +57,10 @@ pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect:
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
-        let mode = conf.value("quorum.device.heuristics.mode");
-        if !mode.is_some_and(|mode| matches!(mode.value, "on" | "sync")) {
-            continue;
-        }
-        for entry in conf.entries() {
-            let section = conf.section_of(entry);
-            let is_own = section.is_some_and(|it| it.path == "quorum.device.heuristics");
+        for entry in active_heuristics(conf) {
             let command = entry.value.split([' ', '\t']).next().unwrap_or_default();
             let is_whole = command.starts_with(['/', '"', '\\']) || command.is_empty();
-            if !is_own || !entry.key.starts_with("exec_") || is_whole {
+            if is_whole {
                 continue;
             }
             let message = format!(

@@ -1,5 +1,7 @@
 //! `heuristics-without-command`: the quorum device's heuristics are enabled, but have no command
 
+use cib_model::internal::heuristics_commands;
+
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
 
@@ -57,18 +59,11 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
 
 fn check(cx: &mut Context<'_>) {
-    const SECTION: &str = "quorum.device.heuristics";
     for conf in corosync_confs(cx) {
         let Some(mode) = conf.value("quorum.device.heuristics.mode") else {
             continue;
         };
-        let mut entries = conf.entries().iter();
-        let has_command = entries.any(|entry| {
-            entry.key.starts_with("exec_")
-                && conf
-                    .section_of(entry)
-                    .is_some_and(|section| section.path == SECTION)
-        });
+        let has_command = heuristics_commands(conf).next().is_some();
         if matches!(mode.value, "on" | "sync") && !has_command {
             let message =
                 "the heuristics of the quorum device have no command: they cannot decide a tie";

@@ -1,5 +1,7 @@
 //! `qdevice-setting-refused`: a setting that corosync-qdevice rejects
 
+use std::net::IpAddr;
+
 use cib_model::corosync::{CorosyncConf, Entry, Member, QuorumDevice};
 use cib_model::facts::CorosyncValue;
 
@@ -55,8 +57,14 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
 
-/// The valid range of `connect_timeout` in milliseconds (`net_min_connect_timeout`, `net_max_connect_timeout`).
-const CONNECT_TIMEOUT: std::ops::RangeInclusive<u64> = 1000..=120_000;
+/// The times in milliseconds below `quorum.device`, each with its maximum (`qdevice-config.h`, 2.90.0 and later).
+const TIMES: [(&str, u64); 4] = [
+    ("net.connect_timeout", 120_000),
+    ("heuristics.timeout", 120_000),
+    ("heuristics.sync_timeout", 120_000),
+    ("heuristics.interval", 3_600_000),
+];
+const MIN_TIME: u64 = 1000;
 
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
@@ -71,7 +79,11 @@ fn check(cx: &mut Context<'_>) {
         if let Some(finding) = check_required_settings(conf, &device) {
             cx.report(finding);
         }
-        if let Some((entry, message, help)) = check_timeout_and_tie_breaker(conf, &device) {
+        for (key, most) in TIMES {
+            cx.report_if(check_time(conf, key, most));
+        }
+        cx.report_if(check_ip_version(conf, &device));
+        if let Some((entry, message, help)) = check_tie_breaker(conf, &device) {
             cx.report(Finding::for_corosync_value(conf, entry, message).help(help));
         }
     }
@@ -121,24 +133,36 @@ fn check_required_settings(conf: &ConfFile<'_>, device: &QuorumDevice<'_, '_>) -
     Some(Finding::for_corosync_value(conf, device.model, message).help(help))
 }
 
-fn check_timeout_and_tie_breaker<'a, 'c>(
+fn check_time(conf: &ConfFile<'_>, key: &str, most: u64) -> Option<Finding> {
+    let entry = conf.value(&format!("quorum.device.{key}"))?;
+    if (MIN_TIME..=most).contains(&entry.number()?) {
+        return None;
+    }
+    let name = entry.key;
+    let message =
+        format!("`{name}` must be {MIN_TIME} to {most} ms: `corosync-qdevice` refuses to start");
+    let help = format!("write the time in milliseconds, or remove `{name}`");
+    Some(Finding::for_corosync_value(conf, entry, message).help(help))
+}
+
+/// Returns a finding if `force_ip_version` excludes the address of the host.
+fn check_ip_version(conf: &ConfFile<'_>, device: &QuorumDevice<'_, '_>) -> Option<Finding> {
+    let entry = device.net("force_ip_version")?;
+    let excluding = match device.net("host")?.value.parse().ok()? {
+        IpAddr::V4(_) => "6",
+        IpAddr::V6(_) => "4",
+    };
+    let message =
+        "`force_ip_version` excludes the address in `host`: `corosync-qdevice` cannot connect";
+    (entry.value == excluding).then(|| {
+        Finding::for_corosync_value(conf, entry, message).help("remove `force_ip_version`")
+    })
+}
+
+fn check_tie_breaker<'a, 'c>(
     conf: &CorosyncConf<'c>,
     device: &QuorumDevice<'a, 'c>,
 ) -> Option<(&'a Entry<'c>, String, &'static str)> {
-    if let Some(entry) = device.net("connect_timeout") {
-        let is_short = entry
-            .number()
-            .is_some_and(|time| !CONNECT_TIMEOUT.contains(&time));
-        if is_short {
-            let message =
-                "`connect_timeout` must be 1000 to 120000 ms: `corosync-qdevice` refuses to start";
-            return Some((
-                entry,
-                message.to_owned(),
-                "write the time in milliseconds, or remove `connect_timeout`",
-            ));
-        }
-    }
     let entry = device.net("tie_breaker")?;
     if matches!(entry.value, "lowest" | "highest") || entry.is_hidden() {
         return None;

@@ -1,10 +1,11 @@
 //! `qnetd-on-member`: a quorum device on a cluster node
 
-use cib_model::internal::fencing_members;
+use cib_model::internal::{Consumer, fencing_members};
 use cib_model::libvirt::is_loopback;
 
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
+use crate::shared::infrastructure::describe_need;
 
 pub(crate) const RULE: Rule = Rule {
     id: "qnetd-on-member",
@@ -15,7 +16,8 @@ pub(crate) const RULE: Rule = Rule {
     summary: "The quorum device runs on a cluster node",
     why: "The quorum device must decide from outside which partition continues. On a cluster \
           node, it fails together with that node, and its vote is lost: the other node has no \
-          quorum, in exactly the case for which the device was set up.",
+          quorum, in exactly the case for which the device was set up. The same applies to a floating \
+          address or a virtual machine of the cluster, which cannot move without quorum.",
     remedy: "Run `corosync-qnetd` on a separate host, at a third site if possible.",
     references: &[references::QDEVICE],
     bad: &[Example::with_files(
@@ -71,7 +73,10 @@ quorum {
 
 pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
 
+const HELP: &str = "run `corosync-qnetd` on a host outside the cluster";
+
 fn check(cx: &mut Context<'_>) {
+    check_resources(cx);
     for conf in corosync_confs(cx) {
         let Some(host) = conf.quorum_device().and_then(|device| device.net("host")) else {
             continue;
@@ -93,11 +98,31 @@ fn check(cx: &mut Context<'_>) {
             "the host {} of the quorum device is a cluster node: both fail together",
             quote_value(host.value)
         );
-        let mut finding = Finding::for_corosync_value(conf, host, message)
-            .help("run `corosync-qnetd` on a host outside the cluster");
+        let mut finding = Finding::for_corosync_value(conf, host, message).help(HELP);
         if let Some(own) = own {
             finding = finding.related(own.value_span, "the cluster node");
         }
         cx.report(finding);
     }
+}
+
+/// Reports a host that is an address or a virtual machine of the cluster.
+fn check_resources(cx: &mut Context<'_>) {
+    let mut findings = Vec::new();
+    for need in cx.infrastructure_needs().iter() {
+        if matches!(need.consumer, Consumer::QuorumDevice) {
+            let message = format!(
+                "the quorum device needs {}: it fails with the node that runs this resource",
+                describe_need(need)
+            );
+            let finding = Finding::for_corosync_setting(
+                need.file,
+                "quorum.device.net.host",
+                need.span,
+                message,
+            );
+            findings.push(finding.provided_by(need).help(HELP));
+        }
+    }
+    cx.report_distinct(findings);
 }

@@ -1,9 +1,10 @@
 //! `quorum-setting-ignored`: a quorum setting without effect
 
 use cib_model::corosync::{CorosyncConf, Member};
+use cib_model::internal::heuristics_commands;
 
 use crate::prelude::*;
-use crate::shared::corosync::corosync_confs;
+use crate::shared::corosync::{ConfFile, corosync_confs};
 
 pub(crate) const RULE: Rule = Rule {
     id: "quorum-setting-ignored",
@@ -16,8 +17,9 @@ pub(crate) const RULE: Rule = Rule {
           itself turned off if the nodes have an odd number of votes and `wait_for_all` is off. \
           `last_man_standing` is turned off if a node does not have exactly one vote. Corosync \
           logs this only once, when it starts. `auto_tie_breaker_node` and \
-          `last_man_standing_window` need the setting to which they belong.",
-    remedy: "Decide on one of the settings, and remove the other.",
+          `last_man_standing_window` need the setting to which they belong, and the heuristics of a \
+          quorum device need a `mode`.",
+    remedy: "Decide on one of the settings, and remove the other. Or add the setting that is missing.",
     references: &[references::VOTEQUORUM],
     bad: &[Example::with_files(
         "`auto_tie_breaker` turns off `two_node`",
@@ -53,6 +55,7 @@ fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
         // Most of these settings conflict with a quorum device, and `quorum-settings-refused` reports that.
         if conf.quorum_device().is_some() {
+            cx.report_if(check_heuristics(conf));
             continue;
         }
         for (key, message, help) in ignored_settings(conf) {
@@ -61,6 +64,20 @@ fn check(cx: &mut Context<'_>) {
             }
         }
     }
+}
+
+/// Returns a finding if there are heuristics commands, but no `mode`. Writing `mode: off` is a decision.
+fn check_heuristics(conf: &ConfFile<'_>) -> Option<Finding> {
+    if conf.value("quorum.device.heuristics.mode").is_some() {
+        return None;
+    }
+    let command = heuristics_commands(conf).next()?;
+    let message = format!(
+        "the heuristics command {} never runs: `mode` is `off` by default",
+        quote_value(command.key)
+    );
+    let help = "set `mode: on` or `mode: sync` in `heuristics`, or remove the section";
+    Some(Finding::for_corosync_key(conf, command, message).help(help))
 }
 
 /// Returns each quorum key that would have no effect, with a message and a help text.

@@ -100,8 +100,8 @@ pub struct CappedDelay<'c> {
 impl<'c> Cluster<'c> {
     /// Returns the details if a device's `pcmk_delay_base` exceeds its `pcmk_delay_max`.
     pub fn cut_delay(&self, device: &FenceDevice<'c>) -> Option<CappedDelay<'c>> {
-        let base = self.device_parameter(device, "pcmk_delay_base")?;
-        let max = self.device_parameter(device, "pcmk_delay_max")?;
+        let base = self.fencer_parameter(device, "pcmk_delay_base")?;
+        let max = self.fencer_parameter(device, "pcmk_delay_max")?;
         let limit = Duration::read(max.value.as_str()).ok()?;
         let text = base.value.as_str();
         let one = is_single_delay(text, self.version).then_some(text);
@@ -123,7 +123,7 @@ impl<'c> Cluster<'c> {
     /// Returns whether a device has a delay that the fencer does not parse as intended.
     pub fn has_unread_delay(&self, device: &FenceDevice<'c>) -> bool {
         let text = |name| {
-            self.device_parameter(device, name)
+            self.fencer_parameter(device, name)
                 .map(|setting| setting.value.as_str())
         };
         text("pcmk_delay_base").is_some_and(|base| !base_delay_is_read(base, self.version))

@@ -6,6 +6,7 @@ use crate::cib::Setting;
 use crate::cluster::Cluster;
 use crate::cluster::fencing::FenceDevice;
 use crate::facts::Through;
+use crate::facts::fence_parameters::hypervisor_parameters;
 use crate::input::Companions;
 use crate::libvirt::LibvirtUri;
 use crate::text::Span;
@@ -24,6 +25,30 @@ pub struct Endpoint<'c> {
 }
 
 impl<'c> Endpoint<'c> {
+    /// Reads the endpoint in a parameter. Returns `None` if the value is not certain, or is a URI without a host.
+    fn new(setting: Setting<'c>, through: Through) -> Option<Self> {
+        if setting.conditional || setting.is_hidden() {
+            return None;
+        }
+        let text = setting.value.as_str();
+        let range = if setting.name == "hypervisor_uri" {
+            let uri = LibvirtUri::parse(text).ok();
+            uri.filter(|uri| !uri.is_command())?.host?.range
+        } else {
+            0..text.len()
+        };
+        let host = &text[range.clone()];
+        Some(Self {
+            setting,
+            through,
+            host: match through {
+                Through::Disk => host.to_owned(),
+                _ => host.to_ascii_lowercase(),
+            },
+            range,
+        })
+    }
+
     /// Returns the host with the case that the parameter has.
     pub(in crate::cluster) fn host_as_written(&self) -> &'c str {
         &self.setting.value.as_str()[self.range.clone()]
@@ -62,23 +87,19 @@ impl<'c> Cluster<'c> {
         } else {
             self.first_parameter(device, agent.endpoint)
         };
-        let setting = setting.filter(|setting| !setting.conditional && !setting.is_hidden())?;
-        let text = setting.value.as_str();
-        let range = if setting.name == "hypervisor_uri" {
-            let uri = LibvirtUri::parse(text).ok();
-            uri.filter(|uri| !uri.is_command())?.host?.range
-        } else {
-            0..text.len()
-        };
-        let host = &text[range.clone()];
-        Some(Endpoint {
-            setting,
-            through,
-            host: match through {
-                Through::Disk => host.to_owned(),
-                _ => host.to_ascii_lowercase(),
-            },
-            range,
-        })
+        Endpoint::new(setting?, through)
+    }
+
+    /// Returns the host that runs the targets of a device, if its parameters name one.
+    pub(in crate::cluster::fencing) fn hypervisor_of(
+        &self,
+        device: &FenceDevice<'c>,
+    ) -> Option<Endpoint<'c>> {
+        let parameters = hypervisor_parameters(device.agent())?;
+        if self.first_parameter(device, parameters.searches).is_some() {
+            return None;
+        }
+        let setting = self.first_parameter(device, parameters.names)?;
+        Endpoint::new(setting, Through::Hypervisor)
     }
 }

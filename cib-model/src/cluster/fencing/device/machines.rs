@@ -8,8 +8,9 @@ use super::host_list::{self, HostEntry};
 use crate::cib::Setting;
 use crate::cluster::Cluster;
 use crate::cluster::fencing::{FenceDevice, Plug, Targets};
-use crate::facts::TargetSyntax;
+use crate::facts::fence_parameters::node_parameter;
 use crate::facts::fence_values::has_machine_list;
+use crate::facts::{TargetSyntax, plug_parameter};
 use crate::text::Span;
 use crate::text::hash::{HashMap, HashSet};
 
@@ -85,11 +86,23 @@ impl<'c> PlugTable<'c> {
         }
         let mut settings = device.resource.all_parameters().iter();
         let deciding = ["pcmk_host_argument", "pcmk_host_map", "plug", "port"];
-        if settings.any(|setting| deciding.contains(&setting.name) && !is_certain(setting)) {
+        let own = [
+            plug_parameter(device.agent()),
+            node_parameter(device.agent()),
+        ];
+        let decides = |name| deciding.contains(&name) || own.contains(&Some(name));
+        if settings.any(|setting| decides(setting.name) && !is_certain(setting)) {
             return Self::uniform(PlugSource::Unknown);
         }
         let argument = cluster.device_parameter(device, "pcmk_host_argument");
-        if argument.is_some_and(|argument| argument.value.as_str().eq_ignore_ascii_case("none")) {
+        let argument = argument.map(|argument| argument.value.as_str());
+        // Pacemaker always passes the name of the node as `nodename`, and the plug from the map only on request.
+        if node_parameter(device.agent()).is_some()
+            && (argument.is_none() || !own.contains(&argument))
+        {
+            return Self::uniform(PlugSource::NodeName);
+        }
+        if argument.is_some_and(|argument| argument.eq_ignore_ascii_case("none")) {
             return Self::uniform(PlugSource::Nothing);
         }
         let mut table = Self::uniform(PlugSource::NodeName);

@@ -3,6 +3,7 @@
 use crate::cib::Setting;
 use crate::cluster::fencing::FenceDevice;
 use crate::cluster::{Cluster, ResolvedPrimitive};
+use crate::facts::fence_parameters::later_release_of_fence_parameter;
 use crate::text::hash::HashSet;
 use crate::value::Version;
 
@@ -48,6 +49,17 @@ impl<'c> Cluster<'c> {
         }
         let all = self.each_fence_parameter();
         all.filter(|(_, setting)| predicate(setting.name)).collect()
+    }
+
+    /// Returns a `pcmk_` parameter of a device, unless the release is too old to read it.
+    pub(in crate::cluster::fencing) fn fencer_parameter(
+        &self,
+        device: &FenceDevice<'c>,
+        name: &str,
+    ) -> Option<Setting<'c>> {
+        let setting = self.device_parameter(device, name)?;
+        let is_read = later_release_of_fence_parameter(name, self.version).is_none();
+        is_read.then_some(setting)
     }
 
     /// Returns every parameter of a device that may take effect, including conditional ones.

@@ -5,7 +5,7 @@ use crate::cib::Setting;
 use crate::cluster::Cluster;
 use crate::cluster::fencing::FenceDevice;
 use crate::facts;
-use crate::facts::fence_values::{ValueCheck, plug_checks};
+use crate::facts::fence_values::{PlugOrigin, ValueCheck, plug_checks};
 
 /// The reason why an agent does not find the machine of a node.
 #[derive(Debug, Clone, Copy)]
@@ -50,6 +50,9 @@ pub fn plug_defect<'c>(
         PlugSource::Fixed(_) | PlugSource::Nothing | PlugSource::Unknown => return None,
     };
     for check in plug_checks(device.agent()) {
+        if !applies(cluster, device, check, source) {
+            continue;
+        }
         let separator = cluster.first_parameter(device, &["plug_separator", "plug-separator"]);
         let separator = separator.map_or(",", |setting| setting.value.as_str());
         // Pacemaker removes the escapes of a host map: `node1:1\:4`.
@@ -64,6 +67,29 @@ pub fn plug_defect<'c>(
     None
 }
 
+/// Returns whether a check is meant for this release, and for a plug from this source.
+fn applies<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+    check: &ValueCheck,
+    source: PlugSource<'c>,
+) -> bool {
+    if check
+        .before
+        .is_some_and(|release| cluster.version >= release)
+    {
+        return false;
+    }
+    match (check.origin, source) {
+        (PlugOrigin::Any, _) => true,
+        (PlugOrigin::NodeName, _) => matches!(source, PlugSource::NodeName),
+        (PlugOrigin::Key, PlugSource::Fixed(setting)) => setting.name == "key",
+        (PlugOrigin::Key, _) => cluster
+            .device_parameter(device, "pcmk_host_argument")
+            .is_some_and(|argument| argument.value.as_str() == "key"),
+    }
+}
+
 /// Returns `pcmk_host_argument` if the agent requires a plug, and this value names none of its parameters for one.
 fn unread_host_argument<'c>(
     cluster: &Cluster<'c>,
@@ -73,8 +99,8 @@ fn unread_host_argument<'c>(
     let name = argument.value.as_str();
     let is_read =
         matches!(name, "plug" | "port") || facts::plug_parameter(device.agent()) == Some(name);
-    // Agents for disks, and those of fence-virt, have other ways to learn the target.
-    let is_required = plug_checks(device.agent()).next().is_some()
+    // `fence_scsi` and the agents of fence-virt have other ways to learn the target.
+    let is_required = plug_checks(device.agent()).any(|check| check.origin == PlugOrigin::Any)
         || matches!(device.agent(), "fence_virsh" | "fence_wti");
     (is_required && !is_read).then_some(argument)
 }

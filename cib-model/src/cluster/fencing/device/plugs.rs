@@ -5,6 +5,7 @@ use crate::cib::Setting;
 use crate::cluster::Cluster;
 use crate::cluster::fencing::FenceDevice;
 use crate::facts;
+use crate::facts::fence_parameters::node_parameter;
 use crate::text::Span;
 
 /// The outlet, port or machine that a device switches to fence a node.
@@ -57,6 +58,11 @@ impl<'c> Cluster<'c> {
         let own = own.and_then(|name| self.device_parameter(device, name));
         if !device.agent().starts_with("fence_") {
             return own.filter(|setting| !setting.conditional);
+        }
+        if let Some(name) = node_parameter(device.agent()) {
+            let setting = own.or_else(|| self.device_parameter(device, name))?;
+            return (setting.value.as_str() != "dynamic" && !setting.conditional)
+                .then_some(setting);
         }
         let argument = self.device_parameter(device, "pcmk_host_argument");
         if argument.is_some_and(|argument| argument.conditional || argument.is_hidden()) {

@@ -1,14 +1,15 @@
-//! Finds the nodes that fail with each libvirt host, and those that then cannot be fenced.
+//! Finds the nodes that fail with each hypervisor, and those that then cannot be fenced.
 
 use super::stopping_paths;
 use crate::cluster::fencing::{Endpoint, FenceDevice, FencingVerdict, StepDevice};
 use crate::cluster::{Cluster, ClusterNode, NoQuorumPolicy, NodeKind};
+use crate::facts::fence_parameters::hypervisor_parameters;
 use crate::input::Companions;
 use crate::libvirt::is_loopback;
 use crate::text::Span;
 use crate::text::hash::{HashMap, HashSet};
 
-/// A host that libvirt fence devices connect to, and the consequences of its failure.
+/// A host that fence devices name as the hypervisor of their targets, and the consequences of its failure.
 #[derive(Debug, Clone)]
 #[non_exhaustive]
 pub struct Hypervisor<'c> {
@@ -18,7 +19,7 @@ pub struct Hypervisor<'c> {
     pub span: Span,
     /// The nodes that run on this host: no device fences them through another one.
     pub guests: Vec<ClusterNode<'c>>,
-    /// The nodes that may run on this host, and can be fenced only through libvirt.
+    /// The nodes that may run on this host, and can be fenced only through a hypervisor.
     pub dependents: Vec<ClusterNode<'c>>,
 }
 
@@ -33,23 +34,28 @@ impl Hypervisor<'_> {
 }
 
 impl<'c> Cluster<'c> {
-    /// Returns the hosts through which libvirt fences nodes, in the order of the devices. If the document lists no nodes,
+    /// Returns the hypervisors through which nodes are fenced, in the order of the devices. If the document lists no nodes,
     /// the targets of the devices are used instead.
     pub fn hypervisors(&self) -> Vec<Hypervisor<'c>> {
         let mut hypervisors: Vec<Hypervisor<'c>> = Vec::new();
         let mut indexes: HashMap<String, usize> = HashMap::default();
-        for node in self.libvirt_targets() {
+        for node in self.guest_targets() {
             let steps = self.fencing_steps(&node).unwrap_or_default();
             let devices = steps.iter().flat_map(|step| &step.devices);
-            let mut hosts: Vec<_> = devices.filter_map(libvirt_host).collect();
+            let mut hosts: Vec<_> = devices
+                .filter_map(|device| self.usable_hypervisor(device))
+                .collect();
             let mut seen = HashSet::default();
-            hosts.retain(|host| seen.insert(&host.host));
+            hosts.retain(|host| seen.insert(host.host.clone()));
             // Without levels, the fencer waits for the node's watchdog after all devices have failed.
             let has_fallback =
                 self.is_fenced_by_watchdog(&node) && steps.iter().all(|step| step.level.is_none());
-            let uses_libvirt = |path: &&[_]| path.iter().any(|it| libvirt_host(it).is_some());
-            let needs_libvirt = !has_fallback
-                && stopping_paths(&steps).iter().all(uses_libvirt)
+            let uses_hypervisor = |path: &&[_]| {
+                let mut devices = path.iter();
+                devices.any(|device| self.usable_hypervisor(device).is_some())
+            };
+            let needs_hypervisor = !has_fallback
+                && stopping_paths(&steps).iter().all(uses_hypervisor)
                 && self.fencing_enabled() != Some(false)
                 && match self.verdict(Some(&steps), &node, &Companions::default()) {
                     FencingVerdict::Covered => self.nodes().is_some() || self.knows_fence_devices(),
@@ -72,7 +78,7 @@ impl<'c> Cluster<'c> {
                 if hosts.len() == 1 {
                     hypervisors[at].guests.push(node.clone());
                 }
-                if needs_libvirt {
+                if needs_hypervisor {
                     hypervisors[at].dependents.push(node.clone());
                 }
             }
@@ -80,10 +86,19 @@ impl<'c> Cluster<'c> {
         hypervisors
     }
 
-    /// Returns the nodes that a libvirt device lists as targets.
-    fn libvirt_targets(&self) -> Vec<ClusterNode<'c>> {
+    /// Returns the hypervisor of a usable device, unless that is the node that runs the device.
+    fn usable_hypervisor(&self, device: &StepDevice<'_, 'c>) -> Option<Endpoint<'c>> {
+        if device.can_fence != Some(true) || device.is_usable() == Some(false) {
+            return None;
+        }
+        let host = self.hypervisor_of(device.device?)?;
+        (!is_loopback(&host.host)).then_some(host)
+    }
+
+    /// Returns the targets of the devices whose agent can name a hypervisor.
+    fn guest_targets(&self) -> Vec<ClusterNode<'c>> {
         let devices = self.devices.iter();
-        let devices = devices.filter(|device| device.known.is_some_and(|agent| agent.libvirt));
+        let devices = devices.filter(|device| hypervisor_parameters(device.agent()).is_some());
         let mut seen = HashSet::default();
         let targets = devices.flat_map(FenceDevice::known_targets);
         let targets = targets.filter(|target| seen.insert(target.name.to_ascii_lowercase()));
@@ -98,10 +113,13 @@ impl<'c> Cluster<'c> {
     pub fn has_quorum_without(&self, hypervisor: &Hypervisor<'_>) -> Option<bool> {
         let total = self.nodes().and(Some(self.nodes.members().len()))?;
         let lost = hypervisor.guests.iter().chain(self.node(hypervisor.host));
-        let lost: Vec<_> = lost
+        let mut lost: Vec<_> = lost
             .filter(|node| node.kind == NodeKind::Member)
             .map(|node| &*node.name)
             .collect();
+        let survivors = total.saturating_sub(lost.len());
+        // The host may also run the quorum device.
+        lost.push(hypervisor.host);
         let all: Vec<_> = self
             .members()?
             .into_iter()
@@ -110,20 +128,10 @@ impl<'c> Cluster<'c> {
         let ignores = self
             .no_quorum_policy()
             .is_some_and(|(policy, _)| policy == NoQuorumPolicy::Ignore);
-        match (
-            total.saturating_sub(lost.len()),
-            self.keeps_quorum(&all, &lost),
-        ) {
+        match (survivors, self.keeps_quorum(&all, &lost)) {
             (0, _) => Some(false),
             (_, Some(keeps_quorum)) => Some(keeps_quorum || ignores),
             (survivors, None) => self.may_act(survivors, total),
         }
     }
-}
-
-/// Returns the host of a usable libvirt device, unless that is the node that runs the device.
-fn libvirt_host<'s, 'c>(device: &'s StepDevice<'_, 'c>) -> Option<&'s Endpoint<'c>> {
-    device.device?.known.filter(|agent| agent.libvirt)?;
-    let endpoint = device.endpoint.as_ref().filter(|it| !is_loopback(&it.host));
-    endpoint.filter(|_| device.can_fence == Some(true) && device.is_usable() != Some(false))
 }

@@ -1,0 +1,34 @@
+//! Finds passwords in parameters that should have a command, such as `password_script`.
+
+use std::ops::Range;
+
+use super::chunk_at;
+use super::tag::Tag;
+use crate::facts;
+
+/// Returns the ranges of these passwords in XML.
+pub(super) fn passwords(text: &str) -> Vec<Range<usize>> {
+    let mut found = Vec::new();
+    let mut searched = 0;
+    while let Some(offset) = text[searched..].find("_script") {
+        let at = searched + offset;
+        let Some(start) = text[searched..at].rfind('<') else {
+            searched = at + 1;
+            continue;
+        };
+        let chunk = chunk_at(text, searched + start);
+        searched = chunk.end;
+        let tag = Tag::read(text, chunk);
+        let attribute = |name| {
+            let mut attributes = tag.attributes.iter();
+            let named = attributes.find(|attribute| attribute.is_named(text, name))?;
+            Some(named.value.clone())
+        };
+        if let (Some(name), Some(value)) = (attribute("name"), attribute("value"))
+            && facts::is_password_as_command(&text[name], &text[value.clone()])
+        {
+            found.push(value);
+        }
+    }
+    found
+}

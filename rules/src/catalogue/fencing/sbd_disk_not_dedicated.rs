@@ -1,0 +1,139 @@
+//! `sbd-disk-not-dedicated`: an SBD disk has other data, or depends on a resource
+
+use cib_model::Span;
+use cib_model::input::FileId;
+use cib_model::internal::{Consumer, DiskName, data_disks, sbd_disks};
+
+use crate::prelude::*;
+use crate::shared::infrastructure::describe_need;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "sbd-disk-not-dedicated",
+    area: Area::Fencing,
+    category: Category::Safety,
+    severity: Severity::Warning,
+    since: "0.1.0",
+    summary: "An SBD disk has other data, or depends on a resource",
+    why: "SBD keeps its messages at the start of its disk. If a file system uses the same blocks, each destroys \
+          the data of the other. SBD also starts before Pacemaker, and must reach its disk on all nodes while no \
+          resource runs. A volume, file or iSCSI address that the cluster manages is missing then.",
+    remedy: "Give SBD a small shared disk of its own, which every node attaches at boot.",
+    references: &[references::SBD],
+    bad: &[Example::new(
+        "The disk of a file system",
+        r#"<resources>
+  <primitive id="f" class="stonith" type="fence_sbd">
+    <instance_attributes id="f-params">
+      <nvpair id="f-devices" name="devices" value="«/dev/disk/by-id/wwn-0x5000c500a1b2c3d1»"/>
+    </instance_attributes>
+  </primitive>
+  <primitive id="fs" class="ocf" provider="heartbeat" type="Filesystem">
+    <instance_attributes id="fs-params">
+      <nvpair id="fs-device" name="device" value="/dev/disk/by-id/wwn-0x5000c500a1b2c3d1"/>
+      <nvpair id="fs-directory" name="directory" value="/srv/data"/>
+      <nvpair id="fs-fstype" name="fstype" value="xfs"/>
+    </instance_attributes>
+  </primitive>
+</resources>
+"#,
+    )],
+    good: &[Example::new(
+        "A disk of its own",
+        r#"<resources>
+  <primitive id="f" class="stonith" type="fence_sbd">
+    <instance_attributes id="f-params">
+      <nvpair id="f-devices" name="devices" value="/dev/disk/by-id/wwn-0x5000c500a1b2c3d2"/>
+    </instance_attributes>
+  </primitive>
+  <primitive id="fs" class="ocf" provider="heartbeat" type="Filesystem">
+    <instance_attributes id="fs-params">
+      <nvpair id="fs-device" name="device" value="/dev/disk/by-id/wwn-0x5000c500a1b2c3d1"/>
+      <nvpair id="fs-directory" name="directory" value="/srv/data"/>
+      <nvpair id="fs-fstype" name="fstype" value="xfs"/>
+    </instance_attributes>
+  </primitive>
+</resources>
+"#,
+    )],
+    check,
+};
+
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::SbdFails);
+
+const HELP: &str = "give SBD a shared disk of its own, which every node attaches at boot";
+
+/// A disk that has data.
+struct UsedDisk {
+    name: DiskName,
+    /// The owner of the data, for a message.
+    user: String,
+    place: (FileId, Span),
+}
+
+fn check(cx: &mut Context<'_>) {
+    let disks = sbd_disks(cx.cluster, cx.hosts);
+    if disks.is_empty() {
+        return;
+    }
+    let (needs, used) = (cx.infrastructure_needs(), used_disks(cx));
+    let mut findings = Vec::new();
+    // `sbd-setting-risky` reports a disk on DRBD, which is wrong even if no resource manages it.
+    for disk in disks
+        .iter()
+        .filter(|disk| !disk.path.starts_with("/dev/drbd"))
+    {
+        let path = quote_value(disk.path);
+        let need = needs.iter().find(|need| {
+            matches!(need.consumer, Consumer::Sbd)
+                && (need.file, need.span) == (disk.file, disk.span)
+        });
+        if let Some(need) = need {
+            let message = format!(
+                "the SBD disk {path} needs {}: it is missing while this resource is stopped",
+                describe_need(need)
+            );
+            findings.push(
+                Finding::for_disk(disk, message)
+                    .provided_by(need)
+                    .help(HELP),
+            );
+        } else if let Some(name) = DiskName::parse(disk.path)
+            && let Some(other) = used.iter().find(|other| other.name.overlaps(&name))
+        {
+            let message = format!(
+                "the SBD disk {path} also has the data of {}: they overwrite each other",
+                other.user
+            );
+            let (file, span) = other.place;
+            findings.push(
+                Finding::for_disk(disk, message)
+                    .related_in(file, span, "the same disk")
+                    .help(HELP),
+            );
+        }
+    }
+    cx.report_distinct(findings);
+}
+
+/// Returns the disks of resources, of DRBD and of `fstab`.
+fn used_disks(cx: &Context<'_>) -> Vec<UsedDisk> {
+    let mut used = Vec::new();
+    let mut add = |path: &str, user, place| {
+        used.extend(DiskName::parse(path).map(|name| UsedDisk { name, user, place }));
+    };
+    for disk in data_disks(cx.cluster) {
+        let user = format!("the resource {}", quote_value(disk.resource.id()));
+        add(&disk.path, user, (FileId::Cib, disk.span));
+    }
+    for resource in cx.hosts.drbd_resources() {
+        for (_, disk) in resource.section.disks() {
+            let user = format!("the DRBD resource {}", quote_value(resource.name()));
+            add(disk.text, user, (resource.file, disk.span));
+        }
+    }
+    for mount in &cx.hosts.mounts {
+        let user = format!("the mount {}", quote_value(mount.directory.text));
+        add(mount.device.text, user, (mount.file, mount.device.span));
+    }
+    used
+}

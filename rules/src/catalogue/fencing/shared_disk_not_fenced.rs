@@ -1,0 +1,88 @@
+//! `shared-disk-not-fenced`: disk fencing leaves a shared disk writable for the fenced node
+
+use cib_model::internal::unguarded_disks;
+
+use crate::prelude::*;
+
+pub(crate) const RULE: Rule = Rule {
+    id: "shared-disk-not-fenced",
+    area: Area::Fencing,
+    category: Category::Safety,
+    severity: Severity::Error,
+    since: "0.1.0",
+    summary: "Disk fencing leaves a shared disk writable for the fenced node",
+    why: "`fence_scsi` and `fence_mpath` remove the key of a node only from the disks in `devices`. The node keeps \
+          running, and can write to every other disk while its resources start elsewhere. Without a fencing level, \
+          Pacemaker uses only one of several devices. Disks are compared only if they are named in the same way, \
+          such as by their world-wide id.",
+    remedy: "List every shared disk in `devices`, or put all devices that have these disks into one fencing level.",
+    references: &[references::FENCE_SCSI, references::FENCING],
+    bad: &[Example::new(
+        "The file system is on another disk",
+        r#"<resources>
+  <primitive id="f" class="stonith" type="fence_scsi">
+    <instance_attributes id="f-params">
+      <nvpair id="f-pcmk_host_list" name="pcmk_host_list" value="node1 node2"/>
+      <nvpair id="f-devices" name="devices" value="«/dev/disk/by-id/wwn-0x5000c500a1b2c3d1»"/>
+    </instance_attributes>
+    <meta_attributes id="f-meta">
+      <nvpair id="f-provides" name="provides" value="unfencing"/>
+    </meta_attributes>
+  </primitive>
+  <primitive id="fs" class="ocf" provider="heartbeat" type="Filesystem">
+    <instance_attributes id="fs-params">
+      <nvpair id="fs-device" name="device" value="/dev/disk/by-id/wwn-0x5000c500a1b2c3d2"/>
+      <nvpair id="fs-directory" name="directory" value="/srv/data"/>
+      <nvpair id="fs-fstype" name="fstype" value="xfs"/>
+    </instance_attributes>
+  </primitive>
+</resources>
+"#,
+    )],
+    good: &[Example::new(
+        "Both disks are listed",
+        r#"<resources>
+  <primitive id="f" class="stonith" type="fence_scsi">
+    <instance_attributes id="f-params">
+      <nvpair id="f-pcmk_host_list" name="pcmk_host_list" value="node1 node2"/>
+      <nvpair id="f-devices" name="devices" value="/dev/disk/by-id/wwn-0x5000c500a1b2c3d1,/dev/disk/by-id/wwn-0x5000c500a1b2c3d2"/>
+    </instance_attributes>
+    <meta_attributes id="f-meta">
+      <nvpair id="f-provides" name="provides" value="unfencing"/>
+    </meta_attributes>
+  </primitive>
+  <primitive id="fs" class="ocf" provider="heartbeat" type="Filesystem">
+    <instance_attributes id="fs-params">
+      <nvpair id="fs-device" name="device" value="/dev/disk/by-id/wwn-0x5000c500a1b2c3d2"/>
+      <nvpair id="fs-directory" name="directory" value="/srv/data"/>
+      <nvpair id="fs-fstype" name="fstype" value="xfs"/>
+    </instance_attributes>
+  </primitive>
+</resources>
+"#,
+    )],
+    check,
+};
+
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::FalseSuccess);
+
+fn check(cx: &mut Context<'_>) {
+    for unguarded in unguarded_disks(cx.cluster) {
+        let Some(((device, list), others)) = unguarded.devices.split_first() else {
+            continue;
+        };
+        let disk = &unguarded.disk;
+        let (id, path) = (quote_value(device.id()), quote_value(&disk.path));
+        let message = format!(
+            "the fence device {id} does not fence the disk {path} of {}: a fenced node can still write to it",
+            quote_value(disk.resource.id())
+        );
+        let mut finding = Finding::for_device(device, list.value.span(), message)
+            .related(disk.span, "the disk")
+            .help(format!("add the whole disk of {path} to `devices` of {id}"));
+        for (_, list) in others {
+            finding = finding.related(list.value.span(), "also lacks the disk");
+        }
+        cx.report(finding);
+    }
+}
