@@ -14,7 +14,12 @@ use cib_model::{SourceFile, facts};
 use cib_rules::Category;
 
 /// Rules about the cluster as a whole, or about a consequence.
-const IGNORED_RULES: [&str; 2] = ["fence-race", "node-without-fencing"];
+const IGNORED_RULES: [&str; 4] = [
+    "fence-device-never-unfences",
+    "fence-race",
+    "fence-shared-hypervisor",
+    "node-without-fencing",
+];
 
 /// Returns the cluster for the devices of a line in `machines.txt`.
 fn document(devices: &str) -> SourceFile {

@@ -49,7 +49,8 @@ fn every_parameter_has_an_answer() {
             .iter()
             .filter(|parameter| !parameter.deprecated)
         {
-            if !own.contains(&*parameter.name) && !shared.contains(&*parameter.name) {
+            let written = parameter.name.replace('-', "_");
+            if !own.contains(&*written) && !shared.contains(&*written) {
                 missing.push(format!("{name} {}", parameter.name));
             }
         }

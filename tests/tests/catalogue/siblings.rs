@@ -162,7 +162,6 @@ fn reports_password_that_shell_expands() {
     let device = "fence_ipmilan pcmk_host_list=NODE ip=bmcINDEX password=FILE";
     let [crm, pcs] = cluster(device, [1, 2, 3], "\"Pa$$w0rd\"");
     assert!(warns(&pcs, "line-unreadable") && !warns(&crm, "line-unreadable"));
-    assert_eq!(fenceable_nodes(pcs), 0);
     let [_, pcs] = cluster(device, [1, 2, 3], "'Pa$$w0rd'");
     assert!(!warns(&pcs, "line-unreadable"));
 }

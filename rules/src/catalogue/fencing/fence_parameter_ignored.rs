@@ -112,7 +112,7 @@ fn check_release(cx: &mut Context<'_>) {
         if let Some(since) = later_release_of_fence_parameter(setting.name, release) {
             let name = quote_value(setting.name);
             let message = format!(
-                "Pacemaker {release} ignores {name} of the fence device {} (new in {since})",
+                "the fence device {} sets {name}, which Pacemaker {release} ignores (new in {since})",
                 quote_value(device.id())
             );
             let help = format!("remove {name}, or upgrade to Pacemaker {since} or later");

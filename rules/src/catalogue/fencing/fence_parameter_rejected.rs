@@ -17,7 +17,7 @@ pub(crate) const RULE: Rule = Rule {
           prompt in vain if the default is replaced. `fence_sbd` splits its disks only at commas, and `external/sbd` \
           only at semicolons. The device fails to start and cannot fence. Other values pass the monitor, and fail \
           only when a node must be fenced: with `privlvl=user`, an IPMI agent can read the power state, but not \
-          switch it. This is a warning if the value fails only with the usual setup of the device, as plain HTTP \
+          switch it, and the same applies to a read-only socket of libvirt. This is a warning if the value fails only with the usual setup of the device, as plain HTTP \
           does with vCenter, or if it looks like a placeholder, such as `<username>`.",
     remedy: "Follow the help of the finding, then test the device by fencing a node. \
           Write times as whole seconds. Name the domain once. Use the separator of the agent. Put options for ssh \

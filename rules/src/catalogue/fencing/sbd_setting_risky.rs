@@ -15,8 +15,8 @@ pub(crate) const RULE: Rule = Rule {
     summary: "A setting makes SBD unreliable",
     why: "SBD needs a watchdog to stop a node that hangs. Without its Pacemaker integration, an outage of the disks \
           resets all nodes at once, and without disks it watches nothing. A name such as `/dev/sdb` can refer to another \
-          disk after the next boot.",
-    remedy: "Use a watchdog, set `SBD_PACEMAKER=yes`, and name each disk by its path in `/dev/disk/by-id`.",
+          disk after the next boot. DRBD does not replicate a message to a node that is disconnected.",
+    remedy: "Use a watchdog, set `SBD_PACEMAKER=yes`, and use shared disks, each with its path in `/dev/disk/by-id`.",
     references: &[references::SBD, references::TRENTO],
     bad: &[Example::with_files(
         "No watchdog",
@@ -27,6 +27,16 @@ pub(crate) const RULE: Rule = Rule {
 SBD_WATCHDOG_DEV=«/dev/null»
 ",
         )],
+    ), Example::new(
+        "The disk of the fence device is on DRBD",
+        r#"<resources>
+  <primitive id="f" class="stonith" type="fence_sbd">
+    <instance_attributes id="f-params">
+      <nvpair id="f-devices" name="devices" value="«/dev/drbd1»"/>
+    </instance_attributes>
+  </primitive>
+</resources>
+"#,
     )],
     good: &[Example::with_files(
         "The default watchdog",
