@@ -23,14 +23,15 @@ pub struct DiskName {
     partition: Option<String>,
 }
 
-/// The prefixes of a world-wide id.
-const ID_PREFIXES: [&str; 5] = [
+/// The prefixes after which udev puts a world-wide id.
+const ID_PREFIXES: [&str; 3] = [
     "/dev/disk/by-id/wwn-0x",
     "/dev/disk/by-id/scsi-3",
     "/dev/disk/by-id/dm-uuid-mpath-3",
-    "/dev/disk/by-id/dm-name-3",
-    "/dev/mapper/3",
 ];
+
+/// The prefixes of a name of the device mapper.
+const MAPPER_PREFIXES: [&str; 2] = ["/dev/mapper/", "/dev/disk/by-id/dm-name-"];
 
 /// The number of hexadecimal digits in the shortest world-wide id.
 const MIN_ID_LENGTH: usize = 16;
@@ -40,15 +41,7 @@ impl DiskName {
     pub fn parse(path: &str) -> Option<Self> {
         let name = path.strip_prefix("/dev/")?;
         let (path, partition) = split_partition(path, is_kernel_name(name));
-        let id = ID_PREFIXES.iter().find_map(|prefix| {
-            let id = path.strip_prefix(prefix)?;
-            let is_hexadecimal = id.bytes().all(|byte| byte.is_ascii_hexdigit());
-            (is_hexadecimal && id.len() >= MIN_ID_LENGTH).then_some(id)
-        });
-        let mapped = ["/dev/mapper/", "/dev/disk/by-id/dm-name-"]
-            .iter()
-            .find_map(|prefix| path.strip_prefix(prefix));
-        let (naming, disk) = match (id, mapped) {
+        let (naming, disk) = match (world_wide_id(path), strip_any(path, &MAPPER_PREFIXES)) {
             (Some(id), _) => (Naming::WorldWideId, id.to_ascii_lowercase()),
             (None, Some(name)) => (Naming::Mapper, name.to_owned()),
             _ if is_kernel_name(name) => (Naming::Kernel, path.to_owned()),
@@ -90,6 +83,22 @@ impl DiskName {
         });
         is_comparable && self.naming == disk.naming && !may_be_partition
     }
+}
+
+/// Returns the world-wide id that the path of a whole disk contains.
+fn world_wide_id(path: &str) -> Option<&str> {
+    let id = match strip_any(path, &MAPPER_PREFIXES) {
+        // The device mapper accepts any name, so a short one is not an id.
+        Some(name) if name.len() <= MIN_ID_LENGTH => return None,
+        Some(name) => name.strip_prefix('3')?,
+        None => strip_any(path, &ID_PREFIXES)?,
+    };
+    let is_hexadecimal = !id.is_empty() && id.bytes().all(|byte| byte.is_ascii_hexdigit());
+    is_hexadecimal.then_some(id)
+}
+
+fn strip_any<'a>(path: &'a str, prefixes: &[&str]) -> Option<&'a str> {
+    prefixes.iter().find_map(|prefix| path.strip_prefix(prefix))
 }
 
 /// Returns whether a name in `/dev` is one such as `sdb`, `vdb1` or `nvme0n1`.
@@ -151,6 +160,8 @@ mod tests {
     fn tells_disks_apart_only_by_the_same_naming() {
         for (one, other, is_outside) in [
             ("disk/by-id/wwn-0xID0a", "disk/by-id/scsi-3ID0b", true),
+            ("disk/by-id/wwn-0x60a1", "disk/by-id/wwn-0x60b2", true),
+            ("mapper/3a", "disk/by-id/wwn-0x60b2", false),
             ("mapper/logs", "mapper/data-lun", true),
             ("sdc1", "sdb", true),
             ("sdb2", "sdb1", false),

@@ -23,7 +23,9 @@ pub(super) fn check(script: &SpannedText, word: Range<usize>) -> Option<SyntaxEr
         return None;
     }
     Some(SyntaxError {
-        message: format!("the shell expands a `$` inside `{name}`: the cluster gets another value"),
+        message: format!(
+            "the shell expands a dollar sign in `{name}`: the cluster gets another value"
+        ),
         help: format!("put the value of `{name}` in single quotes"),
         span: script.slice(word.start..word.start + name.len()).span(),
     })

@@ -18,18 +18,20 @@ pub(crate) const RULE: Rule = Rule {
           disk after the next boot. DRBD does not replicate a message to a node that is disconnected.",
     remedy: "Use a watchdog, set `SBD_PACEMAKER=yes`, and use shared disks, each with its path in `/dev/disk/by-id`.",
     references: &[references::SBD, references::TRENTO],
-    bad: &[Example::with_files(
-        "No watchdog",
-        "",
-        &[(
-            "sbd",
-            "SBD_DEVICE=/dev/mapper/sbd
+    bad: &[
+        Example::with_files(
+            "No watchdog",
+            "",
+            &[(
+                "sbd",
+                "SBD_DEVICE=/dev/mapper/sbd
 SBD_WATCHDOG_DEV=«/dev/null»
 ",
-        )],
-    ), Example::new(
-        "The disk of the fence device is on DRBD",
-        r#"<resources>
+            )],
+        ),
+        Example::new(
+            "The disk of the fence device is on DRBD",
+            r#"<resources>
   <primitive id="f" class="stonith" type="fence_sbd">
     <instance_attributes id="f-params">
       <nvpair id="f-devices" name="devices" value="«/dev/drbd1»"/>
@@ -37,7 +39,8 @@ SBD_WATCHDOG_DEV=«/dev/null»
   </primitive>
 </resources>
 "#,
-    )],
+        ),
+    ],
     good: &[Example::with_files(
         "The default watchdog",
         "",
