@@ -116,6 +116,8 @@ impl Case<'_> {
             // The random specification gave a domain the name of another node, or a hypervisor no second level. The
             // command reports both.
             "fence-domain-of-another-node" | "fence-shared-hypervisor" => false,
+            // The random specification put most guests on one host.
+            "quorum-depends-on-one-hypervisor" => false,
             // The specification requested this, and a note reports it.
             "priority-fencing-delay-without-priority" => {
                 !self.made.plan.notes.contains(&Note::NoPriorities)

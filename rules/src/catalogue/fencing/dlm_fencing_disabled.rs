@@ -60,7 +60,7 @@ fn check(cx: &mut Context<'_>) {
             let subject = Subject::new("primitive", primitive.id());
             cx.report(
                 Finding::new(subject, arguments.value.part(&range), message)
-                    .help(format!("remove {option} from `args`")),
+                    .help("remove this option from `args`"),
             );
         }
     }
