@@ -14,8 +14,7 @@ use cib_model::{SourceFile, facts};
 use cib_rules::Category;
 
 /// Rules about the cluster as a whole, or about a consequence.
-const IGNORED_RULES: [&str; 4] = [
-    "fence-device-never-unfences",
+const IGNORED_RULES: [&str; 3] = [
     "fence-race",
     "fence-shared-hypervisor",
     "node-without-fencing",
@@ -42,7 +41,15 @@ fn document(devices: &str) -> SourceFile {
             }
         }
         add_login(agent, &address, &mut parameters);
-        write!(resources, r#"<primitive id="{id}" class="stonith" type="{agent}"><instance_attributes id="{id}-p">"#).unwrap();
+        write!(
+            resources,
+            r#"<primitive id="{id}" class="stonith" type="{agent}">"#
+        )
+        .unwrap();
+        if matches!(agent, "fence_mpath" | "fence_scsi") {
+            write!(resources, r#"<meta_attributes id="{id}-meta"><nvpair id="{id}-provides" name="provides" value="unfencing"/></meta_attributes>"#).unwrap();
+        }
+        write!(resources, r#"<instance_attributes id="{id}-p">"#).unwrap();
         for (name, value) in parameters {
             let value = value.replace('␣', " ");
             write!(

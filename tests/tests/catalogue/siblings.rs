@@ -36,8 +36,8 @@ const FILE_AGENTS: [&str; 7] = [
 ];
 
 const RESERVATION_AGENTS: [&str; 2] = [
-    "fence_scsi pcmk_host_list=NODE devices=FILE",
-    "fence_mpath pcmk_host_list=NODE key=INDEX devices=FILE",
+    "fence_scsi pcmk_host_list=NODE devices=FILE meta provides=unfencing",
+    "fence_mpath pcmk_host_list=NODE key=INDEX devices=FILE meta provides=unfencing",
 ];
 
 const SBD_AGENTS: [&str; 2] = [
