@@ -19,6 +19,10 @@ pub(crate) enum PlugOrigin {
 
 /// A condition on a plug, or on the value of a parameter.
 #[derive(Debug)]
+#[expect(
+    clippy::struct_excessive_bools,
+    reason = "each is an independent key of the table"
+)]
 pub struct ValueCheck {
     pub(super) agents: &'static [&'static str],
     pub(crate) names: &'static [&'static str],

@@ -113,11 +113,11 @@ impl Case<'_> {
                 let mut guests = self.wanted.spec.guests().iter();
                 !is_alone && guests.any(|it| it.node.eq_ignore_ascii_case(&finding.subject.id))
             }
-            // The random specification gave a domain the name of another node, or a hypervisor no second level. The
-            // command reports both.
-            "fence-domain-of-another-node" | "fence-shared-hypervisor" => false,
-            // The random specification put most guests on one host.
-            "quorum-depends-on-one-hypervisor" => false,
+            // The random specification gave a domain the name of another node, or a hypervisor most guests or no
+            // second level. The command reports these.
+            "fence-domain-of-another-node"
+            | "fence-shared-hypervisor"
+            | "quorum-depends-on-one-hypervisor" => false,
             // The specification requested this, and a note reports it.
             "priority-fencing-delay-without-priority" => {
                 !self.made.plan.notes.contains(&Note::NoPriorities)

@@ -117,9 +117,9 @@ fn check(cx: &mut Context<'_>) {
 
 /// Returns the disks of resources, of DRBD and of `fstab`.
 fn used_disks(cx: &Context<'_>) -> Vec<UsedDisk> {
-    let mut used = Vec::new();
+    let mut disks = Vec::new();
     let mut add = |path: &str, user, place| {
-        used.extend(DiskName::parse(path).map(|name| UsedDisk { name, user, place }));
+        disks.extend(DiskName::parse(path).map(|name| UsedDisk { name, user, place }));
     };
     for disk in data_disks(cx.cluster) {
         let user = format!("the resource {}", quote_value(disk.resource.id()));
@@ -135,5 +135,5 @@ fn used_disks(cx: &Context<'_>) -> Vec<UsedDisk> {
         let user = format!("the mount {}", quote_value(mount.directory.text));
         add(mount.device.text, user, (mount.file, mount.device.span));
     }
-    used
+    disks
 }

@@ -37,10 +37,10 @@ pub(super) fn check_pair<'c>(
         let message = format!(
             "{quoted} has no effect among the {place}{owner}: it is a parameter of fence devices"
         );
-        let help = format!("move {quoted} to the parameters of each fence device that needs it");
+        let advice = format!("move {quoted} to the parameters of each fence device that needs it");
         return Some(
             Finding::for_pair_name(held, pair, message)
-                .help(help)
+                .help(advice)
                 .not_core(),
         );
     };
