@@ -7,10 +7,9 @@
 )]
 
 use cib_gen::{ClusterContext, Encryption, Error, Generated, Note, Spec, generate};
-use cib_lint::{Config, Linter, Severity};
 use cib_model::SourceFile;
 
-use crate::bases::{ON, cib, nodes};
+use crate::bases::{ON, cib, findings, nodes};
 
 const VIRSH: &str = r#"
 [[hypervisor]]
@@ -50,13 +49,6 @@ fn delays(generated: &Generated) -> Vec<(&str, &str)> {
         Some((device.id.as_str(), delay))
     });
     delay.collect()
-}
-
-fn findings(document: &str) -> Vec<&'static str> {
-    let report = Linter::new(Config::default()).lint(&SourceFile::new("t", document));
-    let findings = report.findings();
-    let worse = findings.filter(|finding| finding.severity > Severity::Info);
-    worse.map(|finding| finding.rule.id).collect()
 }
 
 #[test]
