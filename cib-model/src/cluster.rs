@@ -87,6 +87,7 @@ pub use options::{
 pub(crate) use resources::DEFAULT_TIMEOUT;
 pub use resources::ResolvedPrimitive;
 pub use resources::bundles::Replica;
+pub(crate) use resources::management;
 pub(crate) use resources::mounts::is_filesystem;
 pub use resources::operations::OperationValue;
 pub use resources::parameters::{GivenParameter, KnownParameter};
@@ -106,7 +107,7 @@ pub use status::{
     UncleanReason,
 };
 pub(crate) use status::{Migration, Replay};
-pub(crate) use status::{durations, recorded_failures};
+pub(crate) use status::{durations, recorded_failures, tickets};
 
 #[doc(hidden)]
 pub use crate::compat::analysis::types::*;

@@ -18,6 +18,7 @@ pub use crate::cluster::fencing::coverage::undecided_nodes;
 pub use crate::cluster::fencing::named_nodes::{fencing_members, fencing_node, fencing_nodes};
 pub use crate::cluster::host_lists::host_machine_entries;
 pub use crate::cluster::machines::{PlugSource, SwitchedMachine, switched_machines};
+pub use crate::cluster::management::{Management, ManagementSwitch, management};
 pub use crate::cluster::node_files::{with_files_of, with_votes};
 pub use crate::cluster::platform::set_corosync_release;
 #[cfg(feature = "readers")]

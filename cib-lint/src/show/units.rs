@@ -1,5 +1,6 @@
 //! Describes the top-level resources and their primitives.
 
+use cib_model::internal::management;
 use cib_model::Cluster;
 use cib_model::cib::Attr;
 use cib_model::cluster::{ActiveInstance, ClusterResource, NodeCondition, ResolvedPrimitive};
@@ -224,11 +225,6 @@ fn row<'c>(
     let lacks_promotion =
         !instances.is_empty() && instances.iter().all(|it| it.role == Role::Unpromoted);
     let is_down = working.is_some() && instances.is_empty() && !is_disabled;
-    let is_set = |name, value| {
-        cluster
-            .meta_flag(resource, name)
-            .is_some_and(|(own, _)| own == value)
-    };
     let doubtful = working
         .and_then(|all| all.doubtful.get(resource.id()))
         .map_or(&[][..], Vec::as_slice);
@@ -237,7 +233,7 @@ fn row<'c>(
         (lacks_promotion && doubtful.is_empty(), "NOT PROMOTED"),
         (is_disabled, "disabled"),
         (
-            is_set("is-managed", false) || is_set("maintenance", true),
+            management(cluster, resource).is_unmanaged(),
             "unmanaged",
         ),
     ];

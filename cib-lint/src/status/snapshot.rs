@@ -38,7 +38,7 @@ pub(super) struct Service<'v> {
     pub(super) resource: &'v ClusterResource<'v>,
     pub(super) primitive: Option<&'v ResolvedPrimitive<'v>>,
     /// The replicas of the bundle that the service is, or is in.
-    replicas: &'v [Replica],
+    pub(super) replicas: &'v [Replica],
     pub(super) instances: Vec<ActiveInstance<'v>>,
     /// The instances of its implicit resources: the connection to a guest node, or the containers of a bundle.
     pub(super) parts: Vec<ActiveInstance<'v>>,
@@ -69,6 +69,14 @@ impl<'v> Service<'v> {
             Some(_) => id == self.id(),
             None => self.replicas.iter().any(|it| it.container == id),
         }
+    }
+
+    /// Returns the active containers of the bundle that the service is in.
+    pub(super) fn containers(&self) -> impl Iterator<Item = &ActiveInstance<'v>> {
+        self.parts.iter().filter(|part| {
+            let mut replicas = self.replicas.iter();
+            replicas.any(|replica| replica.container == part.resource)
+        })
     }
 
     /// Returns the newest failure that counts.

@@ -3,6 +3,7 @@
 pub(super) mod bundles;
 mod clones;
 mod kinds;
+pub(crate) mod management;
 pub(super) mod mounts;
 mod name_patterns;
 pub(super) mod operations;

@@ -11,7 +11,7 @@ mod on_fail;
 pub(crate) mod recorded_failures;
 mod replay;
 mod results;
-mod tickets;
+pub(crate) mod tickets;
 
 use std::cell::LazyCell;
 

@@ -2,8 +2,8 @@
 
 use super::causes::is_in_digest;
 use super::{ActionKind, Change, ChangeKind, Effects, ObjectKind};
+use crate::cluster::management::{Management, ManagementSwitch, management};
 use crate::cluster::{Cluster, ResolvedPrimitive};
-use crate::value::{Boolean, Scalar as _};
 
 /// The kind of a [`Trap`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -154,7 +154,7 @@ fn postponed_stop(
     let after = primitive(new, new.first_primitive(new.resource(id)?)?.id())?;
     let is_disabled =
         old.is_stopped(primitive(old, after.id())?).is_none() && new.is_stopped(after).is_some();
-    let is_frozen = new.switched_on("maintenance-mode").is_some() || is_unmanaged(new, after);
+    let is_frozen = unmanaged_by(new, after.id()).is_some();
     (is_disabled && is_frozen).then(|| (
         TrapKind::DuringMaintenance,
         format!("`{id}` is not managed, so it keeps running: Pacemaker stops it as soon as it is managed again"),
@@ -176,8 +176,8 @@ fn of_primitive(
     let is_gone = matches!(change.kind, ChangeKind::Removed | ChangeKind::Renamed);
     let is_redefined = !is_gone && change.properties.iter().any(is_in_digest);
     let is_frozen = new.switched_on("maintenance-mode").is_some();
-    let stays_unmanaged = primitive(new, id).is_some_and(|it| !is_gone && is_unmanaged(new, it));
-    if is_frozen && (is_gone || is_redefined) || stays_unmanaged && is_redefined {
+    let stays_unmanaged = unmanaged_by(new, id).is_some();
+    if (is_frozen && is_gone) || (stays_unmanaged && is_redefined) {
         let action = if is_gone {
             "stops"
         } else {
@@ -195,7 +195,9 @@ fn of_primitive(
         ));
     }
     let keeps_orphans = new.switched_off("stop-orphan-resources").is_some();
-    if is_gone && is_unmanaged(old, old_primitive) && !keeps_orphans {
+    let had_own_setting =
+        unmanaged_by(old, old_id).is_some_and(|switch| switch != ManagementSwitch::MaintenanceMode);
+    if is_gone && had_own_setting && !keeps_orphans {
         return Some((
             TrapKind::RemovedUnmanaged,
             format!("Pacemaker stops `{old_id}` although it is unmanaged: that setting is removed together with the resource"),
@@ -251,11 +253,10 @@ fn primitive<'v, 'c>(cluster: &'v Cluster<'c>, id: &str) -> Option<&'v ResolvedP
     cluster.resolved(cluster.resource(id)?)
 }
 
-fn is_unmanaged<'c>(cluster: &Cluster<'c>, primitive: &ResolvedPrimitive<'c>) -> bool {
-    let flag = |name| {
-        cluster
-            .meta(primitive, name)
-            .map(|it| Boolean::read(it.value.as_str()) == Ok(true))
-    };
-    flag("is-managed") == Some(false) || flag("maintenance") == Some(true)
+/// Returns the setting that keeps Pacemaker from managing a resource.
+fn unmanaged_by(cluster: &Cluster<'_>, id: &str) -> Option<ManagementSwitch> {
+    match management(cluster, cluster.resource(id)?) {
+        Management::Unmanaged(switch, _) => Some(switch),
+        Management::Managed | Management::Unknown => None,
+    }
 }

@@ -3,6 +3,7 @@
 use cib_model::Cluster;
 use cib_model::cib::Setting;
 use cib_model::cluster::{ClusterNode, FenceDevice};
+use cib_model::internal::{Management, management};
 use cib_model::value::{Boolean, DateTime, Role, Scalar as _};
 
 use crate::diagnostic::note::Note;
@@ -52,14 +53,10 @@ pub(crate) fn note_stopped_devices(
 
 /// Describes the cluster option or meta-attribute that keeps the device from starting.
 fn blocking_setting(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> Option<String> {
-    let meta = |name, value| {
-        let setting = cluster.meta(&device.resource, name);
-        setting.filter(|setting| has_value(setting, value))
+    let setting = match management(cluster, cluster.resource(device.resource.id())?) {
+        Management::Unmanaged(_, setting) => setting,
+        Management::Managed | Management::Unknown => cluster.switched_on("stop-all-resources")?,
     };
-    let setting = (cluster.switched_on("maintenance-mode"))
-        .or_else(|| cluster.switched_on("stop-all-resources"))
-        .or_else(|| meta("maintenance", true))
-        .or_else(|| meta("is-managed", false))?;
     Some(format!(
         "`{}` is `{}`",
         setting.name,

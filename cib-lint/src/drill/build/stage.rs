@@ -1,11 +1,11 @@
 //! Simulates single events and converts the outcomes to report data.
 
 use cib_model::Cluster;
-use cib_model::cib::{Operation, Setting};
+use cib_model::cib::Operation;
 use cib_model::cluster::FencingVerdict;
 use cib_model::drill::{Drill, Event, Harm, HarmCause, InstanceRole, Outcome, Placement, Restart};
-use cib_model::internal::acts_without;
-use cib_model::value::{Boolean, Role as ModelRole, Scalar as _};
+use cib_model::internal::{Management, ManagementSwitch, acts_without, management};
+use cib_model::value::Role as ModelRole;
 use foldhash::HashMap;
 
 use super::Redactor;
@@ -305,16 +305,11 @@ pub(in crate::drill) fn new_event(event: &Event<'_>, redactor: &Redactor<'_>) ->
 /// Returns the reaction to the failure of a resource that is unmanaged or in maintenance. `None` for a managed
 /// resource.
 fn unmanaged_reaction(cluster: &Cluster<'_>, resource: &str) -> Option<Reaction> {
-    let resource = cluster.resolved(cluster.resource(resource)?)?;
-    let flag = |setting: Option<Setting<'_>>| Boolean::read(setting?.value.as_str()).ok();
-    let settings = [
-        cluster.option("maintenance-mode"),
-        cluster.meta(resource, "maintenance"),
-    ];
-    if settings.map(flag).contains(&Some(true)) {
-        return Some(Reaction::NothingInMaintenance);
+    match management(cluster, cluster.resource(resource)?) {
+        Management::Unmanaged(ManagementSwitch::IsManaged, _) => Some(Reaction::Unmanaged),
+        Management::Unmanaged(..) => Some(Reaction::NothingInMaintenance),
+        Management::Managed | Management::Unknown => None,
     }
-    (flag(cluster.meta(resource, "is-managed")) == Some(false)).then_some(Reaction::Unmanaged)
 }
 
 /// Returns the reaction if no monitor detects the failure. A monitor covers either the promoted instances or all

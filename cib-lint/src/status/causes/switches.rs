@@ -1,6 +1,7 @@
 //! The causes that apply on every node: `target-role`, maintenance, quorum and tickets.
 
 use cib_model::cib::{Attr, Setting};
+use cib_model::internal::{Management, ManagementSwitch, management};
 use cib_model::text::quote_value;
 use cib_model::value::{Boolean, Role, Scalar as _};
 
@@ -65,30 +66,20 @@ impl<'v> Investigator<'_, 'v> {
     ) -> Option<Explanation<'v>> {
         let cluster = self.snapshot.cluster;
         let id = quote_value(service.id());
-        let meta = |name, value| {
-            let flag = cluster.meta_flag(service.resource, name);
-            flag.filter(|(is_on, _)| *is_on == value)
-                .map(|(_, setting)| setting)
-        };
         // The cluster or node that is in maintenance mode, unless the service itself is unmanaged.
-        let (scope, setting, remedy) = if let Some(option) = cluster.switched_on("maintenance-mode")
-        {
-            let scope = Some("the cluster".to_owned());
-            (scope, option, self.remedies.end_maintenance_mode(option))
-        } else if let Some(setting) =
-            meta("maintenance", true).or_else(|| meta("is-managed", false))
-        {
-            let remedy = self.remedies.manage(service, setting);
-            (None, setting, remedy)
-        } else {
-            let (node, setting) = service.instances.iter().find_map(|instance| {
-                let setting =
-                    cluster.recorded_attribute(cluster.node(instance.node)?, "maintenance")?;
-                let is_on = Boolean::read(setting.value.as_str()) == Ok(true);
-                (is_on && !setting.conditional).then_some((instance.node, setting))
-            })?;
-            let remedy = self.remedies.end_node_maintenance(node, setting);
-            (Some(quote_value(node)), setting, remedy)
+        let (scope, setting, remedy) = match management(cluster, service.resource) {
+            Management::Unmanaged(ManagementSwitch::MaintenanceMode, option) => {
+                let scope = Some("the cluster".to_owned());
+                (scope, option, self.remedies.end_maintenance_mode(option))
+            }
+            Management::Unmanaged(_, setting) => {
+                (None, setting, self.remedies.manage(service, setting))
+            }
+            Management::Managed | Management::Unknown => {
+                let (node, setting) = self.node_in_maintenance(service)?;
+                let remedy = self.remedies.end_node_maintenance(node, setting);
+                (Some(quote_value(node)), setting, remedy)
+            }
         };
         let (source, line) = self.setting_source(setting);
         let consequence = if is_needed {
@@ -106,6 +97,17 @@ impl<'v> Investigator<'_, 'v> {
             shared: Some(setting_key(setting)),
             line,
             ..Explanation::new(Cause::Maintenance, summary, message).with_remedy(remedy)
+        })
+    }
+
+    /// Returns a node that runs a service or its container, with the attribute that puts the node in maintenance mode.
+    fn node_in_maintenance(&self, service: &Service<'v>) -> Option<(&'v str, Setting<'v>)> {
+        let cluster = self.snapshot.cluster;
+        let mut instances = service.instances.iter().chain(service.containers());
+        instances.find_map(|instance| {
+            let setting = cluster.recorded_attribute(cluster.node(instance.node)?, "maintenance")?;
+            let is_on = Boolean::read(setting.value.as_str()) == Ok(true);
+            (is_on && !setting.conditional).then_some((instance.node, setting))
         })
     }
 

@@ -2,11 +2,12 @@
 
 use super::history::{History, strip_instance_number};
 use crate::cib::{LrmOperation, Operation, Setting};
+use crate::cluster::management::management_by_meta;
 use crate::cluster::{Cluster, NodeKind, ResolvedPrimitive};
 use crate::facts;
 use crate::text::Span;
 use crate::text::hash::HashMap;
-use crate::value::{Boolean, Duration, Role, Scalar as _};
+use crate::value::{Duration, Role, Scalar as _};
 
 /// The cluster's immediate reaction to a failed operation, from the mildest to the strongest.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -130,13 +131,7 @@ impl<'c> History<'_, 'c> {
     /// Returns whether the cluster starts and stops the resource. Conditional settings are ignored.
     pub(crate) fn is_managed(&self) -> bool {
         let cluster = self.cluster;
-        let is = |name, value| {
-            let setting = self.meta(name).filter(|setting| !setting.conditional);
-            setting.is_some_and(|setting| Boolean::read(setting.value.as_str()) == Ok(value))
-        };
-        !is("is-managed", false)
-            && !is("maintenance", true)
-            && cluster.switched_on("maintenance-mode").is_none()
+        !management_by_meta(cluster, |name| self.meta(name)).is_unmanaged()
             && (cluster.is_configured(self)
                 || cluster.switched_off("stop-orphan-resources").is_none())
     }

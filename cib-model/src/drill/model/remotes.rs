@@ -92,9 +92,9 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
                 .map(|it| Boolean::read(it.value.as_str()) == Ok(true))
         };
         let mut unit = self.read_unit(name, None, TreePosition::default())?;
-        unit.is_managed = flag("is-managed").map_or(unit.is_managed, |is_set| {
-            is_set && self.model.units[container].is_managed
-        });
+        if machine.own_meta("is-managed").is_some() {
+            unit.is_managed = self.model.units[container].is_managed;
+        }
         unit.allow_migrate = flag("remote-allow-migrate").unwrap_or(unit.allow_migrate);
         let connection = self.push(unit)?;
         self.model.top.push(connection);

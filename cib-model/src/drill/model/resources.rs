@@ -7,6 +7,7 @@ use super::{
     MAX_SCORES, Model, ModelNode, RecoveryOptions, Requirement, TargetRole, Unit, UnitKind,
 };
 use crate::cib::Setting;
+use crate::cluster::management::ManagementSwitch;
 use crate::cluster::{Cluster, ClusterResource, NodeKind, ResourceElement};
 use crate::drill::index::UnitId;
 use crate::drill::model::Clock;
@@ -57,7 +58,7 @@ pub(super) struct ResourceReader<'p, 'v, 'c> {
     pub(super) unit_map: UnitMap,
     clock: Option<Clock>,
     base: Option<Score>,
-    is_maintained: bool,
+    maintenance_mode: Option<&'v str>,
     stops_all: bool,
     /// The nodes of the bundles that are not read yet. They do not count for the default `clone-max`.
     pub(super) later_nodes: usize,
@@ -88,7 +89,7 @@ pub(super) fn add_resources<'v>(
     };
     let mut reader = ResourceReader {
         base: is(option("symmetric-cluster")?, true).then_some(Score::ZERO),
-        is_maintained: is(option("maintenance-mode")?, false),
+        maintenance_mode: option("maintenance-mode")?,
         stops_all: is(option("stop-all-resources")?, false),
         later_nodes: super::bundles::count_nodes(cluster),
         model,
@@ -130,7 +131,10 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
             Some(Ok(Role::Unpromoted)) => TargetRole::Unpromoted,
             _ => TargetRole::Promoted,
         };
-        let is_maintained = meta.flag("maintenance")?.unwrap_or(self.is_maintained);
+        let unmanaged_by = ManagementSwitch::find(|switch| match switch {
+            ManagementSwitch::MaintenanceMode => Ok(self.maintenance_mode),
+            _ => meta.text(switch.name()),
+        })?;
         let is_cloned = position.in_clone || resource.is_some_and(ClusterResource::is_clone);
         let resolved = resource.and_then(|it| self.cluster.resolved(it));
         let is_connection =
@@ -155,7 +159,7 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
             recovery,
             priority: meta.read::<Score>("priority")?.unwrap_or(Score::ZERO),
             stickiness: stickiness.unwrap_or(Score::new(i64::from(is_cloned))),
-            is_managed: !is_maintained && meta.flag("is-managed")?.unwrap_or(true),
+            is_managed: unmanaged_by.is_none(),
             allow_migrate: meta.flag("allow-migrate")?.unwrap_or(is_connection),
             target_role,
             is_critical: meta.flag("critical")?.unwrap_or(true),
