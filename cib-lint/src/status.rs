@@ -9,7 +9,7 @@
 //! | `fencing` | finds why the fencing of a node cannot succeed |
 //! | `diagnosis` | finds the state of each service and node, and its direct cause (`causes`) |
 //! | `remedy`, `effect` | give the command that removes a cause, and simulate it |
-//! | `failover`, `risks` | find what the cluster could not survive in its present state |
+//! | `availability`, `failover`, `risks` | find what the cluster could not survive in its present state |
 //! | `build` | groups the consequences under their root causes |
 //! | `health`, `monitoring` | reduce the report to numbers and a verdict, and write them for Nagios and Prometheus |
 //! | `probed` | adds the result of `--probe` |
@@ -36,6 +36,7 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
+mod availability;
 mod build;
 mod causes;
 mod diagnosis;
@@ -302,7 +303,8 @@ pub enum State {
     ActiveTwice,
     /// The resource still runs, but Pacemaker is about to stop or demote it on all nodes.
     Stopping,
-    /// The clone runs, but a failure keeps one of its instances stopped.
+    /// The clone or bundle runs, but a failure keeps one of its instances stopped; or the fence device runs, but has
+    /// failed on all nodes that could use it for one of its targets.
     Degraded,
     /// The resource is stopped on purpose.
     Stopped,
@@ -363,6 +365,8 @@ pub enum Cause {
     Pending,
     /// The cause could not be determined.
     Unknown,
+    /// The health attributes of a node keep resources off it.
+    Health,
 }
 
 impl StatusReport {

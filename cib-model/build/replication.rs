@@ -9,6 +9,7 @@ use serde::Deserialize;
 #[serde(deny_unknown_fields)]
 struct Replication {
     constraint_prefix: String,
+    drbd_scores: String,
     state: Vec<State>,
 }
 
@@ -28,6 +29,7 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
         "const DRBD_CONSTRAINT_PREFIX: &str = {:?};",
         table.constraint_prefix
     )?;
+    writeln!(code, "const DRBD_SCORES: &str = {:?};", table.drbd_scores)?;
     writeln!(
         code,
         "static REPLICATION_STATES: &[replication::ReplicationState] = &["

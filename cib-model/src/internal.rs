@@ -25,8 +25,9 @@ pub use crate::cluster::platform::set_corosync_release;
 pub use crate::cluster::platform::tool_releases;
 pub use crate::cluster::plug_defect::{PlugDefect, plug_defect};
 pub use crate::cluster::recorded_failures::ignored_failures;
-pub use crate::cluster::replication::broken_replication;
+pub use crate::cluster::replication::{broken_replication, doubtful_drbd_score};
 pub use crate::cluster::shipping::{MissingAgent, missing_agent, missing_cluster_glue};
+pub use crate::cluster::tickets::is_held_by_other_site;
 #[cfg(feature = "simulation")]
 pub use crate::diff::objects::placement_summaries;
 #[cfg(feature = "simulation")]

@@ -1,9 +1,9 @@
 //! Describes the top-level resources and their primitives.
 
-use cib_model::internal::management;
 use cib_model::Cluster;
 use cib_model::cib::Attr;
 use cib_model::cluster::{ActiveInstance, ClusterResource, NodeCondition, ResolvedPrimitive};
+use cib_model::internal::management;
 use cib_model::internal::placement_summaries;
 use cib_model::secrets::has_secret;
 use cib_model::value::{DateTime, Role};
@@ -232,10 +232,7 @@ fn row<'c>(
         (is_down && doubtful.is_empty(), "DOWN"),
         (lacks_promotion && doubtful.is_empty(), "NOT PROMOTED"),
         (is_disabled, "disabled"),
-        (
-            management(cluster, resource).is_unmanaged(),
-            "unmanaged",
-        ),
+        (management(cluster, resource).is_unmanaged(), "unmanaged"),
     ];
     let mut state: Vec<_> = flags
         .iter()

@@ -169,13 +169,32 @@ impl<'s, 'v> Investigator<'s, 'v> {
             .or_else(|| self.without_fence_device())
             .or_else(|| self.fatal_failure(service))
             .or_else(|| self.missing_ticket(service, false))
+            .or_else(|| self.without_instances(service))
             .or_else(|| self.excluded_everywhere(service))
-            .or_else(|| dependency().filter(|it| !self.is_about_to_start(it.origin.as_ref())))
+            .or_else(|| {
+                let unmet =
+                    dependency().filter(|unmet| !self.is_about_to_start(unmet.origin.as_ref()))?;
+                Some(self.unpromotable_origin(&unmet).unwrap_or(unmet))
+            })
             .or_else(|| {
                 self.dependencies
                     .stopping(self.snapshot, self.forecast, service)
             })
             .unwrap_or_else(|| self.with_last_failure(service, self.excluded_by_scheduler(service)))
+    }
+
+    /// Explains a dependency on a clone that runs, but may promote no instance. That clone has no problem of its own.
+    fn unpromotable_origin(&self, unmet: &Explanation<'v>) -> Option<Explanation<'v>> {
+        let Some(Subject::Service(index)) = unmet.origin else {
+            return None;
+        };
+        let origin = &self.snapshot.services[index];
+        if !self.snapshot.runs(origin) {
+            return None;
+        }
+        let mut explanation = self.zero_limit(origin, &["promoted-max", "master-max"])?;
+        explanation.message = format!("{}, but {}", unmet.message, explanation.message);
+        Some(explanation)
     }
 
     /// Returns whether Pacemaker starts a stopped service next. It then does not explain why another one stays down.

@@ -86,7 +86,10 @@ impl<'v> Investigator<'_, 'v> {
         }
         // It is normal for a fence device to stop with the only node that may run it.
         let is_idle_device = service.is_fence_device()
-            && matches!(explanation.cause, Cause::Standby | Cause::Offline);
+            && matches!(
+                explanation.cause,
+                Cause::Standby | Cause::Offline | Cause::Health
+            );
         let is_harmless = state == State::Down && (explanation.is_intended || is_idle_device);
         let state = if is_harmless { State::Stopped } else { state };
         Diagnosis::new(Subject::Service(index), state, explanation)

@@ -10,7 +10,9 @@ use cib_model::internal::{
 use cib_model::text::quote_value;
 use cib_model::value::Role;
 
+use super::availability::Availability;
 use super::causes::Investigator;
+use super::snapshot::Snapshot;
 use super::wording::names;
 
 /// The maximum work for simulating the failure of each node: nodes times nodes times services.
@@ -25,67 +27,57 @@ pub(super) struct Failover {
     pub(super) messages: Vec<String>,
     /// The indexes of the services that some failure takes down, including pinned ones.
     pub(super) lost: BTreeSet<usize>,
+    /// The ids of the constraints that pin services.
+    pub(super) pins: BTreeSet<String>,
     /// The reason why a failure could not be simulated.
     pub(super) unknown: Option<String>,
 }
 
 impl Failover {
-    /// Fails each of the `nodes`. Those in `blocking` cannot be fenced, so nothing moves.
+    /// Fails each of the `members`, and each available remote node that alone provides a service. A guest node fails with
+    /// its host. The nodes in `blocking` cannot be fenced, so nothing moves.
     pub(super) fn check<'v>(
         investigator: &Investigator<'_, 'v>,
-        nodes: &[&'v str],
+        members: &[&'v str],
+        available: &Availability<'v>,
         blocking: &[&str],
     ) -> Self {
         let snapshot = investigator.snapshot;
         let mut failover = Self::default();
-        let loses_quorum = |node| acts_without(investigator.drill, &[node]) == Some(false);
-        for &node in nodes {
-            if loses_quorum(node) && !snapshot.lacks_quorum() {
-                failover.messages.push(format!(
-                    "if {} fails, the cluster loses quorum",
-                    quote_value(node)
-                ));
+        let mut for_quorum = members.to_vec();
+        for_quorum.retain(|node| acts_without(investigator.drill, &[node]) == Some(false));
+        if !snapshot.lacks_quorum() {
+            for node in &for_quorum {
+                let message = format!("if {} fails, the cluster loses quorum", quote_value(node));
+                failover.messages.push(message);
             }
         }
-        let unknown = |reason: &str| Self {
-            unknown: Some(reason.to_owned()),
-            messages: failover.messages.clone(),
-            ..Self::default()
+        let judgement = match &investigator.judgement {
+            Ok(judgement) => judgement,
+            Err(why) => return failover.with_unknown(&why.reason),
         };
+        let providers = judgement.sole_providers();
+        let mut nodes = available.remotes.clone();
+        nodes.retain(|remote| providers.iter().any(|(_, node)| node == remote));
+        nodes.splice(..0, members.iter().copied());
         if nodes
             .len()
             .saturating_pow(2)
             .saturating_mul(snapshot.services.len())
             > MAX_WORK
         {
-            return unknown("the cluster is too large");
+            return failover.with_unknown("the cluster is too large");
         }
-        let judgement = match &investigator.judgement {
-            Ok(judgement) => judgement,
-            Err(why) => return unknown(&why.reason),
-        };
-        for &node in nodes {
+        for node in nodes {
             if blocking.contains(&node) {
-                failover.lost.extend(served_only_by(investigator, node));
+                let provided = providers.iter().filter(|(_, provider)| *provider == node);
+                failover
+                    .lost
+                    .extend(provided.filter_map(|(id, _)| snapshot.service_of(id)));
                 continue;
             }
-            let mut losses = judgement.losses(node).unwrap_or_else(|why| {
-                failover.unknown = Some(why.reason);
-                Vec::new()
-            });
-            failover.lost.extend(
-                losses
-                    .iter()
-                    .filter_map(|loss| snapshot.service_of(loss.service)),
-            );
-            losses.retain(|loss| !loss.is_pinned);
-            losses.sort_by_key(|loss| {
-                (
-                    loss.shortfall != Shortfall::Unpromoted,
-                    snapshot.service_of(loss.service),
-                )
-            });
-            if losses.is_empty() || loses_quorum(node) {
+            let losses = failover.unpinned_losses(snapshot, judgement, node);
+            if losses.is_empty() || for_quorum.contains(&node) {
                 continue;
             }
             let consequence = format!("if {} fails, {}", quote_value(node), describe(&losses));
@@ -95,25 +87,44 @@ impl Failover {
             failover.messages.push(match replication {
                 Some(problem) => format!("no takeover: {problem}; {consequence}"),
                 None if failover.messages.len() < MAX_EXPLAINED => {
-                    consequence + &obstacle(investigator, node, nodes, &losses).unwrap_or_default()
+                    consequence
+                        + &obstacle(investigator, node, available, &losses).unwrap_or_default()
                 }
                 None => consequence,
             });
         }
         failover
     }
-}
 
-/// Returns the services that run, or are promoted, on this node alone.
-fn served_only_by(investigator: &Investigator<'_, '_>, node: &str) -> Vec<usize> {
-    let mut indexes = Vec::new();
-    for (index, service) in investigator.snapshot.services.iter().enumerate() {
-        let is_only = |is_promoted| investigator.forecast.nodes_of(index, is_promoted) == [node];
-        if !service.is_fence_device() && (is_only(false) || is_only(true)) {
-            indexes.push(index);
-        }
+    fn with_unknown(mut self, reason: &str) -> Self {
+        self.unknown = Some(reason.to_owned());
+        self
     }
-    indexes
+
+    /// Records what the failure of a node takes down, and returns the losses that no constraint intends.
+    fn unpinned_losses<'v>(
+        &mut self,
+        snapshot: &Snapshot<'v>,
+        judgement: &Judgement<'_, 'v, 'v>,
+        node: &'v str,
+    ) -> Vec<Loss<'v>> {
+        let mut losses = judgement.losses(node).unwrap_or_else(|why| {
+            self.unknown = Some(why.reason);
+            Vec::new()
+        });
+        for loss in &losses {
+            self.lost.extend(snapshot.service_of(loss.service));
+            self.pins.extend(loss.pin.map(str::to_owned));
+        }
+        losses.retain(|loss| loss.pin.is_none());
+        losses.sort_by_key(|loss| {
+            (
+                loss.shortfall != Shortfall::Unpromoted,
+                snapshot.service_of(loss.service),
+            )
+        });
+        losses
+    }
 }
 
 fn describe(losses: &[Loss<'_>]) -> String {
@@ -201,7 +212,7 @@ fn replication_problem(
 fn obstacle<'v>(
     investigator: &Investigator<'_, 'v>,
     failed: &'v str,
-    available: &[&str],
+    available: &Availability<'v>,
     losses: &[Loss<'v>],
 ) -> Option<String> {
     let mut reasons = Vec::new();
@@ -216,7 +227,7 @@ fn obstacle<'v>(
             .ok()?
         {
             if score.node != failed
-                && available.contains(&score.node)
+                && available.contains(score.node)
                 && let Some(part) = score
                     .parts
                     .iter()

@@ -1,6 +1,8 @@
 //! Joins the verdict on the fencing of a node with the recorded state of its devices, and with the fencing history.
 
-use cib_model::cluster::{FencingAttempt, FencingVerdict, StepDevice};
+use cib_model::cluster::{
+    ClusterNode, FencingAttempt, FencingVerdict, NodeCondition, NodeKind, StepDevice,
+};
 use cib_model::text::quote_value;
 
 use super::snapshot::Snapshot;
@@ -122,7 +124,7 @@ fn device_fault<'s>(snapshot: &'s Snapshot<'s>, name: &str) -> Option<DeviceFaul
         let devices = step.devices.iter();
         let (broken, intact): (Vec<_>, Vec<_>) = devices
             .filter(|it| it.is_usable() != Some(false))
-            .partition(|it| has_failed(snapshot, it));
+            .partition(|it| has_failed(snapshot, it, node));
         // A level needs all its devices. Without levels, one is enough.
         if broken.is_empty() || step.level.is_none() && !intact.is_empty() {
             return None;
@@ -132,10 +134,55 @@ fn device_fault<'s>(snapshot: &'s Snapshot<'s>, name: &str) -> Option<DeviceFaul
     (!failed.is_empty()).then_some(DeviceFault::Failed(failed))
 }
 
-/// Returns whether a device has failed, and works on no node. The fencer still tries it, usually in vain.
-fn has_failed(snapshot: &Snapshot<'_>, device: &StepDevice<'_, '_>) -> bool {
-    snapshot.service_of(device.name).is_some_and(|index| {
-        let service = &snapshot.services[index];
-        !snapshot.runs(service) && service.last_failure().is_some()
-    })
+/// Returns the nodes that a device should fence, but cannot, because it has failed on all nodes that would survive them.
+pub(super) fn unserved_targets<'v>(snapshot: &Snapshot<'v>, id: &str) -> Vec<&'v str> {
+    let mut targets = Vec::new();
+    for (node, _) in &snapshot.nodes {
+        if node.kind == NodeKind::Guest {
+            continue;
+        }
+        let fencing = snapshot.cluster.fencing_of(node);
+        let mut devices = fencing.steps.iter().flat_map(|step| &step.devices);
+        if devices.any(|device| {
+            device.name == id
+                && device.is_usable() != Some(false)
+                && has_failed(snapshot, device, node)
+        }) {
+            targets.push(&*node.name);
+        }
+    }
+    targets
+}
+
+/// Returns whether a device has failed, and works on no node that survives `target`. The fencer still tries it, usually
+/// in vain.
+fn has_failed(
+    snapshot: &Snapshot<'_>,
+    device: &StepDevice<'_, '_>,
+    target: &ClusterNode<'_>,
+) -> bool {
+    let Some(index) = snapshot.service_of(device.name) else {
+        return false;
+    };
+    let service = &snapshot.services[index];
+    if service.last_failure().is_none() && service.at_threshold.is_empty() {
+        return false;
+    }
+    if !snapshot.runs(service) {
+        return true;
+    }
+    let Some(configured) = snapshot.cluster.fence_device(device.name) else {
+        return false;
+    };
+    let mut survivors = Vec::new();
+    for (node, may_use) in snapshot.cluster.runners(configured) {
+        let is_gone = matches!(
+            snapshot.condition(&node.name),
+            Some(NodeCondition::Offline | NodeCondition::Unclean(_))
+        );
+        if may_use != Some(false) && !is_gone && !target.is_named(&node.name) {
+            survivors.push(node);
+        }
+    }
+    !survivors.is_empty() && survivors.iter().all(|node| service.has_failed_on(node))
 }

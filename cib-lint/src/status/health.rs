@@ -1,13 +1,13 @@
 //! The state of a cluster as the numbers and the verdict that monitoring systems need.
 
-use cib_model::cluster::{NodeCondition, NodeKind};
+use cib_model::cluster::NodeCondition;
 use cib_model::value::Score;
 
-use super::State;
 use super::causes::{Investigator, Subject, setting_key};
 use super::diagnosis::Diagnosis;
 use super::risks::Risks;
 use super::summary::Outages;
+use super::{Cause, State};
 
 /// The numbers of a status report. Fence devices do not count as services.
 #[derive(Debug, Clone, Default)]
@@ -63,6 +63,10 @@ impl Health {
             )),
             None => risks.limits(),
         };
+        let caveat = passive_site(groups)
+            .into_iter()
+            .chain(caveat)
+            .reduce(|first, rest| first + &rest);
         Self {
             caveat,
             is_known: risks.unknown.is_none() && outages.unknown == 0,
@@ -98,7 +102,7 @@ impl Health {
             ),
             (
                 "nodes_unavailable",
-                "Cluster nodes that are offline, in standby or in maintenance mode.",
+                "Nodes that are offline, unhealthy, in standby or in maintenance mode.",
                 Some(risks.unavailable_nodes),
             ),
             (
@@ -115,9 +119,16 @@ impl Health {
     }
 }
 
-/// Returns whether the cause of a diagnosis is the setting that puts a cluster node into maintenance mode.
+/// Returns the clause that explains the stopped services of a geo cluster's passive site.
+fn passive_site(groups: &[Vec<Diagnosis<'_>>]) -> Option<String> {
+    let mut roots = groups.iter().map(|group| &group[0].explanation);
+    let root = roots.find(|root| root.cause == Cause::Ticket && root.is_intended)?;
+    Some(format!("; {}", root.summary))
+}
+
+/// Returns whether the cause of a diagnosis is the setting that puts a node into maintenance mode.
 fn is_node_maintenance(investigator: &Investigator<'_, '_>, diagnosis: &Diagnosis<'_>) -> bool {
     investigator.snapshot.nodes.iter().any(|(node, condition)| {
-        node.kind == NodeKind::Member && matches!(condition, NodeCondition::Maintenance(setting) if diagnosis.explanation.shared == Some(setting_key(*setting)))
+        !investigator.snapshot.is_bundle_node(node) && matches!(condition, NodeCondition::Maintenance(setting) if diagnosis.explanation.shared == Some(setting_key(*setting)))
     })
 }

@@ -1,11 +1,13 @@
 //! Finds what the cluster could not survive in its present state.
 
 use cib_model::cib::{Attr, Location};
-use cib_model::cluster::{NodeCondition, NodeKind};
+use cib_model::cluster::NodeKind;
 use cib_model::input::Companions;
-use cib_model::internal::{Shortfall, ignored_failures};
+use cib_model::internal::{Shortfall, broken_replication, doubtful_drbd_score, ignored_failures};
 use cib_model::text::quote_value;
+use cib_model::value::Role;
 
+use super::availability::Availability;
 use super::causes::Investigator;
 use super::failover::Failover;
 use super::fencing::{self, DeviceFault, Outlook};
@@ -30,16 +32,20 @@ pub(super) struct Risks {
     pub(super) unknown: Option<String>,
     /// The nodes of which only their fence agents know whether they can be fenced, as a phrase.
     undecided: String,
+    /// The constraints that pin services to their nodes, as a phrase.
+    pins: String,
 }
 
 impl Risks {
     pub(super) fn find(investigator: &Investigator<'_, '_>, companions: &Companions<'_>) -> Self {
         let (snapshot, forecast) = (investigator.snapshot, investigator.forecast);
         let mut risks = Self::default();
-        let available = risks.add_unavailable_nodes(investigator);
+        let available = Availability::new(investigator);
+        risks.unavailable_nodes = available.unavailable;
+        risks.messages.extend(available.message());
         let blocking = risks.add_fencing(snapshot, forecast);
         risks.add_leftover_moves(snapshot);
-        if available.len() < 2 || snapshot.cluster.lacks_fencing() {
+        if available.members.len() < 2 || snapshot.cluster.lacks_fencing() {
             let services = snapshot.services.iter().enumerate();
             let running = services
                 .filter(|(index, service)| {
@@ -48,14 +54,21 @@ impl Risks {
                 .count();
             risks.without_failover = forecast.unknown.is_none().then_some(running);
             risks.is_vulnerable = running > 0 && !snapshot.cluster.has_one_node();
+            // A cluster with one cluster node can still be meant to survive the failure of a remote node.
+            if snapshot.cluster.has_one_member() && !available.remotes.is_empty() {
+                let failover = Failover::check(investigator, &[], &available, &blocking);
+                risks.messages.extend(failover.messages);
+            }
         } else {
-            let failover = Failover::check(investigator, &available, &blocking);
+            let failover = Failover::check(investigator, &available.members, &available, &blocking);
             risks.unknown = failover.unknown.or_else(|| investigator.doubt());
             risks.without_failover = risks.unknown.is_none().then_some(failover.lost.len());
             risks.is_vulnerable = !failover.messages.is_empty()
                 || (!blocking.is_empty() && !failover.lost.is_empty());
             risks.messages.extend(failover.messages);
+            risks.pins = names(failover.pins);
         }
+        risks.add_doubtful_replicas(snapshot);
         risks.add_shortfalls(investigator);
         risks.add_disputed_fencing(snapshot, companions);
         risks
@@ -63,20 +76,18 @@ impl Risks {
 
     /// Returns the clauses that limit an all-clear, each after a semicolon.
     pub(super) fn limits(&self) -> Option<String> {
-        let pinned = self
-            .without_failover
-            .filter(|count| *count > 0)
-            .map(|count| format!("; the configuration gives {count} of them no other node"));
-        let undecided = (!self.undecided.is_empty()).then(|| {
-            format!(
-                "; the CIB does not show whether {} can be fenced",
-                self.undecided
-            )
-        });
-        pinned
-            .into_iter()
-            .chain(undecided)
-            .reduce(|all, next| all + &next)
+        let mut limits = String::new();
+        if let Some(count @ 1..) = self.without_failover {
+            limits = format!("; the configuration gives {count} of them no other node");
+            if !self.pins.is_empty() {
+                limits = format!("{limits} ({})", self.pins);
+            }
+        }
+        if !self.undecided.is_empty() {
+            let nodes = &self.undecided;
+            limits = format!("{limits}; the CIB does not show whether {nodes} can be fenced");
+        }
+        (!limits.is_empty()).then_some(limits)
     }
 
     /// Describes the services that run, but not as configured, unless that is an alarm of its own.
@@ -142,51 +153,23 @@ impl Risks {
         }
     }
 
-    /// Describes the cluster nodes that cannot take over a service, and returns the others.
-    fn add_unavailable_nodes<'v>(&mut self, investigator: &Investigator<'_, 'v>) -> Vec<&'v str> {
-        let (snapshot, forecast) = (investigator.snapshot, investigator.forecast);
-        let judgement = investigator.judgement.as_ref().ok();
-        let mut available = Vec::new();
-        let mut unavailable: Vec<(&str, Vec<&str>)> = Vec::new();
-        let members = snapshot.nodes.iter();
-        for &(node, condition) in members.filter(|(it, _)| it.kind == NodeKind::Member) {
-            let state = match condition {
-                _ if forecast.fences(&node.name) => "waiting for fencing",
-                NodeCondition::Standby(_) => "in standby",
-                NodeCondition::Maintenance(_) => "in maintenance mode",
-                NodeCondition::Joining => "still joining",
-                NodeCondition::ShuttingDown => "shutting down",
-                NodeCondition::Offline | NodeCondition::Unclean(_) => "offline",
-                _ if judgement.is_some_and(|it| it.is_in_standby(&node.name)) => {
-                    "in standby after a failure"
+    /// Describes the DRBD replicas that Pacemaker would promote, although they may have old data.
+    fn add_doubtful_replicas(&mut self, snapshot: &Snapshot<'_>) {
+        for service in &snapshot.services {
+            for instance in snapshot.working(service) {
+                if instance.role == Role::Unpromoted
+                    && let Some(score) =
+                        doubtful_drbd_score(snapshot.cluster, service.id(), instance.node)
+                    && broken_replication(snapshot.cluster, service.id(), instance.node).is_none()
+                {
+                    self.messages.push(format!(
+                        "the replica of {} on {} is disconnected from a peer (promotion score {score}), so a failover can promote old data",
+                        quote_value(service.id()),
+                        quote_value(instance.node)
+                    ));
                 }
-                _ if judgement.is_some_and(|it| it.is_unhealthy(&node.name)) => {
-                    "marked as unhealthy"
-                }
-                _ => {
-                    available.push(&*node.name);
-                    continue;
-                }
-            };
-            self.unavailable_nodes += 1;
-            match unavailable.iter_mut().find(|(known, _)| *known == state) {
-                Some((_, nodes)) => nodes.push(&node.name),
-                None => unavailable.push((state, vec![&node.name])),
             }
         }
-        if !unavailable.is_empty() {
-            let clauses = unavailable
-                .iter()
-                .map(|(state, nodes)| format!("{} {state}", names_are(nodes)));
-            let consequence = if available.len() < 2 {
-                ", so nothing can fail over"
-            } else {
-                ""
-            };
-            let message = clauses.collect::<Vec<_>>().join(" and ") + consequence;
-            self.messages.push(message);
-        }
-        available
     }
 
     /// Describes the nodes that cannot be fenced, and returns those whose failure would block the recovery.

@@ -86,6 +86,12 @@ impl<'v> Service<'v> {
         failures.max_by_key(|it| it.failure.operation.time())
     }
 
+    /// Returns whether failures keep the service off a node.
+    pub(super) fn has_failed_on(&self, node: &ClusterNode<'_>) -> bool {
+        !self.bans_on(&node.name).is_empty()
+            || self.at_threshold.iter().any(|name| node.is_named(name))
+    }
+
     /// Returns the failures that ban the service from a node, oldest first.
     pub(super) fn bans_on(&self, node: &str) -> Vec<&RecordedFailure<'v>> {
         let failures = self.failures.iter();
@@ -278,6 +284,13 @@ impl<'v> Snapshot<'v> {
     pub(super) fn is_on_lost_guest(&self, instance: &ActiveInstance<'_>) -> bool {
         let node = self.cluster.node(instance.node);
         node.is_some_and(|it| it.kind == NodeKind::Guest) && self.lost_node_of(instance).is_some()
+    }
+
+    /// Returns whether the container of a bundle provides a node.
+    pub(super) fn is_bundle_node(&self, node: &ClusterNode<'_>) -> bool {
+        let service = self.service_of(&node.name);
+        node.kind == NodeKind::Guest
+            && service.is_some_and(|index| !self.services[index].replicas.is_empty())
     }
 
     /// Returns the index of the service that an id from the status section, or a remote or guest node, belongs to.

@@ -134,3 +134,11 @@ pub(super) fn unclean(reason: UncleanReason) -> &'static str {
         UncleanReason::LeftRunning => "went offline while resources were active on it",
     }
 }
+
+/// Describes a node whose health attributes with these names report a problem, as a phrase that can follow "is".
+pub(super) fn unhealthy(attributes: &[&str]) -> String {
+    if attributes.is_empty() {
+        return "marked as unhealthy".to_owned();
+    }
+    format!("marked as unhealthy ({})", names(attributes))
+}

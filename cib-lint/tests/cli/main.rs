@@ -52,6 +52,7 @@ mod quiet;
 mod real_cluster;
 mod repository;
 mod runbooks;
+mod running;
 mod sample;
 mod sandbox;
 mod selection;

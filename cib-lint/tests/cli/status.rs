@@ -4,8 +4,9 @@ mod fencing;
 mod history;
 mod incidents;
 mod monitoring;
+mod risks;
 mod variants;
-mod verdicts;
+pub(crate) mod verdicts;
 
 use std::fs;
 use std::path::Path;

@@ -2,7 +2,8 @@
 
 use super::Cluster;
 use crate::cib::Setting;
-use crate::facts::replication::states;
+use crate::facts::replication::{default_drbd_scores, states};
+use crate::value::{Scalar as _, Score};
 
 /// Returns the attribute that shows that the replica of a primitive on a node is out of date.
 pub fn broken_replication<'c>(cluster: &Cluster<'c>, id: &str, node: &str) -> Option<Setting<'c>> {
@@ -33,4 +34,26 @@ pub fn broken_replication<'c>(cluster: &Cluster<'c>, id: &str, node: &str) -> Op
         }
     }
     None
+}
+
+/// Returns the promotion score of a DRBD replica if it shows that the replica is disconnected or lacks current data, while
+/// the score of another one does not. Pacemaker would still promote it.
+pub fn doubtful_drbd_score(cluster: &Cluster<'_>, id: &str, node: &str) -> Option<Score> {
+    let primitive = cluster.resolved(cluster.resource(id)?)?;
+    if !primitive.is_agent("ocf", Some("linbit"), "drbd") {
+        return None;
+    }
+    let scale = cluster.parameter(primitive, "adjust_master_score");
+    let scale = scale.map_or(default_drbd_scores(), |setting| setting.value.as_str());
+    let scale = scale.split_whitespace().map(|word| Score::read(word).ok());
+    let scale: Vec<_> = scale.collect::<Option<_>>()?;
+    // A connected diskless client gets one less than the best score, so the limit is the next step of the scale.
+    let best = scale.last()?;
+    let limit = *scale.iter().filter(|score| *score < best).max()?;
+
+    let name = format!("master-{id}");
+    let score_on = |node| Score::read(cluster.recorded_attribute(node, &name)?.value.as_str()).ok();
+    let own = score_on(cluster.node(node)?)?;
+    let mut all = cluster.nodes()?.iter().filter_map(score_on);
+    (Score::ZERO < own && own <= limit && all.any(|score| score > limit)).then_some(own)
 }

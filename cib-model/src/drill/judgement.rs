@@ -3,17 +3,18 @@
 //! `status`, `diff` and previews take their verdicts from here, and the drill its outages.
 
 mod intent;
+mod nodes;
 
 use std::collections::BTreeMap;
 
-use intent::Intent;
+use intent::{Exclusion, Intent};
 
 use super::index::{NodeId, UnitId};
 use super::model::{Model, TargetRole, UnitKind};
 use super::outcome::{Event, InstanceRole, NotKnown};
 use super::scheduler::trace::selection::TracedResources;
 use super::simulator::Drill;
-use super::state::{ClusterState, NodeState};
+use super::state::ClusterState;
 use crate::analysis::{Partners, partners};
 use crate::value::Score;
 
@@ -49,8 +50,8 @@ pub struct Loss<'v> {
     pub service: &'v str,
     /// What is wrong with it afterwards.
     pub shortfall: Shortfall<'v>,
-    /// Whether the configuration evidently keeps it off all other nodes.
-    pub is_pinned: bool,
+    /// The id of a constraint that pins it, if the administrator has kept it off all other nodes.
+    pub pin: Option<&'v str>,
 }
 
 /// The judgement of a cluster once it has settled.
@@ -144,7 +145,36 @@ impl<'d, 'v, 'c> Judgement<'d, 'v, 'c> {
             .or_else(|| self.missing_instances(service, role))
     }
 
-    /// Returns the services that work now, but would not after the failure of a node, even if its fencing succeeds.
+    /// Returns whether Pacemaker manages every instance of a service.
+    pub(crate) fn manages(&self, id: &str) -> bool {
+        let is_managed = |unit: &UnitId| {
+            let units = [*unit, self.model.placed_unit(*unit)];
+            units
+                .iter()
+                .all(|unit| self.state.is_managed(self.model, *unit))
+        };
+        let service = self.services.get(id);
+        service.is_some_and(|service| service.units.iter().all(is_managed))
+    }
+
+    /// Returns each service that runs, or is promoted, on one machine alone, with that machine.
+    pub fn sole_providers(&self) -> Vec<(&'v str, &'v str)> {
+        let mut found = Vec::new();
+        for (id, service) in &self.services {
+            let mut places = self.places(self.state, &service.units);
+            let highest = highest_role(&places);
+            places.retain(|(_, role)| *role == highest);
+            if let Some((first, _)) = places.first()
+                && places.iter().all(|(node, _)| node == first)
+            {
+                found.push((*id, self.model.nodes[*first].name));
+            }
+        }
+        found
+    }
+
+    /// Returns the services that work now, but would not after the failure of a cluster node or a remote node, even if its
+    /// fencing succeeds. A guest node fails with its host.
     pub fn losses(&self, node: &'v str) -> Result<Vec<Loss<'v>>, NotKnown<'v>> {
         let after = self
             .drill
@@ -155,7 +185,11 @@ impl<'d, 'v, 'c> Judgement<'d, 'v, 'c> {
             )?
             .state;
         let mut losses = Vec::new();
+        let failed = self.model.node_index(node);
         for (id, service) in &self.services {
+            if self.model.units[service.units[0]].connects_to == failed {
+                continue;
+            }
             let role = highest_role(&self.places(self.state, &service.units));
             let Some(shortfall) = self.shortfall_in(&after, service, role) else {
                 continue;
@@ -163,18 +197,35 @@ impl<'d, 'v, 'c> Judgement<'d, 'v, 'c> {
             if self.shortfall_in(self.state, service, role) == Some(shortfall) {
                 continue;
             }
-            let mut others = self
-                .machines()
-                .filter(|other| Some(*other) != self.model.node_index(node));
-            let is_pinned =
-                others.all(|other| self.intent.excludes(&after, service.units[0], other, role));
             losses.push(Loss {
                 service: id,
                 shortfall,
-                is_pinned,
+                pin: self.pin(&after, failed, service.units[0], role),
             });
         }
         Ok(losses)
+    }
+
+    /// Returns a constraint that pins a primitive, if the design keeps it off every node that survives a failure.
+    fn pin(
+        &self,
+        after: &ClusterState,
+        failed: Option<NodeId>,
+        unit: UnitId,
+        role: InstanceRole,
+    ) -> Option<&'v str> {
+        let mut pin = None;
+        for node in self.model.machines().filter(|node| Some(*node) != failed) {
+            match self.intent.exclusion(after, unit, node, role) {
+                Some(Exclusion::Constraint(id)) => pin = pin.or(Some(id)),
+                Some(Exclusion::NodeKind) => {}
+                // The resource that provides this node is lost too, and has a verdict of its own.
+                None if self.state.is_connected(self.model, node)
+                    && !after.is_connected(self.model, node) => {}
+                None => return None,
+            }
+        }
+        pin
     }
 
     /// Returns the number of instances of a service that may be promoted.
@@ -182,22 +233,6 @@ impl<'d, 'v, 'c> Judgement<'d, 'v, 'c> {
         self.services
             .get(id)
             .map_or(0, |service| promoted_max(self.model, service.units[0]))
-    }
-
-    /// Returns whether Pacemaker has put a node in standby, for whatever reason.
-    pub fn is_in_standby(&self, node: &str) -> bool {
-        self.model
-            .node_index(node)
-            .is_some_and(|node| self.state.nodes[node] == NodeState::Standby)
-    }
-
-    /// Returns whether the health attributes of a node ban resources from it.
-    pub fn is_unhealthy(&self, node: &str) -> bool {
-        let node = self.model.node_index(node);
-        self.model
-            .health
-            .iter()
-            .any(|(_, at, score)| Some(*at) == node && *score == Score::MINUS_INFINITY)
     }
 
     /// Returns the nodes with an unpromoted instance of a primitive that its agent does not let take over.
@@ -253,24 +288,31 @@ impl<'d, 'v, 'c> Judgement<'d, 'v, 'c> {
     ) -> Option<Shortfall<'v>> {
         let places = self.places(self.state, &service.units);
         let limits = [
-            (InstanceRole::Started, service.units.len()),
+            (
+                InstanceRole::Started,
+                service.units.len(),
+                max_per_node(self.model, service.units[0]),
+            ),
             (
                 InstanceRole::Promoted,
                 promoted_max(self.model, service.units[0]),
+                1,
             ),
         ];
-        for (role, limit) in limits {
+        for (role, limit, per_node) in limits {
             let found = places.iter().filter(|(_, own)| *own >= role).count();
             if role > configured || found >= limit {
                 continue;
             }
-            let allowed = self.machines().filter(|node| {
+            let allowed = self.model.machines().filter(|node| {
                 self.state.is_up(*node)
-                    && !self
+                    && self.state.is_connected(self.model, *node)
+                    && self
                         .intent
-                        .excludes(self.state, service.units[0], *node, role)
+                        .exclusion(self.state, service.units[0], *node, role)
+                        .is_none()
             });
-            let wanted = allowed.count().min(limit);
+            let wanted = allowed.count().saturating_mul(per_node).min(limit);
             if found < wanted {
                 return Some(Shortfall::TooFew {
                     is_promoted: role == InstanceRole::Promoted,
@@ -280,14 +322,6 @@ impl<'d, 'v, 'c> Judgement<'d, 'v, 'c> {
             }
         }
         None
-    }
-
-    /// Returns the nodes, except those that bundles provide.
-    fn machines(&self) -> impl Iterator<Item = NodeId> {
-        self.model
-            .nodes
-            .ids()
-            .filter(|node| !self.model.is_bundle_node(*node))
     }
 
     /// Returns the machine and role of each instance that works. One on a lost node does not, even before its fencing.
@@ -339,5 +373,14 @@ fn promoted_max(model: &Model<'_>, unit: UnitId) -> usize {
             ..
         }) => *limit,
         _ => 0,
+    }
+}
+
+/// Returns the number of instances of a primitive that one machine may run.
+fn max_per_node(model: &Model<'_>, unit: UnitId) -> usize {
+    let clone = model.clone_of(model.placed_unit(unit));
+    match clone.map(|clone| &model.units[clone].kind) {
+        Some(UnitKind::Clone { max_per_node, .. }) => *max_per_node,
+        _ => 1,
     }
 }

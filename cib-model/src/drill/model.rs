@@ -5,7 +5,7 @@ mod capacity;
 mod conditional;
 mod constraints;
 mod exclusive;
-mod health;
+pub(super) mod health;
 mod inheritance;
 mod recovery;
 mod remotes;
@@ -268,10 +268,12 @@ pub(super) struct ModelOrdering<'v> {
 }
 
 impl<'v> Model<'v> {
-    /// Builds the model, or fails if the cluster uses a feature that the drill cannot simulate.
+    /// Builds the model, or fails if the cluster uses a feature that the drill cannot simulate. `origin` is the
+    /// configuration with which the status was recorded, if that is another one.
     pub(super) fn new(
         cluster: &'v Cluster<'_>,
         clock: Option<Clock>,
+        origin: Option<&Cluster<'_>>,
     ) -> Result<Self, NotKnown<'v>> {
         unknown::check_supported(cluster)?;
         capacity::check_shown(cluster)?;
@@ -314,7 +316,7 @@ impl<'v> Model<'v> {
         }
         unknown::check_implicit_references(&model, cluster)?;
         health::add_health_scores(&mut model, cluster)?;
-        constraints::add_constraints(&mut model, cluster, &unit_map, clock)?;
+        constraints::add_constraints(&mut model, cluster, &unit_map, clock, origin)?;
         model.ban_bundle_nodes();
         tickets::add_missing_tickets(&mut model, cluster, &unit_map);
         capacity::add_utilization(&mut model, cluster, &unit_map);

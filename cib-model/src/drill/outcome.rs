@@ -19,7 +19,7 @@ pub enum Event<'v> {
     Start,
     /// No failure: the cluster only performs the actions still needed in the state that the status section records.
     Now,
-    /// A node fails, and is fenced.
+    /// A cluster node or a remote node fails, is fenced, and stays down.
     NodeFails(&'v str),
     /// A node that failed comes back.
     NodeReturns(&'v str),
@@ -281,6 +281,8 @@ pub struct ScorePart<'v> {
     pub follows: Option<&'v str>,
     /// The option or meta-attribute that is responsible.
     pub(super) setting: Option<&'static str>,
+    /// The span of the constraint at the end of the chain of colocations, unless that is a positive colocation.
+    pub(super) origin: Option<Span>,
 }
 
 impl<'v> NotKnown<'v> {

@@ -54,7 +54,7 @@ pub(crate) struct Reconfiguration<'v, 'c> {
 impl<'v, 'c> Reconfiguration<'v, 'c> {
     /// Lets the cluster settle with its first configuration.
     pub(crate) fn start(old: &'v Cluster<'c>, now: Option<DateTime>) -> Result<Self, NotKnown<'v>> {
-        let before = drill(old, now)?;
+        let before = drill(old, now, None)?;
         let model = before.model.as_ref().map_err(Clone::clone)?;
         let state = before.initial_state().as_ref().map_err(Clone::clone)?;
         if let Some(stray) = state.strays.first() {
@@ -98,13 +98,15 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         new: &'v Cluster<'c>,
         operation: Option<&Operation>,
     ) -> Result<(), NotKnown<'v>> {
-        let (previous, mut after) = (self.latest(), drill(new, self.now)?);
+        let previous = self.latest();
+        let mut after = drill(new, self.now, Some(self.before.cluster))?;
         let old_model = previous.model.as_ref().map_err(Clone::clone)?;
         let old_state = previous.initial_state().as_ref().map_err(Clone::clone)?;
         let model = after.model.as_ref().map_err(Clone::clone)?;
         let mut steps = Steps::default();
         let mut state = transfer::carry_over((old_model, old_state), model, new, &mut steps);
         nodes::end_transient_standby([previous.cluster, new], model, &mut state);
+        history::apply_changed_scores(model, [previous.cluster, new], &mut state);
         let mut definitions = Definitions::new(previous.cluster, new);
         if self.is_from_status {
             history::read_lasting_failures(model, new, &mut state)?;
@@ -334,6 +336,7 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
 fn drill<'v, 'c>(
     cluster: &'v Cluster<'c>,
     now: Option<DateTime>,
+    origin: Option<&Cluster<'_>>,
 ) -> Result<Drill<'v, 'c>, NotKnown<'v>> {
     let is_off = |group, name| {
         cluster
@@ -352,5 +355,6 @@ fn drill<'v, 'c>(
     Ok(Drill::with_clock(
         cluster,
         now.map(|now| Clock { now, zone: 0 }),
+        origin,
     ))
 }

@@ -40,17 +40,22 @@ impl<'v, 'c> Drill<'v, 'c> {
     ///
     /// Results that depend on the current time are reported as [`NotKnown`]; see [`Drill::at`].
     pub fn new(cluster: &'v Cluster<'c>) -> Self {
-        Self::with_clock(cluster, None)
+        Self::with_clock(cluster, None, None)
     }
 
     /// Creates a drill that evaluates date rules at the time `now`. `zone` is the UTC offset of the nodes in seconds,
     /// positive east of Greenwich.
     pub fn at(cluster: &'v Cluster<'c>, now: DateTime, zone: i64) -> Self {
-        Self::with_clock(cluster, Some(Clock { now, zone }))
+        Self::with_clock(cluster, Some(Clock { now, zone }), None)
     }
 
-    pub(super) fn with_clock(cluster: &'v Cluster<'c>, clock: Option<Clock>) -> Self {
-        let model = Model::new(cluster, clock);
+    /// `origin` is the configuration with which the status was recorded, if that is another one.
+    pub(super) fn with_clock(
+        cluster: &'v Cluster<'c>,
+        clock: Option<Clock>,
+        origin: Option<&Cluster<'_>>,
+    ) -> Self {
+        let model = Model::new(cluster, clock, origin);
         Self {
             cluster,
             agent_scores_cache: AgentScoresCache::new(

@@ -224,6 +224,12 @@ impl ClusterState {
         self.nodes[node] == NodeState::Up
     }
 
+    /// Returns whether the connection to a remote or guest node runs. A cluster node needs none.
+    pub(super) fn is_connected(&self, model: &Model<'_>, node: NodeId) -> bool {
+        let connection = model.nodes[node].connection;
+        connection.is_none_or(|unit| self.running[unit].is_some())
+    }
+
     /// Returns whether a resource or any of its descendants is running.
     pub(super) fn is_running(&self, model: &Model<'_>, unit: UnitId) -> bool {
         let mut children = model.children(unit).iter();

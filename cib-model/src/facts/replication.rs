@@ -21,3 +21,8 @@ pub(crate) fn states(agent: &str) -> impl Iterator<Item = &'static ReplicationSt
 pub fn is_drbd_constraint(id: &str) -> bool {
     id.starts_with(super::DRBD_CONSTRAINT_PREFIX)
 }
+
+/// Returns the default of the parameter `adjust_master_score` of DRBD's agent.
+pub(crate) fn default_drbd_scores() -> &'static str {
+    super::DRBD_SCORES
+}

@@ -28,14 +28,7 @@ impl<'v> Investigator<'_, 'v> {
         let nodes = snapshot.nodes.iter().filter(|(node, _)| match node.kind {
             NodeKind::Member => true,
             NodeKind::Remote => !needs_member,
-            _ => {
-                let host = snapshot
-                    .service_of(&node.name)
-                    .map(|it| &snapshot.services[it]);
-                let is_replica = host
-                    .is_some_and(|it| snapshot.cluster.outermost(it.resource).kind() == "bundle");
-                !needs_member && !is_bundled && !is_replica
-            }
+            _ => !needs_member && !is_bundled && !snapshot.is_bundle_node(node),
         });
         let obstacles =
             nodes.map(|&(node, condition)| (&*node.name, self.obstacle(service, node, condition)));
@@ -56,8 +49,7 @@ impl<'v> Investigator<'_, 'v> {
         ) {
             return location;
         }
-        let has_failed = !service.bans_on(&node.name).is_empty()
-            || service.at_threshold.iter().any(|it| node.is_named(it));
+        let has_failed = service.has_failed_on(node);
         let forced_standby = self.snapshot.failures.iter().find(|failed| {
             node.is_named(failed.node)
                 && failed.reaction == Some(OnFail::Standby)
@@ -74,8 +66,20 @@ impl<'v> Investigator<'_, 'v> {
             NodeCondition::Maintenance(setting) => Some(Obstacle::Maintenance(setting)),
             _ => forced_standby
                 .map(|it| Obstacle::ForcedStandby(it.resource))
+                .or_else(|| self.health_obstacle(service, node))
                 .or(location),
         }
+    }
+
+    fn health_obstacle(
+        &self,
+        service: &Service<'v>,
+        node: &ClusterNode<'v>,
+    ) -> Option<Obstacle<'v>> {
+        let judgement = self.judgement.as_ref().ok()?;
+        let resource = self.snapshot.cluster.outermost(service.resource);
+        let is_banned = judgement.is_unhealthy_for(resource.id(), &node.name);
+        is_banned.then(|| Obstacle::Unhealthy(judgement.health_problems(&node.name)))
     }
 
     fn location_obstacle(

@@ -1,7 +1,7 @@
-//! The causes that apply on every node: `target-role`, maintenance, quorum and tickets.
+//! The causes that apply on every node: `target-role`, maintenance, quorum, tickets and the limits of clones.
 
 use cib_model::cib::{Attr, Setting};
-use cib_model::internal::{Management, ManagementSwitch, management};
+use cib_model::internal::{Management, ManagementSwitch, is_held_by_other_site, management};
 use cib_model::text::quote_value;
 use cib_model::value::{Boolean, Role, Scalar as _};
 
@@ -105,7 +105,8 @@ impl<'v> Investigator<'_, 'v> {
         let cluster = self.snapshot.cluster;
         let mut instances = service.instances.iter().chain(service.containers());
         instances.find_map(|instance| {
-            let setting = cluster.recorded_attribute(cluster.node(instance.node)?, "maintenance")?;
+            let setting =
+                cluster.recorded_attribute(cluster.node(instance.node)?, "maintenance")?;
             let is_on = Boolean::read(setting.value.as_str()) == Ok(true);
             (is_on && !setting.conditional).then_some((instance.node, setting))
         })
@@ -149,10 +150,11 @@ impl<'v> Investigator<'_, 'v> {
                 && ancestry.any(|it| it.is(missing.resource))
         })?;
         let ticket = quote_value(missing.ticket);
-        let state = if missing.is_in_standby {
-            "is in standby"
-        } else {
-            "is not granted"
+        let is_passive = self.is_passive_site_for(missing.ticket);
+        let (state, remedy) = match (is_passive, missing.is_in_standby) {
+            (true, _) => ("is granted to another site", None),
+            (false, true) => ("is in standby", Some(self.remedies.grant(missing))),
+            (false, false) => ("is not granted", Some(self.remedies.grant(missing))),
         };
         let line = self.snapshot.line(missing.constraint.place.tag);
         let id = missing.constraint.id.as_ref().map_or("", Attr::as_str);
@@ -162,8 +164,44 @@ impl<'v> Investigator<'_, 'v> {
         Some(Explanation {
             shared: Some(summary.clone()),
             line,
-            ..Explanation::new(Cause::Ticket, summary, message)
-                .with_remedy(self.remedies.grant(missing))
+            is_intended: is_passive,
+            ..Explanation::new(Cause::Ticket, summary, message).with_remedy(remedy)
         })
+    }
+
+    /// Returns whether another site has a ticket. Only while booth runs is its record of the ticket current.
+    fn is_passive_site_for(&self, ticket: &str) -> bool {
+        let snapshot = self.snapshot;
+        let runs_booth = |service: &Service<'v>| {
+            let agent = service.primitive.and_then(|primitive| primitive.agent());
+            agent.is_some_and(|agent| agent.as_str() == "booth-site") && snapshot.runs(service)
+        };
+        is_held_by_other_site(snapshot.cluster, ticket, snapshot.now)
+            && snapshot.services.iter().any(runs_booth)
+    }
+
+    /// Explains a service whose clone may have no instances.
+    pub(super) fn without_instances(&self, service: &Service<'v>) -> Option<Explanation<'v>> {
+        self.zero_limit(service, &["clone-max", "clone-node-max"])
+    }
+
+    /// Explains the state of a service, or of one that depends on it, by a limit of its clone that is 0.
+    pub(super) fn zero_limit(
+        &self,
+        service: &Service<'v>,
+        names: &[&str],
+    ) -> Option<Explanation<'v>> {
+        let cluster = self.snapshot.cluster;
+        let clone = cluster.outermost(service.resource);
+        let mut limits = names
+            .iter()
+            .filter_map(|name| cluster.clone_number(&clone, name));
+        let (_, setting) = limits.find(|(limit, _)| clone.is_clone() && *limit == 0)?;
+        let (name, id) = (quote_value(setting.name), quote_value(clone.id()));
+        let line = self.snapshot.line(setting.value.span());
+        let summary = format!("{name} of {id} is 0");
+        let remedy = Remedy::advice(format!("raise or remove {name}"));
+        let explanation = Explanation::new(Cause::Constraint, &summary, &summary);
+        Some(explanation.with_remedy(remedy).into_shared(line))
     }
 }

@@ -5,6 +5,7 @@ use cib_model::text::quote_value;
 
 use crate::status::State;
 use crate::status::causes::{Explanation, Investigator};
+use crate::status::fencing::unserved_targets;
 use crate::status::remedy::Remedy;
 use crate::status::snapshot::Service;
 use crate::status::wording::names;
@@ -131,9 +132,22 @@ impl<'v> Investigator<'_, 'v> {
         Some((State::Blocked, explanation.with_remedy(remedy)))
     }
 
+    /// Returns the number of instances that a service may have.
+    fn max_instances(&self, service: &Service<'v>) -> usize {
+        let cluster = self.snapshot.cluster;
+        let clone = cluster.outermost(service.resource);
+        if !clone.is_clone() {
+            return service.replicas.len().max(1);
+        }
+        let limit = cluster.clone_number(&clone, "clone-max");
+        limit
+            .and_then(|(limit, _)| usize::try_from(limit).ok())
+            .unwrap_or(usize::MAX)
+    }
+
     /// Describes the failures of a service that runs.
     pub(super) fn recovered(&self, index: usize) -> Option<(State, Explanation<'v>)> {
-        let (cluster, service) = (self.snapshot.cluster, &self.snapshot.services[index]);
+        let service = &self.snapshot.services[index];
         let failures = service.failures.iter();
         let mut failures: Vec<_> = failures
             .filter(|it| !it.is_expired && !it.is_masked_probe)
@@ -159,15 +173,20 @@ impl<'v> Investigator<'_, 'v> {
                 names(&banned)
             );
         }
-        let clone = cluster.outermost(service.resource);
-        let limit = cluster.clone_number(&clone, "clone-max");
-        let limit = limit.and_then(|(limit, _)| usize::try_from(limit).ok());
-        let is_degraded = clone.is_clone()
-            && limit.is_none_or(|limit| running.len() < limit)
-            && banned
-                .iter()
-                .any(|node| matches!(self.snapshot.condition(node), Some(NodeCondition::Online)));
-        let state = if is_degraded {
+        let mut targets = Vec::new();
+        if service.is_fence_device() {
+            targets = unserved_targets(self.snapshot, service.id());
+        }
+        if !targets.is_empty() {
+            let consequence = format!(", so no other node can use it to fence {}", names(&targets));
+            explanation.summary += &consequence;
+            explanation.message += &consequence;
+        }
+        let is_online =
+            |node: &&str| matches!(self.snapshot.condition(node), Some(NodeCondition::Online));
+        let lacks_instance =
+            running.len() < self.max_instances(service) && banned.iter().any(is_online);
+        let state = if lacks_instance || !targets.is_empty() {
             State::Degraded
         } else {
             State::Recovered

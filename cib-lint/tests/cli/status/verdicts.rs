@@ -20,7 +20,7 @@ fn healthy() -> String {
 }
 
 #[track_caller]
-fn assert_says(result: &RunResult, code: i32, text: &str) {
+pub(crate) fn assert_says(result: &RunResult, code: i32, text: &str) {
     let words = result
         .stdout
         .split_whitespace()

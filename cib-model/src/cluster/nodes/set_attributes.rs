@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::cib::{Attr, Condition};
 use crate::cluster::{Cluster, ResolvedPrimitive};
 use crate::facts;
+use crate::facts::replication::states;
 use crate::text::hash::HashSet;
 use crate::text::suggest::suggest;
 
@@ -92,6 +93,10 @@ impl<'c> Cluster<'c> {
     /// Returns whether the agent of a promotable clone sets this attribute to report the state of its replication, such
     /// as `readable` or `ID-status`. No configuration determines such a value.
     pub(crate) fn is_replication_attribute(&self, name: &str) -> bool {
+        let is_permanent = || {
+            let mut nodes = self.nodes().unwrap_or_default().iter();
+            nodes.any(|node| self.node_attribute(node, name).is_some())
+        };
         let replicas = self
             .resources()
             .iter()
@@ -100,8 +105,13 @@ impl<'c> Cluster<'c> {
             let needs = facts::agent_needs(&replica.checked_agent_name());
             let sets = needs.into_iter().flat_map(|it| it.sets);
             let mut names = sets.flat_map(|pieces| self.expand_name_pattern(replica, pieces));
-            name.strip_prefix(replica.id())
-                .is_some_and(|rest| rest.starts_with('-'))
+            let mut states = states(replica.agent().map_or("", Attr::as_str));
+            let has_id = name
+                .strip_prefix(replica.id())
+                .is_some_and(|rest| rest.starts_with('-'));
+            // An installer can name a permanent attribute after the resource too, as OpenStack does with `galera-role`.
+            (has_id && !is_permanent())
+                || states.any(|state| state.attribute.replace("{id}", replica.id()) == name)
                 || names.any(|(set, _)| set == name)
         })
     }

@@ -2,7 +2,7 @@
 
 use crate::cib::{Attr, Ticket, TicketState};
 use crate::cluster::{Cluster, ClusterResource};
-use crate::value::{Boolean, Role};
+use crate::value::{Boolean, DateTime, Role};
 
 /// A resource that needs a ticket which is not granted, or is in standby.
 #[derive(Debug, Clone, Copy)]
@@ -22,6 +22,25 @@ pub struct MissingTicket<'v, 'c> {
 
 fn is_true(attr: Option<&Attr<'_, Boolean>>) -> bool {
     attr.is_some_and(|it| it.get() == Ok(true))
+}
+
+/// Returns whether booth has recorded that another site holds a ticket, with a lease that lasts beyond `now`.
+pub fn is_held_by_other_site(cluster: &Cluster<'_>, ticket: &str, now: DateTime) -> bool {
+    let tickets = cluster.cib.status.iter().flat_map(|status| &status.tickets);
+    let mut states = tickets.flat_map(|tickets| &tickets.states);
+    let Some(state) = states.find(|state| state.id.as_ref().map(Attr::as_str) == Some(ticket))
+    else {
+        return false;
+    };
+    let number = |name: &str| {
+        let mut attributes = state.extra.attributes.iter();
+        let attribute = attributes.find(|attribute| attribute.name == name)?;
+        attribute.value.as_str().parse::<i64>().ok()
+    };
+    // The owner is the id of a site. Without one, booth writes 0 or -1.
+    !is_true(state.granted.as_ref())
+        && number("owner").is_some_and(|owner| !matches!(owner, 0 | -1))
+        && number("expires").is_some_and(|expires| expires > now.epoch_seconds())
 }
 
 impl<'c> Cluster<'c> {

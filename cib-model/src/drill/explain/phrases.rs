@@ -7,6 +7,7 @@ use crate::drill::model::{Model, ModelColocation, TargetRole};
 use crate::drill::outcome::ScorePart;
 use crate::drill::outcome::parenthesized_names;
 use crate::drill::scheduler::{Cause, Decision, TieBreaker};
+use crate::text::Span;
 use crate::value::{Role, Score};
 
 /// The maximum number of nodes that an explanation lists by name.
@@ -82,6 +83,25 @@ impl<'v> ReasonFormatter<'_, 'v> {
             through: self.first_colocated_resource(reason),
             follows: self.followed_primary(reason),
             setting: self.setting_name(reason),
+            origin: self.origin_span(reason),
+        }
+    }
+
+    /// Returns the span of the location, ticket or negative colocation that a score comes from.
+    fn origin_span(&self, reason: &Reason<'v>) -> Option<Span> {
+        match reason.cause {
+            Cause::Location(location) | Cause::Attribute(location, _) => {
+                location?.id.as_ref().map(Attr::span)
+            }
+            Cause::Ticket(ticket) => ticket.ticket.as_ref().map(Attr::span),
+            Cause::Colocation(at) if self.model.colocations[at].score < Score::ZERO => {
+                self.model.colocations[at]
+                    .constraint?
+                    .id
+                    .as_ref()
+                    .map(Attr::span)
+            }
+            _ => None,
         }
     }
 

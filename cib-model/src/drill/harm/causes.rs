@@ -3,6 +3,7 @@
 use crate::cluster::ClusterResource;
 use crate::drill::outcome::{Event, Harm, HarmCause, HarmKind, NodeScore, Possibility, ScorePart};
 use crate::drill::simulator::Drill;
+use crate::facts::left_by;
 
 /// The maximum number of simulations that search for the causes of one result.
 const MAX_SEARCHES: usize = 8;
@@ -47,6 +48,9 @@ impl<'v> Drill<'v, '_> {
     /// Blames the strongest constraint that bans the resource or, for a move, that attracts or repels it.
     fn by_scores(&self, harm: Harm<'v>, scores: &[NodeScore<'v>]) -> Harm<'v> {
         let is_move = matches!(harm.kind, HarmKind::Interrupted | HarmKind::MovesAgain);
+        if !is_move && let Some(harm) = self.by_removable_ban(&harm, scores) {
+            return harm;
+        }
         let best = scores.iter().map(|it| it.score).max();
         let parts = scores.iter().flat_map(|node| {
             let is_chosen = is_move && Some(node.score) == best;
@@ -78,6 +82,31 @@ impl<'v> Drill<'v, '_> {
                 .unwrap_or(harm),
             (None, None) => harm,
         }
+    }
+
+    /// Blames a ban or an unhealthy node, rather than the colocation that passes it on and that the service needs.
+    fn by_removable_ban(&self, harm: &Harm<'v>, scores: &[NodeScore<'v>]) -> Option<Harm<'v>> {
+        const HEALTH: &str = "node-health-strategy";
+        let text = self.cluster.parsed().source.text();
+        let parts = scores.iter().flat_map(|node| &node.parts);
+        let mut bans = parts.filter(|part| part.score < 0);
+        let constraints = bans.clone().filter_map(|part| {
+            let span = part.origin?;
+            Some((text.get(span.range())?, span, part))
+        });
+        // The leftover of a manual move is the likeliest mistake, and then a constraint of the resource itself.
+        let likeliest = constraints.min_by_key(|(id, _, part)| {
+            (part.score, left_by(id).is_none(), part.through.is_some())
+        });
+        if let Some((id, span, _)) = likeliest {
+            return Some(Harm {
+                cause: Some(HarmCause::Constraint(id)),
+                span: Some(span),
+                ..harm.clone()
+            });
+        }
+        bans.any(|part| part.setting == Some(HEALTH))
+            .then(|| self.by_setting(harm.clone(), harm.subject, HEALTH))
     }
 
     /// Blames a meta-attribute of a resource, or a cluster option.

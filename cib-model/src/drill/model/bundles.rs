@@ -179,6 +179,21 @@ impl Model<'_> {
         self.bundle(unit).and_then(|it| it.inner).unwrap_or(unit)
     }
 
+    /// Returns the unit that constraints place: the container for the primitive of a bundle, otherwise the unit itself.
+    pub(in crate::drill) fn placed_unit(&self, unit: UnitId) -> UnitId {
+        if !self.units[unit].is_replica {
+            return unit;
+        }
+        let mut replicas = self.bundles.iter().flat_map(|bundle| &bundle.replicas);
+        let own = replicas.find(|replica| replica.primitive == Some(unit));
+        own.map_or(unit, |replica| replica.container)
+    }
+
+    /// Returns the nodes, except those that bundles provide.
+    pub(in crate::drill) fn machines(&self) -> impl Iterator<Item = NodeId> {
+        self.nodes.ids().filter(|node| !self.is_bundle_node(*node))
+    }
+
     /// Returns whether a node is provided by a bundle's container.
     pub(in crate::drill) fn is_bundle_node(&self, node: NodeId) -> bool {
         self.nodes[node]

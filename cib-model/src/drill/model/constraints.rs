@@ -22,8 +22,9 @@ pub(super) fn add_constraints<'v>(
     cluster: &'v Cluster<'_>,
     unit_map: &UnitMap,
     clock: Option<Clock>,
+    origin: Option<&Cluster<'_>>,
 ) -> Result<(), NotKnown<'v>> {
-    let evaluator = RuleEvaluator::new(cluster, unit_map, clock);
+    let evaluator = RuleEvaluator::new(cluster, unit_map, clock, origin);
     for location in cluster.cib.locations() {
         add_location(model, cluster, unit_map, &evaluator, location)?;
     }

@@ -100,7 +100,7 @@ pub(super) fn add_health_scores<'v>(
 }
 
 /// Returns the health attributes of a node by name. Transient values replace permanent ones.
-fn health_attributes<'v>(
+pub(in crate::drill) fn health_attributes<'v>(
     cluster: &'v Cluster<'_>,
     name: &str,
 ) -> Result<BTreeMap<&'v str, &'v str>, NotKnown<'v>> {

@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::collections::HashMap;
 
 use super::resources::UnitMap;
-use super::setters::{self, AttributeSetter};
+use super::setters::{self, AttributeSetter, ChangedValues};
 use super::unknown::{unconditional_value, with_rule_id};
 use super::{DynamicLocation, ModelNode, promotion_attribute};
 use crate::cib::gap::hides_node_attributes;
@@ -14,7 +14,7 @@ use crate::cluster::{Cluster, ClusterNode};
 use crate::drill::index::{NodeId, PerNode};
 use crate::drill::model::Clock;
 use crate::drill::outcome::NotKnown;
-use crate::value::{Scalar as _, Score};
+use crate::value::{Scalar as _, Score, Version};
 
 /// Evaluates rules against permanent node attributes and the transient ones in the status section.
 pub(super) struct RuleEvaluator<'v, 'c> {
@@ -23,9 +23,15 @@ pub(super) struct RuleEvaluator<'v, 'c> {
     clock: Option<Clock>,
     uses_is_dc: Cell<bool>,
     setters: Vec<AttributeSetter>,
+    /// The values that replace the recorded ones after a change of the configuration.
+    changed: ChangedValues,
+    has_status: bool,
     /// The indexes of the setters assumed to run on the node being evaluated.
     active: RefCell<Vec<usize>>,
 }
+
+/// The first release that ignores a rule on a node that lacks its `score-attribute`.
+const IGNORES_MISSING_SCORES: Version = Version::new(3, 0, 0);
 
 /// The maximum number of resource-set attributes in one rule. Every combination is evaluated, and real rules use fewer.
 const MAX_SETTERS_PER_RULE: usize = 4;
@@ -43,7 +49,12 @@ fn is_volatile_attribute(name: &str) -> bool {
 }
 
 impl<'v, 'c> RuleEvaluator<'v, 'c> {
-    pub(super) fn new(cluster: &'v Cluster<'c>, unit_map: &UnitMap, clock: Option<Clock>) -> Self {
+    pub(super) fn new(
+        cluster: &'v Cluster<'c>,
+        unit_map: &UnitMap,
+        clock: Option<Clock>,
+        origin: Option<&Cluster<'_>>,
+    ) -> Self {
         let mut transient = HashMap::new();
         for node in cluster.node_statuses() {
             for pair in node.transient_sets().flat_map(|set| &set.pairs) {
@@ -65,6 +76,10 @@ impl<'v, 'c> RuleEvaluator<'v, 'c> {
             clock,
             uses_is_dc: Cell::new(false),
             setters: setters::find_setters(cluster, unit_map),
+            changed: origin
+                .map(|origin| setters::changed_values(origin, cluster))
+                .unwrap_or_default(),
+            has_status: !cluster.node_statuses().is_empty(),
             active: RefCell::new(Vec::new()),
         }
     }
@@ -100,6 +115,43 @@ impl<'v, 'c> RuleEvaluator<'v, 'c> {
         resource.is_some_and(|it| self.cluster.is_promotable(it) == Some(true))
     }
 
+    /// Returns the value of the attribute that the setter with this index writes.
+    fn value_of_setter(&self, at: usize, node: &ClusterNode<'_>) -> Option<&str> {
+        let setter = &self.setters[at];
+        let is_active = self.active.borrow().contains(&at);
+        // A recorded value lasts until the resource starts or stops there: a ping target that is down stays down.
+        let is_current = is_active == setter.recorded_on.iter().any(|name| node.is_named(name));
+        if let Some(value) = self.changed_value(&setter.name, node)
+            && (is_current || !self.has_status)
+        {
+            return value.as_deref();
+        }
+        let key = (node.name.to_ascii_lowercase(), setter.name.as_str());
+        match self.transient.get(&key as &(String, &str)) {
+            Some(recorded) if is_current => Some(recorded),
+            _ if is_active => Some(&setter.active),
+            _ => setter.inactive.as_deref(),
+        }
+    }
+
+    fn changed_value(&self, name: &str, node: &ClusterNode<'_>) -> Option<&Option<String>> {
+        if self.changed.is_empty() {
+            return None;
+        }
+        self.changed
+            .get(&(node.name.to_ascii_lowercase(), name.to_owned()))
+    }
+
+    /// Returns the score of a rule whose `score-attribute` a node lacks. Pacemaker 2 bans the node.
+    fn score_without_attribute(&self, name: &str) -> Option<Score> {
+        let cluster = self.cluster;
+        let mut nodes = cluster.nodes().unwrap_or_default().iter();
+        // Without a status section, an agent may set the attribute as soon as the cluster runs.
+        let is_missing =
+            self.has_status || nodes.any(|node| cluster.node_attribute(node, name).is_some());
+        (is_missing && cluster.version < IGNORES_MISSING_SCORES).then_some(Score::MINUS_INFINITY)
+    }
+
     fn value<'s>(
         &'s self,
         name: &str,
@@ -128,21 +180,10 @@ impl<'v, 'c> RuleEvaluator<'v, 'c> {
             _ => {}
         }
         if let Some(at) = self.setters.iter().position(|it| it.name == name) {
-            let setter = &self.setters[at];
-            let key = (node.name.to_ascii_lowercase(), name);
-            let recorded = self.transient.get(&key as &(String, &str)).copied();
-            let is_active = self.active.borrow().contains(&at);
-            // A recorded value lasts until the resource starts or stops there: a ping target that is down stays down.
-            let was_active = setter.recorded_on.iter().any(|it| node.is_named(it));
-            if recorded.is_some() && is_active == was_active {
-                return Ok(recorded);
-            }
-            let value = if is_active {
-                Some(&setter.active)
-            } else {
-                setter.inactive.as_ref()
-            };
-            return Ok(value.map(String::as_str));
+            return Ok(self.value_of_setter(at, node));
+        }
+        if let Some(value) = self.changed_value(name, node) {
+            return Ok(value.as_deref());
         }
         if !self.transient.is_empty() {
             let key = (node.name.to_ascii_lowercase(), name);
@@ -207,10 +248,10 @@ impl<'v, 'c> RuleEvaluator<'v, 'c> {
             }
             let score = match &rule.score_attribute {
                 None => rule.score.as_ref().and_then(|it| it.get().ok()),
-                Some(name) => {
-                    let value = self.value(name.as_str(), node).map_err(named)?;
-                    value.and_then(|value| Score::read(value).ok())
-                }
+                Some(name) => match self.value(name.as_str(), node).map_err(named)? {
+                    Some(value) => Score::read(value).ok(),
+                    None => self.score_without_attribute(name.as_str()),
+                },
             };
             scores.extend(score.map(|score| (at, score)));
         }
@@ -219,16 +260,20 @@ impl<'v, 'c> RuleEvaluator<'v, 'c> {
 
     /// Collects the indexes of the setters whose attributes a rule or its nested rules use.
     fn collect_setters(&self, rule: &Rule<'c>, found: &mut Vec<usize>) {
+        let mut names = vec![&rule.score_attribute];
         for condition in &rule.conditions {
             match condition {
                 Condition::Rule(inner) => self.collect_setters(inner, found),
-                Condition::Expression(expression) => {
-                    let name = expression.attribute.as_ref().map(Attr::as_str);
-                    let mut setters = self.setters.iter();
-                    let setter = setters.position(|it| Some(it.name.as_str()) == name);
-                    found.extend(setter.filter(|it| !found.contains(it)));
-                }
+                Condition::Expression(expression) => names.push(&expression.attribute),
                 _ => {}
+            }
+        }
+        for name in names.into_iter().flatten() {
+            let mut setters = self.setters.iter();
+            if let Some(at) = setters.position(|setter| setter.name == name.as_str())
+                && !found.contains(&at)
+            {
+                found.push(at);
             }
         }
     }

@@ -17,6 +17,7 @@ pub(in crate::drill) fn remark<'v>(
         score: 0,
         span,
         setting: None,
+        origin: None,
         through: follows,
         follows,
     }

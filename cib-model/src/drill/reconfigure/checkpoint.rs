@@ -73,7 +73,7 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         };
         let first = self.before.cluster;
         let cluster = |step| configurations.get(step).unwrap_or(first);
-        let mut after = drill(cluster(&saved.steps), self.now)?;
+        let mut after = drill(cluster(&saved.steps), self.now, Some(first))?;
         after.initial_state = Ok(state.clone()).into();
         self.after = Some(after);
         self.deferred = saved

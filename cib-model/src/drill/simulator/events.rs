@@ -41,6 +41,17 @@ impl<'v> Drill<'v, '_> {
         events
     }
 
+    /// Returns the remote nodes that are connected before any event, without guest nodes.
+    pub(crate) fn remote_nodes(&self) -> Vec<&'v str> {
+        let (Ok(model), Ok(state)) = (&self.model, self.initial_state()) else {
+            return Vec::new();
+        };
+        let remotes = model.nodes.indexed().filter(|(at, node)| {
+            node.connection.is_some() && node.container.is_none() && state.is_connected(model, *at)
+        });
+        remotes.map(|(_, node)| node.name).collect()
+    }
+
     /// Returns the placement recorded in the status section, before any pending actions. As in `crm_mon`, it includes
     /// failed resources, orphans, and those on unclean nodes.
     ///
@@ -144,6 +155,9 @@ impl<'v> Drill<'v, '_> {
         }
         match event {
             Event::Start | Event::Now => return Ok(state),
+            Event::NodeFails(name) if self.remote_nodes().contains(name) => {
+                state.lose_remote_node(model, node_index(model, name)?);
+            }
             Event::NodeFails(name) => {
                 state.fail_node(model, failing_node(model, name)?);
                 if acts_without(self, &[name]) == Some(false) {

@@ -59,6 +59,17 @@ impl ClusterState {
         self.normalize_clones(model);
     }
 
+    /// Marks a remote node as failed, and keeps every cluster node from connecting to it again.
+    pub(in crate::drill) fn lose_remote_node(&mut self, model: &Model<'_>, node: NodeId) {
+        if let Some(connection) = model.nodes[node].connection
+            && let Some(running) = self.running[connection]
+        {
+            self.stopped.push((connection, running.node));
+            self.set_condition(connection, Condition::Failed);
+        }
+        self.fail_node(model, node);
+    }
+
     /// Marks a node for fencing. A guest node is fenced by restarting its container, and is available again afterwards.
     pub(in crate::drill) fn fence(&mut self, model: &Model<'_>, node: NodeId, cause: FencingCause) {
         if let Some(container) = model.nodes[node].container {

@@ -171,9 +171,13 @@ fn score_attribute((resource, instance, ..): &Entry) -> String {
 
 /// Returns the resources whose agents only set an attribute. Without a recorded result, a ping succeeds.
 fn find_setters(document: &Document<'_>) -> Vec<Setter> {
-    let agents = document
-        .descendants()
-        .filter(|it| it.has_tag_name("primitive") && it.attribute("provider") == Some("pacemaker"));
+    let agents = document.descendants().filter(|it| {
+        it.has_tag_name("primitive")
+            && matches!(
+                (it.attribute("provider"), it.attribute("type")),
+                (Some("pacemaker"), _) | (Some("heartbeat"), Some("ethmonitor"))
+            )
+    });
     let setters = agents.filter_map(|agent| {
         let id = agent.attribute("id")?;
         let given = |name: &str| {
@@ -192,6 +196,15 @@ fn find_setters(document: &Document<'_>) -> Vec<Setter> {
                 name: given("name").map_or_else(|| format!("opa-{id}"), str::to_owned),
                 active: given("active_value").unwrap_or("1").to_owned(),
                 inactive: Some("0"),
+            }),
+            "ethmonitor" => Some(Setter {
+                resource,
+                name: given("name").map_or_else(
+                    || format!("ethmonitor-{}", given("interface").unwrap_or_default()),
+                    str::to_owned,
+                ),
+                active: given("multiplier").unwrap_or("1").to_owned(),
+                inactive: None,
             }),
             "ping" | "pingd" => {
                 let hosts = given("host_list")

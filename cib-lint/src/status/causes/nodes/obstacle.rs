@@ -10,7 +10,7 @@ use crate::status::Cause;
 use crate::status::causes::{Explanation, Investigator, Subject};
 use crate::status::remedy::Remedy;
 use crate::status::snapshot::Service;
-use crate::status::wording::{names, names_are, source};
+use crate::status::wording::{names, names_are, source, unhealthy};
 
 /// The maximum number of different obstacles in one message.
 const MAX_CLAUSES: usize = 3;
@@ -26,6 +26,8 @@ pub(in crate::status::causes) enum Obstacle<'v> {
     Unclean,
     Standby(Setting<'v>),
     Maintenance(Setting<'v>),
+    /// The health attributes with these names ban the service.
+    Unhealthy(Vec<&'v str>),
     /// A constraint with a rule, the attribute that it tests, and the attribute's state, such as "is not set".
     Attribute(&'v Location<'v>, &'v str, String),
     /// The node is in this transition, such as "shutting down".
@@ -52,12 +54,13 @@ impl Obstacle<'_> {
             Self::Unclean => (3, String::new()),
             Self::Standby(_) => (4, String::new()),
             Self::Maintenance(_) => (5, String::new()),
-            Self::Attribute(location, _, state) => (6, format!("{} {state}", id(location))),
-            Self::Changing(words) => (7, (*words).to_owned()),
-            Self::Offline => (8, String::new()),
-            Self::Scheduler(words, _) => (9, words.clone()),
-            Self::Constraint(_) => (10, String::new()),
-            Self::NotAllowed => (11, String::new()),
+            Self::Unhealthy(attributes) => (6, attributes.join(" ")),
+            Self::Attribute(location, _, state) => (7, format!("{} {state}", id(location))),
+            Self::Changing(words) => (8, (*words).to_owned()),
+            Self::Offline => (9, String::new()),
+            Self::Scheduler(words, _) => (10, words.clone()),
+            Self::Constraint(_) => (11, String::new()),
+            Self::NotAllowed => (12, String::new()),
         }
     }
 }
@@ -122,6 +125,10 @@ impl<'v> Investigator<'_, 'v> {
             Obstacle::Standby(_) => of_nodes(Cause::Standby, "in standby").with_remedy(resume()),
             Obstacle::Maintenance(_) => {
                 of_nodes(Cause::Maintenance, "in maintenance mode").with_remedy(resume())
+            }
+            Obstacle::Unhealthy(attributes) => {
+                let advice = "fix what the health attributes report; Pacemaker reacts as soon as they change";
+                of_nodes(Cause::Health, &unhealthy(attributes)).with_remedy(Remedy::advice(advice))
             }
             Obstacle::Attribute(location, name, state) => {
                 self.rejected_attribute(location, name, state, &listed)

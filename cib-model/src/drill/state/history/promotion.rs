@@ -1,5 +1,7 @@
 //! Reads the promotion scores of a running cluster, and the lack of them.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use crate::cluster::Cluster;
 use crate::cluster::replication::broken_replication;
 use crate::drill::index::{NodeId, UnitId, on_any_node};
@@ -7,6 +9,9 @@ use crate::drill::model::{Model, UnitKind};
 use crate::drill::outcome::InstanceRole;
 use crate::drill::state::{ClusterState, Condition};
 use crate::value::{Scalar as _, Score};
+
+/// The score that Pacemaker uses for an instance without one.
+const MISSING_SCORE: i64 = -1;
 
 /// Records the scores in the transient node attributes, and those of the other running instances.
 pub(super) fn read_scores(model: &Model<'_>, cluster: &Cluster<'_>, state: &mut ClusterState) {
@@ -37,6 +42,59 @@ pub(super) fn read_scores(model: &Model<'_>, cluster: &Cluster<'_>, state: &mut 
     }
 }
 
+/// Applies the promotion scores that a change sets or deletes, and assumes that the agents do not write them again.
+pub(in crate::drill) fn apply_changed_scores(
+    model: &Model<'_>,
+    clusters: [&Cluster<'_>; 2],
+    state: &mut ClusterState,
+) {
+    let [old, new] = clusters.map(score_attributes);
+    for key in old.keys().chain(new.keys()).collect::<BTreeSet<_>>() {
+        if old.get(key) != new.get(key)
+            && let Some(node) = model.node_index(&key.0)
+            && let Some(unit) = model.unit_for_promotion_attribute(key.1)
+        {
+            for node in nodes_with_attribute(model, state, unit, node) {
+                let mut instances = model.instances_of(model.units[unit].id).iter();
+                let runs_there = instances.any(|at| state.node_of(model, *at) == Some(node));
+                match new.get(key) {
+                    Some(score) => record(model, state, (unit, node), *score),
+                    None if runs_there => {
+                        record(model, state, (unit, node), Score::new(MISSING_SCORE))
+                    }
+                    // The agent sets a score when it starts.
+                    None => {}
+                }
+            }
+        }
+    }
+}
+
+/// Returns the promotion scores by node and attribute. A transient one replaces a permanent one.
+fn score_attributes<'c>(cluster: &Cluster<'c>) -> BTreeMap<(String, &'c str), Score> {
+    let mut scores = BTreeMap::new();
+    let mut add = |node: &str, name: &'c str, value: &str| {
+        if name.starts_with("master-")
+            && let Ok(score) = Score::read(value)
+        {
+            scores.insert((node.to_ascii_lowercase(), name), score);
+        }
+    };
+    for node in cluster.nodes().unwrap_or_default() {
+        for setting in cluster.node_attributes(node) {
+            add(&node.name, setting.name, setting.value.as_str());
+        }
+    }
+    for status in cluster.node_statuses() {
+        for pair in status.transient_sets().flat_map(|set| &set.pairs) {
+            if let (Some(name), Some(value)) = (&pair.name, &pair.value) {
+                add(status.name, name.as_str(), value.as_str());
+            }
+        }
+    }
+    scores
+}
+
 /// Records the permanent or missing score of each running instance that has no transient one.
 fn record_other_instances(model: &Model<'_>, state: &mut ClusterState, instances: &[UnitId]) {
     let has_evidence = instances
@@ -64,9 +122,9 @@ fn record_other_instances(model: &Model<'_>, state: &mut ClusterState, instances
             .iter()
             .any(|key| state.promotion.contains_key(&(*key, running.node)));
         for (at, key) in keys.iter().enumerate() {
-            // Pacemaker uses -1 for an instance without a score. The scores of a group's members add up.
+            // The scores of a group's members add up.
             let missing = if at == 0 && !has_score {
-                Score::new(-1)
+                Score::new(MISSING_SCORE)
             } else {
                 Score::ZERO
             };
@@ -82,8 +140,13 @@ pub(super) fn exclude_outdated_replicas(
     cluster: &Cluster<'_>,
     state: &mut ClusterState,
 ) {
+    let running = state.running.clone();
     let is_broken = |(unit, node): (UnitId, NodeId)| {
-        broken_replication(cluster, model.units[unit].id, model.nodes[node].name).is_some()
+        // The agent in a bundle can write its attributes to the host of its container.
+        let nodes = [node, ClusterState::machine(&running, model, node)];
+        nodes.iter().any(|node| {
+            broken_replication(cluster, model.units[unit].id, model.nodes[*node].name).is_some()
+        })
     };
     let recorded = state.recorded_scores.clone();
     for (&key, &(score, is_promoted)) in &recorded {
