@@ -19,6 +19,7 @@
 mod build;
 mod error;
 mod files;
+mod harms;
 mod json;
 mod markdown;
 mod plan;
@@ -59,7 +60,7 @@ pub struct DiffReport {
     pub fencing: Vec<NodeAction>,
     /// The changes that do more than they seem to.
     pub traps: Vec<Trap>,
-    /// The outages that were not asked for, the new findings, the nodes that lose fencing, and the failures with a worse outcome.
+    /// The outages that were not asked for, what is left unmanaged, the new findings, the nodes that lose fencing, and the failures with a worse outcome.
     pub worse: Vec<Consequence>,
     /// The solved findings, the nodes that gain fencing, and the failures with a better outcome.
     pub better: Vec<Consequence>,
@@ -207,7 +208,7 @@ pub struct Trap {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Consequence {
-    /// One of `outage`, `replication`, `finding`, `fencing`, `fenced-node` and `failure`.
+    /// One of `outage`, `interruption`, `unmanaged`, `replication`, `finding`, `fencing`, `fenced-node` and `failure`.
     pub kind: &'static str,
     /// The description.
     pub message: String,
@@ -238,6 +239,12 @@ impl DiffReport {
         self.actions.iter().any(|it| it.disruptive)
             || !self.fencing.is_empty()
             || !self.traps.is_empty()
+    }
+
+    /// Returns whether a script may act, although its actions could not be predicted.
+    #[cfg(feature = "cli")]
+    pub(crate) fn is_unpredicted_script(&self) -> bool {
+        self.is_script && !self.known
     }
 
     /// Returns whether anything gets worse. A new finding of the severity `info` does not count.

@@ -7,7 +7,7 @@
 //! | `state`, `checksum` | separate what agents write; sum up the rest |
 //! | `effects` | runs the [drill's](crate::drill) scheduler, and links each action to the changes that cause it |
 //! | `script` | does that for each step of a script |
-//! | `outages` | finds the services that no longer work afterwards |
+//! | `outages`, `interruptions`, `unmanaged` | find the services that no longer work afterwards or between two steps, or are no longer managed |
 //! | `resilience` | finds the failures that have another outcome after the change |
 //! | `traps` | finds changes that do more than they seem to |
 //!
@@ -31,6 +31,7 @@ mod causes;
 pub(crate) mod changes;
 mod checksum;
 mod effects;
+pub(crate) mod interruptions;
 pub(crate) mod objects;
 mod outages;
 mod resilience;
@@ -39,6 +40,7 @@ pub(crate) mod sections;
 pub(crate) mod state;
 mod status;
 mod traps;
+pub(crate) mod unmanaged;
 mod unprinted;
 
 pub use causes::Cause;
@@ -219,8 +221,11 @@ impl Diff {
         };
         match result {
             Ok((reconfiguration, mut effects)) => {
-                effects.outages =
-                    outages::find(&reconfiguration, &applied, &diff.changes, &effects.stopped);
+                if let Some(judgements) = outages::judge(&reconfiguration) {
+                    effects.outages =
+                        outages::find(&judgements, &applied, &diff.changes, &effects.stopped);
+                    effects.unmanaged = unmanaged::find(&judgements, &diff.changes);
+                }
                 if !options.skips_failures {
                     let relations = operations
                         .is_empty()

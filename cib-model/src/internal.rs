@@ -29,7 +29,11 @@ pub use crate::cluster::replication::{broken_replication, doubtful_drbd_score};
 pub use crate::cluster::shipping::{MissingAgent, missing_agent, missing_cluster_glue};
 pub use crate::cluster::tickets::is_held_by_other_site;
 #[cfg(feature = "simulation")]
-pub use crate::diff::objects::placement_summaries;
+pub use crate::diff::{
+    interruptions::{Interruption, interruptions},
+    objects::placement_summaries,
+    unmanaged::{Unmanaged, left_unmanaged},
+};
 #[cfg(feature = "simulation")]
 pub use crate::drill::{
     judgement::{Judgement, Loss, Shortfall},

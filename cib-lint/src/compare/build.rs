@@ -8,7 +8,7 @@ use super::CompareError;
 use super::files::changed_files;
 use super::regressions::Side;
 use super::{
-    Action, Cause, Change, ChangeKind, Consequence, DiffReport, NodeAction, Property, Trap,
+    Action, Cause, Change, ChangeKind, Consequence, DiffReport, NodeAction, Property, Trap, harms,
     regressions,
 };
 use crate::linter::Linter;
@@ -115,7 +115,7 @@ impl DiffReport {
             worse,
             better,
             notes: notes.iter().map(|it| builder.redact(it)).collect(),
-            requested_outages: regressions::outages(&diff, true)
+            requested_outages: harms::outages(&diff, true)
                 .iter()
                 .map(|it| builder.redact(it))
                 .collect(),

@@ -4,20 +4,18 @@ use std::collections::BTreeMap;
 
 use cib_model::diff::{ChangeKind, Diff, DiffOptions, EventChange, Harm, Scenario};
 use cib_model::input::FileKind;
-use cib_model::internal::is_drbd_constraint;
 use cib_model::text::prose_list;
 use cib_model::{Cluster, SourceFile, Version};
 use cib_rules::{Area, Category};
 use foldhash::{HashMap, HashSet};
 
 use super::Consequence;
+use super::harms::{self, MAX_NAMES, consequence, predicates};
 use crate::fencing::{Coverage, FencingReport};
 use crate::linter::Linter;
 use crate::linter::project::Project;
 use crate::report::ReportedFinding;
-use crate::text::phrases::{name, short_list};
-
-const MAX_NAMES: usize = 6;
+use crate::text::phrases::short_list;
 
 /// One of the two configurations.
 pub(super) struct Side<'s, 'p> {
@@ -111,7 +109,7 @@ pub(super) fn find(
     // difference without a change comes from the form.
     let shares_files = old.related.is_empty() || new.related.is_empty();
     if diff.changes.is_empty() && old.is_text != new.is_text && shares_files {
-        return (immediate_harm(diff), Vec::new());
+        return (harms::immediate(diff, old.project, new.project), Vec::new());
     }
     let version = old.project.cluster.version;
     let (old_fencing, old_findings) = old.check(new, version, linter);
@@ -141,7 +139,7 @@ pub(super) fn find(
                         reports: [&Option<FencingReport>; 2],
                         findings: [&[ReportedFinding]; 2]| {
         let mut all = if is_worse {
-            immediate_harm(diff)
+            harms::immediate(diff, old.project, new.project)
         } else {
             Vec::new()
         };
@@ -172,45 +170,6 @@ pub(super) fn find(
             [&old_findings, &new_findings],
         ),
     )
-}
-
-/// Returns the outages that were not asked for, and the removal of what protects outdated data.
-fn immediate_harm(diff: &Diff) -> Vec<Consequence> {
-    let mut all: Vec<_> = outages(diff, false)
-        .into_iter()
-        .map(|line| consequence("outage", line))
-        .collect();
-    for change in &diff.changes {
-        if change.kind == ChangeKind::Removed && is_drbd_constraint(&change.id) {
-            let message = format!(
-                "without {}, outdated data can be promoted; DRBD removes it after a resync",
-                name(&change.id)
-            );
-            all.push(consequence("replication", message));
-        }
-    }
-    all
-}
-
-/// Describes the outages that the change asks for, or the others. Services with the same outcome share a line.
-pub(super) fn outages(diff: &Diff, is_requested: bool) -> Vec<String> {
-    let mut by_harm: BTreeMap<_, Vec<_>> = BTreeMap::new();
-    for outage in diff.effects.iter().flat_map(|effects| &effects.outages) {
-        if outage.is_requested == is_requested {
-            by_harm
-                .entry(&outage.harm)
-                .or_default()
-                .push(outage.resource.clone());
-        }
-    }
-    let describe = |(harm, names): (_, Vec<_>)| {
-        format!(
-            "{} {}",
-            short_list(&names, MAX_NAMES),
-            predicates(harm, &names, "").0
-        )
-    };
-    by_harm.into_iter().map(describe).collect()
 }
 
 fn findings(cib: &SourceFile, related: &[&SourceFile], linter: &Linter) -> Vec<ReportedFinding> {
@@ -358,34 +317,6 @@ fn describe_scenarios(scenarios: &[&Scenario]) -> String {
     }
 }
 
-/// Returns what to say of resources that have a harm, and of those that run on `nodes` instead.
-fn predicates(harm: &Harm, resources: &[String], nodes: &str) -> (String, String) {
-    let (s, is) = if resources.len() == 1 {
-        ("s", "is")
-    } else {
-        ("", "are")
-    };
-    match harm {
-        Harm::NotPromoted => (
-            format!("{is} promoted nowhere"),
-            format!("{is} promoted on {nodes}"),
-        ),
-        Harm::Separated(other) => (
-            format!("run{s} apart from {other}"),
-            format!("run{s} with {other}"),
-        ),
-        Harm::MovesBack => (format!("move{s} back"), format!("stay{s} on {nodes}")),
-        Harm::Interrupted => (format!("{is} interrupted"), format!("run{s} on {nodes}")),
-        Harm::NeverMoves => (
-            format!("restart{s} in place forever"),
-            format!("run{s} on {nodes}"),
-        ),
-        Harm::NeedsCleanup => (format!("need{s} a cleanup"), format!("run{s} on {nodes}")),
-        Harm::Fenced => (format!("{is} fenced"), format!("{is} not fenced")),
-        _ => (format!("run{s} nowhere"), format!("run{s} on {nodes}")),
-    }
-}
-
 fn describe_outcome(event: &EventChange, resources: &[String]) -> String {
     let is = if resources.len() == 1 { "is" } else { "are" };
     let (bad, good) = predicates(
@@ -407,13 +338,4 @@ fn describe_outcome(event: &EventChange, resources: &[String]) -> String {
         "{} {now} (before: {before})",
         short_list(resources, MAX_NAMES)
     )
-}
-
-fn consequence(kind: &'static str, message: String) -> Consequence {
-    Consequence {
-        kind,
-        message,
-        rule: None,
-        severity: None,
-    }
 }

@@ -396,6 +396,15 @@ pub(super) fn summary(report: &DiffReport) -> String {
     if worse("outage") > 0 {
         sentences.push("Services go down as a side effect".to_owned());
     }
+    if worse("interruption") > 0 {
+        sentences.push("Services are down between steps".to_owned());
+    }
+    if worse("unmanaged") > 0 {
+        sentences.push("Recovery is switched off".to_owned());
+    }
+    if worse("replication") > 0 {
+        sentences.push("Old data can be promoted".to_owned());
+    }
     if worse("fencing") > 0 {
         sentences.push("Fencing is lost".to_owned());
     }

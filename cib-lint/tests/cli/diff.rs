@@ -1,5 +1,6 @@
 //! `cib-lint diff`: changes, actions, traps, inputs and exit codes.
 
+mod gates;
 mod operations;
 mod steps;
 
@@ -272,7 +273,7 @@ fn unknown_actions_are_no_pass() {
         result.stdout
     );
     assert_eq!(report(OLD, &new)["known"], false);
-    assert_eq!(run(OLD, &new, &["--fail-on", "disruption"]).code, 0);
+    assert_eq!(run(OLD, &new, &["--fail-on", "disruption"]).code, 1);
 }
 
 #[test]

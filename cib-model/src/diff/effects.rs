@@ -1,6 +1,8 @@
 //! The actions that the cluster takes when a new configuration is applied.
 
 use super::causes::{Cause, Explainer};
+use super::interruptions::Interruption;
+use super::unmanaged::Unmanaged;
 use super::{ActionKind, Change, Outage};
 use crate::cluster::{Cluster, NodeStatus};
 use crate::drill::NotKnown;
@@ -29,6 +31,9 @@ pub struct Effects {
     pub disruptions_at_once: Option<usize>,
     /// The services that work before the change, but not afterwards.
     pub outages: Vec<Outage>,
+    /// The outages that begin and end during a script.
+    pub(super) interruptions: Vec<Interruption>,
+    pub(super) unmanaged: Unmanaged,
 }
 
 /// An action on one resource, and its reason.
@@ -100,6 +105,8 @@ impl Effects {
             unknown_agents: Vec::new(),
             disruptions_at_once: None,
             outages: Vec::new(),
+            interruptions: Vec::new(),
+            unmanaged: Unmanaged::default(),
         }
     }
 
@@ -169,6 +176,8 @@ impl Effects {
             unknown_agents: reconfiguration.unknown_agents.iter().cloned().collect(),
             disruptions_at_once: None,
             outages: Vec::new(),
+            interruptions: Vec::new(),
+            unmanaged: Unmanaged::default(),
         }
     }
 }

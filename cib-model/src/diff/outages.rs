@@ -19,23 +19,32 @@ pub struct Outage {
     pub is_requested: bool,
 }
 
+/// Judges the cluster before the first change and after the latest one.
+pub(super) fn judge<'d, 'v, 'c>(
+    reconfiguration: &'d Reconfiguration<'v, 'c>,
+) -> Option<[Judgement<'d, 'v, 'c>; 2]> {
+    Some([
+        Judgement::new(&reconfiguration.before).ok()?,
+        Judgement::new(reconfiguration.latest()).ok()?,
+    ])
+}
+
+/// Returns the old id of each renamed object, by its new one.
+pub(super) fn old_ids(changes: &[Change]) -> HashMap<&str, &str> {
+    changes
+        .iter()
+        .filter_map(|change| Some((change.id.as_str(), change.old_id.as_deref()?)))
+        .collect()
+}
+
 /// Returns the outages in the order of the new configuration. `stopped` has the nodes that a script stops.
 pub(super) fn find(
-    reconfiguration: &Reconfiguration<'_, '_>,
+    [before, after]: &[Judgement<'_, '_, '_>; 2],
     new: &Cluster<'_>,
     changes: &[Change],
     stopped: &[String],
 ) -> Vec<Outage> {
-    let (Ok(before), Ok(after)) = (
-        Judgement::new(&reconfiguration.before),
-        Judgement::new(reconfiguration.latest()),
-    ) else {
-        return Vec::new();
-    };
-    let old_ids: HashMap<_, _> = changes
-        .iter()
-        .filter_map(|change| Some((change.id.as_str(), change.old_id.as_deref()?)))
-        .collect();
+    let old_ids = old_ids(changes);
     let stops_cluster = new.members().is_some_and(|members| {
         members
             .iter()

@@ -162,6 +162,28 @@ pub(super) fn compare<'v>(
             }
         }
     }
+    without_repetitions(found)
+}
+
+/// Removes the outcomes of a failed remote connection that the failure of its node has too.
+fn without_repetitions(mut found: Vec<EventChange>) -> Vec<EventChange> {
+    let key = |node: &str, change: &EventChange| {
+        (
+            node.to_owned(),
+            change.resource.clone(),
+            change.harm.clone(),
+        )
+    };
+    let mut of_nodes = BTreeSet::new();
+    // The failures of nodes come first.
+    found.retain(|change| match &change.scenario {
+        Scenario::NodeFails(node) => {
+            of_nodes.insert(key(node, change));
+            true
+        }
+        Scenario::ResourceFails { resource, .. } => !of_nodes.contains(&key(resource, change)),
+        _ => true,
+    });
     found
 }
 
@@ -186,7 +208,11 @@ impl<'v> Side<'_, 'v, '_> {
             };
             Some((scenario, event))
         });
-        events.collect()
+        // Unlike after the failure of its connection, a remote node stays down.
+        let remotes = self.drill.remote_nodes().into_iter();
+        let remotes =
+            remotes.map(|node| (Scenario::NodeFails(node.to_owned()), Event::NodeFails(node)));
+        events.chain(remotes).collect()
     }
 
     fn locations(&self, placement: &Placement<'v>) -> Locations<'v> {

@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::changes::{self, Change};
-use super::{Action, Cause, DiffOptions, Effects, NotPredicted, sections, status};
+use super::interruptions::OutageTracker;
+use super::{Action, Cause, DiffOptions, Effects, NotPredicted, outages, sections, status};
 use crate::cib::{Parsed, parse};
 use crate::cluster::Cluster;
 use crate::cluster::node_files::with_files_of;
@@ -149,6 +150,7 @@ pub(super) fn simulate(
         return Err(NotPredicted { reason });
     }
     let mut all = Effects::none(old);
+    let mut tracker = OutageTracker::default();
     let end = replay(
         old,
         steps,
@@ -160,6 +162,12 @@ pub(super) fn simulate(
                     .stopped
                     .retain(|it| !nodes.is_empty() && !nodes.contains(it)),
                 _ => {}
+            }
+            if !step.is_preparation
+                && let Some(judgements) = outages::judge(reconfiguration)
+            {
+                let outages = outages::find(&judgements, cluster, total, &all.stopped);
+                tracker.update(step.span, cluster, outages);
             }
             let own = changes::compare(previous, cluster).changes;
             let effects = Effects::new(reconfiguration, [previous, cluster], &own);
@@ -181,6 +189,7 @@ pub(super) fn simulate(
                 (effects.is_from_status, effects.unknown_agents);
         },
     )?;
+    all.interruptions = tracker.ended;
     Ok((end, all))
 }
 
@@ -251,7 +260,10 @@ pub(super) fn simplest(mut stepwise: Effects, at_once: Option<Effects>) -> Effec
         && stepwise.unfenced == at_once.unfenced
         && stepwise.fenced == at_once.fenced
     {
-        return at_once;
+        return Effects {
+            interruptions: stepwise.interruptions,
+            ..at_once
+        };
     }
     let disruptions = |effects: &Effects| {
         effects

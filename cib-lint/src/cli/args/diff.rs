@@ -59,9 +59,9 @@ pub(in crate::cli) enum DiffResult {
     Change,
     /// A running resource stops, restarts, moves or is demoted, or the change has a trap
     Disruption,
-    /// A node loses fencing, a failure has a worse outcome, or there is a new error or warning
+    /// A service goes down or is left unmanaged, a node loses fencing, a failure has a worse outcome, or there is a new error or warning
     Regression,
-    /// The actions cannot be predicted
+    /// The actions cannot be predicted; `disruption` and `regression` include this
     Unknown,
     /// None
     Never,

@@ -116,11 +116,12 @@ fn print_plan(args: &DiffArgs, plan: Plan, old: &[SourceFile], linter: &Linter) 
     ))
 }
 
+/// Returns whether a report has one of these results, or may have it because the actions are not known.
 fn has_any(report: &DiffReport, results: &[DiffResult]) -> bool {
     results.iter().any(|result| match result {
-        DiffResult::Change => report.has_changes(),
-        DiffResult::Disruption => report.is_disruptive(),
-        DiffResult::Regression => report.is_regression(),
+        DiffResult::Change => report.has_changes() || report.is_unpredicted_script(),
+        DiffResult::Disruption => report.is_disruptive() || !report.known,
+        DiffResult::Regression => report.is_regression() || !report.known,
         DiffResult::Unknown => !report.known,
         DiffResult::Never => false,
     })

@@ -20,6 +20,8 @@ pub(crate) struct Step {
     pub(crate) operation: Option<Operation>,
     /// Whether the script has changed a transient attribute so far.
     pub(crate) has_attributes: bool,
+    /// Whether this is only the stop with which a restart or a deletion begins.
+    pub(crate) is_preparation: bool,
 }
 
 /// What a step does to the running cluster, apart from changing its configuration.
@@ -69,6 +71,7 @@ impl Run<'_> {
                 cib: SourceFile::new("", text),
                 operation,
                 has_attributes: self.status.elements().any(|it| it.tag() == "node_state"),
+                is_preparation: false,
             });
         }
     }
@@ -77,7 +80,11 @@ impl Run<'_> {
     pub(super) fn stop_first(&mut self, words: &[SpannedText], ids: &[SpannedText]) -> Outcome {
         let old = self.configuration.clone();
         self.change(words, |store| ids.iter().try_for_each(|id| stop(store, id)))?;
+        let earlier = self.steps.len();
         self.commit(refusal::command_span(words));
+        if let Some(step) = self.steps.get_mut(earlier) {
+            step.is_preparation = true;
+        }
         (self.configuration, self.is_changed) = (old, true);
         Ok(())
     }

@@ -1,0 +1,165 @@
+//! Describes the harm that a change does without any failure: outages, lost management, and risks to replicated data.
+
+use std::collections::BTreeMap;
+
+use cib_model::Cluster;
+use cib_model::diff::{ActionKind, ChangeKind, Diff, Effects, Harm};
+use cib_model::internal::{doubtful_drbd_score, interruptions, is_drbd_constraint, left_unmanaged};
+
+use super::Consequence;
+use crate::linter::project::Project;
+use crate::text::phrases::{name, short_list};
+
+pub(super) const MAX_NAMES: usize = 6;
+
+/// Returns the harms that the change has not asked for, and what it leaves unmanaged.
+pub(super) fn immediate(diff: &Diff, old: &Project<'_>, new: &Project<'_>) -> Vec<Consequence> {
+    let mut all = Vec::new();
+    let mut add = |kind, lines: Vec<String>| {
+        all.extend(lines.into_iter().map(|line| consequence(kind, line)));
+    };
+    add("outage", outages(diff, false));
+    if let Ok(effects) = &diff.effects {
+        add("interruption", outages_between_steps(effects, new));
+        add("unmanaged", unmanaged(effects));
+        add("replication", doubtful_promotions(effects, old.cluster));
+    }
+    add("replication", removed_drbd_constraints(diff));
+    all
+}
+
+/// Describes the outages that the change asks for, or the others. Services with the same outcome share a line.
+pub(super) fn outages(diff: &Diff, is_requested: bool) -> Vec<String> {
+    let mut by_harm: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for outage in diff.effects.iter().flat_map(|effects| &effects.outages) {
+        if outage.is_requested == is_requested {
+            by_harm
+                .entry(&outage.harm)
+                .or_default()
+                .push(outage.resource.clone());
+        }
+    }
+    let describe = |(harm, names): (_, Vec<_>)| {
+        format!(
+            "{} {}",
+            short_list(&names, MAX_NAMES),
+            predicates(harm, &names, "").0
+        )
+    };
+    by_harm.into_iter().map(describe).collect()
+}
+
+fn outages_between_steps(effects: &Effects, script: &Project<'_>) -> Vec<String> {
+    let mut groups: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for interruption in interruptions(effects) {
+        let lines = [interruption.from, interruption.until]
+            .map(|span| (!span.is_none()).then(|| script.source.position(span.start()).line));
+        let names = groups.entry((lines, &interruption.harm)).or_default();
+        names.push(interruption.resource.clone());
+    }
+    let mut messages = Vec::new();
+    for ((lines, harm), names) in groups {
+        let period = match lines {
+            [Some(from), Some(until)] if from != until => {
+                format!("from line {from} until line {until}")
+            }
+            [Some(line), _] => format!("during line {line}"),
+            _ => "between two steps".to_owned(),
+        };
+        let (predicate, _) = predicates(harm, &names, "");
+        messages.push(format!(
+            "{period}, {} {predicate}",
+            short_list(&names, MAX_NAMES)
+        ));
+    }
+    messages
+}
+
+fn unmanaged(effects: &Effects) -> Vec<String> {
+    let unmanaged = left_unmanaged(effects);
+    let mut messages = Vec::new();
+    for (names, predicate) in [
+        (&unmanaged.nodes, "left in maintenance mode"),
+        (
+            &unmanaged.services,
+            "left unmanaged, and would not be recovered",
+        ),
+    ] {
+        if !names.is_empty() {
+            let verb = if names.len() == 1 { "is" } else { "are" };
+            messages.push(format!(
+                "{} {verb} {predicate}",
+                short_list(names, MAX_NAMES)
+            ));
+        }
+    }
+    messages
+}
+
+fn doubtful_promotions(effects: &Effects, old: &Cluster<'_>) -> Vec<String> {
+    let mut messages = Vec::new();
+    for action in &effects.actions {
+        if action.kind == ActionKind::Promote
+            && let Some(node) = &action.to
+            && let Some(score) = doubtful_drbd_score(old, &action.resource, node)
+        {
+            messages.push(format!(
+                "{} is promoted on {}, where it is not in sync (promotion score {score}) and can have old data",
+                name(&action.resource),
+                name(node)
+            ));
+        }
+    }
+    messages.dedup();
+    messages
+}
+
+fn removed_drbd_constraints(diff: &Diff) -> Vec<String> {
+    let mut messages = Vec::new();
+    for change in &diff.changes {
+        if change.kind == ChangeKind::Removed && is_drbd_constraint(&change.id) {
+            messages.push(format!(
+                "without {}, outdated data can be promoted; DRBD removes it after a resync",
+                name(&change.id)
+            ));
+        }
+    }
+    messages
+}
+
+/// Returns what to say of resources that have a harm, and of those that run on `nodes` instead.
+pub(super) fn predicates(harm: &Harm, resources: &[String], nodes: &str) -> (String, String) {
+    let (s, is) = if resources.len() == 1 {
+        ("s", "is")
+    } else {
+        ("", "are")
+    };
+    match harm {
+        Harm::NotPromoted => (
+            format!("{is} promoted nowhere"),
+            format!("{is} promoted on {nodes}"),
+        ),
+        Harm::Separated(other) => (
+            format!("run{s} apart from {other}"),
+            format!("run{s} with {other}"),
+        ),
+        Harm::MovesBack => (format!("move{s} back"), format!("stay{s} on {nodes}")),
+        Harm::Interrupted => (format!("{is} interrupted"), format!("run{s} on {nodes}")),
+        Harm::NeverMoves => (
+            format!("restart{s} in place forever"),
+            format!("run{s} on {nodes}"),
+        ),
+        Harm::NeedsCleanup => (format!("need{s} a cleanup"), format!("run{s} on {nodes}")),
+        Harm::Fenced => (format!("{is} fenced"), format!("{is} not fenced")),
+        _ => (format!("run{s} nowhere"), format!("run{s} on {nodes}")),
+    }
+}
+
+pub(super) fn consequence(kind: &'static str, message: String) -> Consequence {
+    Consequence {
+        kind,
+        message,
+        rule: None,
+        severity: None,
+    }
+}
