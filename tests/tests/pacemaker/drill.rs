@@ -12,6 +12,7 @@ mod agents;
 pub(crate) mod clusters;
 mod hypervisors;
 mod known;
+mod management;
 pub(crate) mod prepared;
 mod releases;
 mod scores;
