@@ -5,7 +5,7 @@
 mod intent;
 mod nodes;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use intent::{Exclusion, Intent};
 
@@ -61,6 +61,8 @@ pub struct Judgement<'d, 'v, 'c> {
     state: &'d ClusterState,
     services: BTreeMap<&'v str, Service<'v, 'c>>,
     intent: Intent<'d, 'v>,
+    /// The resources that the health of each node bans.
+    health_bans: BTreeMap<NodeId, BTreeSet<&'v str>>,
 }
 
 /// A primitive other than a fence device, or a bundle without a primitive.
@@ -115,6 +117,7 @@ impl<'d, 'v, 'c> Judgement<'d, 'v, 'c> {
             state,
             services,
             intent: Intent::new(model, cluster),
+            health_bans: nodes::health_bans(model),
         })
     }
 

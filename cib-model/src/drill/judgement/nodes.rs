@@ -1,7 +1,10 @@
 //! Judges whether a node can take over services.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use super::Judgement;
 use crate::drill::index::NodeId;
+use crate::drill::model::Model;
 use crate::drill::model::health::health_attributes;
 use crate::drill::state::NodeState;
 use crate::value::{Scalar as _, Score};
@@ -30,13 +33,14 @@ impl<'v> Judgement<'_, 'v, '_> {
     /// Returns whether the health attributes of a node ban any resource from it.
     pub fn is_unhealthy(&self, node: &str) -> bool {
         let node = self.model.node_index(node);
-        node.is_some_and(|node| self.banned_by_health(node).next().is_some())
+        node.is_some_and(|node| self.health_bans.contains_key(&node))
     }
 
     /// Returns whether the health attributes of a node ban a top-level resource from it.
     pub fn is_unhealthy_for(&self, resource: &str, node: &str) -> bool {
         let node = self.model.node_index(node);
-        node.is_some_and(|node| self.banned_by_health(node).any(|id| id == resource))
+        let banned = node.and_then(|node| self.health_bans.get(&node));
+        banned.is_some_and(|ids| ids.contains(resource))
     }
 
     /// Returns the names of the health attributes that report a problem of a node.
@@ -49,15 +53,18 @@ impl<'v> Judgement<'_, 'v, '_> {
         });
         attributes.into_keys().collect()
     }
+}
 
-    /// Returns the resources that the health of a node bans. A finite score does so if no constraint outweighs it.
-    fn banned_by_health(&self, node: NodeId) -> impl Iterator<Item = &'v str> {
-        let units = &self.model.units;
-        let bans = self.model.health.iter().filter(move |(unit, at, score)| {
-            let base = units[*unit].base[node].unwrap_or(Score::ZERO);
-            let is_decisive = base >= Score::ZERO && base.plus(*score) < Score::ZERO;
-            *at == node && (*score == Score::MINUS_INFINITY || is_decisive)
-        });
-        bans.map(|(unit, ..)| units[*unit].id)
+/// Returns the resources that the health of each node bans. A finite score does so if no constraint outweighs it.
+pub(super) fn health_bans<'v>(model: &Model<'v>) -> BTreeMap<NodeId, BTreeSet<&'v str>> {
+    let mut bans: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+    for (unit, node, score) in &model.health {
+        let unit = &model.units[*unit];
+        let base = unit.base[*node].unwrap_or(Score::ZERO);
+        let is_decisive = base >= Score::ZERO && base.plus(*score) < Score::ZERO;
+        if *score == Score::MINUS_INFINITY || is_decisive {
+            bans.entry(*node).or_default().insert(unit.id);
+        }
     }
+    bans
 }

@@ -118,7 +118,7 @@ pub(super) fn script(state: &State, random: &mut Random) -> Option<Change> {
         } else if command.ends_with("Started") {
             disabled_now.retain(|other| *other != id);
         }
-        let step = State::without_failures(&run(command, &cib), layout)?;
+        let step = State::without_failures(&run(command, &cib)?, layout)?;
         for service in state.present().difference(&step.present()) {
             if !disabled_now.contains(&service.0) {
                 interrupted.insert((*service).clone());
@@ -177,14 +177,14 @@ fn command_pair(layout: &Layout, random: &mut Random) -> (String, String) {
     }
 }
 
-fn run(command: &str, cib: &str) -> String {
+/// Returns the CIB after a command, or `None` if the tool refuses it, as `crm_resource` does for the primitive of a bundle.
+fn run(command: &str, cib: &str) -> Option<String> {
     let file = tempfile::NamedTempFile::new().unwrap();
     fs::write(&file, cib).unwrap();
     let (program, arguments) = command.split_once(' ').unwrap();
     let invocation = Invocation::new(program).env("CIB_file", file.path());
     let output = invocation.args(arguments.split(' ')).run().unwrap();
-    assert_eq!(output.code, 0, "{command}: {}", output.stderr);
-    fs::read_to_string(&file).unwrap()
+    (output.code == 0).then(|| fs::read_to_string(&file).unwrap())
 }
 
 fn with_ban(cib: &str, prefix: &str, node: &str, role: &str, random: &mut Random) -> String {
