@@ -1,6 +1,7 @@
 //! The causes that apply on every node: `target-role`, maintenance, quorum, tickets and the limits of clones.
 
 use cib_model::cib::{Attr, Setting};
+use cib_model::cluster::ResolvedPrimitive;
 use cib_model::internal::{Management, ManagementSwitch, is_held_by_other_site, management};
 use cib_model::text::quote_value;
 use cib_model::value::{Boolean, Role, Scalar as _};
@@ -173,7 +174,7 @@ impl<'v> Investigator<'_, 'v> {
     fn is_passive_site_for(&self, ticket: &str) -> bool {
         let snapshot = self.snapshot;
         let runs_booth = |service: &Service<'v>| {
-            let agent = service.primitive.and_then(|primitive| primitive.agent());
+            let agent = service.primitive.and_then(ResolvedPrimitive::agent);
             agent.is_some_and(|agent| agent.as_str() == "booth-site") && snapshot.runs(service)
         };
         is_held_by_other_site(snapshot.cluster, ticket, snapshot.now)

@@ -60,7 +60,7 @@ pub(in crate::drill) fn apply_changed_scores(
                 match new.get(key) {
                     Some(score) => record(model, state, (unit, node), *score),
                     None if runs_there => {
-                        record(model, state, (unit, node), Score::new(MISSING_SCORE))
+                        record(model, state, (unit, node), Score::new(MISSING_SCORE));
                     }
                     // The agent sets a score when it starts.
                     None => {}

@@ -30,8 +30,12 @@ const DAMAGE: [(&str, Option<&str>); 7] = [
     ("#health-disk", Some("red")),
 ];
 
-/// Returns the state of monitoring after some machines were damaged, and the cluster has settled.
-fn state_after(healthy: &State, machines: &[&str], (name, value): (&str, Option<&str>)) -> String {
+/// Returns whether the address runs, and the state of monitoring, after some machines were damaged.
+fn state_after(
+    healthy: &State,
+    machines: &[&str],
+    (name, value): (&str, Option<&str>),
+) -> (bool, String) {
     let mut cib = healthy.cib.clone();
     for machine in machines {
         // The failures of a bundle's primitive are recorded for the node that its container provides.
@@ -47,7 +51,11 @@ fn state_after(healthy: &State, machines: &[&str], (name, value): (&str, Option<
         };
     }
     let settled = State::without_failures(&cib, &healthy.layout).unwrap();
-    Build::This.check(&settled.cib).state().to_owned()
+    let has_address = node_of(&settled.placement, "vip").is_some();
+    (
+        has_address,
+        Build::This.check(&settled.cib).state().to_owned(),
+    )
 }
 
 #[test]
@@ -80,7 +88,13 @@ fn state_does_not_depend_on_the_packaging() {
                 let states = clusters
                     .each_ref()
                     .map(|cluster| state_after(cluster, machines, damage));
-                if states.iter().any(|state| *state != states[0]) {
+                // Before 2.1.7, Pacemaker does not move the promotion of a bundle for an address that has failed.
+                let is_comparable = |state: &&(bool, String)| state.0 == states[0].0;
+                if states
+                    .iter()
+                    .filter(is_comparable)
+                    .any(|state| *state != states[0])
+                {
                     different.push(format!(
                         "{promoted} promoted, {damage:?} on {machines:?}: {states:?}"
                     ));
