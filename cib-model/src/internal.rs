@@ -26,18 +26,24 @@ pub use crate::cluster::fencing::coverage::undecided_nodes;
 pub use crate::cluster::fencing::named_nodes::{fencing_members, fencing_node, fencing_nodes};
 pub use crate::cluster::host_lists::host_machine_entries;
 pub use crate::cluster::machines::{PlugSource, SwitchedMachine, switched_machines};
+pub use crate::cluster::management::{Management, ManagementSwitch, management};
 pub use crate::cluster::node_files::{with_files_of, with_votes};
 pub use crate::cluster::platform::set_corosync_release;
 #[cfg(feature = "readers")]
 pub use crate::cluster::platform::tool_releases;
 pub use crate::cluster::plug_defect::{PlugDefect, plug_defect};
 pub use crate::cluster::recorded_failures::ignored_failures;
-pub use crate::cluster::replication::broken_replication;
+pub use crate::cluster::replication::{broken_replication, doubtful_drbd_score};
 pub use crate::cluster::shipping::{MissingAgent, missing_agent, missing_cluster_glue};
 pub use crate::cluster::status::fencing_history::{FencingResult, fencing_results};
+pub use crate::cluster::tickets::is_held_by_other_site;
 pub use crate::corosync::quorum::heuristics_commands;
 #[cfg(feature = "simulation")]
-pub use crate::diff::objects::placement_summaries;
+pub use crate::diff::{
+    interruptions::{Interruption, interruptions},
+    objects::placement_summaries,
+    unmanaged::{Unmanaged, left_unmanaged},
+};
 #[cfg(feature = "simulation")]
 pub use crate::drill::{
     judgement::{Judgement, Loss, Shortfall},

@@ -85,6 +85,10 @@ fn repeats_note(finding: &ReportedFinding, notes: &[Note]) -> bool {
                     ids::HYPERVISOR_URI_UNENCRYPTED
                 ) | (Note::ImplicitTls { .. }, ids::HYPERVISOR_URI_IMPLICIT_TLS)
                     | (Note::DriverNotTold { .. }, ids::FENCE_VIRSH_DEFAULT_DRIVER)
+                    | (
+                        Note::NoMajorityWithout { .. },
+                        ids::QUORUM_DEPENDS_ON_ONE_HYPERVISOR
+                    )
             )
         })
 }

@@ -3,6 +3,7 @@
 use cib_model::Cluster;
 use cib_model::cib::Attr;
 use cib_model::cluster::{ActiveInstance, ClusterResource, NodeCondition, ResolvedPrimitive};
+use cib_model::internal::management;
 use cib_model::internal::placement_summaries;
 use cib_model::secrets::has_secret;
 use cib_model::value::{DateTime, Role};
@@ -224,11 +225,6 @@ fn row<'c>(
     let lacks_promotion =
         !instances.is_empty() && instances.iter().all(|it| it.role == Role::Unpromoted);
     let is_down = working.is_some() && instances.is_empty() && !is_disabled;
-    let is_set = |name, value| {
-        cluster
-            .meta_flag(resource, name)
-            .is_some_and(|(own, _)| own == value)
-    };
     let doubtful = working
         .and_then(|all| all.doubtful.get(resource.id()))
         .map_or(&[][..], Vec::as_slice);
@@ -236,10 +232,7 @@ fn row<'c>(
         (is_down && doubtful.is_empty(), "DOWN"),
         (lacks_promotion && doubtful.is_empty(), "NOT PROMOTED"),
         (is_disabled, "disabled"),
-        (
-            is_set("is-managed", false) || is_set("maintenance", true),
-            "unmanaged",
-        ),
+        (management(cluster, resource).is_unmanaged(), "unmanaged"),
     ];
     let mut state: Vec<_> = flags
         .iter()

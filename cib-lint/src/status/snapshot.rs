@@ -38,7 +38,7 @@ pub(super) struct Service<'v> {
     pub(super) resource: &'v ClusterResource<'v>,
     pub(super) primitive: Option<&'v ResolvedPrimitive<'v>>,
     /// The replicas of the bundle that the service is, or is in.
-    replicas: &'v [Replica],
+    pub(super) replicas: &'v [Replica],
     pub(super) instances: Vec<ActiveInstance<'v>>,
     /// The instances of its implicit resources: the connection to a guest node, or the containers of a bundle.
     pub(super) parts: Vec<ActiveInstance<'v>>,
@@ -71,11 +71,25 @@ impl<'v> Service<'v> {
         }
     }
 
+    /// Returns the active containers of the bundle that the service is in.
+    pub(super) fn containers(&self) -> impl Iterator<Item = &ActiveInstance<'v>> {
+        self.parts.iter().filter(|part| {
+            let mut replicas = self.replicas.iter();
+            replicas.any(|replica| replica.container == part.resource)
+        })
+    }
+
     /// Returns the newest failure that counts.
     pub(super) fn last_failure(&self) -> Option<&RecordedFailure<'v>> {
         let failures = self.failures.iter();
         let failures = failures.filter(|it| !it.is_expired && !it.is_masked_probe);
         failures.max_by_key(|it| it.failure.operation.time())
+    }
+
+    /// Returns whether failures keep the service off a node.
+    pub(super) fn has_failed_on(&self, node: &ClusterNode<'_>) -> bool {
+        !self.bans_on(&node.name).is_empty()
+            || self.at_threshold.iter().any(|name| node.is_named(name))
     }
 
     /// Returns the failures that ban the service from a node, oldest first.
@@ -270,6 +284,13 @@ impl<'v> Snapshot<'v> {
     pub(super) fn is_on_lost_guest(&self, instance: &ActiveInstance<'_>) -> bool {
         let node = self.cluster.node(instance.node);
         node.is_some_and(|it| it.kind == NodeKind::Guest) && self.lost_node_of(instance).is_some()
+    }
+
+    /// Returns whether the container of a bundle provides a node.
+    pub(super) fn is_bundle_node(&self, node: &ClusterNode<'_>) -> bool {
+        let service = self.service_of(&node.name);
+        node.kind == NodeKind::Guest
+            && service.is_some_and(|index| !self.services[index].replicas.is_empty())
     }
 
     /// Returns the index of the service that an id from the status section, or a remote or guest node, belongs to.

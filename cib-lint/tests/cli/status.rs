@@ -5,9 +5,10 @@ mod history;
 mod incidents;
 mod logs;
 mod monitoring;
+mod risks;
 mod subsets;
 mod variants;
-mod verdicts;
+pub(crate) mod verdicts;
 
 use std::fs;
 use std::path::Path;
