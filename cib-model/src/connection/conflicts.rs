@@ -37,9 +37,30 @@ pub(super) fn check(agent: &str, parameters: &[(&str, &str)]) -> impl Iterator<I
             check_multicast_family(parameters),
         ],
         "fence_virt" => [check_repeated_domain(agent, parameters), None],
+        "fence_heuristics_ping" => [check_ping_count(parameters), None],
         _ => [None, None],
     };
     defects.into_iter().flatten()
+}
+
+/// Reports that `fence_heuristics_ping` needs more answers than it sends packets. By default, it needs 8 of 10.
+fn check_ping_count(parameters: Parameters<'_>) -> Option<Defect> {
+    let (sent, needed) = (
+        parameters.find(&["ping_count"]),
+        parameters.find(&["ping_good_count"]),
+    );
+    let number = |found: Option<(usize, &str)>, default: u32| {
+        found.map_or(Some(default), |(_, value)| value.parse().ok())
+    };
+    let (index, _) = sent.or(needed)?;
+    let (sent, needed) = (number(sent, 10)?, number(needed, 8)?);
+    (needed > sent).then(|| {
+        parameters.defect(
+            index,
+            format!("makes the check fail: it needs {needed} answers to {sent} packets"),
+            format!("set `ping_good_count` to at most {sent}"),
+        )
+    })
 }
 
 /// Reports `ssh_options` that override the default of `fence_virsh`, which sets the shell prompt that the agent waits

@@ -13,6 +13,7 @@ pub(crate) fn describe_need(need: &InfrastructureNeed<'_, '_>) -> String {
         Provided::Machine => "virtual machine",
         Provided::Mount => "file system",
         Provided::Device => "device",
+        Provided::Route => "route to",
     };
     format!(
         "the {kind} {} of the resource {}",
@@ -29,6 +30,7 @@ impl Finding {
             Provided::Machine => "runs the machine",
             Provided::Mount => "mounts the file system",
             Provided::Device => "activates the device",
+            Provided::Route => "adds the route on one node",
         };
         self.related_in(FileId::Cib, need.provider.span(), label)
     }

@@ -204,3 +204,19 @@ fn reports_agree_with_declared_traits() {
     assert!(contradictions.is_empty(), "{}", contradictions.join("\n"));
     assert!(disputing >= 100, "{disputing}");
 }
+
+/// `fence_mpath` reports a node as off if it does not find its key, so the fencer tries no later level.
+#[test]
+fn later_level_does_not_make_up_for_a_wrong_key() {
+    for (key, is_covered) in [("a1", true), ("A1", false)] {
+        let text = format!(
+            "node 1: node1\nnode 2: node2\n\
+             primitive disk stonith:fence_mpath params devices=/dev/mapper/mpatha pcmk_host_map=\"node1:{key};node2:a2\" meta provides=unfencing\n\
+             primitive board stonith:fence_ipmilan params ip=10.9.0.1 username=fence password_script=/usr/local/bin/bmc pcmk_host_list=node1\n\
+             fencing_topology node1: disk board\n"
+        );
+        let mut reports = of_files(&[SourceFile::new("cluster.crm", text)], None).into_iter();
+        let report = reports.next().unwrap().unwrap();
+        assert_eq!(can_be_fenced(&report.nodes[0]), is_covered, "{key}");
+    }
+}

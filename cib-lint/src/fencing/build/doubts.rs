@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cib_model::cluster::{FenceDevice, FencingStep, FencingVerdict, NodeFencing, StepDevice};
 use cib_model::input::FileId;
-use cib_model::internal::{fencing_nodes, switched_machines};
+use cib_model::internal::{fencing_nodes, switched_machines, uses_reservations};
 use cib_model::{Cluster, Span};
 use cib_rules::Rule;
 use cib_rules::finding::{Finding, Label};
@@ -219,7 +219,10 @@ impl Doubts {
     }
 
     fn about(&self, device: &StepDevice<'_, '_>, node: &str) -> Option<Doubt> {
-        if self.by_scope.is_empty() || device.is_usable() == Some(false) {
+        // With a wrong key, such a device cannot fence, but still reports success.
+        let is_tried =
+            device.is_usable() != Some(false) || device.device.is_some_and(uses_reservations);
+        if self.by_scope.is_empty() || !is_tried {
             return None;
         }
         let find = |node| self.by_scope.get(&(device.name.to_owned(), node)).copied();
@@ -239,14 +242,14 @@ impl Doubts {
             return fencing.verdict;
         }
         let doubt = |device: &StepDevice<'_, '_>| self.about(device, &fencing.node.name);
-        for step in fencing
-            .steps
-            .iter()
-            .filter(|step| step.works() != Some(false))
-        {
+        for step in &fencing.steps {
             let worst = step.devices.iter().filter_map(doubt).max();
-            if worst == Some(Doubt::FalseSuccess) {
+            let may_work = step.works() != Some(false);
+            if worst == Some(Doubt::FalseSuccess) && (may_work || step.devices.len() == 1) {
                 break;
+            }
+            if !may_work {
+                continue;
             }
             let stops = |device: &StepDevice<'_, '_>| {
                 device.is_usable() == Some(true)

@@ -2,7 +2,7 @@
 
 use super::providers::{SupplyIndex, requirements, supplies};
 use crate::cib::Setting;
-use crate::cluster::{Cluster, ClusterResource, FenceDevice};
+use crate::cluster::{Cluster, ClusterResource, FenceDevice, ResolvedPrimitive};
 use crate::facts::{self, Through};
 use crate::host::disk_name::DiskName;
 use crate::input::{FileId, HostFiles};
@@ -160,6 +160,25 @@ pub fn unguarded_disks<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<UnguardedDisk<'v
         }
     }
     unguarded
+}
+
+/// Returns the network mounts that fail over, each with a device that completes a fencing with reservations alone.
+pub fn unguarded_exports<'v, 'c>(
+    cluster: &'v Cluster<'c>,
+) -> Vec<(&'v ResolvedPrimitive<'c>, &'v FenceDevice<'c>)> {
+    let groups = reservation_groups(cluster);
+    let device = groups.first().and_then(|group| group.devices.first());
+    let Some((device, _)) = device.filter(|_| cluster.fencing_enabled() != Some(false)) else {
+        return Vec::new();
+    };
+    let fails_over = |resource| {
+        !cluster.outermost(resource).is_clone() && is_written_by_several_nodes(cluster, resource)
+    };
+    let mounts = cluster.primitives().iter().filter(|primitive| {
+        cluster.is_network_mount(primitive)
+            && cluster.resource(primitive.id()).is_some_and(fails_over)
+    });
+    mounts.map(|mount| (mount, *device)).collect()
 }
 
 /// Returns whether different nodes write to the disk of a resource. A clone of a local file system has one on each node.

@@ -4,6 +4,7 @@
 //! lost node is fenced.
 
 use std::cell::LazyCell;
+use std::net::{IpAddr, Ipv4Addr};
 
 use super::disks::{DiskPath, sbd_disks};
 use super::inferred::{hosts_in, paths_in};
@@ -44,6 +45,8 @@ pub enum Provided {
     Mount,
     /// A block device or volume group.
     Device,
+    /// The route to a network.
+    Route,
 }
 
 /// A dependency of fencing or corosync on a resource.
@@ -94,10 +97,14 @@ pub fn infrastructure_needs<'v, 'c>(
     let supplies = LazyCell::new(|| supplies(cluster));
     let index = LazyCell::new(|| SupplyIndex::new(&supplies, &[]));
     let machines = LazyCell::new(|| machines(cluster));
+    let routes = LazyCell::new(|| routes(cluster));
     let mut needs: Vec<InfrastructureNeed<'v, 'c>> = Vec::new();
     for usage in usages {
         let found = match &usage.used {
-            Used::Host(host) => provider_of_host(cluster, &machines, host),
+            Used::Host(host) => provider_of_host(cluster, &machines, host).or_else(|| {
+                let is_of_device = matches!(usage.consumer, Consumer::FenceDevice(..));
+                provider_of_route(&routes, host).filter(|_| is_of_device)
+            }),
             Used::Path(path) => provider_of_path(cluster, &index, path),
         };
         if let Some((provider, kind, name)) = found
@@ -133,6 +140,42 @@ fn provider_of_host<'v, 'c>(
     Some((machine, Provided::Machine, host.to_owned()))
 }
 
+/// Returns the resources that add a route on only one node, each with its `destination`. A route with a `source` or a `table`
+/// serves a floating address.
+fn routes<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<(&'v ResolvedPrimitive<'c>, &'c str)> {
+    let routes = cluster.primitives().iter().filter(|primitive| {
+        primitive.is_agent("ocf", None, "Route")
+            && ["source", "table"]
+                .iter()
+                .all(|name| cluster.parameter(primitive, name).is_none())
+            && cluster
+                .resource(primitive.id())
+                .is_some_and(|it| !cluster.outermost(it).is_clone())
+    });
+    routes
+        .filter_map(|route| {
+            Some((
+                route,
+                cluster.parameter(route, "destination")?.value.as_str(),
+            ))
+        })
+        .collect()
+}
+
+fn provider_of_route<'v, 'c>(
+    routes: &[(&'v ResolvedPrimitive<'c>, &'c str)],
+    host: &str,
+) -> Option<Provider<'v, 'c>> {
+    let host: Ipv4Addr = host.parse().ok()?;
+    routes.iter().find_map(|(route, destination)| {
+        let (network, length) = destination.split_once('/').unwrap_or((destination, "32"));
+        let (network, length): (Ipv4Addr, u32) = (network.parse().ok()?, length.parse().ok()?);
+        // The nodes have a default route of their own.
+        let has_host = length > 0 && (network.to_bits() ^ host.to_bits()).leading_zeros() >= length;
+        has_host.then(|| (*route, Provided::Route, (*destination).to_owned()))
+    })
+}
+
 fn provider_of_path<'v, 'c>(
     cluster: &'v Cluster<'c>,
     index: &SupplyIndex<'_, 'v, 'c>,
@@ -143,7 +186,12 @@ fn provider_of_path<'v, 'c>(
         return None;
     }
     let thing = thing_of_path(path);
-    let supply = index.providers_for(thing, path, None).first()?;
+    // `/dev/md0p1` is a partition of `/dev/md0`.
+    let array = path
+        .rsplit_once('p')
+        .filter(|(array, _)| array.starts_with("/dev/md"));
+    let mut paths = [path].into_iter().chain(array.map(|(array, _)| array));
+    let supply = paths.find_map(|path| index.providers_for(thing, path, None).first())?;
     let kind = if thing == facts::MOUNT {
         Provided::Mount
     } else {
@@ -188,9 +236,10 @@ fn add_device<'v, 'c>(
             used,
         });
     };
-    if let Some(endpoint) = cluster.endpoint(device)
-        && !matches!(endpoint.through, Through::Disk | Through::Cloud)
-    {
+    let endpoint = cluster.endpoint(device);
+    let endpoint = endpoint.filter(|it| !matches!(it.through, Through::Disk | Through::Cloud));
+    let endpoint_name = endpoint.as_ref().map(|endpoint| endpoint.setting.name);
+    if let Some(endpoint) = endpoint {
         add(
             endpoint.setting.name,
             endpoint.span(),
@@ -199,6 +248,11 @@ fn add_device<'v, 'c>(
     }
     for setting in device.resource.all_parameters() {
         let value = setting.value.as_str();
+        if endpoint_name != Some(setting.name) && may_name_needed_host(cluster, device, setting) {
+            for address in addresses_in(value) {
+                add(setting.name, setting.value.span(), address);
+            }
+        }
         if value.contains('/') && may_name_local_file(cluster, device, setting) {
             // The query of a URI has its own separator: `?no_tty=1&keyfile=/root/key`.
             for path in value.split('&').flat_map(paths_in) {
@@ -206,6 +260,26 @@ fn add_device<'v, 'c>(
             }
         }
     }
+}
+
+/// Returns whether a device needs the addresses in a parameter: a proxy, a jump host, or the target of a ping.
+fn may_name_needed_host<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+    setting: &Setting<'c>,
+) -> bool {
+    match setting.name {
+        "proxyhost" | "ssh_options" => true,
+        "ping_targets" => cluster
+            .device_parameter(device, "ping_maxfail")
+            .is_none_or(|allowed| allowed.value.as_str() == "0"),
+        _ => false,
+    }
+}
+
+fn addresses_in(value: &str) -> impl Iterator<Item = Used> {
+    let addresses = hosts_in(value).filter(|word| word.parse::<IpAddr>().is_ok());
+    addresses.map(|address| Used::Host(address.to_owned()))
 }
 
 /// Returns whether the paths in a parameter are on the node that runs the device.
@@ -230,9 +304,7 @@ fn may_name_local_file<'c>(
 
 fn add_sbd_disk<'v, 'c>(disk: &DiskPath<'v, 'c>, usages: &mut Vec<Usage<'v, 'c>>) {
     // The path of an iSCSI disk has the address of its target: `/dev/disk/by-path/ip-192.0.2.1:3260-iscsi-…`.
-    let portals = hosts_in(disk.path).filter(|word| word.parse::<std::net::IpAddr>().is_ok());
-    let portals = portals.map(|address| Used::Host(address.to_owned()));
-    for used in portals.chain(paths::normalize(disk.path).map(Used::Path)) {
+    for used in addresses_in(disk.path).chain(paths::normalize(disk.path).map(Used::Path)) {
         usages.push(Usage {
             consumer: Consumer::Sbd,
             place: (disk.file, disk.span),

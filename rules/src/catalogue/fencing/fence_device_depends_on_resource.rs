@@ -98,6 +98,7 @@ fn check_needs(cx: &mut Context<'_>) {
             Provided::Device => {
                 "list the shared disks themselves, not a device that the cluster builds on them"
             }
+            Provided::Route => "add the route on every node, in its network configuration",
             // `fence-file-on-cluster-storage` has the remedy for files.
             Provided::Mount => continue,
         };

@@ -1,5 +1,6 @@
 //! `fence-parameter-rejected`: a fence agent cannot work with a parameter
 
+use cib_model::Version;
 use cib_model::connection::DefectKind;
 
 use crate::prelude::*;
@@ -57,4 +58,26 @@ pub(crate) const TRAITS: Traits = Traits {
 
 fn check(cx: &mut Context<'_>) {
     report_defects(cx, DefectKind::Value);
+    check_disk_separator(cx);
+}
+
+/// `fence_scsi` splits `devices` only at commas before fence-agents 4.13.0, as these releases of Pacemaker have it.
+fn check_disk_separator(cx: &mut Context<'_>) {
+    if cx.cluster.version >= Version::new(2, 1, 6) {
+        return;
+    }
+    for (device, setting) in cx.cluster.fence_parameters_named(|name| name == "devices") {
+        if device.agent() == "fence_scsi" && setting.value.as_str().contains(" /dev/") {
+            let message = format!(
+                "the `devices` of the fence device {} has a space between disks, which only fence-agents 4.13.0 and later accept",
+                quote_value(device.id())
+            );
+            let finding = Finding::for_device(device, setting.value.span(), message);
+            cx.report(
+                finding
+                    .severity(Severity::Warning)
+                    .help("separate the disks with commas only"),
+            );
+        }
+    }
 }

@@ -6,6 +6,7 @@ use cib_model::cluster::{FenceDevice, NodeKind, Targets};
 use cib_model::facts::is_secret;
 use cib_model::internal::{
     PlugDefect, PlugSource, SwitchedMachine, ValueCheck, plug_defect, switched_machines,
+    uses_reservations,
 };
 
 use crate::prelude::*;
@@ -147,6 +148,10 @@ fn form_finding<'c>(
     let mut finding = Finding::for_device(device, plug.span, message)
         .severity(severity)
         .help(help);
+    // An agent that does not find a key reports its node as off.
+    if uses_reservations(device) {
+        finding = finding.means(CoreCheck::Fencing, FencingEffect::FalseSuccess);
+    }
     for other in others.iter().filter_map(|(machine, _)| machine.plug()) {
         if other.span != plug.span {
             finding = finding.related(other.span, "also invalid");

@@ -2,7 +2,7 @@
 
 use cib_model::Span;
 use cib_model::input::FileId;
-use cib_model::internal::{Consumer, DiskName, data_disks, sbd_disks};
+use cib_model::internal::{Consumer, DiskName, data_disks, disks_of, sbd_disks, uses_reservations};
 
 use crate::prelude::*;
 use crate::shared::infrastructure::describe_need;
@@ -62,11 +62,11 @@ pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect
 
 const HELP: &str = "give SBD a shared disk of its own, which every node attaches at boot";
 
-/// A disk that has data.
+/// A disk that has another use.
 struct UsedDisk {
     name: DiskName,
-    /// The owner of the data, for a message.
-    user: String,
+    /// The other use and its effect, for a message.
+    conflict: String,
     place: (FileId, Span),
 }
 
@@ -100,10 +100,7 @@ fn check(cx: &mut Context<'_>) {
         } else if let Some(name) = DiskName::parse(disk.path)
             && let Some(other) = used.iter().find(|other| other.name.overlaps(&name))
         {
-            let message = format!(
-                "the SBD disk {path} also has the data of {}: they overwrite each other",
-                other.user
-            );
+            let message = format!("the SBD disk {path} also has {}", other.conflict);
             let (file, span) = other.place;
             findings.push(
                 Finding::for_disk(disk, message)
@@ -115,25 +112,43 @@ fn check(cx: &mut Context<'_>) {
     cx.report_distinct(findings);
 }
 
-/// Returns the disks of resources, of DRBD and of `fstab`.
+/// Returns the disks of resources, of DRBD, of `fstab`, and those with reservations.
 fn used_disks(cx: &Context<'_>) -> Vec<UsedDisk> {
     let mut disks = Vec::new();
-    let mut add = |path: &str, user, place| {
-        disks.extend(DiskName::parse(path).map(|name| UsedDisk { name, user, place }));
+    let mut add = |path: &str, conflict, place| {
+        disks.extend(DiskName::parse(path).map(|name| UsedDisk {
+            name,
+            conflict,
+            place,
+        }));
     };
+    let data_of = |user| format!("the data of {user}: they overwrite each other");
     for disk in data_disks(cx.cluster) {
         let user = format!("the resource {}", quote_value(disk.resource.id()));
-        add(&disk.path, user, (FileId::Cib, disk.span));
+        add(&disk.path, data_of(user), (FileId::Cib, disk.span));
     }
     for resource in cx.hosts.drbd_resources() {
         for (_, disk) in resource.section.disks() {
             let user = format!("the DRBD resource {}", quote_value(resource.name()));
-            add(disk.text, user, (resource.file, disk.span));
+            add(disk.text, data_of(user), (resource.file, disk.span));
         }
     }
     for mount in &cx.hosts.mounts {
         let user = format!("the mount {}", quote_value(mount.directory.text));
-        add(mount.device.text, user, (mount.file, mount.device.span));
+        add(
+            mount.device.text,
+            data_of(user),
+            (mount.file, mount.device.span),
+        );
+    }
+    let devices = cx.cluster.fence_devices().iter();
+    for device in devices.filter(|device| uses_reservations(device)) {
+        let id = quote_value(device.id());
+        for disk in disks_of(cx.cluster, device) {
+            let conflict =
+                format!("the reservations of {id}: a node without a key cannot write to its slot");
+            add(disk.path, conflict, (disk.file, disk.span));
+        }
     }
     disks
 }

@@ -1,6 +1,6 @@
 //! `shared-disk-not-fenced`: disk fencing leaves a shared disk writable for the fenced node
 
-use cib_model::internal::unguarded_disks;
+use cib_model::internal::{unguarded_disks, unguarded_exports};
 
 use crate::prelude::*;
 
@@ -12,8 +12,8 @@ pub(crate) const RULE: Rule = Rule {
     since: "0.1.0",
     summary: "Disk fencing leaves a shared disk writable for the fenced node",
     why: "`fence_scsi` and `fence_mpath` remove the key of a node only from the disks in `devices`. The node keeps \
-          running, and can write to every other disk while its resources start elsewhere. Without a fencing level, \
-          Pacemaker uses only one of several devices. Disks are compared only if they are named in the same way, \
+          running, and can write to every other disk, and to NFS, while its resources start elsewhere. Without a \
+          fencing level, Pacemaker uses only one of several devices. Disks are compared only if they are named in the same way, \
           such as by their world-wide id.",
     remedy: "List every shared disk in `devices`, or put all devices that have these disks into one fencing level.",
     references: &[references::FENCE_SCSI, references::FENCING],
@@ -84,5 +84,18 @@ fn check(cx: &mut Context<'_>) {
             finding = finding.related(list.value.span(), "also lacks the disk");
         }
         cx.report(finding);
+    }
+    for (mount, device) in unguarded_exports(cx.cluster) {
+        let message = format!(
+            "the fence device {} only locks disks: a fenced node can still write to the network file system of {}",
+            quote_value(device.id()),
+            quote_value(mount.id())
+        );
+        cx.report(
+            Finding::for_device(device, device.span(), message)
+                .severity(Severity::Warning)
+                .related(mount.span(), "the file system")
+                .help("fence with a device that stops the node, or let a watchdog reset a node that has lost its key"),
+        );
     }
 }

@@ -1,6 +1,7 @@
 //! `watchdog-fencing-of-two-nodes`: only watchdogs fence the two nodes of a cluster
 
 use crate::prelude::*;
+use crate::shared::corosync::corosync_confs;
 
 pub(crate) const RULE: Rule = Rule {
     id: "watchdog-fencing-of-two-nodes",
@@ -66,6 +67,12 @@ fn check(cx: &mut Context<'_>) {
     let mut devices = cluster.fence_devices().iter();
     let has_device = devices.any(|device| device.agent() != "fence_watchdog");
     if has_device || setting.conditional || cluster.fencing_enabled() != Some(true) {
+        return;
+    }
+    if corosync_confs(cx)
+        .iter()
+        .any(|conf| conf.quorum_device().is_some())
+    {
         return;
     }
     let message = format!(

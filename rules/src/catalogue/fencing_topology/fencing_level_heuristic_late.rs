@@ -50,7 +50,7 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::None);
+pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::LevelFails);
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
@@ -104,12 +104,16 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(id)
             );
             let help = if confirms {
-                "put the device alone into the first level of the node"
+                "put the device alone into the first level of the node, and the other devices into later ones"
             } else {
                 "list the device first in its level: it only runs a check"
             };
             let subject = Subject::new("fencing-level", id);
-            cx.report(Finding::new(subject, span, message).help(help));
+            let mut finding = Finding::new(subject, span, message).help(help);
+            if !confirms || devices.len() == 1 {
+                finding = finding.means(CoreCheck::Fencing, FencingEffect::None);
+            }
+            cx.report(finding);
         }
     }
 }

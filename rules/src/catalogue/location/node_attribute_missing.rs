@@ -2,7 +2,7 @@
 
 use cib_model::Cluster;
 use cib_model::cib::{Attr, Condition, Expression, Location, Rule as NodeRule};
-use cib_model::cluster::{ClusterNode, NodeKind};
+use cib_model::cluster::{ClusterNode, NodeKind, ResolvedPrimitive};
 use cib_model::value::Score;
 use foldhash::{HashSet, HashSetExt as _};
 
@@ -19,7 +19,8 @@ pub(crate) const RULE: Rule = Rule {
           `not_defined`. If no node has the attribute, for example because the `ping` resource that sets it is \
           missing, this location constraint keeps the resource off all nodes. cib-lint reports it only if nodes were \
           online when the file was written, and no resource of the cluster sets the attribute; or if a \
-          resource sets a similar attribute that no rule uses.",
+          resource sets a similar attribute that no rule uses; or if a rule needs \
+          a promotion score of `ocf:linbit:drbd-attr`, and no such resource may run.",
     remedy: "Set the attribute on the nodes, or add the resource that sets it. If the attribute marks exceptions only, \
              test for these: `ne true` instead of `eq false`.",
     references: &[references::RULES],
@@ -102,7 +103,7 @@ fn check(cx: &mut Context<'_>) {
             let rule = cluster.resolved_rule(rule);
             let missing = missing_required_attribute(cluster, location, rule);
             if let Some(attribute) = missing.filter(|it| !misnamed.contains(it.as_str())) {
-                cx.report(finding(location, attribute));
+                cx.report(finding(cluster, location, attribute));
             }
         }
     }
@@ -129,7 +130,8 @@ fn missing_required_attribute<'c>(
         .into_iter()
         .filter_map(|it| it.attribute.as_ref());
     let mut missing = attributes.filter(|attribute| {
-        seen.insert(attribute.as_str()) && cluster.is_attribute_missing(attribute.as_str())
+        let name = attribute.as_str();
+        seen.insert(name) && (cluster.is_attribute_missing(name) || is_leftover(cluster, name))
     });
     missing.find(|attribute| {
         let blocks = |node: &&ClusterNode<'_>| {
@@ -141,6 +143,18 @@ fn missing_required_attribute<'c>(
     })
 }
 
+/// Returns whether an attribute is one of `ocf:linbit:drbd-attr`, and no such resource may run. Its values outlast the
+/// resource until each node restarts.
+fn is_leftover(cluster: &Cluster<'_>, name: &str) -> bool {
+    let is_setter = |primitive| {
+        ResolvedPrimitive::is_agent(primitive, "ocf", None, "drbd-attr")
+            && cluster.is_stopped(primitive).is_none()
+    };
+    name.starts_with("drbd-promotion-score-")
+        && cluster.knows_resources()
+        && !cluster.primitives().iter().any(is_setter)
+}
+
 fn attribute_expressions<'c>(rule: &'c NodeRule<'c>) -> Vec<&'c Expression<'c>> {
     let conditions = rule.all_conditions().into_iter();
     let expressions = conditions.filter_map(|condition| match condition {
@@ -150,11 +164,20 @@ fn attribute_expressions<'c>(rule: &'c NodeRule<'c>) -> Vec<&'c Expression<'c>> 
     expressions.collect()
 }
 
-fn finding(location: &Location<'_>, attribute: &Attr<'_>) -> Finding {
+fn finding(cluster: &Cluster<'_>, location: &Location<'_>, attribute: &Attr<'_>) -> Finding {
     let id = location.id.as_ref().map_or("", Attr::as_str);
     let subject = Subject::new("rsc_location", id);
     let resource = location.rsc.as_ref();
     let what = resource.map_or("its resources".to_owned(), |it| quote_value(it.as_str()));
+    if is_leftover(cluster, attribute.as_str()) {
+        let message = format!(
+            "the location constraint {} keeps {what} off each node that restarts: no resource sets the attribute {}",
+            quote_value(id),
+            quote_value(attribute.as_str())
+        );
+        return Finding::new(subject, attribute.span(), message)
+            .help("run a clone of `ocf:linbit:drbd-attr`, or remove the rule");
+    }
     let message = format!(
         "the location constraint {} keeps {what} off all nodes: no node has the attribute {}",
         quote_value(id),
