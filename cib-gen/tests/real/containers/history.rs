@@ -1,5 +1,7 @@
 //! Asks each node of a live cluster for the history of a crash or a split.
 
+#![expect(clippy::panic, reason = "this file has only tests and their helpers")]
+
 use std::path::Path;
 
 use cib_tests::cluster::{Containers, NODES};

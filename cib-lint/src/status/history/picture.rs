@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::event::Certainty;
+use super::event::{Certainty, Event};
 use super::incident::Incident;
 use super::timeline::Timeline;
 use crate::picture::{Canvas, STYLE, TextStyle, to_i64};
@@ -124,25 +124,10 @@ pub(in crate::status) fn svg(timeline: &Timeline, incidents: &[Incident]) -> Opt
         [24, bottom],
     );
     let fenced = events().filter(|event| event.is_done_fencing());
-    let fenced = fenced.filter_map(|event| {
-        let doubt = if event.certainty == Certainty::Inferred {
-            "probably "
-        } else {
-            ""
-        };
-        Some((
-            event.seconds?,
-            format!(
-                "{} {} {doubt}fenced",
-                event.time.as_ref()?.get(11..19)?,
-                name(event.node.as_ref()?)
-            ),
-        ))
-    });
     draw_marks(
         &mut canvas,
         &axis,
-        fenced,
+        fenced.filter_map(fencing_mark),
         (TextStyle::WRONG, "line dead"),
         [54, bottom],
     );
@@ -154,6 +139,20 @@ pub(in crate::status) fn svg(timeline: &Timeline, incidents: &[Incident]) -> Opt
     );
     canvas.text(TextStyle::FAINT, [MARGIN, bottom + 52], WIDTH, &note);
     Some(canvas.finish())
+}
+
+/// Returns the time and the label of a fencing.
+fn fencing_mark(event: &Event) -> Option<(i64, String)> {
+    let doubt = if event.certainty == Certainty::Inferred {
+        "probably "
+    } else {
+        ""
+    };
+    let (time, node) = (
+        event.time.as_ref()?.get(11..19)?,
+        name(event.node.as_ref()?),
+    );
+    Some((event.seconds?, format!("{time} {node} {doubt}fenced")))
 }
 
 /// Draws a vertical line at each time, with its label if there is room.

@@ -1,6 +1,6 @@
 //! What the scheduler decides for one input, and why.
 
-use cib_model::cluster::NodeCondition;
+use cib_model::cluster::{ClusterResource, NodeCondition};
 use cib_model::diff::ActionKind;
 use cib_model::drill::{self, Drill, PlanAction};
 use cib_model::text::quote_value;
@@ -144,7 +144,7 @@ fn group_restart<'v>(snapshot: &Snapshot<'v>, actions: &[&PlanAction<'v>]) -> Op
     let members = cluster
         .primitives_within(group)
         .into_iter()
-        .map(|member| member.id());
+        .map(ClusterResource::id);
     let followers: Vec<_> = members
         .skip_while(|id| *id != failed)
         .skip(1)

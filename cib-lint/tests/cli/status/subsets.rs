@@ -187,10 +187,8 @@ fn dc_crash(files: &[&str], options: &[&str]) -> String {
 fn assert_contains(text: &str, parts: &[&str]) {
     let mut rest = text;
     for part in parts {
-        let (_, after) = rest
-            .split_once(part)
-            .unwrap_or_else(|| panic!("no `{part}` in its place: {text}"));
-        rest = after;
+        assert!(rest.contains(part), "no `{part}` in its place: {text}");
+        rest = rest.split_once(part).unwrap().1;
     }
 }
 
