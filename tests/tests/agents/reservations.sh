@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # A stand-in for mpathpersist and sg_persist. It keeps the keys of one disk in a file, and prints them as both tools do.
 for argument in "$@"; do
     if [ "$previous" = -S ]; then key=$argument; fi
