@@ -6,7 +6,6 @@
 //! ```
 
 mod example;
-#[cfg(feature = "cli")]
 #[cfg(feature = "html")]
 mod html;
 #[cfg(feature = "cli")]
