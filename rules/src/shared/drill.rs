@@ -12,6 +12,13 @@ use crate::context::Context;
 /// The largest product of nodes and primitives for which rules simulate failures by default.
 const MAX_NODE_PRIMITIVE_PAIRS: usize = 600;
 
+/// Returns whether the cluster has too many nodes and primitives to simulate failures in this run.
+pub(crate) fn is_too_large(cx: &Context<'_>) -> bool {
+    let members = cx.cluster.members().map_or(0, |members| members.len());
+    members.saturating_mul(cx.cluster.primitives().len()) > MAX_NODE_PRIMITIVE_PAIRS
+        && !cx.drills_all
+}
+
 /// Returns the failure simulator, or records why the rule cannot simulate. Call it once the configuration is suspect.
 ///
 /// Also returns `None` if missing fencing prevents all starts, since no constraint is at fault then.
@@ -20,15 +27,14 @@ pub(crate) fn drill<'c>(cx: &mut Context<'c>) -> Option<Arc<Drill<'c, 'c>>> {
     if cluster.lacks_fencing() {
         return None;
     }
-    let Some(members) = cluster.members() else {
+    if cluster.members().is_none() {
         cx.skip(
             "the nodes are not listed",
             "check the output of `cibadmin --query`",
         );
         return None;
-    };
-    let pairs = members.len().saturating_mul(cluster.primitives().len());
-    if pairs > MAX_NODE_PRIMITIVE_PAIRS && !cx.drills_all {
+    }
+    if is_too_large(cx) {
         cx.skip(
             "the cluster is too large to simulate failures by default",
             "add `--drill`",

@@ -83,7 +83,7 @@ fn check(cx: &mut Context<'_>) {
         .map(|it| it.name.clone())
         .collect();
     // Another failure does not matter to a node that cannot be fenced anyway.
-    if cx.has_unfenceable_node() {
+    if hosts.iter().any(|host| !host.dependents.is_empty()) && cx.has_unfenceable_node() {
         let unfenceable = cluster.unfenceable_nodes(cx.companions);
         let unfenceable: HashSet<_> = unfenceable.map(|fencing| fencing.node.name).collect();
         for host in &mut hosts {
