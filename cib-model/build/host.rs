@@ -25,6 +25,8 @@ struct Inequality {
     optional: Vec<String>,
     #[serde(default)]
     tolerance: u64,
+    #[serde(default)]
+    margin: u64,
     harm: Option<String>,
     consequence: String,
     source: String,
@@ -72,7 +74,7 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
         writeln!(
             code,
             "Inequality {{ id: {:?}, longer: Timer::{}, percent: {}, is_strict: {}, sum: &[{}], optional: &[{}], \
-             tolerance: crate::value::Duration::from_seconds({}), harm: Harm::{}, consequence: {:?}, source: {:?}, rule: {:?} }},",
+             tolerance: crate::value::Duration::from_seconds({}), margin: {}, harm: Harm::{}, consequence: {:?}, source: {:?}, rule: {:?} }},",
             inequality.id,
             inequality.longer,
             inequality.percent.unwrap_or(100),
@@ -80,6 +82,7 @@ pub(crate) fn write(code: &mut String) -> Result<(), Box<dyn Error>> {
             timers(&inequality.sum),
             timers(&inequality.optional),
             inequality.tolerance,
+            inequality.margin,
             inequality.harm.as_deref().unwrap_or("Risk"),
             inequality.consequence,
             inequality.source,

@@ -1,4 +1,4 @@
-//! Suggested changes to a configuration, as data, and the crm and pcs commands that make them.
+//! Suggested changes to a configuration, as data, and the XML edits and the crm and pcs commands that make them.
 //!
 //! A [`Change`] is independent of the tool. [`Commands`] writes the command for the user's tool. It writes none if the tool has no
 //! such command, or if the command would change something else. It also writes the command for an [`Action`] on a running
@@ -19,14 +19,16 @@
 //! ```
 
 mod action;
-mod apply;
+pub(crate) mod apply;
 mod commands;
+mod constraint;
 mod crm;
 pub(crate) mod definition;
 pub(crate) mod difference;
 mod edited;
 pub(crate) mod element;
 mod impact;
+mod located;
 mod pacemaker;
 pub(crate) mod patch;
 mod pcs;
@@ -110,6 +112,31 @@ pub enum Change {
     FenceDevice {
         /// The name of the node.
         node: String,
+    },
+    /// Adds an order or colocation constraint for two resources.
+    AddConstraint {
+        /// The tag name, such as `rsc_order`.
+        tag: &'static str,
+        /// An id that the configuration does not use.
+        id: String,
+        /// The names and values of the other attributes.
+        attributes: Vec<(&'static str, String)>,
+    },
+    /// Replaces a constraint or an operation.
+    Replace {
+        /// The tag name, such as `op`.
+        tag: String,
+        /// The id of the element.
+        id: String,
+        /// The new element, with the same tag and id.
+        xml: String,
+    },
+    /// Moves a member of a group before another one.
+    Reorder {
+        /// The id of the member to move.
+        member: String,
+        /// The id of the member that then follows it.
+        before: String,
     },
 }
 

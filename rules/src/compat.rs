@@ -103,6 +103,7 @@ impl From<Finding> for finding::Finding {
         Self {
             correction: Vec::new(),
             meaning: None,
+            safety_of_changes: None,
             plural: None,
             message: finding.message,
             primary: finding.primary,

@@ -7,11 +7,13 @@ use std::sync::Arc;
 
 use cib_model::Cluster;
 use cib_model::analysis::Upgrade;
+use cib_model::change::Commands;
 use cib_model::cib::Operation;
 use cib_model::cluster::ResolvedPrimitive;
 use cib_model::facts::Profile;
 use cib_model::input::{Companions, HostFiles};
 use cib_model::schema::ValidationReport;
+use cib_model::text::Language;
 use cib_model::value::DateTime;
 
 use crate::context::cache::QueryCache;
@@ -128,6 +130,10 @@ impl<'c> Context<'c> {
 
     /// Removes and returns the findings recorded so far. The query cache is kept for the next rule.
     pub fn take_findings(&mut self) -> Vec<Finding> {
+        let commands = Commands::new(self.cluster, Language::Xml);
+        for finding in &mut self.findings {
+            finding.derive_fix(&commands);
+        }
         std::mem::take(&mut self.findings)
     }
 }

@@ -9,6 +9,8 @@
 //! assert_eq!(finding.subject.to_string(), "primitive[vip]");
 //! ```
 
+mod remedy;
+
 use std::borrow::Cow;
 use std::fmt;
 use std::ops::Range;
@@ -19,7 +21,7 @@ use cib_model::cluster::{ClusterResource, FenceDevice};
 use cib_model::input::FileId;
 use cib_model::secrets::password_in_uri;
 use cib_model::text::{Edit, quote_value};
-use cib_model::{Cluster, Span, facts};
+use cib_model::{Span, facts};
 
 use crate::fix::{Fix, Safety};
 use crate::severity::Severity;
@@ -41,7 +43,8 @@ pub struct Finding {
     pub subject: Subject,
     /// The severity, if it overrides that of the rule. It may depend on the Pacemaker release.
     pub severity: Option<Severity>,
-    /// The changes that the help shows as a crmsh or pcs command. If empty, they are derived from the edits of the fix.
+    /// The changes that the help shows as a crmsh or pcs command. A rule states either these or the edits of a fix: the
+    /// other follows from them.
     pub changes: Vec<Change>,
     /// The text edits that fix the problem, if it has a mechanical fix.
     pub fix: Option<Fix>,
@@ -52,6 +55,8 @@ pub struct Finding {
     pub plural: Option<Cow<'static, str>>,
     /// The meaning, if it differs from the traits of the rule.
     pub(crate) meaning: Option<Meaning>,
+    /// The safety of the fix that the changes become. `None` if they are a decision, which has only a command.
+    pub(crate) safety_of_changes: Option<Safety>,
 }
 
 /// A source location with an optional annotation.
@@ -93,6 +98,7 @@ impl Finding {
             correction: Vec::new(),
             plural: None,
             meaning: None,
+            safety_of_changes: None,
         }
     }
 
@@ -194,7 +200,8 @@ impl Finding {
         self
     }
 
-    /// Adds a change that the help shows as a crmsh or pcs command. Several changes are applied together.
+    /// Adds a change that the help shows as a crmsh or pcs command, and that `--fix` leaves to the user. Several changes
+    /// are applied together.
     #[must_use]
     pub fn change(mut self, change: Change) -> Self {
         self.changes.push(change);
@@ -263,41 +270,6 @@ impl Finding {
         let span = self.primary.span;
         self.help(format!("did you mean {}?", quote_value(name)))
             .corrected_by(span, name)
-    }
-
-    /// Attaches a fix that removes the `nvpair`, unless another element refers to it.
-    #[must_use]
-    pub(crate) fn fix_by_removing(
-        self,
-        cluster: &Cluster<'_>,
-        pair: &NvPair<'_>,
-        safety: Safety,
-    ) -> Self {
-        let id = pair.id.as_ref();
-        if id.is_some_and(|id| cluster.refers_to(id.as_str())) {
-            return self;
-        }
-        let mut edits = cluster.edits();
-        edits.remove(pair.place);
-        let name = pair.name.as_ref().map_or("nvpair", Attr::as_str);
-        self.fix(Fix::new(
-            safety,
-            format!("remove {}", quote_value(name)),
-            edits,
-        ))
-    }
-
-    /// Attaches a fix that removes the XML attribute.
-    #[must_use]
-    pub(crate) fn fix_by_removing_attribute<T>(
-        self,
-        cluster: &Cluster<'_>,
-        attr: &Attr<'_, T>,
-        safety: Safety,
-    ) -> Self {
-        let mut edits = cluster.edits();
-        edits.remove_attribute(attr);
-        self.fix(Fix::new(safety, "remove the attribute", edits))
     }
 }
 

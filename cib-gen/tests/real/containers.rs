@@ -14,6 +14,7 @@ mod history;
 mod moves;
 mod page;
 mod plans;
+mod repair;
 mod two_guests;
 pub(crate) mod user;
 mod verdicts;

@@ -26,6 +26,9 @@ pub(crate) fn list(rules: &[&'static Rule], color: bool, width: usize) -> String
             *width = cell.len().max(*width);
         }
     }
+    // A longer id shifts only its own row, whose area is usually not the longest.
+    let rest = widths[1..].iter().sum::<usize>() + widths.len() - 1;
+    widths[0] = widths[0].min(WIDTH.saturating_sub(rest));
     let is_tight = widths.iter().sum::<usize>() + 2 * (widths.len() - 1) > width;
     let [ids, severities, categories, _] = widths.map(|it| it + if is_tight { 1 } else { 2 });
     let [id, severity, category, area] = CAPTIONS;
@@ -33,7 +36,7 @@ pub(crate) fn list(rules: &[&'static Rule], color: bool, width: usize) -> String
     let mut text = Style::Strong.paint(&header, color) + "\n";
     // Writing to a string does not fail.
     for (rule, [id, severity, category, area]) in rules.iter().zip(&rows) {
-        let id = Style::Strong.paint(&format!("{id:ids$}"), color);
+        let id = Style::Strong.paint(&format!("{:ids$}", format!("{id} ")), color);
         let severity = format!("{severity:severities$}");
         let severity = paint_severity(rule.severity, &severity, color);
         let _ = writeln!(text, "{id}{severity}{category:categories$}{area}");

@@ -6,7 +6,7 @@ use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, FencingVerdict, NodeFencing, NodeKind};
 use cib_model::facts::{self, Through};
 use cib_model::input::Companions;
-use cib_model::internal::{fencing_members, undecided_nodes};
+use cib_model::internal::{fencing_members, first_unfenceable_nodes, undecided_nodes};
 use cib_rules::internal::{CoreCheck, Skip, traits};
 use cib_rules::{Area, Rule};
 
@@ -38,11 +38,11 @@ pub(super) fn outcomes(
     linter: &Linter,
 ) -> Outcomes {
     let selected = selected(linter);
-    let unfenceable = cluster.unfenceable_nodes(companions);
-    let unfenceable = unfenceable.filter(|fencing| fencing.node.kind != NodeKind::Leftover);
-    let unfenceable: Vec<_> = unfenceable
-        .take(if selected.is_empty() { 0 } else { MAX_NODES })
-        .collect();
+    let unfenceable = if selected.is_empty() {
+        Vec::new()
+    } else {
+        first_unfenceable_nodes(cluster, companions)
+    };
     Outcomes(CoreCheck::ALL.map(|check| {
         if linter.config.target_release().is_some() {
             return Outcome::new(Status::NotSelected, "--target checks only the upgrade")

@@ -118,12 +118,8 @@ fn suggested_timeouts_satisfy_the_whole_chain() {
         report(&[("cib.crm", cib.as_bytes()), ("sbd", sbd.as_bytes())])
     };
     let text = lint("stonith-watchdog-timeout=10", 20);
-    let help =
-        "set `stonith-watchdog-timeout` to at least 80s, after raising `SBD_DELAY_START` to 80s";
-    assert!(
-        text.contains(help) && text.contains("`stonith-timeout` to 80s"),
-        "{text}"
-    );
+    let help = "first raise `SBD_DELAY_START` to 80s, `stonith-timeout` to 80s; then set `stonith-watchdog-timeout` to at least 80s";
+    assert!(text.contains(help), "{text}");
     let text = lint("stonith-watchdog-timeout=80 stonith-timeout=80", 80);
     assert!(
         !text.contains("[timeout-chain-broken]") && !text.contains("[watchdog-timeout-"),

@@ -83,7 +83,8 @@ fn fixes_no_op_device_despite_new_fence_race() {
     let result = sandbox.run(&["--fix", "--unsafe-fixes", "cib.xml"]);
     assert!(!result.stderr.contains("not fixed"), "{}", result.stderr);
     assert!(!sandbox.read("cib.xml").contains("status"));
-    assert!(result.stdout.contains("fence-race"), "{}", result.stdout);
+    // The next round fixes the race.
+    assert!(sandbox.read("cib.xml").contains("pcmk_delay_max"));
 }
 
 #[test]

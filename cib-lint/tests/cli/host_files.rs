@@ -151,6 +151,7 @@ fn fencing_reports_chain_and_worst_failover() {
         ("cib.xml", CIB),
         ("corosync.conf", COROSYNC),
         ("dump.txt", DUMP),
+        ("short", &DUMP.replace("120", "70")),
     ]);
     let timeouts = |paths: &[&str]| {
         let result = sandbox.run(&[&["fencing", "--format", "json"], paths].concat());
@@ -159,9 +160,12 @@ fn fencing_reports_chain_and_worst_failover() {
         jsonschema::validate(&serde_json::from_str(schema).unwrap(), &report).unwrap();
         report["timeouts"].clone()
     };
-    let whole = timeouts(&["."]);
+    let whole = timeouts(&["cib.xml", "corosync.conf", "dump.txt"]);
+    // Fencing times out before `msgwait` has passed, so the failover has no end.
+    assert_eq!(whole["failover"]["total_ms"], Value::Null);
     // 5s token and 6s consensus, 15s delay and 90s timeout, 60s start.
-    assert_eq!(whole["failover"]["total_ms"], 176_000);
+    let repaired = timeouts(&["cib.xml", "corosync.conf", "short"]);
+    assert_eq!(repaired["failover"]["total_ms"], 176_000);
     assert_eq!(whole["missing"][0], "/etc/sysconfig/sbd");
     let fencing = whole["chain"].as_array().unwrap().last().unwrap();
     assert_eq!(fencing["requirements"][0]["needed_ms"], 144_000);

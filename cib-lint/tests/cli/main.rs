@@ -51,6 +51,7 @@ mod previews;
 mod probe;
 mod quiet;
 mod real_cluster;
+mod repair;
 mod repository;
 mod runbooks;
 mod running;

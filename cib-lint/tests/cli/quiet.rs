@@ -49,11 +49,11 @@ fn statistics_count_findings_and_fixes() {
     let result = sandbox.run(&["--statistics", "a.xml"]);
     let expected = "\
 COUNT  FIXABLE  SEVERITY  RULE
-    2        0  warning   resource-without-monitor
+    2        2  warning   resource-without-monitor
     1        1  warning   operation-misspelt
 
 3 warnings in a.xml
-1 can be fixed with --fix --unsafe-fixes
+3 can be fixed with --fix --unsafe-fixes
 ";
     assert_eq!((result.code, &*result.stdout), (1, expected));
 }

@@ -430,10 +430,11 @@ fn unfixable_parts(text: &str) -> String {
     let pieces = text.split('<').map(|piece| {
         let behind = piece.find('>').map_or(0, |end| end + 1);
         let tag = &piece[..behind];
-        // A misspelt operation name and a missing ban also have fixes.
+        // A misspelt operation name and a missing ban or delay also have fixes.
         let is_fixable = tag.starts_with("op ")
             || tag.starts_with("rsc_location ")
             || tag.contains("constraints")
+            || tag.contains("pcmk_delay_max")
             || FIXABLE.iter().any(|name| tag.contains(name));
         &piece[if is_fixable { behind } else { 0 }..]
     });

@@ -68,6 +68,8 @@ pub struct TimeoutChain<'c> {
     pub values: Vec<TimerValue<'c>>,
     /// The files that are missing for a part of the chain.
     pub missing: Vec<&'static str>,
+    /// The values that matter only once another one is raised, such as the start timeout of an SBD without a delay.
+    latent: Vec<TimerValue<'c>>,
 }
 
 /// Collects the timeouts of all layers.
@@ -90,6 +92,11 @@ impl<'c> TimeoutChain<'c> {
 
     /// Evaluates each inequality whose timers are known, once for each value of its longer side.
     pub fn links(&self) -> Vec<TimeoutLink<'c>> {
+        self.links_with(&[])
+    }
+
+    /// Like [`links`](Self::links), with further values for the longer sides.
+    fn links_with(&self, further: &[TimerValue<'c>]) -> Vec<TimeoutLink<'c>> {
         // The largest value of each timer: of one resource, and under `None` of all.
         let mut longest: BTreeMap<_, &TimerValue<'c>> = BTreeMap::new();
         for value in &self.values {
@@ -117,10 +124,8 @@ impl<'c> TimeoutChain<'c> {
             })
         };
         let links = facts::inequalities().iter().flat_map(|inequality| {
-            let values = self
-                .values
-                .iter()
-                .filter(|it| it.timer == inequality.longer);
+            let values = self.values.iter().chain(further);
+            let values = values.filter(|it| it.timer == inequality.longer);
             values.filter_map(move |longer| link(inequality, longer))
         });
         links.collect()

@@ -1,18 +1,42 @@
-//! Converts changes to text edits that have the same result as their commands, so that they can be tried on a copy.
+//! Converts changes to the text edits that have the same result as their commands: for a fix, or to try them on a copy.
 
 use super::commands::{Commands, placeholder};
+use super::edited::edited_element;
+use super::located::{CONSTRAINTS, spans_of};
 use super::{Change, ChangeTarget};
 use crate::cib::edit::escape_value;
-use crate::cib::{Attr, Edits, ElementSpans};
-use crate::text::Edit;
-use crate::xml::Node;
+use crate::cib::{Attr, AttributeSet, Edits, ElementSpans};
+use crate::cluster::BOOTSTRAP_OPTIONS;
+use crate::text::{Edit, Span};
+use crate::value::placeholder::is_unknown;
 
 /// The value that replaces a placeholder. Rules assume that a masked value works.
 const MASKED: &str = "****";
 
+/// The maximum size of one edit of a fix. Reports contain the edits, which repeat ids of any length.
+const MAX_FIX_BYTES: usize = 1 << 16;
+
+/// Returns the edits that make these changes in a user's file.
+///
+/// Returns `None` if a change needs a value from the user, or would reach other objects through a reference.
+pub fn fix_edits(commands: &Commands<'_, '_>, changes: &[Change]) -> Option<Vec<Edit>> {
+    let is_complete = |change: &Change| match change {
+        Change::Value { among, name, value } => {
+            let is_placeholder = |it: &String| *it == placeholder(name) || it.contains(MASKED);
+            !value.as_ref().is_some_and(is_placeholder) && !commands.is_shared(among, name)
+        }
+        Change::Location { node, .. } => !is_unknown(node),
+        Change::FenceDevice { .. } => false,
+        _ => !commands.has_conflict(change),
+    };
+    changes.iter().all(is_complete).then_some(())?;
+    let edits = commands.edits_for(changes)?;
+    let is_short = edits.iter().all(|edit| edit.text.len() <= MAX_FIX_BYTES);
+    is_short.then_some(edits)
+}
+
 impl Commands<'_, '_> {
-    /// Returns the edits of the XML that make these changes. They are meant for a copy: new elements have arbitrary ids,
-    /// and placeholders are masked.
+    /// Returns the edits of the XML that make these changes. Placeholders are masked.
     ///
     /// Returns `None` if the document lacks an element that a change needs, or if a change removes a resource.
     #[doc(hidden)]
@@ -20,38 +44,65 @@ impl Commands<'_, '_> {
         let mut editor = Editor {
             commands: self,
             edits: self.cluster.edits(),
-            new_elements: 0,
+            new_ids: Vec::new(),
+            new_lists: Vec::new(),
         };
         changes.iter().try_for_each(|it| editor.apply(it))?;
-        let edits = editor.edits.finish();
+        let edits = editor.finish();
         let are_disjoint = edits.is_sorted_by(|one, next| one.span.end() <= next.span.start());
         are_disjoint.then_some(edits)
+    }
+
+    /// Returns the XML of the element with this tag and id after a change that affects nothing else.
+    pub(super) fn changed_element(&self, tag: &str, id: &str, change: &Change) -> Option<String> {
+        let edits = self.edits_for(std::slice::from_ref(change))?;
+        edited_element(self.elements().find(tag, id)?, &edits)
+    }
+
+    /// Returns whether another element refers to the pair with this name, or to its set.
+    fn is_shared(&self, among: &ChangeTarget, name: &str) -> bool {
+        self.index().sets(among).iter().any(|held| {
+            let pair = held.set.pair(name);
+            pair.is_some_and(|pair| {
+                self.is_referenced(held.set.id.as_ref()) || self.is_referenced(pair.id.as_ref())
+            })
+        })
+    }
+
+    fn is_referenced<T>(&self, id: Option<&Attr<'_, T>>) -> bool {
+        id.is_some_and(|id| self.cluster.refers_to(id.as_str()))
     }
 }
 
 struct Editor<'e, 'v, 'c> {
     commands: &'e Commands<'v, 'c>,
     edits: Edits<'c>,
-    new_elements: usize,
+    new_ids: Vec<String>,
+    /// The lists to create, such as `operations`: each with its parent, its tag and its elements.
+    new_lists: Vec<(ElementSpans, &'static str, String)>,
 }
 
-impl<'c> Editor<'_, '_, 'c> {
+impl Editor<'_, '_, '_> {
+    fn finish(mut self) -> Vec<Edit> {
+        for (owner, tag, elements) in self.new_lists {
+            self.edits
+                .append(owner, format!("<{tag}>\n{elements}</{tag}>"));
+        }
+        self.edits.finish()
+    }
+
     fn apply(&mut self, change: &Change) -> Option<()> {
-        let cib = self.commands.cluster.cib;
+        let elements = || self.commands.elements();
         match change {
-            Change::Value { among, name, value } => {
-                self.set_value(among, name, value.as_deref())?;
-            }
-            Change::Operation { id, name, value } => self.set_attribute("op", id, name, value)?,
+            Change::Value { among, name, value } => self.set_value(among, name, value.as_deref()),
+            Change::Operation { id, name, value } => self.set_attribute("op", id, name, value),
             Change::Attributes {
                 tag,
                 id,
                 attributes,
-            } => {
-                for (name, value) in attributes {
-                    self.set_attribute(tag, id, name, value)?;
-                }
-            }
+            } => attributes
+                .iter()
+                .try_for_each(|(name, value)| self.set_attribute(tag, id, name, value)),
             Change::Monitor {
                 resource,
                 role,
@@ -61,120 +112,169 @@ impl<'c> Editor<'_, '_, 'c> {
                 let mut attributes = vec![("name", "monitor"), ("interval", interval)];
                 attributes.extend(timeout.as_deref().map(|it| ("timeout", it)));
                 attributes.extend(role.map(|it| ("role", it)));
-                self.add_operation(resource, &attributes)?;
+                // crmsh finds one of several monitors only by an id of this form.
+                let id = self.new_id(&format!("{resource}-monitor-{interval}"));
+                self.add_operation(resource, new_element("op", &id, &attributes, &[]))
             }
             Change::Location {
                 resource,
                 node,
                 allowed,
             } => {
-                let score = if *allowed { "0" } else { "-INFINITY" };
-                let attributes = [("rsc", &**resource), ("node", node), ("score", score)];
-                let location = self.element("rsc_location", &attributes, "");
-                self.edits.append(
-                    cib.configuration.as_ref()?.constraints.as_ref()?.place,
-                    location,
-                );
+                let (id, attributes) = location(resource, node, *allowed);
+                let id = self.new_id(&id);
+                self.add_constraint(new_element("rsc_location", &id, &attributes, &[]))
             }
+            Change::AddConstraint {
+                tag,
+                id,
+                attributes,
+            } => self.add_constraint(new_element(tag, id, attributes, &[])),
             Change::RemoveConstraint { id } => {
-                let tags = ["rsc_location", "rsc_colocation", "rsc_order", "rsc_ticket"];
-                self.edits
-                    .remove(tags.iter().find_map(|tag| self.find(tag, id))?.0);
+                let node = CONSTRAINTS
+                    .iter()
+                    .find_map(|tag| elements().find(tag, id))?;
+                self.edits.remove(spans_of(node));
+                Some(())
             }
-            Change::Release { primitives } => self.release(primitives)?,
-            Change::FenceDevice { node } => self.add_fence_device(node)?,
-            Change::RemoveResource { .. } => return None,
+            Change::Replace { tag, id, xml } => {
+                let node = elements().find(tag, id)?;
+                self.edits.replace(node.span(), xml.clone());
+                Some(())
+            }
+            Change::Reorder { member, before } => {
+                let place = |id| Some(self.commands.cluster.resource(id)?.place());
+                self.edits.move_before(place(member)?, place(before)?);
+                Some(())
+            }
+            Change::Release { primitives } => self.release(primitives),
+            Change::FenceDevice { node } => self.add_fence_device(node),
+            Change::RemoveResource { .. } => None,
         }
-        Some(())
     }
 
+    /// Sets or removes a pair in a set without a rule.
     fn set_value(&mut self, among: &ChangeTarget, name: &str, value: Option<&str>) -> Option<()> {
         let value = value.map(|it| if it == placeholder(name) { MASKED } else { it });
-        let sets = self.commands.index().sets(among);
-        let mut pairs = sets.iter().flat_map(|it| &it.set.pairs);
-        let pair = pairs.find(|it| it.name.as_ref().map(Attr::as_str) == Some(name));
-        match (pair, value) {
+        let sets = self.commands.index().sets(among).iter().map(|it| it.set);
+        let sets = sets.filter(|set| set.rules.is_empty() && set.id_ref.is_none());
+        match (sets.clone().find_map(|set| set.pair(name)), value) {
             (Some(pair), None) => self.edits.remove(pair.place),
             (Some(pair), Some(value)) => {
                 self.edits
                     .set_or_add(pair.place, pair.value.as_ref(), "value", value);
             }
-            (None, _) => {
-                let pair = self.element("nvpair", &[("name", name), ("value", value?)], "");
-                match sets.first() {
-                    Some(first) => self.edits.append(first.set.place, pair),
-                    None => self.add_set(among, &pair)?,
+            (None, None) => return None,
+            (None, Some(value)) => {
+                let own = sets.filter(|set| !self.commands.is_referenced(set.id.as_ref()));
+                match own.min_by_key(|set| set_id(set) != BOOTSTRAP_OPTIONS) {
+                    Some(set) => {
+                        let pair = self.pair(set_id(set), name, value);
+                        self.edits.append(set.place, pair);
+                    }
+                    None => self.add_set(among, name, value)?,
                 }
             }
         }
         Some(())
     }
 
-    fn add_set(&mut self, among: &ChangeTarget, pair: &str) -> Option<()> {
+    fn add_set(&mut self, among: &ChangeTarget, name: &str, value: &str) -> Option<()> {
         let cluster = self.commands.cluster;
         let configuration = cluster.cib.configuration.as_ref()?;
-        let resource = |id| Some(cluster.resource(id)?.place());
-        let (owner, tag) = match among {
-            ChangeTarget::ClusterOptions => (
-                configuration.crm_config.as_ref()?.place,
-                "cluster_property_set",
-            ),
-            ChangeTarget::MetaAttributes(id) => (resource(id)?, "meta_attributes"),
-            ChangeTarget::Parameters(id) => (resource(id)?, "instance_attributes"),
-            ChangeTarget::Utilization(id) => (resource(id)?, "utilization"),
-            ChangeTarget::NodeAttributes(name) => {
+        let (tag, owner_id) = match among {
+            ChangeTarget::ClusterOptions => {
+                let set = self.set("cluster_property_set", BOOTSTRAP_OPTIONS, &[(name, value)]);
+                let section = configuration.crm_config.as_ref()?;
+                self.edits.append(section.place, set);
+                return Some(());
+            }
+            ChangeTarget::ResourceDefaults | ChangeTarget::OperationDefaults => {
+                let section = if *among == ChangeTarget::ResourceDefaults {
+                    let section = configuration.rsc_defaults.as_ref();
+                    ("rsc_defaults", section.map(|it| it.place))
+                } else {
+                    let section = configuration.op_defaults.as_ref();
+                    ("op_defaults", section.map(|it| it.place))
+                };
+                let id = format!("{}-options", section.0);
+                let set = self.set("meta_attributes", &id, &[(name, value)]);
+                return self.append_to_list(configuration.place, section, &set);
+            }
+            ChangeTarget::NodeAttributes(uname) => {
                 let mut nodes = cluster.cib.nodes();
-                let node = nodes.find(|it| it.uname.as_ref().map(Attr::as_str) == Some(name))?;
-                (node.place, "instance_attributes")
+                let node = nodes.find(|it| it.uname.as_ref().map(Attr::as_str) == Some(uname))?;
+                let id = format!("nodes-{uname}");
+                let set = self.set("instance_attributes", &id, &[(name, value)]);
+                self.edits.append(node.place, set);
+                return Some(());
             }
-            ChangeTarget::ResourceDefaults => {
-                let section = configuration.rsc_defaults.as_ref().map(|it| it.place);
-                let set = self.element("meta_attributes", &[], pair);
-                return self.append_to_list(configuration.place, ("rsc_defaults", section), set);
-            }
-            ChangeTarget::OperationDefaults => {
-                let section = configuration.op_defaults.as_ref().map(|it| it.place);
-                let set = self.element("meta_attributes", &[], pair);
-                return self.append_to_list(configuration.place, ("op_defaults", section), set);
-            }
+            ChangeTarget::MetaAttributes(id) => ("meta_attributes", id),
+            ChangeTarget::Parameters(id) => ("instance_attributes", id),
+            ChangeTarget::Utilization(id) => ("utilization", id),
         };
-        let set = self.element(tag, &[], pair);
-        self.edits.append(owner, set);
+        let set = self.set(tag, &format!("{owner_id}-{tag}"), &[(name, value)]);
+        self.edits.append(cluster.resource(owner_id)?.place(), set);
         Some(())
     }
 
-    fn add_operation(&mut self, resource: &str, attributes: &[(&str, &str)]) -> Option<()> {
+    fn add_operation(&mut self, resource: &str, operation: String) -> Option<()> {
         let cluster = self.commands.cluster;
         let primitive = cluster.resolved(cluster.resource(resource)?)?.primitive;
-        let list = primitive.operations.first().map(|it| it.place);
-        let operation = self.element("op", attributes, "");
-        self.append_to_list(primitive.place, ("operations", list), operation)
+        match primitive.operations.first() {
+            // The operation would apply to other resources too.
+            Some(list)
+                if list.id_ref.is_some() || self.commands.is_referenced(list.id.as_ref()) =>
+            {
+                None
+            }
+            Some(list) => {
+                self.edits.append(list.place, operation);
+                Some(())
+            }
+            None => self.append_to_list(primitive.place, ("operations", None), &operation),
+        }
+    }
+
+    fn add_constraint(&mut self, constraint: String) -> Option<()> {
+        let configuration = self.commands.cluster.cib.configuration.as_ref()?;
+        let section = configuration.constraints.as_ref()?;
+        self.edits.append(section.place, constraint);
+        Some(())
     }
 
     /// Appends an element to a child of `owner`, which is created if it does not exist.
     fn append_to_list(
         &mut self,
         owner: ElementSpans,
-        (tag, list): (&str, Option<ElementSpans>),
-        element: String,
+        (tag, list): (&'static str, Option<ElementSpans>),
+        element: &str,
     ) -> Option<()> {
         match list {
-            Some(list) => self.edits.append(list, element),
+            Some(list) => self.edits.append(list, element.to_owned()),
             // A single section has no `<configuration>`.
             None if owner.whole.is_none() => return None,
-            None => self
-                .edits
-                .append(owner, format!("<{tag}>{element}</{tag}>")),
+            None => {
+                let mut lists = self.new_lists.iter_mut();
+                match lists.find(|list| (list.0.whole, list.1) == (owner.whole, tag)) {
+                    Some((.., elements)) => *elements += &indented(element),
+                    None => self.new_lists.push((owner, tag, indented(element))),
+                }
+            }
         }
         Some(())
     }
 
     fn set_attribute(&mut self, tag: &str, id: &str, name: &str, value: &str) -> Option<()> {
-        let (place, node) = self.find(tag, id)?;
-        match node.attributes().find(|it| it.name == name) {
-            Some(old) => self.edits.replace(old.value_span, escape_value(value, '"')),
-            None => self.edits.add_attribute(place, name, value),
+        let node = self.commands.elements().find(tag, id)?;
+        if let Some(old) = node.attributes().find(|it| it.name == name) {
+            self.edits.replace(old.value_span, escape_value(value, '"'));
+            return Some(());
         }
+        // The span of a value ends before its closing quote.
+        let end = node.attributes().last()?.value_span.end() + 1;
+        let attribute = format!(" {name}=\"{}\"", escape_value(value, '"'));
+        self.edits.replace(Span::new(end, end), attribute);
         Some(())
     }
 
@@ -219,50 +319,81 @@ impl<'c> Editor<'_, '_, 'c> {
             ("password", MASKED),
             ("pcmk_host_list", node),
         ];
-        let pairs = parameters
-            .map(|(name, value)| self.element("nvpair", &[("name", name), ("value", value)], ""));
-        let parameters = self.element("instance_attributes", &[], &pairs.concat());
-        let monitor = self.element("op", &[("name", "monitor"), ("interval", "60s")], "");
-        let id = escape_value(node, '"');
-        let device = format!(
-            r#"<primitive id="fence-{id}" class="stonith" type="fence_ipmilan">{parameters}<operations>{monitor}</operations></primitive>"#
-        );
+        let id = self.new_id(&format!("fence-{node}"));
+        let parameters = self.set("instance_attributes", &format!("{id}-params"), &parameters);
+        let monitor = [("name", "monitor"), ("interval", "60s")];
+        let monitor = new_element("op", &self.new_id(&format!("{id}-monitor")), &monitor, &[]);
+        let children = [parameters, format!("<operations>{monitor}</operations>")];
+        let agent = [("class", "stonith"), ("type", "fence_ipmilan")];
+        let device = new_element("primitive", &id, &agent, &children);
         self.edits.append(section.place, device);
         Some(())
     }
 
-    fn find(&self, tag: &str, id: &str) -> Option<(ElementSpans, Node<'c, 'c>)> {
-        let mut nodes = self
-            .commands
-            .cluster
-            .parsed()
-            .configured()
-            .map(|(_, node)| node);
-        let node = nodes.find(|node| {
-            node.tag() == tag
-                && node
-                    .attributes()
-                    .any(|it| it.name == "id" && it.value == id)
-        })?;
-        let place = ElementSpans {
-            tag: node.tag_span(),
-            whole: node.span(),
-            index: node.index(),
-        };
-        Some((place, node))
+    fn set(&mut self, tag: &str, id: &str, pairs: &[(&str, &str)]) -> String {
+        let id = self.new_id(id);
+        let pairs = pairs.iter().map(|(name, it)| self.pair(&id, name, it));
+        let pairs: Vec<_> = pairs.collect();
+        new_element::<&str>(tag, &id, &[], &pairs)
     }
 
-    /// Returns the XML of a new element with an unused id.
-    fn element(&mut self, tag: &str, attributes: &[(&str, &str)], content: &str) -> String {
-        self.new_elements += 1;
-        let id = self
-            .commands
-            .cluster
-            .free_id(&format!("new{}", self.new_elements));
-        let mut element = format!("<{tag} id=\"{id}\"");
-        for (name, value) in attributes {
-            element.extend([" ", name, "=\"", &escape_value(value, '"'), "\""]);
-        }
-        format!("{element}>{content}</{tag}>")
+    fn pair(&mut self, set_id: &str, name: &str, value: &str) -> String {
+        let id = self.new_id(&format!("{set_id}-{name}"));
+        new_element("nvpair", &id, &[("name", name), ("value", value)], &[])
     }
+
+    /// Returns a valid id like `wanted` that neither the document nor an earlier change uses.
+    fn new_id(&mut self, wanted: &str) -> String {
+        let mut id = self.commands.cluster.free_id(&valid_id(wanted));
+        while self.new_ids.contains(&id) {
+            id = self.commands.cluster.free_id(&format!("{id}-1"));
+        }
+        self.new_ids.push(id.clone());
+        id
+    }
+}
+
+/// Replaces the characters that an id cannot have, as in the node name `db:1`.
+pub(super) fn valid_id(wanted: &str) -> String {
+    wanted.replace(|c: char| !c.is_alphanumeric() && !"-_.".contains(c), "_")
+}
+
+/// Returns the usual id and the attributes of a location constraint that allows or bans a resource on a node.
+pub(super) fn location<'n>(
+    resource: &'n str,
+    node: &'n str,
+    is_allowed: bool,
+) -> (String, [(&'static str, &'n str); 3]) {
+    let (verb, score) = if is_allowed {
+        ("on", "0")
+    } else {
+        ("not-on", "-INFINITY")
+    };
+    let attributes = [("rsc", resource), ("node", node), ("score", score)];
+    (format!("{resource}-{verb}-{node}"), attributes)
+}
+
+/// Returns the XML of an element, with each child on its own lines.
+pub(super) fn new_element<V: AsRef<str>>(
+    tag: &str,
+    id: &str,
+    attributes: &[(&str, V)],
+    children: &[String],
+) -> String {
+    let mut start = format!("<{tag} id=\"{}\"", escape_value(id, '"'));
+    for (name, value) in attributes {
+        start.extend([" ", name, "=\"", &escape_value(value.as_ref(), '"'), "\""]);
+    }
+    if children.is_empty() {
+        return start + "/>";
+    }
+    format!("{start}>\n{}</{tag}>", indented(&children.join("\n")))
+}
+
+fn indented(text: &str) -> String {
+    text.lines().flat_map(|line| ["  ", line, "\n"]).collect()
+}
+
+fn set_id<'s>(set: &'s AttributeSet<'_>) -> &'s str {
+    set.id.as_ref().map_or("options", Attr::as_str)
 }

@@ -2,7 +2,9 @@
 
 use std::cell::OnceCell;
 
+use super::apply::new_element;
 use super::edited::ConfigIndex;
+use super::located::ElementIndex;
 use super::{Change, ChangeTarget, crm, pacemaker, pcs};
 use crate::cib::{Attr, Operation, Primitive, Resource, Scope, ScopedSet};
 use crate::cluster::{Cluster, ClusterResource};
@@ -18,6 +20,7 @@ pub struct Commands<'v, 'c> {
     pub(super) cluster: &'v Cluster<'c>,
     language: Language,
     index: OnceCell<ConfigIndex<'c>>,
+    elements: OnceCell<ElementIndex<'c>>,
     /// The group or clone of each primitive, keyed by the primitive's id.
     containers: OnceCell<HashMap<&'c str, Container<'c>>>,
 }
@@ -74,6 +77,7 @@ impl<'v, 'c> Commands<'v, 'c> {
             cluster,
             language,
             index: OnceCell::new(),
+            elements: OnceCell::new(),
             containers: OnceCell::new(),
         }
     }
@@ -83,8 +87,8 @@ impl<'v, 'c> Commands<'v, 'c> {
         self.language
     }
 
-    /// Returns one shell command line that applies all the changes. For [`Language::Xml`], returns only an element to
-    /// add, if there is one, because other changes are obvious in XML.
+    /// Returns one shell command line that applies all the changes. For [`Language::Xml`], returns only the elements
+    /// or attributes to add, if there are any, because other changes are obvious in XML.
     ///
     /// Returns `None` if the tool cannot make every change, or would change a value other than the effective one.
     pub fn of(&self, changes: &[Change]) -> Option<String> {
@@ -122,7 +126,11 @@ impl<'v, 'c> Commands<'v, 'c> {
             }
         }
         let texts = lines.into_iter().map(CommandLine::into_text);
-        texts.reduce(|all, next| [&all, " && ", &next].concat())
+        let separator = match self.language {
+            Language::Xml => " ",
+            _ => " && ",
+        };
+        texts.reduce(|all, next| [&all, separator, &next].concat())
     }
 
     /// Returns the command for one change. Uses Pacemaker's own tools for [`Language::Xml`], and if crm or pcs cannot
@@ -136,12 +144,17 @@ impl<'v, 'c> Commands<'v, 'c> {
     /// Converts text edits of the XML to changes. Returns an empty list if any edit cannot be expressed as a
     /// [`Change`].
     pub fn changes_by(&self, edits: &[Edit]) -> Vec<Change> {
-        self.index().changes(edits).unwrap_or_default()
+        self.changes_of(edits).unwrap_or_default()
     }
 
     pub(super) fn index(&self) -> &ConfigIndex<'c> {
         self.index
             .get_or_init(|| ConfigIndex::new(self.cluster.cib))
+    }
+
+    pub(super) fn elements(&self) -> &ElementIndex<'c> {
+        self.elements
+            .get_or_init(|| ElementIndex::new(self.cluster.parsed()))
     }
 
     /// Returns whether crm and pcs would change the effective value. They ignore rules and all but the first set, so
@@ -207,7 +220,7 @@ impl<'v, 'c> Commands<'v, 'c> {
 
     /// Returns whether crm and pcs would refuse a change, or do more: they accept no second monitor with the same
     /// interval, and silently delete or rewrite what refers to a removed group or clone.
-    fn has_conflict(&self, change: &Change) -> bool {
+    pub(super) fn has_conflict(&self, change: &Change) -> bool {
         let cluster = self.cluster;
         match change {
             Change::Release { primitives } => self
@@ -246,6 +259,12 @@ impl<'v, 'c> Commands<'v, 'c> {
         inner
             .flat_map(ClusterResource::meta_attributes)
             .any(|set| set.pair(name).is_some())
+    }
+
+    /// Returns the id of the group that has this member, even inside a clone.
+    pub(super) fn group_of(&self, member: &str) -> Option<&'c str> {
+        let parent = self.cluster.container_of(self.cluster.resource(member)?)?;
+        parent.is_group().then(|| parent.id())
     }
 
     pub(super) fn container(&self, primitive: &str) -> Option<Container<'c>> {
@@ -310,20 +329,35 @@ pub(super) fn quote_pair(name: &str, value: &str) -> Option<String> {
     quote_word(&format!("{name}={}", displayable_value(name, value)?))
 }
 
-/// Returns the `<op>` element for a new monitor. Users who edit the XML directly need no snippet for other changes.
+/// Returns the element or the attributes to add. Users who edit the XML directly need no snippet for other changes.
 fn xml_snippet(change: &Change) -> Option<CommandLine> {
-    let Change::Monitor {
-        role,
-        interval,
-        timeout,
-        ..
-    } = change
-    else {
-        return None;
+    let snippet = match change {
+        Change::Monitor {
+            role,
+            interval,
+            timeout,
+            ..
+        } => {
+            let role = role.map_or(String::new(), |role| format!(" role=\"{role}\""));
+            let timeout = timeout.iter().map(|it| format!(" timeout=\"{it}\""));
+            let timeout: String = timeout.collect();
+            format!("<op name=\"monitor\" interval=\"{interval}\"{timeout}{role} .../>")
+        }
+        Change::AddConstraint {
+            tag,
+            id,
+            attributes,
+        } => new_element(tag, id, attributes, &[]),
+        Change::Attributes {
+            tag: "rsc_order" | "rsc_colocation",
+            attributes,
+            ..
+        } => {
+            let pairs = attributes.iter();
+            let pairs: Vec<_> = pairs.map(|(name, it)| format!("{name}=\"{it}\"")).collect();
+            pairs.join(" ")
+        }
+        _ => return None,
     };
-    let role = role.map_or(String::new(), |role| format!(" role=\"{role}\""));
-    let timeout = timeout.iter().map(|it| format!(" timeout=\"{it}\""));
-    let timeout: String = timeout.collect();
-    let element = format!("<op name=\"monitor\" interval=\"{interval}\"{timeout}{role} .../>");
-    Some(element.into())
+    Some(snippet.into())
 }

@@ -1,9 +1,13 @@
 //! Generates crmsh commands. Tested with crmsh 4.4; older versions support all of them except `configure set` for
 //! operations.
 
+use super::apply::{location, new_element, valid_id};
 use super::commands::{self, CommandLine, Commands, Container, displayable_value};
+use super::definition::words::Tool::Crm;
+use super::element::with_element;
+use super::located::CONSTRAINTS;
 use super::pacemaker::{self, cibadmin_modify};
-use super::{Change, ChangeTarget};
+use super::{Change, ChangeTarget, ElementPair, constraint};
 use crate::cluster::BOOTSTRAP_OPTIONS;
 
 pub(super) fn command(commands: &Commands<'_, '_>, change: &Change) -> Option<CommandLine> {
@@ -14,27 +18,9 @@ pub(super) fn command(commands: &Commands<'_, '_>, change: &Change) -> Option<Co
             }
             value_command(commands, among, name, value.as_deref())?
         }
-        Change::Operation { id, name, value } => {
-            let (resource, same) = commands.operation(id)?;
-            let action = match same.as_slice() {
-                [only] => only.action().to_owned(),
-                several => {
-                    // If an action occurs several times, crmsh finds the operation only by the id that it would
-                    // generate itself.
-                    let mut own = several.iter().filter(|operation| operation.id() == id);
-                    let own = own.next()?;
-                    let interval = own.interval.as_ref()?.as_str();
-                    let action = format!("{}.{interval}", own.action());
-                    let usual = format!("{resource}-{}-{interval}", own.action());
-                    Some(action).filter(|_| usual == *id)?
-                }
-            };
-            if resource.contains('.') {
-                return None;
-            }
-            let path = quote_word(&format!("{resource}.{action}.{name}"))?;
-            format!("crm configure set {path} {}", quote_word(value)?)
-        }
+        Change::Operation { id, name, value } => set_operation_option(commands, id, name, value)?,
+        Change::Replace { tag, id, xml } if tag == "op" => replace_operation(commands, id, xml)?,
+        Change::Replace { tag, id, xml } => constraint::replace(commands, Crm, (tag, id), xml)?,
         Change::Monitor {
             resource,
             role,
@@ -48,6 +34,10 @@ pub(super) fn command(commands: &Commands<'_, '_>, change: &Change) -> Option<Co
             let often = quote_word(&format!("{interval}{}", timeout.collect::<String>()))?;
             format!("crm configure monitor {} {often}", resource?)
         }
+        Change::Attributes { tag, id, .. } if CONSTRAINTS.contains(tag) => {
+            let xml = commands.changed_element(tag, id, change)?;
+            constraint::replace(commands, Crm, (tag, id), &xml)?
+        }
         Change::Attributes {
             tag,
             id,
@@ -58,40 +48,26 @@ pub(super) fn command(commands: &Commands<'_, '_>, change: &Change) -> Option<Co
             node,
             allowed,
         } => {
-            let (verb, score) = if *allowed {
-                ("on", "0")
-            } else {
-                ("not-on", "-inf")
-            };
-            let id = quote_word(&format!("{resource}-{verb}-{node}"))?;
-            format!(
-                "crm configure location {id} {} {score}: {}",
-                quote_word(resource)?,
-                quote_word(node)?
-            )
+            let (id, attributes) = location(resource, node, *allowed);
+            let id = commands.cluster.free_id(&valid_id(&id));
+            constraint::add(Crm, &new_element("rsc_location", &id, &attributes, &[]))?
+        }
+        Change::AddConstraint {
+            tag,
+            id,
+            attributes,
+        } => constraint::add(Crm, &new_element(tag, id, attributes, &[]))?,
+        Change::Reorder { member, .. } => {
+            let group = commands.group_of(member)?;
+            let xml = commands.changed_element("group", group, change)?;
+            with_element(&xml, constraint::crm_load)?
         }
         // The resource may be running, in which case crmsh requires `--force`.
         Change::RemoveResource { id } => {
             format!("crm --force configure delete {}", quote_word(id)?)
         }
         Change::RemoveConstraint { id } => format!("crm configure delete {}", quote_word(id)?),
-        Change::Release { primitives } => match commands.container(primitives.first()?)? {
-            Container::Group(group, size) if size > primitives.len() => {
-                let group = quote_word(group)?;
-                let leave = |id: &String| {
-                    Some(format!(
-                        "crm configure modgroup {group} remove {}",
-                        quote_word(id)?
-                    ))
-                };
-                let removals: Vec<_> = primitives.iter().map(leave).collect::<Option<_>>()?;
-                removals.join(" && ")
-            }
-            // Deleting a group or clone keeps its primitives.
-            Container::Group(id, _) | Container::Clone(id) => {
-                format!("crm configure delete {}", quote_word(id)?)
-            }
-        },
+        Change::Release { primitives } => release(commands, primitives)?,
         Change::FenceDevice { node } => format!(
             "crm configure primitive {} stonith:fence_ipmilan params ip=ADDRESS username=USER \
              password=PASSWORD {} op monitor interval=60s",
@@ -100,6 +76,61 @@ pub(super) fn command(commands: &Commands<'_, '_>, change: &Change) -> Option<Co
         ),
     };
     Some(command.into())
+}
+
+fn set_operation_option(
+    commands: &Commands<'_, '_>,
+    id: &str,
+    name: &str,
+    value: &str,
+) -> Option<String> {
+    let (resource, same) = commands.operation(id)?;
+    let own = same.iter().find(|operation| operation.id() == id)?;
+    let mut action = own.action().to_owned();
+    if same.len() > 1 {
+        // If an action occurs several times, crmsh finds the operation only by the id that it would generate itself.
+        let interval = own.interval.as_ref()?.as_str();
+        (id == format!("{resource}-{action}-{interval}")).then_some(())?;
+        action = format!("{action}.{interval}");
+    }
+    if resource.contains('.') {
+        return None;
+    }
+    let path = quote_word(&format!("{resource}.{action}.{name}"))?;
+    Some(format!("crm configure set {path} {}", quote_word(value)?))
+}
+
+/// Returns the command for an operation of which one option differs. crmsh can neither remove an option nor rename an operation.
+fn replace_operation(commands: &Commands<'_, '_>, id: &str, xml: &str) -> Option<String> {
+    let old = commands.elements().find("op", id)?;
+    with_element(old.source().slice(old.span()), |old| {
+        with_element(xml, |new| {
+            match &ElementPair::new(Some(old), Some(new)).new_attributes()?[..] {
+                [(name, value)] if *name != "name" => {
+                    set_operation_option(commands, id, name, value)
+                }
+                _ => None,
+            }
+        })
+    })
+}
+
+fn release(commands: &Commands<'_, '_>, primitives: &[String]) -> Option<String> {
+    match commands.container(primitives.first()?)? {
+        Container::Group(group, size) if size > primitives.len() => {
+            let group = quote_word(group)?;
+            let mut removals = Vec::new();
+            for id in primitives {
+                let id = quote_word(id)?;
+                removals.push(format!("crm configure modgroup {group} remove {id}"));
+            }
+            Some(removals.join(" && "))
+        }
+        // Deleting a group or clone keeps its primitives.
+        Container::Group(id, _) | Container::Clone(id) => {
+            Some(format!("crm configure delete {}", quote_word(id)?))
+        }
+    }
 }
 
 /// Quotes a word for the shell. Returns `None` if crmsh would reject or alter it: crmsh splits its arguments again,
@@ -125,8 +156,14 @@ fn value_command(
         Some(format!("resource {kind} {id}"))
     };
     let holder = match (among, name, value) {
-        // crmsh has no command that removes a cluster option.
-        (ChangeTarget::ClusterOptions, _, None) => {
+        // crmsh has no command that removes a cluster option or a default.
+        (
+            ChangeTarget::ClusterOptions
+            | ChangeTarget::ResourceDefaults
+            | ChangeTarget::OperationDefaults,
+            _,
+            None,
+        ) => {
             return pacemaker::value_command(among, name, None);
         }
         (ChangeTarget::ClusterOptions, _, Some(value)) => {
@@ -150,7 +187,6 @@ fn value_command(
         (ChangeTarget::OperationDefaults, _, Some(value)) => {
             return set_option_command(commands, among, ["op_defaults", "op-options"], name, value);
         }
-        (ChangeTarget::ResourceDefaults | ChangeTarget::OperationDefaults, _, None) => return None,
         // crmsh calls `crm_resource`, which would change the inner resource instead.
         (ChangeTarget::MetaAttributes(id), ..) if commands.is_set_inside(id, name) => return None,
         (ChangeTarget::MetaAttributes(id), ..) => of_resource("meta", id)?,

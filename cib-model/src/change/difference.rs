@@ -99,6 +99,21 @@ impl<'t> ElementPair<'t> {
         objects
     }
 
+    /// Returns the attributes that are added or changed, or `None` if anything else differs.
+    pub(super) fn new_attributes(self) -> Option<Vec<(&'t str, String)>> {
+        let (old, new) = self.before.zip(self.after)?;
+        let mut old_names = old.attributes().map(|(name, _)| name);
+        if self.changed_children().next().is_some()
+            || old_names.any(|name| new.attribute(name).is_none())
+        {
+            return None;
+        }
+        let changed = new
+            .attributes()
+            .filter(|(name, value)| old.attribute(name) != Some(value));
+        Some(changed.map(|(name, it)| (name, it.to_owned())).collect())
+    }
+
     /// Fails if either version has attributes or children other than `id` and the listed ones.
     pub(super) fn allow_only(
         self,

@@ -1,11 +1,13 @@
-//! Indexes the name-value pairs and operations of a configuration by span and id. This converts the XML edits of a fix
-//! to changes, from which crm and pcs commands are generated.
+//! Converts the XML edits of a fix to changes, from which crm and pcs commands are generated. For that, it indexes the
+//! name-value pairs and operations of a configuration by span and id.
 
 use std::collections::HashMap;
 
-use super::{Change, ChangeTarget};
+use super::located::id_of;
+use super::{Change, ChangeTarget, Commands};
 use crate::cib::{Attr, Cib, NvPair, Operation, Scope, ScopedSet};
 use crate::text::{Edit, Span, apply_edits};
+use crate::xml::Node;
 
 /// An index of the attribute sets, name-value pairs and operations in a configuration.
 #[derive(Debug)]
@@ -78,19 +80,6 @@ impl<'c> ConfigIndex<'c> {
         self.operations.get(id).copied()
     }
 
-    /// Converts text edits to changes. Returns `None` if an edit touches anything other than name-value pairs.
-    pub(super) fn changes(&self, mut edits: &[Edit]) -> Option<Vec<Change>> {
-        let mut changes = Vec::new();
-        while let Some(first) = edits.first() {
-            let indexed_pair = self.pair_at(first.span)?;
-            let end = indexed_pair.pair.place.whole.end();
-            let (own, later) = edits.split_at(edits.partition_point(|edit| edit.span.end() <= end));
-            changes.extend(indexed_pair.changes(own)?);
-            edits = later;
-        }
-        Some(changes)
-    }
-
     /// Returns the pair that contains `span`, or that an edit of `span` removes.
     fn pair_at(&self, span: Span) -> Option<&IndexedPair<'c>> {
         let starts_before =
@@ -101,15 +90,69 @@ impl<'c> ConfigIndex<'c> {
     }
 }
 
+impl Commands<'_, '_> {
+    /// Converts text edits to changes. Returns `None` if an edit touches anything other than a name-value pair, a
+    /// constraint or an operation.
+    pub(super) fn changes_of(&self, mut edits: &[Edit]) -> Option<Vec<Change>> {
+        let mut changes = Vec::new();
+        while let Some(first) = edits.first() {
+            let count_within =
+                |whole: Span| edits.partition_point(|edit| edit.span.end() <= whole.end());
+            let count;
+            if let Some(pair) = self.index().pair_at(first.span) {
+                count = count_within(pair.pair.place.whole);
+                changes.extend(pair.changes(&edits[..count])?);
+            } else {
+                let node = self.elements().replaceable_at(first.span)?;
+                count = count_within(node.span());
+                changes.push(element_change(node, &edits[..count])?);
+            }
+            edits = &edits[count..];
+        }
+        Some(changes)
+    }
+}
+
+/// Returns the change that the edits of a constraint or an operation make.
+fn element_change(node: Node<'_, '_>, edits: &[Edit]) -> Option<Change> {
+    let (tag, id) = (node.tag().to_owned(), id_of(node)?);
+    if is_removal(edits, node.span()) {
+        return (tag != "op").then_some(Change::RemoveConstraint { id });
+    }
+    let xml = edited_element(node, edits)?;
+    Some(Change::Replace { tag, id, xml })
+}
+
+/// Returns the text of an element after edits. Returns `None` if one of them is outside of it.
+pub(super) fn edited_element(node: Node<'_, '_>, edits: &[Edit]) -> Option<String> {
+    let place = node.span();
+    let own = edits_within(place, edits);
+    (own.len() == edits.len()).then(|| apply_edits(node.source().slice(place), &own))
+}
+
+fn is_removal(edits: &[Edit], element: Span) -> bool {
+    matches!(edits, [Edit { span, text }] if text.is_empty() && span.start() <= element.start())
+}
+
+/// Returns the edits inside `place`, with spans that are relative to its start.
+fn edits_within(place: Span, edits: &[Edit]) -> Vec<Edit> {
+    let own = edits.iter().filter(|edit| is_within(edit.span, place));
+    let relative = own.map(|edit| Edit {
+        span: Span::new(
+            edit.span.start() - place.start(),
+            edit.span.end() - place.start(),
+        ),
+        text: edit.text.clone(),
+    });
+    relative.collect()
+}
+
 impl IndexedPair<'_> {
     fn changes(&self, edits: &[Edit]) -> Option<Vec<Change>> {
         let Self { among, pair } = self;
         let name = pair.name.as_ref()?;
         let unset = || Change::unset(among.clone(), name.as_str());
-        if let [Edit { span, text }] = edits
-            && text.is_empty()
-            && span.start() <= pair.place.whole.start()
-        {
+        if is_removal(edits, pair.place.whole) {
             return Some(vec![unset()]);
         }
         let value = pair.value.as_ref()?;
@@ -136,16 +179,7 @@ fn is_within(span: Span, place: Span) -> bool {
 /// Returns the value of an attribute after applying the edits inside it. Returns `None` if the edited value contains
 /// XML escapes.
 fn edited_value<T>(attr: &Attr<'_, T>, edits: &[Edit]) -> Option<String> {
-    let place = attr.span();
-    let own = edits.iter().filter(|edit| is_within(edit.span, place));
-    let own = own.map(|edit| Edit {
-        span: Span::new(
-            edit.span.start() - place.start(),
-            edit.span.end() - place.start(),
-        ),
-        text: edit.text.clone(),
-    });
-    let own: Vec<_> = own.collect();
+    let own = edits_within(attr.span(), edits);
     if own.is_empty() {
         return Some(attr.as_str().to_owned());
     }

@@ -2,8 +2,9 @@
 
 use std::fmt;
 
-use crate::cib::{RawElement, RawNode};
-use crate::text::Span;
+use crate::cib::{RawElement, RawNode, parse};
+use crate::text::{SourceFile, Span};
+use crate::value::placeholder::is_unknown;
 
 /// An element or change that a tool or output format cannot express.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -14,6 +15,22 @@ pub struct Inexpressible {
     pub what: String,
     /// The span of the element.
     pub place: Span,
+}
+
+/// Calls `read` with the element in an XML text. Returns `None` if the text is not exactly one element, or has a value that
+/// is masked or a variable.
+pub(super) fn with_element<T>(xml: &str, read: impl FnOnce(Element<'_>) -> Option<T>) -> Option<T> {
+    let source = SourceFile::new("", format!("<configuration>{xml}</configuration>"));
+    let parsed = parse(&source).ok()?;
+    let raw = parsed.raw_configuration()?;
+    let mut attributes = raw.nodes.iter().flat_map(|node| &node.attributes);
+    if attributes.any(|it| is_unknown(it.value.as_str())) {
+        return None;
+    }
+    match Element::root(&raw)?.children().collect::<Vec<_>>()[..] {
+        [only] => read(only),
+        _ => None,
+    }
 }
 
 /// An XML element with its descendants.

@@ -34,6 +34,9 @@ impl Commands<'_, '_> {
                 _ => of_setting(cluster, "", name, None),
             },
             Change::Operation { id, .. } => of_operation(cluster, self.operation(id)?.0),
+            Change::Replace { tag, id, .. } if tag == "op" => {
+                of_operation(cluster, self.operation(id)?.0)
+            }
             Change::Monitor { resource, .. } => of_operation(cluster, resource),
             Change::Attributes {
                 tag: "primitive",

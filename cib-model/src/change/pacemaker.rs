@@ -1,7 +1,7 @@
 //! Generates commands for Pacemaker's own tools, which every cluster has.
 
 use super::commands::{Commands, displayable_value, quote_word};
-use super::{Change, ChangeTarget};
+use super::{Change, ChangeTarget, ElementPair};
 use crate::cib::Attr;
 
 /// Returns the command for a change. Covers the changes that let resources run again.
@@ -33,6 +33,8 @@ pub(super) fn value_command(
     let name = quote_word(name)?;
     let tool = match among {
         ChangeTarget::ClusterOptions => "crm_attribute".to_owned(),
+        ChangeTarget::ResourceDefaults => "crm_attribute --type rsc_defaults".to_owned(),
+        ChangeTarget::OperationDefaults => "crm_attribute --type op_defaults".to_owned(),
         ChangeTarget::NodeAttributes(node) => format!("crm_attribute --node {}", quote_word(node)?),
         ChangeTarget::MetaAttributes(id) => {
             let (id, value) = (quote_word(id)?, value?);
@@ -56,6 +58,19 @@ pub(super) fn cibadmin_modify(
 ) -> Option<String> {
     let element = quote_element(tag, id, attributes)?;
     Some(format!("cibadmin --modify --xml-text {element}"))
+}
+
+/// Returns the `cibadmin` command that turns an element into its new version. Its children must stay as they are.
+pub(super) fn cibadmin_replace(pair: ElementPair<'_>) -> Option<String> {
+    let new = pair.after?;
+    if let Some(attributes) = pair.new_attributes() {
+        return cibadmin_modify(new.tag(), new.id()?, &attributes);
+    }
+    new.allow_children(&[]).ok()?;
+    let attributes = new.attributes().filter(|(name, _)| *name != "id");
+    let attributes: Vec<_> = attributes.map(|(name, it)| (name, it.to_owned())).collect();
+    let element = quote_element(new.tag(), new.id()?, &attributes)?;
+    Some(format!("cibadmin --replace --xml-text {element}"))
 }
 
 pub(super) fn cibadmin_delete(tag: &str, id: &str) -> Option<String> {

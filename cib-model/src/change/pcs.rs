@@ -1,9 +1,12 @@
 //! Generates pcs commands, using the syntax common to pcs 0.10.7 through 0.12. Tested with 0.11.5.
 
+use super::apply::new_element;
 use super::commands::{CommandLine, Commands, Container, quote_pair, quote_word};
+use super::definition::words::Tool::Pcs;
+use super::element::with_element;
+use super::located::CONSTRAINTS;
 use super::pacemaker::{self, cibadmin_modify};
-use super::{Change, ChangeTarget};
-use crate::cib::{Attr, Operation};
+use super::{Change, ChangeTarget, constraint};
 use crate::facts;
 
 pub(super) fn command(commands: &Commands<'_, '_>, change: &Change) -> Option<CommandLine> {
@@ -14,40 +17,32 @@ pub(super) fn command(commands: &Commands<'_, '_>, change: &Change) -> Option<Co
             }
             return value_command(commands, among, name, value.as_deref());
         }
-        Change::Operation { id, name, value } => {
-            let (resource, same) = commands.operation(id)?;
-            // pcs always updates the first operation with a given action.
-            let own = same.first().filter(|operation| operation.id() == id)?;
-            let options = operation_options(own, name, value)?;
-            format!(
-                "{} op {} {options}",
-                update_command(commands, resource)?,
-                quote_word(own.action())?
-            )
+        Change::Operation { id, .. } => {
+            replace_operation(commands, id, &commands.changed_element("op", id, change)?)?
         }
+        Change::Replace { tag, id, xml } if tag == "op" => replace_operation(commands, id, xml)?,
+        Change::Replace { tag, id, xml } => constraint::replace(commands, Pcs, (tag, id), xml)?,
         Change::Monitor {
             resource,
             role,
             interval,
             timeout,
-        } => {
-            let mut options = vec![quote_pair("interval", interval)?];
-            if let Some(timeout) = timeout {
-                options.push(quote_pair("timeout", timeout)?);
-            }
-            options.extend(role.map(|role| format!("role={role}")));
-            let options = options.join(" ");
-            if commands.is_fence_device(resource) {
-                // `stonith op add` is new in 0.11, and `resource op add` refuses fence devices in 0.12.
-                format!(
-                    "{} op monitor {options}",
-                    update_command(commands, resource)?
-                )
-            } else {
-                let resource = quote_word(resource).filter(|_| commands.has_resource(resource))?;
-                format!("pcs resource op add {resource} monitor {options}")
-            }
+        } => add_monitor(commands, resource, *role, interval, timeout.as_deref())?,
+        Change::Attributes { tag, id, .. } if CONSTRAINTS.contains(tag) => {
+            let xml = commands.changed_element(tag, id, change)?;
+            constraint::replace(commands, Pcs, (tag, id), &xml)?
         }
+        Change::AddConstraint {
+            tag,
+            id,
+            attributes,
+        } => constraint::add(Pcs, &new_element(tag, id, attributes, &[]))?,
+        Change::Reorder { member, before } => format!(
+            "pcs resource group add {} {} --before {}",
+            quote_word(commands.group_of(member)?)?,
+            quote_word(member)?,
+            quote_word(before)?
+        ),
         Change::Attributes {
             tag,
             id,
@@ -75,23 +70,7 @@ pub(super) fn command(commands: &Commands<'_, '_>, change: &Change) -> Option<Co
             format!("pcs {} delete {}", noun(commands, id), quote_word(id)?)
         }
         Change::RemoveConstraint { id } => format!("pcs constraint remove {}", quote_word(id)?),
-        Change::Release { primitives } => {
-            let first = primitives.first()?;
-            let all: Vec<_> = primitives
-                .iter()
-                .map(|id| quote_word(id))
-                .collect::<Option<_>>()?;
-            match commands.container(first)? {
-                Container::Group(group, _) => {
-                    format!(
-                        "pcs resource group remove {} {}",
-                        quote_word(group)?,
-                        all.join(" ")
-                    )
-                }
-                Container::Clone(_) => format!("pcs resource unclone {}", quote_word(first)?),
-            }
-        }
+        Change::Release { primitives } => release(commands, primitives)?,
         Change::FenceDevice { node } => format!(
             "pcs stonith create {} fence_ipmilan ip=ADDRESS username=USER password=PASSWORD {} \
              op monitor interval=60s",
@@ -179,35 +158,51 @@ fn update_command(commands: &Commands<'_, '_>, id: &str) -> Option<String> {
     Some(format!("pcs {} update {word}", noun(commands, id)))
 }
 
-/// Returns all options of an operation, with one value changed. All are needed because pcs drops the options that a
-/// command omits.
-fn operation_options(operation: &Operation<'_>, changed: &str, value: &str) -> Option<String> {
-    fn text<T>(attr: Option<&Attr<'_, T>>) -> Option<String> {
-        attr.map(|attr| attr.as_str().to_owned())
+/// Returns the command with all options of the new operation, because pcs drops those that a command omits.
+fn replace_operation(commands: &Commands<'_, '_>, id: &str, xml: &str) -> Option<String> {
+    let (resource, same) = commands.operation(id)?;
+    // pcs always updates the first operation with a given action.
+    let own = same.first().filter(|operation| operation.id() == id)?;
+    let operation = with_element(xml, |new| {
+        (new.attribute("name") == Some(own.action())).then_some(())?;
+        Pcs.operation(new).ok()
+    })?;
+    Some(format!(
+        "{} op {operation}",
+        update_command(commands, resource)?
+    ))
+}
+
+fn add_monitor(
+    commands: &Commands<'_, '_>,
+    resource: &str,
+    role: Option<&str>,
+    interval: &str,
+    timeout: Option<&str>,
+) -> Option<String> {
+    let mut options = vec![quote_pair("interval", interval)?];
+    if let Some(timeout) = timeout {
+        options.push(quote_pair("timeout", timeout)?);
     }
-    let is_whole = operation.meta_attributes.is_empty()
-        && operation.instance_attributes.is_empty()
-        && operation.extra.attributes.is_empty();
-    if !is_whole {
-        return None;
+    options.extend(role.map(|role| format!("role={role}")));
+    let options = options.join(" ");
+    if commands.is_fence_device(resource) {
+        // `stonith op add` is new in 0.11, and `resource op add` refuses fence devices in 0.12.
+        let update = update_command(commands, resource)?;
+        return Some(format!("{update} op monitor {options}"));
     }
-    let mut options = [
-        ("interval", text(operation.interval.as_ref())),
-        ("timeout", text(operation.timeout.as_ref())),
-        ("role", text(operation.role.as_ref())),
-        ("on-fail", text(operation.on_fail.as_ref())),
-        ("enabled", text(operation.enabled.as_ref())),
-        ("start-delay", text(operation.start_delay.as_ref())),
-        ("interval-origin", text(operation.interval_origin.as_ref())),
-        ("record-pending", text(operation.record_pending.as_ref())),
-    ];
-    let own = options.iter_mut().find(|(name, _)| *name == changed)?;
-    own.1 = Some(value.to_owned());
-    let given = options
-        .into_iter()
-        .filter_map(|(name, value)| Some((name, value?)));
-    let words: Option<Vec<_>> = given
-        .map(|(name, value)| quote_pair(name, &value))
-        .collect();
-    words.map(|words| words.join(" "))
+    let resource = quote_word(resource).filter(|_| commands.has_resource(resource))?;
+    Some(format!("pcs resource op add {resource} monitor {options}"))
+}
+
+fn release(commands: &Commands<'_, '_>, primitives: &[String]) -> Option<String> {
+    let ids = primitives.iter().map(|id| quote_word(id));
+    let ids: Vec<_> = ids.collect::<Option<_>>()?;
+    Some(match commands.container(primitives.first()?)? {
+        Container::Group(group, _) => {
+            let group = quote_word(group)?;
+            format!("pcs resource group remove {group} {}", ids.join(" "))
+        }
+        Container::Clone(_) => format!("pcs resource unclone {}", ids.first()?),
+    })
 }

@@ -144,6 +144,17 @@ impl<'s> Edits<'s> {
         queue_insertion(&mut self.siblings, sibling, element);
     }
 
+    /// Moves an element before a sibling. Its text stays as it is.
+    pub(crate) fn move_before(&mut self, place: ElementSpans, sibling: ElementSpans) {
+        let start = sibling.whole.start();
+        let mut text = self.layout.slice(place.whole).to_owned();
+        if let Some(indent) = self.layout.indent(start) {
+            text.extend([self.layout.newline(), indent]);
+        }
+        self.replace(Span::new(start, start), text);
+        self.remove(place);
+    }
+
     /// Removes an element, and also its line if nothing else is on it.
     pub fn remove(&mut self, place: ElementSpans) {
         let span = place.whole;

@@ -73,6 +73,8 @@ pub struct Inequality {
     pub optional: &'static [Timer],
     /// The time that may be missing without harm in most clusters.
     pub tolerance: Duration,
+    /// The percentage that a suggested value adds to the required one.
+    pub(crate) margin: u64,
     /// How certain the harm is.
     pub harm: Harm,
     /// What happens if `longer` is too short: lower case, no full stop.

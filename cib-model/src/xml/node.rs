@@ -15,6 +15,12 @@ pub(crate) struct Node<'d, 'a> {
     tag: &'a str,
 }
 
+impl std::fmt::Debug for Node<'_, '_> {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "<{}>", self.tag)
+    }
+}
+
 /// An untyped XML attribute with its spans.
 pub(crate) struct RawAttr<'a> {
     /// The attribute name, including any namespace prefix.

@@ -10,6 +10,7 @@ use crate::context::Context;
 use crate::finding::Finding;
 use crate::severity::Severity;
 use crate::shared::agents::lower_for_copy;
+use crate::shared::constraints::Dependency;
 
 /// The aspect of a dependency that no constraint enforces.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -59,6 +60,23 @@ pub(crate) fn constraint_ends<'v, 'c>(
     } else {
         [dependent, provider]
     }
+}
+
+/// Returns what a new constraint for a need connects. `None` if both resources are in one group or clone.
+pub(crate) fn dependency<'d, 'c>(
+    cluster: &'d Cluster<'c>,
+    need: &Need<'d, 'c>,
+) -> Option<Dependency<'d, 'c>> {
+    let (dependent, provider) = (need.dependent(), need.provider());
+    let is_apart = !cluster
+        .outermost(dependent)
+        .is(&cluster.outermost(provider));
+    is_apart.then_some(Dependency {
+        cluster,
+        dependent,
+        provider,
+        is_promoted: need.is_promoted,
+    })
 }
 
 /// Returns a finding if the dependency needs a promoted instance, but the provider is not promotable. No constraint can

@@ -7,6 +7,13 @@ use cib_model::value::Duration;
 
 use crate::severity::Severity;
 
+/// Returns whether the lack of a recurring monitor is an oversight: the author has neither disabled one, nor chosen `interval=0`.
+pub(crate) fn is_forgotten<'c>(cluster: &Cluster<'c>, resource: &ResolvedPrimitive<'c>) -> bool {
+    let mut operations = cluster.operations(resource).into_iter();
+    unmonitored_severity(cluster, resource) == Severity::Warning
+        && !operations.any(|it| it.action() == "monitor" && it.is_off())
+}
+
 /// Returns the severity of a missing recurring monitor: an info if the author chose `interval=0`.
 pub(crate) fn unmonitored_severity<'c>(
     cluster: &Cluster<'c>,

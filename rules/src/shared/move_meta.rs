@@ -59,3 +59,11 @@ fn is_unconditional_and_unshared(cluster: &Cluster<'_>, set: &AttributeSet<'_>) 
     let is_shared = id.is_some_and(|id| cluster.refers_to(id.as_str()));
     set.rules.is_empty() && set.id_ref.is_none() && !is_shared
 }
+
+/// Returns whether a setting can stop a resource or end its management, so that only the user may make it take effect.
+pub(crate) fn suspends(name: &str) -> bool {
+    matches!(
+        name,
+        "target-role" | "is-managed" | "maintenance" | "enabled"
+    )
+}

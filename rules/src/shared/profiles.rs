@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 
+use cib_model::change::{Change, ChangeTarget};
 use cib_model::cib::Setting;
 use cib_model::cluster::{ClusterResource, SapRole};
 use cib_model::facts::{self, Advice, AdvisedConstraint, Given, Layer, Topic};
@@ -32,6 +33,8 @@ pub(crate) struct Recommendation<T: 'static> {
     pub(crate) profile: &'static str,
     /// The team's value, which replaces that of the row.
     overridden: Option<ProfileOverride>,
+    /// A higher value than the recommended one, which other timeouts need.
+    pub(crate) raised: Option<String>,
 }
 
 impl<'c> Recommendations<'c> {
@@ -81,6 +84,7 @@ impl<'c> Recommendations<'c> {
                         selector,
                         profile,
                         overridden: overridden.cloned(),
+                        raised: None,
                     },
                 );
                 match best.get_mut(&key) {
@@ -112,6 +116,7 @@ impl<'c> Recommendations<'c> {
                 selector,
                 profile,
                 overridden: None,
+                raised: None,
             })
         });
         holding.collect()
@@ -209,6 +214,23 @@ impl Recommendation<Advice> {
         (!self.row.unset).then_some(expectation)
     }
 
+    /// Returns the value to advise, or `None` if the setting should be absent.
+    pub(crate) fn wanted_value(&self) -> Option<String> {
+        let Expectation {
+            min, max, one_of, ..
+        } = self.expectation()?;
+        let recommended = min.or(max).or(one_of.into_iter().next());
+        Some(self.raised.clone().or(recommended).unwrap_or_default())
+    }
+
+    /// Returns the change that gives the setting with this name the advised value.
+    pub(crate) fn change(&self, among: ChangeTarget, name: &str) -> Change {
+        match self.wanted_value() {
+            Some(value) => Change::set(among, name, value),
+            None => Change::unset(among, name),
+        }
+    }
+
     /// Returns whether `value` meets the recommendation. An invalid value does not.
     pub(crate) fn is_met_by(&self, value: &str) -> bool {
         self.expectation()
@@ -252,13 +274,8 @@ impl Recommendation<Advice> {
 
     fn finding(&self, subject: Subject, name: &str, state: &str, span: Span) -> Finding {
         let (profile, wanted, given) = (self.profile, self.describe_value(), &self.row.given);
-        let action = match self.expectation() {
-            Some(Expectation {
-                min, max, one_of, ..
-            }) => {
-                let value = min.or(max).or(one_of.into_iter().next());
-                format!("set {name} to {}", quote_value(&value.unwrap_or_default()))
-            }
+        let action = match self.wanted_value() {
+            Some(value) => format!("set {name} to {}", quote_value(&value)),
             None => format!("remove {name}"),
         };
         let (demand, help) = match &self.overridden {

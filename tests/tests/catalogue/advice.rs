@@ -214,8 +214,8 @@ fn advice_about_parameters_works() {
     let timeout = pair("stonith-timeout", "2s");
     assert_advice_works(
         &[("<!--option-->", &timeout)],
-        "set `stonith-timeout` to `60`",
-        &[("\"2s\"", "\"60\"")],
+        "set `stonith-timeout` to at least 70s",
+        &[("\"2s\"", "\"70s\"")],
     );
 }
 

@@ -266,13 +266,21 @@ fn fixes_resolve_their_finding_and_add_none() {
                 let Some(fix) = report.findings().find_map(|finding| finding.fix.as_ref()) else {
                     continue;
                 };
-                assert!(example.files.is_empty(), "{title}: fixes see one file only");
                 assert!(!fix.edits.is_empty() && !fix.has_secret, "{title}");
                 let source = &sources[0];
                 let expected = apply_fix(fix, source.text());
+                // `Linter::fix` sees one file, so apply the edits here.
+                if !example.files.is_empty() {
+                    let mut fixed = vec![source.with_text(expected)];
+                    fixed.extend(sources[1..].iter().map(|it| it.with_text(it.text())));
+                    let left = lint(rule, example, &fixed).findings().count();
+                    assert_eq!(left, 0, "{title}: still found");
+                    continue;
+                }
                 let fixed = linter(ALL, example).fix(source, fix.safety);
                 if fix.safety == Safety::Manual {
-                    assert_eq!(fixed.source.text(), source.text(), "{title}");
+                    let is_applied = fixed.applied.iter().any(|it| it.rule.id == rule.id);
+                    assert!(!is_applied, "{title}");
                     continue;
                 }
                 count += 1;

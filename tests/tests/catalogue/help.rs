@@ -36,6 +36,15 @@ fn disagreement(advice: &str, command: &str) -> Option<&'static str> {
         return Some("the command only removes something");
     }
     let first_name = |start| step.strip_prefix(start)?.split('`').next();
+    // A new definition of an operation or constraint removes what it omits.
+    let is_operation = command.contains(" op ") && !command.contains(" op defaults ");
+    let is_definition = is_operation || command.starts_with("cibadmin --replace");
+    if let Some(name) =
+        first_name("remove `").filter(|_| is_definition && !step.contains(", or write "))
+    {
+        let is_kept = command.contains(name.trim_end_matches('>'));
+        return is_kept.then_some("the definition keeps that name");
+    }
     // With several choices, the command may follow any of them.
     if step.contains(" or ") && !only_removes {
         let mut names = step
@@ -61,6 +70,10 @@ fn detects_commands_that_contradict_their_help() {
         ("did you mean `node1`?", "pcs constraint remove ban"),
         ("remove `is-managed` from `vip`", "pcs resource manage vip"),
         ("remove `method`", "pcs stonith update f method=onoff"),
+        (
+            "remove `role`",
+            "pcs resource update a op start role=Started",
+        ),
         ("write `30`", "pcs stonith update f timeout=20"),
         ("set `notify`, or set `ordered`", "pcs resource meta db x=1"),
     ] {

@@ -1,6 +1,6 @@
 //! Applies suggested commands with the real crmsh and pcs, and fixes, to the examples of the rules and to real clusters.
 //!
-//! The finding must be gone, a command must change only what it names, and `crm_simulate` must have no action on a service
+//! The finding must be gone, a command must do what the fix does and change only what it names, and `crm_simulate` must have no action on a service
 //! that was not announced. [`super::diff`] describes the program that runs `crm_simulate`.
 
 #![expect(
@@ -34,7 +34,7 @@ use crate::diff;
 /// examples have, so the wrappers force the change as a user would.
 const TOOL_WRAPPERS: &str = r#"
 pcs() { command pcs -f "$CIB_file" "$@" || command pcs --force -f "$CIB_file" "$@"; }
-crm() { command crm "$@" || command crm --force "$@"; }
+crm() { input=$(cat); echo "$input" | command crm "$@" || echo "$input" | command crm --force "$@"; }
 "#;
 
 struct Trials {
@@ -253,6 +253,14 @@ fn check_result(case: &Case, suggestion: &Suggestion, after: &str) -> Result<(),
     let is_a_step = suggestion.command.contains("ip=ADDRESS") && remaining == before;
     if remaining >= before && !is_a_step {
         return Err(format!("leaves {remaining} of {before} findings"));
+    }
+    // pcs chooses the id of a new constraint.
+    let mut from_fix = suggestion
+        .fixed
+        .iter()
+        .flat_map(|it| differences(it, after));
+    if let Some(difference) = from_fix.find(|(_, kind, _)| *kind != ChangeKind::Renamed) {
+        return Err(format!("differs from the fix in {difference:?}"));
     }
     // A group or clone disappears with its last member.
     let releases = ["unclone", "group remove", "modgroup", "configure delete"]

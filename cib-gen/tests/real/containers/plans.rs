@@ -27,7 +27,7 @@ const CHANGES: [&str; 14] = [
 ];
 
 /// Returns the starts and stops that the comments of a plan announce, such as `one start a`.
-fn announced(plan: &str) -> BTreeSet<String> {
+pub(super) fn announced(plan: &str) -> BTreeSet<String> {
     let mut actions = BTreeSet::new();
     for line in plan.lines().filter_map(|line| line.strip_prefix("#   ")) {
         match line.split([' ', ':']).collect::<Vec<_>>()[..] {

@@ -17,9 +17,13 @@ pub(super) fn partition_disjoint(
         .partition(|candidate| taken.try_claim(&candidate.fix.edits))
 }
 
-/// The spans that the selected fixes will change. They never overlap.
 #[derive(Default)]
-struct ClaimedSpans(BTreeSet<Span>);
+struct ClaimedSpans {
+    /// The spans that the selected fixes will change. They never overlap.
+    spans: BTreeSet<Span>,
+    /// The ids of the elements that they add.
+    ids: BTreeSet<String>,
+}
 
 impl ClaimedSpans {
     fn try_claim(&mut self, edits: &[Edit]) -> bool {
@@ -27,25 +31,33 @@ impl ClaimedSpans {
         let adds_sibling = |edit: &Edit| {
             edit.span.is_empty()
                 && edit.text.trim_start().starts_with('<')
-                && self.0.contains(&edit.span)
+                && self.spans.contains(&edit.span)
         };
-        let is_free = edits
-            .iter()
-            .all(|edit| adds_sibling(edit) || !self.overlaps(edit.span));
+        // Two fixes that add the same set or pair must take turns: the second one then changes what the first has added.
+        let ids = edits.iter().filter_map(|edit| first_id(&edit.text));
+        let is_free = ids.clone().all(|id| !self.ids.contains(id))
+            && edits
+                .iter()
+                .all(|edit| adds_sibling(edit) || !self.overlaps(edit.span));
         if is_free {
-            self.0.extend(edits.iter().map(|edit| edit.span));
+            self.spans.extend(edits.iter().map(|edit| edit.span));
+            self.ids.extend(ids.map(str::to_owned));
         }
         is_free
     }
 
     fn overlaps(&self, span: Span) -> bool {
         let up_to = Span::new(span.end(), u32::MAX);
-        let mut near = self.0.range(..=up_to).rev();
+        let mut near = self.spans.range(..=up_to).rev();
         // The spans are disjoint, so the one that starts last also ends last.
         near.by_ref()
             .take_while(|taken| taken.end() >= span.start())
             .any(|taken| spans_overlap(*taken, span))
     }
+}
+
+fn first_id(xml: &str) -> Option<&str> {
+    xml.split_once(" id=\"")?.1.split('"').next()
 }
 
 /// Returns whether two spans share a byte. An insertion also overlaps any span that it touches, because the order of

@@ -36,6 +36,7 @@ pub(super) fn chain<'c>(
         chain: TimeoutChain {
             values: Vec::new(),
             missing: Vec::new(),
+            latent: Vec::new(),
         },
     };
     collector.corosync(companions);
@@ -198,8 +199,10 @@ impl<'c> Collector<'_, 'c> {
             .value("SBD_DELAY_START")
             .map(|it| (config.file, it.span));
         self.add(Timer::StartDelay, name, delay, location).location = location.or(start);
-        if delay > Duration::ZERO {
-            self.sbd_start(config.host, location, hosts);
+        let first = self.chain.values.len();
+        self.sbd_start(config.host, location, hosts);
+        if delay == Duration::ZERO {
+            self.chain.latent.extend(self.chain.values.drain(first..));
         }
     }
 

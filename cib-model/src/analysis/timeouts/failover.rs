@@ -37,7 +37,8 @@ pub fn worst_failover<'c>(
     let fencing = members.map(|node| fencing_time(cluster, node, watchdog, companions));
     let fencing = fencing
         .collect::<Option<Vec<_>>>()
-        .and_then(|it| it.into_iter().max());
+        .and_then(|it| it.into_iter().max())
+        .filter(|_| !gives_up_before_delivery(chain));
     let pause = read::<Duration>(cluster.option("transition-delay")).unwrap_or(Duration::ZERO);
     let recovery = cluster.knows_constraints().then(|| {
         cluster
@@ -50,6 +51,14 @@ pub fn worst_failover<'c>(
         fencing,
         recovery: recovery.flatten().map(|it| it.plus(pause)),
     }
+}
+
+/// Returns whether fencing times out before SBD has delivered its message, so that it never ends.
+fn gives_up_before_delivery(chain: &TimeoutChain<'_>) -> bool {
+    chain.links().iter().any(|link| {
+        let mut terms = link.terms.iter();
+        terms.any(|term| term.timer == Timer::Delivery && link.longer.value < term.value)
+    })
 }
 
 fn fencing_time<'c>(

@@ -112,6 +112,22 @@ impl<'c> Cluster<'c> {
         companions: &Companions<'_>,
         skip: impl Fn(&StepDevice<'_, 'c>) -> bool,
     ) -> Option<NodeFencing<'_, 'c>> {
+        if self.has_direct_device(node, companions, &skip) {
+            return None;
+        }
+        let fencing = self.fencing_with(node, companions);
+        let mut devices = fencing.steps.iter().flat_map(|step| &step.devices);
+        let is_unfenceable = fencing.verdict.can_be_fenced() == Some(false) && !devices.any(skip);
+        is_unfenceable.then_some(fencing)
+    }
+
+    /// Returns whether a node has no levels, and a device that may work or for which `skip` is true.
+    fn has_direct_device(
+        &self,
+        node: &ClusterNode<'c>,
+        companions: &Companions<'_>,
+        skip: impl Fn(&StepDevice<'_, 'c>) -> bool,
+    ) -> bool {
         let ends_search = |device: &FenceDevice<'c>| {
             let device = self.step_device(device.id(), device.span(), Some(device), node, false);
             let works = device.is_usable() != Some(false)
@@ -119,19 +135,10 @@ impl<'c> Cluster<'c> {
                 && !device.connects_to(node, companions);
             works || skip(&device)
         };
-        let has_no_levels = self
-            .levels_for(node)
-            .is_some_and(|levels| levels.is_empty());
-        if self.fencing_enabled() != Some(false)
-            && has_no_levels
+        let levels = self.levels_for(node);
+        self.fencing_enabled() != Some(false)
+            && levels.is_some_and(|levels| levels.is_empty())
             && self.iter_possible_devices(&node.name).any(ends_search)
-        {
-            return None;
-        }
-        let fencing = self.fencing_with(node, companions);
-        let mut devices = fencing.steps.iter().flat_map(|step| &step.devices);
-        let is_unfenceable = fencing.verdict.can_be_fenced() == Some(false) && !devices.any(skip);
-        is_unfenceable.then_some(fencing)
     }
 
     /// Analyzes how a node is fenced.
@@ -259,10 +266,28 @@ impl<'c> Cluster<'c> {
     }
 }
 
+/// The size of the largest supported cluster. Each node can take as long as there are devices.
+const MAX_NODES: usize = 32;
+
+/// Returns nodes that cannot be fenced, apart from leftover entries. The search ends when a whole cluster of nodes is
+/// unfenceable or undecided, so a very large cluster can have more.
+pub fn first_unfenceable_nodes<'v, 'c>(
+    cluster: &'v Cluster<'c>,
+    companions: &Companions<'_>,
+) -> Vec<NodeFencing<'v, 'c>> {
+    let nodes = cluster.nodes().unwrap_or_default().iter();
+    nodes
+        .filter(|node| node.kind != NodeKind::Leftover)
+        .filter(|node| !cluster.has_direct_device(node, companions, |_| false))
+        .map(|node| cluster.fencing_with(node, companions))
+        .filter(|fencing| fencing.verdict.can_be_fenced() != Some(true))
+        .take(MAX_NODES)
+        .filter(|fencing| fencing.verdict.can_be_fenced() == Some(false))
+        .collect()
+}
+
 /// Returns nodes with the verdict [`FencingVerdict::Undecided`]. In a very large cluster, there can be more.
 pub fn undecided_nodes<'v>(cluster: &'v Cluster<'_>, companions: &Companions<'_>) -> Vec<&'v str> {
-    /// The size of the largest supported cluster. Each node can take as long as there are devices.
-    const MAX_NODES: usize = 32;
     if cluster.fencing_enabled() == Some(false) {
         return Vec::new();
     }

@@ -56,6 +56,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let mut reported = HashSet::new();
@@ -100,7 +105,7 @@ fn check(cx: &mut Context<'_>) {
                 })
                 .related(clone.span(), "has no `interleave`")
                 .help("set `interleave=true`, or `interleave=false` if this is intended")
-                .change(Change::set(
+                .fix_by(Change::set(
                     ChangeTarget::MetaAttributes(clone.id().to_owned()),
                     "interleave",
                     "true",

@@ -52,6 +52,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let mut reported = HashSet::default();
@@ -75,7 +80,7 @@ fn check(cx: &mut Context<'_>) {
         let finding = Finding::for_resource(&clone, span, message)
             .related(member.span(), "requires `notify=true`")
             .help("set `notify=true` on the clone")
-            .change(Change::set(
+            .fix_by(Change::set(
                 ChangeTarget::MetaAttributes(clone.id().to_owned()),
                 "notify",
                 "true",

@@ -1,11 +1,11 @@
 //! `promoted-instance-unmonitored`: a promoted instance without a monitor
 
-use cib_model::Version;
 use cib_model::change::Change;
 use cib_model::cib::Operation;
 use cib_model::value::{Duration, Role};
 
 use crate::prelude::*;
+use crate::shared::constraints::promoted_role;
 
 pub(crate) const RULE: Rule = Rule {
     id: "promoted-instance-unmonitored",
@@ -56,8 +56,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-/// The release that introduced the role names `Promoted` and `Unpromoted`.
-const NEW_ROLE_NAMES_SINCE: Version = Version::new(2, 1, 0);
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
@@ -83,18 +85,13 @@ fn check(cx: &mut Context<'_>) {
             "the resource {} has no monitor for the role Promoted: its promoted instance is not monitored",
             quote_value(resource.id())
         );
-        let role = if cluster.version < NEW_ROLE_NAMES_SINCE {
-            "Master"
-        } else {
-            "Promoted"
-        };
         cx.report(
             Finding::for_resource(resource, resource.span(), message)
                 .related(monitor.place.tag, "runs only for unpromoted instances")
                 .help("add a monitor for this role, with its own interval")
-                .change(Change::Monitor {
+                .fix_by(Change::Monitor {
                     resource: resource.id().to_owned(),
-                    role: Some(role),
+                    role: Some(promoted_role(cluster)),
                     interval: monitor.period().plus(Duration::from_seconds(1)).to_string(),
                     timeout: monitor.timeout.as_ref().map(|it| it.as_str().to_owned()),
                 }),

@@ -74,6 +74,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let needs = cx.needs();
@@ -129,7 +134,8 @@ fn check(cx: &mut Context<'_>) {
         cx.report(
             Finding::for_resource(&clone, several.value.span(), message)
                 .related(span, "for one node at a time")
-                .help(format!("set `{}` to 1", several.name)),
+                .help(format!("set `{}` to 1", several.name))
+                .fix_by_setting(cluster, &several, "1"),
         );
     }
 }

@@ -1,7 +1,8 @@
 //! `unpromoted-instance-unmonitored`: instances that are not promoted have no monitor
 
+use cib_model::change::Change;
 use cib_model::cib::Operation;
-use cib_model::value::Role;
+use cib_model::value::{Duration, Role};
 
 use crate::prelude::*;
 
@@ -54,6 +55,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for resource in cluster.resources() {
@@ -82,7 +88,13 @@ fn check(cx: &mut Context<'_>) {
         cx.report(
             Finding::for_resource(resource, resource.span(), message)
                 .related(first.place.tag, "runs only for the promoted instance")
-                .help("add a monitor without a role and with its own interval"),
+                .help("add a monitor without a role and with its own interval")
+                .fix_by(Change::Monitor {
+                    resource: resource.id().to_owned(),
+                    role: None,
+                    interval: first.period().plus(Duration::from_seconds(1)).to_string(),
+                    timeout: first.timeout.as_ref().map(|it| it.as_str().to_owned()),
+                }),
         );
     }
 }

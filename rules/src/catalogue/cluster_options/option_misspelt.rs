@@ -1,5 +1,8 @@
 //! `option-misspelt`: the name of a cluster option is misspelt
 
+use cib_model::cib::Attr;
+use cib_model::value::{Boolean, Scalar as _};
+
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -79,11 +82,20 @@ fn check(cx: &mut Context<'_>) {
         let mut finding = Finding::new(subject, name.span(), message)
             .help(format!("did you mean `{}`?", meant.name));
         if setting.is_none() {
-            // Activating the ignored value could disable fencing or stop all resources, so the user must decide.
+            // A switch could turn fencing on or off, or stop all resources, so the user must decide.
+            let value = pair.value.as_ref().map_or("", Attr::as_str);
+            let is_switch = Boolean::read(value).is_ok()
+                || value == "ignore"
+                || meant.name.ends_with("watchdog-timeout");
+            let safety = if is_switch {
+                Safety::Manual
+            } else {
+                Safety::Unsafe
+            };
             let mut edits = cluster.edits();
             edits.set(name, meant.name);
             let title = format!("write `{}`", meant.name);
-            finding = finding.fix(Fix::new(Safety::Manual, title, edits));
+            finding = finding.fix(Fix::new(safety, title, edits));
         }
         cx.report(finding);
     }

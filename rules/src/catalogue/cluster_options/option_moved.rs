@@ -1,7 +1,8 @@
 //! `option-moved`: a former cluster option that is now a default
 
 use cib_model::analysis::{RetiredOption, UpgradeEffect};
-use cib_model::cib::{Attr, AttributeSet, Edits, ElementSpans, NvPair, RscDefaults};
+use cib_model::change::{Change, ChangeTarget};
+use cib_model::cib::AttributeSet;
 use cib_model::{Cluster, Version};
 
 use crate::prelude::*;
@@ -77,27 +78,15 @@ struct Destination<'c> {
     name: &'static str,
     value: &'c str,
     /// The spans and nvsets of the section, or `None` if the document lacks it.
-    present: Option<(ElementSpans, &'c [AttributeSet<'c>])>,
+    present: Option<&'c [AttributeSet<'c>]>,
 }
 
 fn check(cx: &mut Context<'_>) {
-    let mut created = Vec::new();
     for option in cx.retired_options() {
-        let Some(destination) = Destination::for_retired_option(cx.cluster, &option) else {
-            continue;
-        };
-        let mut finding = finding(&option, &destination);
-        // If several options need a new set, only the first gets a fix, so that the set is created once.
-        let brings_set = destination.unconditional_sets().next().is_none();
-        let is_first = !(brings_set && created.contains(&destination.section));
-        let fix = move_option_fix(cx.cluster, &option, &destination);
-        if let Some(fix) = fix.filter(|_| is_first) {
-            finding = finding.fix(fix);
+        if let Some(destination) = Destination::for_retired_option(cx.cluster, &option) {
+            let finding = finding(&option, &destination);
+            cx.report(add_changes(cx.cluster, finding, &option, &destination));
         }
-        if brings_set {
-            created.push(destination.section);
-        }
-        cx.report(finding);
     }
 }
 
@@ -144,44 +133,36 @@ fn finding(option: &RetiredOption<'_>, to: &Destination<'_>) -> Finding {
     }
 }
 
-/// Builds the fix that moves the option. Returns `None` if its set has a rule, which the user must handle.
-fn move_option_fix(
+/// Adds the changes that move the option, or remove it if the default exists. An option with a rule stays.
+fn add_changes(
     cluster: &Cluster<'_>,
+    finding: Finding,
     option: &RetiredOption<'_>,
     to: &Destination<'_>,
-) -> Option<Fix> {
+) -> Finding {
     if !option.set.rules.is_empty() {
-        return None;
+        return finding;
     }
-    let mut edits = cluster.edits();
-    edits.remove(option.pair.place);
+    let removal = Change::unset(ChangeTarget::ClusterOptions, option.name.as_str());
+    let mut finding = finding.fix_by(removal);
     if to
         .unconditional_sets()
         .any(|set| set.pair(to.name).is_some())
     {
-        return Some(Fix::new(Safety::Unsafe, "remove the option", edits));
+        return finding;
     }
-    let pair = NvPair {
-        id: option.pair.id.clone(),
-        name: Some(Attr::new(to.name)),
-        value: Some(Attr::new(to.value)),
-        ..NvPair::default()
-    };
-    match to.unconditional_sets().next() {
-        Some(set) => edits.append(set.place, pair.to_xml("nvpair")),
-        None => to.append_set(cluster, pair, &mut edits)?,
-    }
-    let read = option
+    let is_read = option
         .retired
         .removed
         .is_none_or(|removed| cluster.version < removed);
-    let safety = if read && option.retired.new_value.is_none() {
-        Safety::Safe
-    } else {
-        Safety::Unsafe
+    if is_read && option.retired.new_value.is_none() {
+        finding.safety_of_changes = Some(Safety::Safe);
+    }
+    let among = match to.section {
+        "op_defaults" => ChangeTarget::OperationDefaults,
+        _ => ChangeTarget::ResourceDefaults,
     };
-    let title = format!("set `{}` in `{}`", to.name, to.section);
-    Some(Fix::new(safety, title, edits))
+    finding.fix_by(Change::set(among, to.name, to.value))
 }
 
 impl<'c> Destination<'c> {
@@ -191,10 +172,10 @@ impl<'c> Destination<'c> {
         let written = option.pair.value.as_ref()?.as_str();
         let present = if section == "op_defaults" {
             let section = configuration.op_defaults.as_ref();
-            section.map(|section| (section.place, &section.meta_attributes[..]))
+            section.map(|section| &section.meta_attributes[..])
         } else {
             let section = configuration.rsc_defaults.as_ref();
-            section.map(|section| (section.place, &section.meta_attributes[..]))
+            section.map(|section| &section.meta_attributes[..])
         };
         Some(Self {
             section,
@@ -206,36 +187,7 @@ impl<'c> Destination<'c> {
 
     /// Returns the sets of the section that have no rule and are not references.
     fn unconditional_sets(&self) -> impl Iterator<Item = &'c AttributeSet<'c>> {
-        let sets = self.present.into_iter().flat_map(|(_, sets)| sets);
+        let sets = self.present.into_iter().flatten();
         sets.filter(|set| set.rules.is_empty() && set.id_ref.is_none())
-    }
-
-    /// Appends a new set that contains `pair`. Returns `None` if the document is a fragment that cannot contain it.
-    fn append_set(
-        &self,
-        cluster: &Cluster<'c>,
-        pair: NvPair<'c>,
-        edits: &mut Edits<'_>,
-    ) -> Option<()> {
-        let set = AttributeSet {
-            id: Some(Attr::new(
-                cluster.free_id(&format!("{}-options", self.section)),
-            )),
-            pairs: vec![pair],
-            ..AttributeSet::default()
-        };
-        let configuration = cluster.cib.configuration.as_ref()?;
-        match self.present {
-            Some((place, _)) => edits.append(place, set.to_xml("meta_attributes")),
-            None if configuration.place.whole.is_none() => return None,
-            None => {
-                let section = RscDefaults {
-                    meta_attributes: vec![set],
-                    ..RscDefaults::default()
-                };
-                edits.append(configuration.place, section.to_xml(self.section));
-            }
-        }
-        Some(())
     }
 }

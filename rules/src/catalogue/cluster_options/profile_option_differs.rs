@@ -1,9 +1,13 @@
 //! `profile-option-differs`: a cluster option differs from the recommendation of the vendor
 
+use cib_model::change::ChangeTarget;
+use cib_model::cib::Attr;
 use cib_model::facts::Topic;
+use cib_model::{Cluster, Span};
 
 use crate::prelude::*;
 use crate::shared::profiles::Recommendations;
+use crate::shared::timeouts::{TimeoutAdvice, chain_name};
 
 pub(crate) const RULE: Rule = Rule {
     id: "profile-option-differs",
@@ -54,38 +58,56 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let Some(recommendations) = Recommendations::new(cx) else {
         return;
     };
-    for advice in recommendations.for_topic(Topic::Option) {
-        let name = advice.row.name;
-        let setting = cluster.option(name);
-        let setting = setting.or_else(|| cluster.private_option(name));
-        let subject = |name: &str| Subject::new("option", name);
-        match setting {
-            Some(setting) if advice.is_violated_by(&setting) => {
-                let shown_name = quote_value(setting.name);
-                let value = setting.value;
-                cx.report(advice.violation_finding(
-                    subject(setting.name),
-                    &shown_name,
-                    value.as_str(),
-                    value.span(),
-                ));
-            }
-            None if advice.must_be_set() => {
-                let configuration = cluster.cib.configuration.as_ref();
-                let section = configuration.and_then(|it| it.crm_config.as_ref());
-                let Some(section) = section else { continue };
-                let set = cluster.bootstrap_options();
-                let set = set.or_else(|| section.property_sets.first());
-                let id = set.and_then(|set| set.id.as_ref());
-                let span = id.map_or(section.place.tag, cib_model::cib::Attr::span);
-                cx.report(advice.unset_finding(subject(name), &quote_value(name), span));
-            }
-            _ => {}
+    let timeouts = TimeoutAdvice::new(cx);
+    for mut advice in recommendations.for_topic(Topic::Option) {
+        let recommended = advice.row.name;
+        let setting = cluster.option(recommended);
+        let setting = setting.or_else(|| cluster.private_option(recommended));
+        let name = setting.map_or(recommended, |it| it.name);
+        let timeout = chain_name(cluster, recommended);
+        if let Some(timeout) = &timeout {
+            advice.raised = timeouts.above_recommended(timeout).map(|it| it.to_string());
         }
+        let (subject, quoted) = (Subject::new("option", name), quote_value(name));
+        let mut finding = match (setting, options_span(cluster)) {
+            (Some(setting), _) if advice.is_violated_by(&setting) => {
+                let value = setting.value;
+                advice.violation_finding(subject, &quoted, value.as_str(), value.span())
+            }
+            (None, Some(span)) if advice.must_be_set() => {
+                advice.unset_finding(subject, &quoted, span)
+            }
+            _ => continue,
+        };
+        let change = advice.change(ChangeTarget::ClusterOptions, name);
+        cx.report(match timeout {
+            // `timeout-chain-broken` has the fix for a timeout that is too short for the chain too.
+            Some(timeout) => {
+                finding.help = finding.help.map(|own| timeouts.help(&timeout, own));
+                finding.fix_if(timeouts.is_independent(&timeout), change)
+            }
+            // Enabling fencing is a decision.
+            None => finding.fix_if(recommended != "stonith-enabled", change),
+        });
     }
+}
+
+/// Returns the place for a missing option, or `None` if the document has no section for options.
+fn options_span(cluster: &Cluster<'_>) -> Option<Span> {
+    let section = cluster.cib.configuration.as_ref()?.crm_config.as_ref()?;
+    let set = cluster
+        .bootstrap_options()
+        .or(section.property_sets.first());
+    let id = set.and_then(|set| set.id.as_ref());
+    Some(id.map_or(section.place.tag, Attr::span))
 }

@@ -1,8 +1,10 @@
 //! `address-without-promoted`: an address can run on another node than the promoted instance
 
 use cib_model::analysis::{self, AddressApart, ApartReason};
+use foldhash::HashMap;
 
 use crate::prelude::*;
+use crate::shared::constraints::{Dependency, require_promoted};
 use crate::shared::dependencies::top_level_id;
 
 pub(crate) const RULE: Rule = Rule {
@@ -56,8 +58,23 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
-    for AddressApart { address, promotion } in analysis::addresses_apart(cx.cluster) {
+    let cluster = cx.cluster;
+    let colocate = |dependent, provider| {
+        let dependency = Dependency {
+            cluster,
+            dependent,
+            provider,
+            is_promoted: true,
+        };
+        dependency.colocation()
+    };
+    for AddressApart { address, promotion } in analysis::addresses_apart(cluster) {
         let [id, clone] = [address, promotion.resource].map(|it| quote_value(it.id()));
         let message = format!(
             "{id} starts after {clone} is promoted, but can run on another node than the promoted instance"
@@ -68,28 +85,47 @@ fn check(cx: &mut Context<'_>) {
         cx.report(
             Finding::for_resource(address, address.span(), message)
                 .related(promotion.said, "starts after this promotion")
-                .help(help),
+                .help(help)
+                .fix_by(colocate(address, promotion.resource)),
         );
     }
+    let mut by_primary = None;
     for apart in cx.uncolocated().filter(|it| it.partners.is_promoted) {
-        let address = apart.partners.dependent;
-        let [id, clone] = [address, apart.partners.provider].map(|it| top_level_id(cx.cluster, it));
-        let (span, cause, help) = match apart.reason {
-            ApartReason::AnyRole(span) => (
-                span,
-                "the colocation accepts any instance",
-                format!("set the role of {clone} in the colocation to `Promoted`"),
-            ),
-            _ => (
-                address.span(),
-                "no colocation connects them",
-                format!(
-                    "add a colocation constraint: {id} with the promoted instance of {clone}, score `INFINITY`"
-                ),
-            ),
+        let (address, service) = (apart.partners.dependent, apart.partners.provider);
+        let [id, clone] = [address, service].map(|it| top_level_id(cluster, it));
+        let message = |cause| {
+            format!("{id} can run on another node than the promoted instance of {clone}: {cause}")
         };
-        let message =
-            format!("{id} can run on another node than the promoted instance of {clone}: {cause}");
-        cx.report(Finding::for_resource(address, span, message).help(help));
+        let ApartReason::AnyRole(span) = apart.reason else {
+            let help = format!(
+                "add a colocation constraint: {id} with the promoted instance of {clone}, score `INFINITY`"
+            );
+            let message = message("no colocation connects them");
+            // Nothing but their kinds connects the two, so the user decides.
+            let finding = Finding::for_resource(address, address.span(), message);
+            cx.report(finding.help(help).change(colocate(address, service)));
+            continue;
+        };
+        let by_primary: &HashMap<_, _> = by_primary.get_or_insert_with(|| {
+            let pairs = cx.colocations();
+            pairs
+                .map(|it| (it.primary.name.span(), it.colocation))
+                .collect()
+        });
+        let clone_id = cluster.outermost(service).id();
+        let change = by_primary
+            .get(&span)
+            .and_then(|it| require_promoted(cluster, it, clone_id));
+        cx.report(
+            Finding::for_resource(
+                address,
+                span,
+                message("the colocation accepts any instance"),
+            )
+            .help(format!(
+                "change the colocation: run with the promoted instance of {clone}"
+            ))
+            .fix_by_all(change),
+        );
     }
 }

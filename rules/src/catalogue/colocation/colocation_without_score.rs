@@ -101,6 +101,6 @@ fn finding(tag: &'static str, id: &str, place: Span, is_written: bool) -> Findin
         quote_value(id)
     );
     Finding::new(Subject::new(tag, id), place, message).help(
-        "write `score=\"INFINITY\"` for a mandatory colocation, or another number for a preference",
+        "use the score `INFINITY` for a mandatory colocation, or another number for a preference",
     )
 }

@@ -5,6 +5,7 @@ use cib_model::analysis::{ApartReason, Need, NeedOrder, NeedPlace, Uncolocated};
 use cib_model::cib::Attr;
 
 use crate::prelude::*;
+use crate::shared::constraints::{Dependency, require_promoted};
 use crate::shared::dependencies::{self, MissingConstraint};
 
 pub(crate) const RULE: Rule = Rule {
@@ -81,6 +82,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for need in dependencies::unmet_needs(cx, MissingConstraint::Colocation) {
@@ -126,18 +132,31 @@ fn finding_by_kind<'c>(cluster: &Cluster<'c>, apart: &Uncolocated<'_, 'c>) -> Fi
             "the address {dependent} runs with no service, and {provider} with no address: they can run on different nodes"
         ),
     };
+    // Without an order or a parameter that connects them, the pair is a guess.
+    let is_evident = apart.is_likely
+        && matches!(
+            apart.reason,
+            ApartReason::Helper { is_certain: true } | ApartReason::Ordered(_)
+        );
+    let dependency = Dependency {
+        cluster,
+        dependent: ends[0],
+        provider: ends[1],
+        is_promoted: false,
+    };
     Finding::for_resource(ends[0], span, message)
         .related(ends[1].span(), "can run on another node")
         .severity(dependencies::severity_by_kind(apart.is_likely))
         .help(help)
+        .fix_by_all(is_evident.then(|| dependency.colocation()))
 }
 
-fn finding(cluster: &Cluster<'_>, need: &Need<'_, '_>) -> Finding {
+fn finding<'v, 'c>(cluster: &'v Cluster<'c>, need: &Need<'v, 'c>) -> Finding {
     if let Some(finding) = dependencies::never_promoted_finding(cluster, need) {
         return finding;
     }
-    let [dependent, provider] =
-        dependencies::constraint_ends(cluster, need).map(|it| quote_value(it.id()));
+    let ends = dependencies::constraint_ends(cluster, need);
+    let [dependent, provider] = ends.map(|it| quote_value(it.id()));
     let promoted = if need.is_promoted {
         "the promoted instance of "
     } else {
@@ -147,25 +166,33 @@ fn finding(cluster: &Cluster<'_>, need: &Need<'_, '_>) -> Finding {
         let id = quote_value(colocation.id.as_ref().map_or("", Attr::as_str));
         let but = format!("can run where {provider} is not promoted");
         let help =
-            format!("in the colocation constraint {id}, set the role of {provider} to `Promoted`");
+            format!("change the colocation {id}: run with the promoted instance of {provider}");
         let label = "does not ask for the promoted instance";
         return dependencies::finding(need, &but)
             .related(colocation.place.tag, label)
-            .help(help);
+            .help(help)
+            .fix_by_all(require_promoted(cluster, colocation, ends[1].id()));
     }
     let colocate = format!(
         "add a colocation constraint: {dependent} with {promoted}{provider}, score `INFINITY`"
     );
+    let dependency = dependencies::dependency(cluster, need);
+    let colocation = dependency.map(Dependency::colocation);
     if !matches!(need.order, NeedOrder::Missing) {
         let but = if need.is_promoted {
             format!("can run where {provider} is not promoted")
         } else {
             "can run on another node".to_owned()
         };
-        return dependencies::finding(need, &but).help(colocate);
+        return dependencies::finding(need, &but)
+            .help(colocate)
+            .fix_by_all(colocation);
     }
     let action = if need.is_promoted { "promote" } else { "start" };
     let help =
         format!("{colocate}; and an order constraint: {action} {provider}, then start {dependent}");
-    dependencies::finding(need, "neither runs with it nor starts after it").help(help)
+    dependencies::finding(need, "neither runs with it nor starts after it")
+        .help(help)
+        .fix_by_all(colocation)
+        .fix_by_all(dependency.map(Dependency::order))
 }

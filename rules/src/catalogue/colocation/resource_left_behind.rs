@@ -8,9 +8,7 @@ use cib_model::cluster::{ClusterNode, ClusterResource, ColocatedPair};
 use cib_model::drill::{Event, Placement};
 
 use crate::prelude::*;
-use crate::shared::drill::{
-    drill, is_too_large, is_true_for_all_scores, placement_after, running_instances,
-};
+use crate::shared::drill::{drill, is_true_for_all_scores, placement_after, running_instances};
 
 pub(crate) const RULE: Rule = Rule {
     id: "resource-left-behind",
@@ -88,16 +86,7 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let pairs = cx.colocations();
     // Only a ban can strand the dependent, and only if some node could run both.
-    // That test looks at every node, which is too slow in a cluster that is too large to simulate.
-    let is_large = is_too_large(cx);
-    let pairs = pairs.filter(|pair| {
-        pair.is_together()
-            && if is_large {
-                cluster.cib.locations().next().is_some()
-            } else {
-                can_strand_dependent(cluster, pair)
-            }
-    });
+    let pairs = pairs.filter(|pair| pair.is_together() && can_strand_dependent(cluster, pair));
     let pairs: Vec<ColocatedPair<'_, '_>> = pairs.collect();
     if pairs.is_empty() {
         return;
@@ -145,7 +134,8 @@ fn can_strand_dependent<'c>(cluster: &Cluster<'c>, pair: &ColocatedPair<'_, 'c>)
     if cluster.is_stopped(dependent).is_some() || is_clone(pair.dependent.resource) {
         return false;
     }
-    let members = cluster.members().unwrap_or_default();
+    let mut members = cluster.representative_nodes(dependent);
+    members.extend(cluster.representative_nodes(primary));
     let is_banned = |it, node: &ClusterNode<'_>| cluster.placement(it, node).is_banned();
     let (banned, free): (Vec<_>, Vec<_>) = members
         .into_iter()

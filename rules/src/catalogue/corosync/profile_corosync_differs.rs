@@ -5,6 +5,7 @@ use cib_model::facts::Topic;
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
 use crate::shared::profiles::Recommendations;
+use crate::shared::timeouts::{TimeoutAdvice, chain_name};
 
 pub(crate) const RULE: Rule = Rule {
     id: "profile-corosync-differs",
@@ -81,6 +82,13 @@ fn check(cx: &mut Context<'_>) {
     let Some(recommendations) = Recommendations::new(cx) else {
         return;
     };
+    let (cluster, timeouts) = (cx.cluster, TimeoutAdvice::new(cx));
+    let with_dependents = |mut finding: Finding, name| {
+        if let Some(timeout) = chain_name(cluster, name) {
+            finding.help = finding.help.map(|own| timeouts.help(&timeout, own));
+        }
+        finding
+    };
     for conf in corosync_confs(cx) {
         for advice in recommendations.for_topic(Topic::Corosync) {
             let name = advice.row.name;
@@ -95,14 +103,14 @@ fn check(cx: &mut Context<'_>) {
                     _ => entry.value_span,
                 };
                 let finding = advice.violation_finding(subject, &description, entry.value, span);
-                cx.report(finding.in_file(conf.file));
+                cx.report(with_dependents(finding, name).in_file(conf.file));
             } else if advice.must_be_set() {
                 let section = name.split('.').next().unwrap_or_default();
                 let Some(section) = conf.section(section) else {
                     continue;
                 };
                 let finding = advice.unset_finding(subject, &description, section.span);
-                cx.report(finding.in_file(conf.file));
+                cx.report(with_dependents(finding, name).in_file(conf.file));
             }
         }
     }

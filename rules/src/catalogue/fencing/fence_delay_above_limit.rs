@@ -43,7 +43,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::None);
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::None)
+};
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
@@ -61,7 +64,8 @@ fn check(cx: &mut Context<'_>) {
                 .related(cut.max.value.span(), "the limit")
                 .help(format!(
                     "set `pcmk_delay_max` to more than {longest}, or remove `pcmk_delay_max`"
-                )),
+                ))
+                .fix_by_removing(cluster, cut.max.pair, Safety::Unsafe),
         );
     }
 }

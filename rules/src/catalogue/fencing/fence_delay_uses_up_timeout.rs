@@ -1,9 +1,10 @@
 //! `fence-delay-uses-up-timeout`: the delay of a fence device leaves no time to fence
 
 use cib_model::Version;
-use cib_model::cluster::delay_uses_up_timeout;
+use cib_model::cluster::{RequestedAction, delay_uses_up_timeout};
 
 use crate::prelude::*;
+use crate::shared::timeouts::TimeoutAdvice;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-delay-uses-up-timeout",
@@ -59,6 +60,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
     is_about_timeout: true,
     ..Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails)
 };
@@ -72,10 +74,12 @@ fn check(cx: &mut Context<'_>) {
     if cluster.cib.fencing_levels().next().is_some() {
         return;
     }
+    let mut advice = None;
     for device in cluster.fence_devices() {
-        let timeout = cluster
-            .uniform_requested_action(device)
-            .and_then(|requested| requested.timeout);
+        let Some(RequestedAction { timeout, limit, .. }) = cluster.uniform_requested_action(device)
+        else {
+            continue;
+        };
         let delays = device.known_targets().iter().filter_map(|target| {
             let delay = cluster.fencing_delay(device, target.name);
             delay.map(|(base, most)| (most, base))
@@ -98,10 +102,8 @@ fn check(cx: &mut Context<'_>) {
             "the fence device {} has no time left to fence: its delay of {up_to}{most} {verb} the fencing timeout of {timeout}",
             quote_value(device.id()),
         );
-        cx.report(
-            Finding::for_device(device, setting.value.span(), message).help(
-                "set `stonith-timeout` to more than the delay plus the time that the device needs",
-            ),
-        );
+        let finding = Finding::for_device(device, setting.value.span(), message);
+        let advice = advice.get_or_insert_with(|| TimeoutAdvice::new(cx));
+        cx.report(advice.raise_limit(finding, Some(device), limit, advice.usual_limit));
     }
 }

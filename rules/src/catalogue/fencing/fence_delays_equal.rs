@@ -1,5 +1,6 @@
 //! `fence-delays-equal`: two nodes wait equally long before they fence each other
 
+use cib_model::change::{Change, ChangeTarget};
 use cib_model::cluster::NodeFencing;
 use cib_model::value::Duration;
 
@@ -54,6 +55,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
     needs_working_devices: true,
     ..Traits::core(CoreCheck::Fencing, FencingEffect::None)
 };
@@ -97,7 +99,16 @@ fn check(cx: &mut Context<'_>) {
     if first != second
         && let Some(earlier) = delay_of(first)
     {
-        finding = finding.related(earlier.value.span(), "the same delay");
+        let help = format!(
+            "remove `{}` from the device that fences the less important node, for example from {}",
+            place.name,
+            quote_value(second)
+        );
+        let parameters = ChangeTarget::Parameters(second.to_owned());
+        finding = finding
+            .related(earlier.value.span(), "the same delay")
+            .help(help)
+            .fix_by(Change::unset(parameters, place.name));
     }
     cx.report(finding);
 }

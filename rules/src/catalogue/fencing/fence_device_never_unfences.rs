@@ -1,5 +1,6 @@
 //! `fence-device-never-unfences`: a fence device cuts nodes off from storage, but never unfences them
 
+use cib_model::change::{Change, ChangeTarget};
 use cib_model::facts::Agent;
 
 use crate::prelude::*;
@@ -52,7 +53,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails);
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails)
+};
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
@@ -70,7 +74,12 @@ fn check(cx: &mut Context<'_>) {
         );
         cx.report(
             Finding::for_device(device, device.span(), message)
-                .help("set its meta-attribute `provides` to `unfencing`"),
+                .help("set its meta-attribute `provides` to `unfencing`")
+                .fix_by(Change::set(
+                    ChangeTarget::MetaAttributes(device.id().to_owned()),
+                    "provides",
+                    "unfencing",
+                )),
         );
     }
 }

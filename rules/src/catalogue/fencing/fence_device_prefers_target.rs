@@ -1,6 +1,7 @@
 //! `fence-device-prefers-target`: a fence device prefers its own target, or can run only there
 
 use cib_model::Span;
+use cib_model::change::Change;
 use cib_model::cib::Location;
 use cib_model::cluster::OnOwnTarget;
 use cib_model::facts::FenceAgent;
@@ -57,7 +58,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::SelfFencing, FencingEffect::None);
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::SelfFencing, FencingEffect::None)
+};
 
 fn check(cx: &mut Context<'_>) {
     for (device, target, relation) in cx.single_target_devices() {
@@ -88,18 +92,31 @@ fn check(cx: &mut Context<'_>) {
         let mut help =
             format!("ban {id} from {name} with the score -INFINITY, and allow it on other nodes");
         // If the host list is the mistake, other constraints make each node switch itself off.
-        if device.known.is_some_and(FenceAgent::is_onboard)
-            || cx.cluster.plug(device, target.name).is_some()
-        {
+        let is_guess = device.known.is_some_and(FenceAgent::is_onboard)
+            || cx.cluster.plug(device, target.name).is_some();
+        if is_guess {
             help = format!("check that {id} switches {name} and no other machine; if so, {help}");
         }
+        let is_preference = matches!(relation, OnOwnTarget::Preferred(_));
+        let ban = turn_into_ban(location, device.id()).filter(|_| is_preference && !is_guess);
         cx.report(
             Finding::for_device(device, place, message)
                 .related(target.span, "its only target")
                 .corrected_by(location.place.whole, "")
-                .help(help),
+                .help(help)
+                .fix_by_all(ban),
         );
     }
+}
+
+/// Returns the change that turns a constraint into a ban, if it names only this device and one node.
+fn turn_into_ban(location: &Location<'_>, device: &str) -> Option<Change> {
+    (location.node.is_some() && location.rsc.as_ref()?.as_str() == device).then_some(())?;
+    Some(Change::Attributes {
+        tag: "rsc_location",
+        id: location.id.as_ref()?.as_str().to_owned(),
+        attributes: vec![("score", "-INFINITY".to_owned())],
+    })
 }
 
 /// Returns the span of the score that makes the device prefer its target.

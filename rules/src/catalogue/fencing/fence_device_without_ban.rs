@@ -2,9 +2,8 @@
 
 use std::cell::LazyCell;
 
-use cib_model::Cluster;
 use cib_model::change::Change;
-use cib_model::cluster::{FenceDevice, OnOwnTarget, is_host_list_character};
+use cib_model::cluster::OnOwnTarget;
 use cib_model::internal::fencing_nodes;
 use foldhash::HashSet;
 
@@ -112,27 +111,10 @@ fn check(cx: &mut Context<'_>) {
         let node = cluster
             .node(target.name)
             .map_or(target.name, |node| &node.name);
-        finding.fix = is_libvirt.then(|| add_ban(cluster, device, node)).flatten();
-        cx.report(finding.help(format!("add {ban}")).change(Change::Location {
+        cx.report(finding.help(format!("add {ban}")).fix_by(Change::Location {
             resource: device.id().to_owned(),
             node: node.to_owned(),
             allowed: false,
         }));
     }
-}
-
-fn add_ban(cluster: &Cluster<'_>, device: &FenceDevice<'_>, node: &str) -> Option<Fix> {
-    let constraints = cluster.cib.configuration.as_ref()?.constraints.as_ref()?;
-    let resource = device.id();
-    let id = format!("{resource}-not-on-{node}");
-    let id = id
-        .chars()
-        .all(is_host_list_character)
-        .then(|| cluster.free_id(&id))?;
-    let mut edits = cluster.edits();
-    let ban =
-        format!(r#"<rsc_location id="{id}" rsc="{resource}" node="{node}" score="-INFINITY"/>"#);
-    edits.append(constraints.place, ban);
-    let title = format!("ban {} from {}", quote_value(resource), quote_value(node));
-    Some(Fix::new(Safety::Unsafe, title, edits))
 }

@@ -6,7 +6,7 @@ use cib_model::cluster::FenceDevice;
 use cib_model::facts::FenceAgent;
 
 use crate::prelude::*;
-use crate::shared::monitors::unmonitored_severity;
+use crate::shared::monitors::{is_forgotten, unmonitored_severity};
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-without-monitor",
@@ -49,7 +49,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::NOT_CORE;
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
@@ -70,12 +73,15 @@ fn check(cx: &mut Context<'_>) {
 fn add_details<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>, finding: Finding) -> Finding {
     let finding = finding
         .help("add a recurring monitor to the operations of the device")
-        .change(Change::Monitor {
-            resource: device.id().to_owned(),
-            role: None,
-            interval: "60s".to_owned(),
-            timeout: None,
-        });
+        .fix_if(
+            is_forgotten(cluster, &device.resource),
+            Change::Monitor {
+                resource: device.id().to_owned(),
+                role: None,
+                interval: "60s".to_owned(),
+                timeout: None,
+            },
+        );
     let operations = cluster.operations(&device.resource);
     match operations.iter().find(|it| it.action() == "monitor") {
         Some(monitor) => finding.related(monitor.place.tag, "runs only once"),

@@ -58,6 +58,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
     needs_working_devices: true,
     defeats_other_devices: true,
     ..Traits::core(CoreCheck::Fencing, FencingEffect::None)
@@ -126,7 +127,7 @@ fn advise_shared_delay(cluster: &Cluster<'_>, finding: Finding, device: &str) ->
             "set `pcmk_delay_max` of {} to `15s`{alternative}",
             quote_value(device)
         ))
-        .change(Change::set(parameters, "pcmk_delay_max", "15s"))
+        .fix_by(Change::set(parameters, "pcmk_delay_max", "15s"))
 }
 
 /// Advises a delay for the devices that fence `node`, with the best parameter that the release has.
@@ -160,7 +161,7 @@ fn advise_own_delay<'c>(
         .filter(|device| !may_avoid_race(cluster, device))
     {
         let parameters = ChangeTarget::Parameters(device.name.to_owned());
-        finding = finding.change(Change::set(parameters, name, value));
+        finding = finding.fix_by(Change::set(parameters, name, value));
     }
     finding
 }

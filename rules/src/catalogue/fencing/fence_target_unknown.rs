@@ -58,7 +58,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails);
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails)
+};
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
@@ -98,7 +101,7 @@ fn check(cx: &mut Context<'_>) {
             let finding = meant
                 .iter()
                 .fold(finding, |it, node| it.corrected_by(target.span, *node));
-            cx.report(change.iter().cloned().fold(finding, Finding::change));
+            cx.report(finding.fix_by_all(change.clone()));
         }
     }
 }

@@ -3,10 +3,12 @@
 use std::collections::HashSet;
 
 use cib_model::Cluster;
+use cib_model::cib::Setting;
 use cib_model::cluster::{FenceDevice, RequestedAction};
 use cib_model::value::{Duration, Scalar as _, Timeout};
 
 use crate::prelude::*;
+use crate::shared::timeouts::{TimeoutAdvice, USUAL_FENCING_TIME, set_seconds};
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-timeout-too-short",
@@ -63,6 +65,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
     is_about_timeout: true,
     ..Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails)
 };
@@ -70,11 +73,18 @@ pub(crate) const TRAITS: Traits = Traits {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let mut reported = HashSet::new();
+    let mut advice = None;
     for device in cluster.fence_devices() {
-        if let Some(finding) = check_minimum_timeout(cluster, device) {
+        if let Some((finding, limit)) = check_minimum_timeout(cluster, device) {
             // A cluster option is reported once, not for every device.
             if reported.insert(finding.primary.span) {
-                cx.report(finding);
+                let advice = advice.get_or_insert_with(|| TimeoutAdvice::new(cx));
+                cx.report(advice.raise_limit(
+                    finding,
+                    Some(device),
+                    Some(limit),
+                    advice.usual_limit,
+                ));
             }
             continue;
         }
@@ -93,7 +103,10 @@ fn check(cx: &mut Context<'_>) {
 
 /// Returns a finding if the timeout is too short for any agent. `external/libvirt`, for example, sleeps 2 seconds
 /// during a reset, which takes about 5 seconds on an idle host.
-fn check_minimum_timeout<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Finding> {
+fn check_minimum_timeout<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+) -> Option<(Finding, Setting<'c>)> {
     const MINIMUM: Duration = Duration::from_seconds(5);
     let requested = cluster.uniform_requested_action(device)?;
     let (timeout, setting) = (requested.timeout?, requested.limit?);
@@ -109,8 +122,7 @@ fn check_minimum_timeout<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) ->
             setting.name,
             quote_value(device.id())
         );
-        Finding::for_device(device, setting.value.span(), message)
-            .help(format!("set `{0}` to `60`, or remove `{0}`", setting.name))
+        (Finding::for_device(device, setting.value.span(), message), setting)
     })
 }
 
@@ -158,12 +170,14 @@ fn check_agent_delays<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Op
         "the agent of the fence device {} {verb} {takes}s, but Pacemaker stops it after {limit}",
         quote_value(device.id())
     );
+    let name = format!("pcmk_{}_timeout", timeout_action(&requested));
+    let needed = Duration::from_seconds(most).plus(USUAL_FENCING_TIME);
     let mut finding = Finding::for_device(device, place.value.span(), message)
         .severity(severity)
         .help(format!(
-            "set `pcmk_{}_timeout` to more than {takes}s",
-            timeout_action(&requested)
-        ));
+            "set `{name}` to {needed}, which leaves time to fence"
+        ))
+        .fix_by(set_seconds(device, &name, needed));
     // An agent that only may wait too long usually finishes in time.
     if severity == Severity::Warning {
         finding = finding.means(CoreCheck::Fencing, FencingEffect::None);
@@ -207,6 +221,11 @@ fn check_login_timeout<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> O
         Finding::for_device(device, monitor.value.span(), message)
             .not_core()
             .related(place.value.span(), "the longest wait")
-            .help(format!("set `pcmk_monitor_timeout` to more than {login}s")),
+            .help(format!("set `pcmk_monitor_timeout` to more than {login}s"))
+            .fix_by(set_seconds(
+                device,
+                "pcmk_monitor_timeout",
+                Duration::from_seconds(login.saturating_mul(2)),
+            )),
     )
 }

@@ -45,7 +45,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::None);
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::None)
+};
 
 /// Agents whose resources do harm when they run twice.
 const SINGLE_INSTANCE: [&str; 7] = [
@@ -92,7 +95,8 @@ fn check(cx: &mut Context<'_>) {
         );
         let subject = Subject::new("primitive", primitive.id());
         let help = "remove `requires`, or set it to `fencing`";
-        cx.report(Finding::new(subject, setting.value.span(), message).help(help));
+        let finding = Finding::new(subject, setting.value.span(), message).help(help);
+        cx.report(finding.fix_by_removing(cluster, setting.pair, Safety::Unsafe));
     }
 }
 

@@ -67,7 +67,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::NOT_CORE;
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
 
 fn check(cx: &mut Context<'_>) {
     check_fence_devices(cx);
@@ -108,7 +111,7 @@ fn check_fence_devices(cx: &mut Context<'_>) {
                     .help(format!(
                         "set `on-fail` to `restart` for the {action} of {id}"
                     ))
-                    .change(Change::operation(operation, "on-fail", "restart")),
+                    .fix_by(Change::operation(operation, "on-fail", "restart")),
             );
         }
     }

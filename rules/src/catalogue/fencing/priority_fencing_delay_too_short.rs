@@ -57,7 +57,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::None);
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::None)
+};
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
@@ -84,6 +87,7 @@ fn check(cx: &mut Context<'_>) {
     } else {
         return;
     };
+    let needed = longest.plus(longest);
     let message = format!(
         "`priority-fencing-delay` is {delay}, but the fence device {} already waits up to {longest}: {then}",
         quote_value(device.id())
@@ -92,7 +96,10 @@ fn check(cx: &mut Context<'_>) {
         Finding::for_option(&setting, message)
             .severity(severity)
             .related(device.span(), format!("waits up to {longest}"))
-            .help("set `priority-fencing-delay` to at least twice the longest delay of a fence device"),
+            .help(format!(
+                "set `priority-fencing-delay` to at least {needed}, twice the longest delay of a fence device"
+            ))
+            .fix_by_setting(cluster, &setting, &needed.to_string()),
     );
 }
 

@@ -1,5 +1,6 @@
 //! `priority-fencing-delay-without-priority`: `priority-fencing-delay` has no effect: no resource has a priority
 
+use cib_model::change::{Change, ChangeTarget};
 use cib_model::cib::Setting;
 use cib_model::value::{Duration, Scalar as _, Score};
 
@@ -51,7 +52,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::NOT_CORE;
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
@@ -74,6 +78,7 @@ fn check(cx: &mut Context<'_>) {
     let message = "`priority-fencing-delay` has no effect: no resource has a `priority`";
     cx.report(
         Finding::for_option(&setting, message)
-            .help("set `priority` on the important resources, or in the resource defaults"),
+            .help("set `priority` on the important resources, or in the resource defaults")
+            .fix_by(Change::set(ChangeTarget::ResourceDefaults, "priority", "1")),
     );
 }

@@ -1,5 +1,6 @@
 //! `reboot-timeout-ignored`: a fence device never uses its `pcmk_reboot_timeout`
 
+use cib_model::change::{Change, ChangeTarget};
 use cib_model::facts::FenceAction;
 
 use crate::prelude::*;
@@ -49,6 +50,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
     is_about_timeout: true,
     ..Traits::NOT_CORE
 };
@@ -87,7 +89,12 @@ fn check(cx: &mut Context<'_>) {
             quote_value(device.id())
         );
         let mut finding = Finding::for_device(device, timeout.value.span(), message)
-            .help("set `pcmk_off_timeout` on the device");
+            .help("set `pcmk_off_timeout` on the device")
+            .fix_by(Change::set(
+                ChangeTarget::Parameters(device.id().to_owned()),
+                "pcmk_off_timeout",
+                timeout.value.as_str(),
+            ));
         if let Some(level) = level {
             finding = finding.related(level.span(), "the fencing level");
         }

@@ -52,7 +52,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::None);
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::None)
+};
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
@@ -80,6 +83,7 @@ fn check(cx: &mut Context<'_>) {
         );
         let subject = Subject::new("primitive", primitive.id());
         let help = "remove `requires`, or set it to `fencing`";
-        cx.report(Finding::new(subject, setting.value.span(), message).help(help));
+        let finding = Finding::new(subject, setting.value.span(), message).help(help);
+        cx.report(finding.fix_by_removing(cluster, setting.pair, Safety::Unsafe));
     }
 }

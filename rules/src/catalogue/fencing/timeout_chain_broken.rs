@@ -1,15 +1,14 @@
 //! `timeout-chain-broken`: a timeout is too short for the timeouts of the layers below it
 
 use cib_model::Span;
-use cib_model::analysis::{self, TimeoutLink, TimerOrigin};
+use cib_model::analysis::{TimeoutLink, TimerOrigin};
 use cib_model::facts::{Harm, Timer};
 use cib_model::input::FileId;
-use cib_model::internal::TimeoutRepair;
-use cib_model::text::truncated_list;
 use cib_model::value::Duration;
 use foldhash::HashSet;
 
 use crate::prelude::*;
+use crate::shared::timeouts::TimeoutAdvice;
 
 pub(crate) const RULE: Rule = Rule {
     id: "timeout-chain-broken",
@@ -66,13 +65,14 @@ Timeout (msgwait)  : 120
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
     is_about_timeout: true,
     ..Traits::core(CoreCheck::Fencing, FencingEffect::SbdFails)
 };
 
 fn check(cx: &mut Context<'_>) {
-    let links = analysis::timeout_chain(cx.cluster, cx.companions, cx.hosts).links();
-    let repair = TimeoutRepair::new(&links);
+    let advice = TimeoutAdvice::new(cx);
+    let links = advice.chain.links();
     let mut found = Vec::new();
     // One setting can be too short for several others. The first inequality is the most basic one.
     let mut reported = HashSet::default();
@@ -83,11 +83,16 @@ fn check(cx: &mut Context<'_>) {
         if let Some((severity, location)) = severity(link).zip(location(link))
             && reported.insert((link.longer.timer, link.longer.location.or(Some(location))))
         {
-            found.push(
-                finding(link, location)
-                    .severity(severity)
-                    .help(help(link, &repair)),
-            );
+            let name = &link.longer.name;
+            let own = format!("set {name} to at least {}", advice.value(name, link.needed));
+            let finding = finding(link, location)
+                .severity(severity)
+                .help(advice.help(name, own));
+            // The edits of a fix belong to the file of its finding.
+            found.push(match location.0 {
+                FileId::Cib => advice.add_changes(finding, name),
+                _ => finding,
+            });
         }
     }
     cx.report_distinct(found);
@@ -151,25 +156,4 @@ fn finding(link: &TimeoutLink<'_>, location: (FileId, Span)) -> Finding {
         }
     }
     finding
-}
-
-fn help(link: &TimeoutLink<'_>, repair: &TimeoutRepair<'_>) -> String {
-    const MAX_LISTED: usize = 5;
-    let name = &link.longer.name;
-    let own = format!(
-        "set {name} to at least {}",
-        repair.value(name).unwrap_or(link.needed)
-    );
-    let dependents = repair.dependents(name);
-    if dependents.is_empty() {
-        return own;
-    }
-    // The order matters: Pacemaker shuts down if `SBD_WATCHDOG_TIMEOUT` exceeds `stonith-watchdog-timeout`.
-    let others = dependents
-        .iter()
-        .map(|(name, value)| format!("{name} to {value}"));
-    format!(
-        "{own}, after raising {}",
-        truncated_list(others, MAX_LISTED)
-    )
 }

@@ -4,6 +4,7 @@ use cib_model::Version;
 use cib_model::cluster::WatchdogTimeout;
 
 use crate::prelude::*;
+use crate::shared::timeouts::TimeoutAdvice;
 
 pub(crate) const RULE: Rule = Rule {
     id: "watchdog-timeout-exceeds-fencing-timeout",
@@ -54,7 +55,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::SbdFails);
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::SbdFails)
+};
 
 /// The first release that waits for the watchdog even if the fencing timeout is shorter.
 const WAITS_FOR_WATCHDOG_SINCE: Version = Version::new(2, 1, 8);
@@ -78,10 +82,10 @@ fn check(cx: &mut Context<'_>) {
     };
     let message =
         format!("a watchdog has {wait} to stop its node, but Pacemaker {then} after {limit}");
-    let mut finding = Finding::for_option(&setting, message)
-        .severity(severity)
-        .help("make `stonith-timeout` longer than `stonith-watchdog-timeout`");
-    if let Some(option) = cluster.option("fencing-timeout") {
+    let option = cluster.option("fencing-timeout");
+    let finding = Finding::for_option(&setting, message).severity(severity);
+    let mut finding = TimeoutAdvice::new(cx).raise_limit(finding, None, option, wait);
+    if let Some(option) = option {
         finding = finding.related(option.value.span(), "the shorter timeout");
     }
     cx.report(finding);

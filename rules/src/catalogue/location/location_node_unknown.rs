@@ -57,6 +57,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let Some(nodes) = cluster.nodes() else {
@@ -102,7 +107,7 @@ fn check(cx: &mut Context<'_>) {
             };
             // A similar name is a guess, but the same name with or without a DNS domain is the same node.
             if let (Some((node, true)), Some(_)) = (meant, &location.node) {
-                finding = finding.change(Change::Attributes {
+                finding = finding.fix_by(Change::Attributes {
                     tag: "rsc_location",
                     id: id.to_owned(),
                     attributes: vec![("node", node.to_owned())],

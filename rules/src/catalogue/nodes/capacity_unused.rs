@@ -88,7 +88,7 @@ fn check(cx: &mut Context<'_>) {
             let place = name.map_or(capacity.value.span(), cib_model::cib::Attr::span);
             let subject = Subject::new("node", node.name.as_ref());
             cx.report(Finding::new(subject, place, message).help(
-                format!("add {0} to the `<utilization>` of the resources that need it, or remove {0} from the node", quote_value(capacity.name)),
+                format!("add {0} to the utilization of the resources that need it, or remove {0} from the node", quote_value(capacity.name)),
             ));
         }
     }

@@ -1,6 +1,7 @@
 //! `health-agent-leaves-node`: a health agent that does not stay on an unhealthy node
 
 use cib_model::Version;
+use cib_model::change::{Change, ChangeTarget};
 use cib_model::facts::is_health_agent;
 use cib_model::value::{Boolean, Scalar as _};
 
@@ -65,6 +66,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     if cluster.uses_node_health() != Some(true) || cluster.version < READ_SINCE {
@@ -99,6 +105,11 @@ fn check(cx: &mut Context<'_>) {
             "set `allow-unhealthy-nodes=true` on {}",
             quote_value(outermost.id())
         );
-        cx.report(finding.help(help));
+        let meta = ChangeTarget::MetaAttributes(outermost.id().to_owned());
+        cx.report(
+            finding
+                .help(help)
+                .fix_by(Change::set(meta, "allow-unhealthy-nodes", "true")),
+        );
     }
 }

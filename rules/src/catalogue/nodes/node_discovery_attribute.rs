@@ -64,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
             );
             cx.report(
                 Finding::new(Subject::new("node", name), attribute.span(), message)
-                    .help("use location constraints with `resource-discovery=\"never\"` instead"),
+                    .help("use location constraints with `resource-discovery=never` instead"),
             );
         }
     }

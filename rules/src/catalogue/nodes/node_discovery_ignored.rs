@@ -67,7 +67,7 @@ fn check(cx: &mut Context<'_>) {
         let subject = Subject::new("node", node.name.as_ref());
         cx.report(
             Finding::new(subject, place, message)
-                .help("use location constraints with `resource-discovery=\"never\"` instead"),
+                .help("use location constraints with `resource-discovery=never` instead"),
         );
     }
 }

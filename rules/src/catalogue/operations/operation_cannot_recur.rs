@@ -74,7 +74,7 @@ fn finding<'c>(
     edits.set(interval, "0");
     Some(
         Finding::for_operation(operation, interval.span(), message)
-            .help("write `interval=\"0\"`")
+            .help("write `interval=0`")
             .fix(Fix::new(Safety::Unsafe, "write `0`", edits)),
     )
 }

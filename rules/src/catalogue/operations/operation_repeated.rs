@@ -58,6 +58,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
     reports_conflict: true,
     ..Traits::NOT_CORE
 };
@@ -125,7 +126,7 @@ fn finding(
     let longer = interval.plus(Duration::from_seconds(1)).to_string();
     Finding::for_operation(last, interval_span(last), message)
         .help("give each operation its own interval")
-        .change(Change::operation(first, "interval", longer))
+        .fix_by(Change::operation(first, "interval", longer))
 }
 
 fn interval_span(operation: &Operation<'_>) -> Span {

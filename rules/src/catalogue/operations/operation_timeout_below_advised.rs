@@ -57,6 +57,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
     uses_agent_metadata: true,
     is_about_timeout: true,
     ..Traits::NOT_CORE
@@ -160,7 +161,7 @@ fn finding(all: &[ShortTimeout<'_, '_>]) -> Option<Finding> {
     }
     for short in all {
         let advised = short.advised.to_string();
-        finding = finding.change(Change::operation(short.operation, "timeout", advised));
+        finding = finding.fix_by(Change::operation(short.operation, "timeout", advised));
     }
     Some(finding)
 }

@@ -1,5 +1,6 @@
 //! `profile-operation-differs`: an operation that differs from the recommendation
 
+use cib_model::change::Change;
 use cib_model::cib::{Attr, Operation};
 use cib_model::facts::{OperationField, Topic};
 use cib_model::{Cluster, Span};
@@ -67,6 +68,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let Some(recommendations) = Recommendations::new(cx) else {
@@ -106,7 +112,10 @@ fn check(cx: &mut Context<'_>) {
                 };
                 if !advice.is_met_by(value) {
                     let description = format!("the {} of {of}", field.name());
-                    cx.report(advice.violation_finding(subject, &description, value, span));
+                    let finding = advice.violation_finding(subject, &description, value, span);
+                    let wanted = advice.wanted_value();
+                    let change = wanted.map(|it| Change::operation(operation, field.name(), it));
+                    cx.report(finding.fix_by_all(change));
                 }
             }
         }

@@ -50,6 +50,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
     reports_conflict: true,
     ..Traits::NOT_CORE
 };
@@ -113,5 +114,5 @@ fn finding(idle: &Ordering<'_, '_>, decides: &Ordering<'_, '_>) -> Finding {
     Finding::new(Subject::new("rsc_order", id), place(idle), message)
         .related(place(decides), "the other constraint")
         .help(format!("remove the constraint {}", name(idle)))
-        .change(Change::RemoveConstraint { id: id.to_owned() })
+        .fix_by(Change::RemoveConstraint { id: id.to_owned() })
 }

@@ -109,7 +109,7 @@ fn check_set(order: &Order<'_>, set: &ResourceSet<'_>, is_last: bool) -> Option<
     } else if is_sequential && set.references.len() > 1 {
         (
             "is not allowed if the members start one after another",
-            "also set `sequential=\"false\"`",
+            "also set `sequential=false`",
         )
     } else {
         return None;

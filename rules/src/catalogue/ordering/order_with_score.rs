@@ -76,7 +76,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(id)
         );
         let mut finding = Finding::new(Subject::new("rsc_order", id), score.name_span(), message)
-            .help(format!("write `kind=\"{kind}\"` instead"));
+            .help(format!("use the kind `{kind}` instead"));
         if order.kind.is_none() && score.get().is_ok() {
             let mut edits = cx.cluster.edits();
             edits.rename_attribute(score, "kind");

@@ -89,7 +89,7 @@ fn check(cx: &mut Context<'_>) {
         } else if known.len() > 1 && is_parallel {
             (
                 "its only set has `sequential=\"false\"`",
-                "add another set, or remove `sequential=\"false\"`".to_owned(),
+                "add another set, or remove `sequential=false`".to_owned(),
             )
         } else {
             continue;

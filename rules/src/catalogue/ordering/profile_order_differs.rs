@@ -113,7 +113,7 @@ fn check(cx: &mut Context<'_>) {
             vendor_names(given),
         );
         let help = format!(
-            "write `kind=\"Optional\" first-action=\"start\" then-action=\"stop\" symmetrical=\"false\"`; see {}",
+            "order the stop after the start, with the kind `Optional` and `symmetrical=false`; see {}",
             source_url(given)
         );
         match found {

@@ -6,6 +6,7 @@ use cib_model::cluster::{ClusterResource, OrderAction, OrderedAction, Ordering, 
 use foldhash::HashSet;
 
 use crate::prelude::*;
+use crate::shared::constraints::change_order;
 
 pub(crate) const RULE: Rule = Rule {
     id: "replication-stopped-too-early",
@@ -65,6 +66,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     if !cluster
@@ -97,8 +103,17 @@ fn check(cx: &mut Context<'_>) {
             quote_value(id)
         );
         let help =
-            "set `then-action=\"stop\"`, with `symmetrical=\"false\"` and `kind=\"Optional\"`";
-        cx.report(Finding::new(Subject::new("rsc_order", id), ers.said, message).help(help));
+            "order the stop after the start, with the kind `Optional` and `symmetrical=false`";
+        let attributes = [
+            ("then-action", "stop"),
+            ("kind", "Optional"),
+            ("symmetrical", "false"),
+        ];
+        cx.report(
+            Finding::new(Subject::new("rsc_order", id), ers.said, message)
+                .help(help)
+                .fix_by_all(change_order(ordering.order, &attributes)),
+        );
     }
 }
 

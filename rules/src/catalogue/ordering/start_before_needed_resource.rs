@@ -2,6 +2,7 @@
 
 use cib_model::Cluster;
 use cib_model::analysis::{self, Need, NeedOrder, Unordered};
+use cib_model::change::Change;
 use cib_model::cib::Attr;
 use cib_model::cluster::ClusterResource;
 use cib_model::facts::ResourceKind;
@@ -9,6 +10,7 @@ use cib_model::internal::unordered_within_limit;
 use foldhash::HashSet;
 
 use crate::prelude::*;
+use crate::shared::constraints::{Dependency, change_order, order_at};
 use crate::shared::dependencies::{self, MissingConstraint};
 
 pub(crate) const RULE: Rule = Rule {
@@ -99,13 +101,18 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for need in dependencies::unmet_needs(cx, MissingConstraint::Order) {
         cx.report(dependencies::lower_for_copies(
             cluster,
             &need,
-            finding(cluster, &need),
+            finding(cx, &need),
         ));
     }
     let (unordered, is_over_limit) = unordered_within_limit(cluster, &cx.needs());
@@ -130,7 +137,7 @@ fn check(cx: &mut Context<'_>) {
             dependencies::constraint_ends(cluster, need).map(|it| quote_value(it.id()));
         let but = "can still run when that stops: the order constraint is not symmetrical";
         let help =
-            format!("remove `symmetrical=\"false\"` from the order of {provider} and {dependent}");
+            format!("remove `symmetrical=false` from the order of {provider} and {dependent}");
         cx.report(dependencies::finding(need, but).help(help));
     }
     for need in analysis::unordered_mentions(cluster)
@@ -172,16 +179,25 @@ fn finding_by_kind<'c>(cluster: &Cluster<'c>, gap: &Unordered<'_, 'c>) -> Findin
     };
     let message =
         format!("{dependent} runs with the {noun} {provider}, but {starts} before it: {harm}");
-    let help = if first == then {
-        format!("move {provider} before {dependent} in {first}")
+    let add = format!("add an order constraint: start {first}, then start {then}");
+    let (help, change) = if first == then {
+        let help = format!("move {provider} before {dependent} in {first}");
+        (help, reorder(cluster, gap.provider, gap.dependent))
     } else if gap.is_reversed {
-        format!("reverse the order: start {first}, then start {then}")
-    } else if cluster.outermost(gap.dependent).is_clone() && gap.kind == ResourceKind::Address {
-        format!(
-            "add an order constraint: start {first}, then start {then}, with `kind=\"Optional\"`"
+        (
+            format!("reverse the order: start {first}, then start {then}"),
+            None,
         )
+    } else if cluster.outermost(gap.dependent).is_clone() && gap.kind == ResourceKind::Address {
+        (format!("{add}, with the kind `Optional`"), None)
     } else {
-        format!("add an order constraint: start {first}, then start {then}")
+        let dependency = Dependency {
+            cluster,
+            dependent: gap.dependent,
+            provider: gap.provider,
+            is_promoted: false,
+        };
+        (add, Some(dependency.order()))
     };
     let colocation = gap.colocation.filter(|_| !gap.is_reversed);
     let span = colocation.map_or(gap.dependent.span(), |colocation| {
@@ -194,61 +210,94 @@ fn finding_by_kind<'c>(cluster: &Cluster<'c>, gap: &Unordered<'_, 'c>) -> Findin
         .related(gap.provider.span(), format!("the {noun}"))
         .severity(dependencies::severity_by_kind(gap.is_likely))
         .help(help)
+        .fix_by_all(change.filter(|_| gap.is_likely))
 }
 
-fn finding(cluster: &Cluster<'_>, need: &Need<'_, '_>) -> Finding {
+fn finding<'c>(cx: &Context<'c>, need: &Need<'c, 'c>) -> Finding {
+    let cluster = cx.cluster;
     if let Some(finding) = dependencies::never_promoted_finding(cluster, need) {
         return finding;
     }
-    let [dependent, provider] =
-        dependencies::constraint_ends(cluster, need).map(|it| quote_value(it.id()));
+    let ends = dependencies::constraint_ends(cluster, need);
+    let [dependent, provider] = ends.map(|it| quote_value(it.id()));
     let action = if need.is_promoted { "promote" } else { "start" };
-    let add = format!("add an order constraint: {action} {provider}, then start {dependent}");
+    let add_order = |finding: Finding| {
+        let help = format!("add an order constraint: {action} {provider}, then start {dependent}");
+        let order = dependencies::dependency(cluster, need).map(Dependency::order);
+        finding.help(help).fix_by_all(order)
+    };
     match need.order {
         NeedOrder::BeforePromotion(said) => {
             let mut finding =
                 dependencies::finding(need, &format!("can start before {provider} is promoted"));
             let Some(said) = said else {
-                return finding.help(add);
+                return add_order(finding);
             };
             finding.primary.span = said.said;
-            finding
-                .plural("resources can start before the resources that they need are promoted")
-                .help("set `first-action=\"promote\"` and `then-action=\"start\"`")
+            let finding = finding
+                .plural("resources can start before the resources that they need are promoted");
+            // Only a clone can be promoted, and not a resource in it.
+            let order = order_at(cx, said.said).filter(|_| said.resource.is(ends[1]));
+            let actions = [("first-action", "promote"), ("then-action", "start")];
+            match order.and_then(|order| order.id.as_ref().zip(change_order(order, &actions))) {
+                Some((id, change)) => {
+                    let id = quote_value(id.as_str());
+                    let help = format!(
+                        "change the order {id}: promote {provider}, then start {dependent}"
+                    );
+                    finding.help(help).fix_by(change)
+                }
+                None => add_order(finding),
+            }
         }
         NeedOrder::NotInMigration => {
             let but = "that can stop while it migrates: the order constraint is optional";
             let help = format!(
-                "add an order constraint: stop {dependent}, then stop {provider}, with `symmetrical=\"false\"`"
+                "add an order constraint: stop {dependent}, then stop {provider}, with `symmetrical=false`"
             );
             dependencies::finding(need, but).help(help)
         }
         NeedOrder::Reversed => {
             let finding = dependencies::finding(need, "starts before it");
-            match common_group(cluster, need) {
-                Some(group) => finding.help(format!(
-                    "move {} before {} in the group {}",
-                    quote_value(need.provider().id()),
-                    quote_value(need.dependent().id()),
-                    quote_value(group.id())
-                )),
-                None => finding.help(format!(
+            let Some(group) = common_group(cluster, need.provider(), need.dependent()) else {
+                return finding.help(format!(
                     "reverse the order: {action} {provider}, then start {dependent}"
-                )),
-            }
+                ));
+            };
+            let help = format!(
+                "move {} before {} in the group {}",
+                quote_value(need.provider().id()),
+                quote_value(need.dependent().id()),
+                quote_value(group.id())
+            );
+            let change = reorder(cluster, need.provider(), need.dependent());
+            finding.help(help).fix_by_all(change)
         }
         NeedOrder::Missing | NeedOrder::Ensured => {
-            dependencies::finding(need, "can start before it").help(add)
+            add_order(dependencies::finding(need, "can start before it"))
         }
     }
 }
 
-/// Returns the group that contains both the dependent and the provider.
+/// Returns the change that moves a member of a group before another, if both are in the same one.
+fn reorder<'c>(
+    cluster: &Cluster<'c>,
+    member: &ClusterResource<'c>,
+    before: &ClusterResource<'c>,
+) -> Option<Change> {
+    common_group(cluster, member, before)?;
+    Some(Change::Reorder {
+        member: member.id().to_owned(),
+        before: before.id().to_owned(),
+    })
+}
+
+/// Returns the group that contains both resources.
 fn common_group<'v, 'c>(
     cluster: &'v Cluster<'c>,
-    need: &Need<'v, 'c>,
+    one: &ClusterResource<'c>,
+    other: &ClusterResource<'c>,
 ) -> Option<&'v ClusterResource<'c>> {
-    let group = cluster.container_of(need.dependent())?;
-    let is_common = cluster.container_of(need.provider())?.is(group);
-    (is_common && group.is_group()).then_some(group)
+    let group = cluster.container_of(one)?;
+    (group.is_group() && cluster.container_of(other)?.is(group)).then_some(group)
 }

@@ -1,10 +1,10 @@
 //! `stop-order-restarts-resource`: a mandatory order of two stops restarts a healthy resource
 
-use cib_model::change::Change;
 use cib_model::cluster::{OrderAction, OrderKind};
 use cib_model::drill::{Event, HarmCause, HarmKind};
 
 use crate::prelude::*;
+use crate::shared::constraints::change_order;
 use crate::shared::drill::{condition, drill, failure_of, harms, is_user_service, placement_after};
 
 pub(crate) const RULE: Rule = Rule {
@@ -60,6 +60,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let mut running = None;
@@ -97,18 +102,10 @@ fn check(cx: &mut Context<'_>) {
             quote_value(id.as_str())
         );
         let mut finding = Finding::new(Subject::new("rsc_order", id.as_str()), id.span(), message)
-            .help("set `kind=\"Optional\"` on the order constraint");
+            .help("make the order constraint `Optional`");
         if !is_user_service(cluster, restarted) {
             finding = finding.severity(Severity::Info);
         }
-        // An order cannot have both `score` and `kind`.
-        if order.score.is_none() && order.first.is_some() {
-            finding = finding.change(Change::Attributes {
-                tag: "rsc_order",
-                id: id.as_str().to_owned(),
-                attributes: vec![("kind", "Optional".to_owned())],
-            });
-        }
-        cx.report(finding);
+        cx.report(finding.fix_by_all(change_order(order, &[("kind", "Optional")])));
     }
 }

@@ -69,7 +69,7 @@ fn check(cx: &mut Context<'_>) {
         );
         cx.report(
             Finding::new(Subject::new("rsc_order", id), then.said, message)
-                .help("use `kind=\"Optional\"` with `symmetrical=\"false\"`, or order the starts"),
+                .help("use the kind `Optional` with `symmetrical=false`, or order the starts"),
         );
     }
 }

@@ -2,7 +2,6 @@
 
 use std::cell::LazyCell;
 
-use cib_model::change::{Change, ChangeTarget};
 use cib_model::cib::Attr;
 use cib_model::value::{Duration, Integer, Scalar as _};
 use foldhash::{HashSet, HashSetExt as _};
@@ -57,6 +56,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let longest_of_all = LazyCell::new(|| cluster.longest_timeout());
@@ -97,11 +101,7 @@ fn check(cx: &mut Context<'_>) {
         let subject = Subject::new("primitive", resource.id());
         let mut finding = Finding::new(subject, setting.value.span(), message)
             .help(format!("set `failure-timeout` to more than {longest}"))
-            .change(Change::set(
-                ChangeTarget::MetaAttributes(resource.id().to_owned()),
-                "failure-timeout",
-                longest.plus(longest).to_string(),
-            ));
+            .fix_by_setting(cluster, &setting, &longest.plus(longest).to_string());
         if let Some(timeout) = operation.and_then(|operation| operation.timeout.as_ref()) {
             finding = finding.related(Attr::span(timeout), "the longest timeout");
         }

@@ -55,6 +55,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
     uses_agent_metadata: true,
     ..Traits::NOT_CORE
 };
@@ -85,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
                 .help(
                     "remove `allow-migrate`, or set it only on resources whose agents can migrate",
                 )
-                .change(Change::unset(
+                .fix_by(Change::unset(
                     ChangeTarget::MetaAttributes(resource.id().to_owned()),
                     "allow-migrate",
                 )),

@@ -13,6 +13,7 @@ use foldhash::HashSet;
 
 use crate::finding::{Finding, Subject, shell_safe_or};
 use crate::prelude::*;
+use crate::shared::move_meta::suspends;
 use crate::shared::parameters;
 use crate::shared::sibling_agents::{self, Equivalent};
 
@@ -178,7 +179,11 @@ fn check(cx: &mut Context<'_>) {
         };
         if !is_shared && finding.fix.is_none() && !is_needed() && unknown.is_explained() {
             let changes = remove_or_move_changes(first.id(), &given.setting);
-            finding = changes.into_iter().fold(finding, Finding::change);
+            // A meta-attribute among the parameters has one right place. Removing another name is a decision.
+            let is_evident = changes.len() > 1 && !suspends(given.setting.name);
+            for change in changes {
+                finding = finding.fix_if(is_evident, change);
+            }
         }
         cx.report(finding);
     }
@@ -340,13 +345,13 @@ fn correction_help(name: &str, quoted: &str, meant: Option<&str>, is_set: bool) 
     }
     if let Some(new) = facts::former_meta_attribute(name) {
         return Some(format!(
-            "set the meta-attribute {} instead, in `<meta_attributes>`",
+            "set the meta-attribute {} instead",
             quote_value(new)
         ));
     }
     if facts::is_option_of_operations(name) {
         return Some(format!(
-            "move {quoted} to the `<op>` for which it is meant: it is an option of operations"
+            "move {quoted} to the operation for which it is meant: it is an option of operations"
         ));
     }
     let meant = meant?;

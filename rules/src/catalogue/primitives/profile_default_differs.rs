@@ -1,5 +1,6 @@
 //! `profile-default-differs`: a default for resources or operations that differs from the recommendation
 
+use cib_model::change::ChangeTarget;
 use cib_model::cib::Attr;
 use cib_model::facts::Topic;
 
@@ -55,6 +56,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let Some(recommendations) = Recommendations::new(cx) else {
@@ -73,27 +79,27 @@ fn check(cx: &mut Context<'_>) {
             let name = advice.row.name;
             let subject = Subject::new(kind, "");
             let description = format!("the default of {} in `{kind}`", quote_value(name));
-            let setting = match topic {
-                Topic::ResourceDefault => cluster.default_meta(name),
-                _ => cluster.default_operation_meta(name),
+            let (setting, among) = match topic {
+                Topic::ResourceDefault => {
+                    (cluster.default_meta(name), ChangeTarget::ResourceDefaults)
+                }
+                _ => (
+                    cluster.default_operation_meta(name),
+                    ChangeTarget::OperationDefaults,
+                ),
             };
-            match (setting, section) {
+            let finding = match (setting, section) {
                 (Some(setting), _) if advice.is_violated_by(&setting) => {
                     let value = setting.value;
-                    cx.report(advice.violation_finding(
-                        subject,
-                        &description,
-                        value.as_str(),
-                        value.span(),
-                    ));
+                    advice.violation_finding(subject, &description, value.as_str(), value.span())
                 }
                 (None, Some((place, set))) if advice.must_be_set() => {
                     let id = set.and_then(|set| set.id.as_ref());
-                    let span = id.map_or(place.tag, Attr::span);
-                    cx.report(advice.unset_finding(subject, &description, span));
+                    advice.unset_finding(subject, &description, id.map_or(place.tag, Attr::span))
                 }
-                _ => {}
-            }
+                _ => continue,
+            };
+            cx.report(finding.fix_by(advice.change(among, name)));
         }
     }
 }

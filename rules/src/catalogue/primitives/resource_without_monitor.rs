@@ -5,10 +5,11 @@ use cib_model::change::Change;
 use cib_model::cib::{Attr, Operation};
 use cib_model::cluster::ResolvedPrimitive;
 use cib_model::text::{quote_value, suggest};
-use cib_model::value::Duration;
+use cib_model::value::{Duration, Role};
 
 use crate::prelude::*;
-use crate::shared::monitors::unmonitored_severity;
+use crate::shared::constraints::promoted_role;
+use crate::shared::monitors::{is_forgotten, unmonitored_severity};
 
 pub(crate) const RULE: Rule = Rule {
     id: "resource-without-monitor",
@@ -60,6 +61,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 /// The monitor interval that most agents recommend.
 const DEFAULT_INTERVAL: Duration = Duration::from_seconds(10);
 
@@ -99,17 +105,10 @@ fn add_details<'c>(
     resource: &ResolvedPrimitive<'c>,
     finding: Finding,
 ) -> Finding {
-    let agent = resource.known_agent();
-    let interval = agent.and_then(|agent| agent.advised_interval(None, None));
-    let timeout = agent.and_then(|agent| agent.advised_timeout("monitor", None, None));
-    let finding = finding
-        .help("add a recurring monitor to the operations of the resource")
-        .change(Change::Monitor {
-            resource: resource.id().to_owned(),
-            role: None,
-            interval: interval.unwrap_or(DEFAULT_INTERVAL).to_string(),
-            timeout: timeout.map(|timeout| timeout.to_string()),
-        });
+    let mut finding = finding.help("add a recurring monitor to the operations of the resource");
+    for monitor in monitors(cluster, resource) {
+        finding = finding.fix_if(is_forgotten(cluster, resource), monitor);
+    }
     let mut operations = cluster.operations(resource).into_iter();
     match operations.find(|operation| is_monitor(operation)) {
         Some(monitor) => {
@@ -117,6 +116,33 @@ fn add_details<'c>(
         }
         None => finding,
     }
+}
+
+/// Returns the monitors that the agent recommends. A promoted instance needs its own, with another interval.
+fn monitors<'c>(cluster: &Cluster<'c>, resource: &ResolvedPrimitive<'c>) -> Vec<Change> {
+    let agent = resource.known_agent();
+    let interval = |role| agent.and_then(|agent| agent.advised_interval(role, None));
+    let monitor = |role, interval: Duration| {
+        let timeout = agent.and_then(|agent| agent.advised_timeout("monitor", role, None));
+        Change::Monitor {
+            resource: resource.id().to_owned(),
+            role: (role == Some(Role::Promoted)).then(|| promoted_role(cluster)),
+            interval: interval.to_string(),
+            timeout: timeout.map(|timeout| timeout.to_string()),
+        }
+    };
+    let own = cluster.resource(resource.id());
+    let is_promotable = own.is_some_and(|own| cluster.is_promotable(own) == Some(true));
+    if !is_promotable || resource.class() != "ocf" {
+        return vec![monitor(None, interval(None).unwrap_or(DEFAULT_INTERVAL))];
+    }
+    let usual = interval(Some(Role::Unpromoted)).unwrap_or(DEFAULT_INTERVAL);
+    let promoted = interval(Some(Role::Promoted)).filter(|it| *it != usual);
+    let promoted = promoted.unwrap_or(usual.plus(Duration::from_seconds(1)));
+    vec![
+        monitor(Some(Role::Unpromoted), usual),
+        monitor(Some(Role::Promoted), promoted),
+    ]
 }
 
 /// Returns whether this is a recurring monitor with a typo in its name or interval, which other rules report.

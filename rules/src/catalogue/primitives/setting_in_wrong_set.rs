@@ -9,6 +9,7 @@ use cib_model::{Version, facts};
 
 use crate::finding::{Finding, describe_scope};
 use crate::prelude::*;
+use crate::shared::move_meta::suspends;
 
 /// The first release that does not read meta-attributes from the parameters (`lib/pengine/complex.c`).
 const SEPARATE_SETS_SINCE: Version = Version::new(1, 1, 13);
@@ -59,7 +60,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails);
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails)
+};
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
@@ -86,12 +90,12 @@ fn finding(held: ScopedSet<'_>, pair: &NvPair<'_>, release: Version) -> Option<F
         SetKind::Meta if facts::is_option_of_operations(name) => (
             "an option of operations",
             "among the meta-attributes",
-            "to the `<op>` for which it is meant, or to `<op_defaults>`",
+            "to the operation for which it is meant, or to `op_defaults`",
         ),
         SetKind::Meta if facts::cluster_option(name).is_some() => (
             "a cluster option",
             "among the meta-attributes",
-            "to `<crm_config>`",
+            "to the cluster options",
         ),
         _ => return None,
     };
@@ -117,5 +121,5 @@ fn finding(held: ScopedSet<'_>, pair: &NvPair<'_>, release: Version) -> Option<F
     };
     let goes = Change::unset(ChangeTarget::Parameters(id.clone()), name);
     let comes = Change::set(ChangeTarget::MetaAttributes(id), name, value.as_str());
-    Some(finding.change(goes).change(comes))
+    Some(finding.change(goes).fix_if(!suspends(name), comes))
 }

@@ -47,7 +47,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::Quorum, FencingEffect::None)
+};
 
 fn check(cx: &mut Context<'_>) {
     let Some((QuorumRisk::Ignored, setting)) = quorum_risk(cx) else {
@@ -68,12 +71,12 @@ fn check(cx: &mut Context<'_>) {
             ))
             .related_in(file, place, "this replaces `no-quorum-policy=ignore`")
             // Offer the command only here: without `two_node`, it would stop everything when a node fails.
-            .change(change),
+            .fix_by(change),
         None if has_tie_breaker(cx) => finding
             .help(format!(
                 "{advice}: corosync already decides which partition keeps quorum"
             ))
-            .change(change),
+            .fix_by(change),
         None => finding.help(format!(
             "{advice}; if the cluster has two nodes, also set `two_node: 1` in corosync.conf"
         )),

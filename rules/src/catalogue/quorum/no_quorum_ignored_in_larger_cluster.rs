@@ -51,7 +51,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::Quorum, FencingEffect::None)
+};
 
 fn check(cx: &mut Context<'_>) {
     let Some((QuorumRisk::IgnoredInLargerCluster { members }, setting)) = quorum_risk(cx) else {
@@ -66,6 +69,6 @@ fn check(cx: &mut Context<'_>) {
     cx.report(
         Finding::for_option(&setting, message)
             .help(help)
-            .change(change),
+            .fix_by(change),
     );
 }

@@ -57,7 +57,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Quorum, FencingEffect::None);
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::Quorum, FencingEffect::None)
+};
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
@@ -88,7 +91,7 @@ fn check(cx: &mut Context<'_>) {
     );
     let mut finding = Finding::new(Subject::new("option", "no-quorum-policy"), place, message)
         .help("set `no-quorum-policy` to `freeze`")
-        .change(Change::set(
+        .fix_by(Change::set(
             ChangeTarget::ClusterOptions,
             "no-quorum-policy",
             "freeze",

@@ -65,6 +65,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     for slow in cx.cluster.slow_operations() {
         let message = format!(
@@ -81,7 +86,7 @@ fn check(cx: &mut Context<'_>) {
         let mut finding = Finding::new(Subject::new("lrm_resource", slow.resource), span, message)
             .help(format!("raise the timeout of the operation to {timeout}"));
         if let Some(operation) = slow.configured {
-            finding = finding.change(Change::operation(operation, "timeout", timeout.to_string()));
+            finding = finding.fix_by(Change::operation(operation, "timeout", timeout.to_string()));
         }
         cx.report(finding);
     }

@@ -32,6 +32,8 @@ pub(super) struct Suggestion {
     pub(super) summary: Option<String>,
     /// The actions, such as `restart vip`. `None` if they were not simulated.
     pub(super) actions: Option<BTreeSet<String>>,
+    /// The CIB after the fix of the same finding, if it has one.
+    pub(super) fixed: Option<String>,
 }
 
 impl Case {
@@ -86,7 +88,7 @@ impl Case {
             let findings: Vec<Value> = serde_json::from_value(json["findings"].take()).unwrap();
             findings
                 .into_iter()
-                .map(move |it| Suggestion::new(&it, tool))
+                .map(move |it| Suggestion::new(&it, tool, &self.cib))
         });
         let pairs = by_crm
             .zip(by_pcs)
@@ -96,7 +98,7 @@ impl Case {
 }
 
 impl Suggestion {
-    fn new(finding: &Value, tool: Language) -> Option<Self> {
+    fn new(finding: &Value, tool: Language, cib: &str) -> Option<Self> {
         let (_, command) = finding["help"].as_str()?.split_once('\n')?;
         let effect = &finding["effect"];
         let list = |name: &str| effect[name].as_array().unwrap().iter();
@@ -113,8 +115,22 @@ impl Suggestion {
             actions: effect["reason"]
                 .is_null()
                 .then(|| actions.chain(fenced).chain(unfenced).collect()),
+            fixed: finding["fix"]["edits"]
+                .as_array()
+                .filter(|edits| !edits.is_empty())
+                .map(|edits| apply(cib, edits)),
         })
     }
+}
+
+fn apply(cib: &str, edits: &[Value]) -> String {
+    let mut text = cib.to_owned();
+    for edit in edits.iter().rev() {
+        let [start, end] = ["start", "end"].map(|it| edit[it].as_u64().unwrap());
+        let range = usize::try_from(start).unwrap()..usize::try_from(end).unwrap();
+        text.replace_range(range, edit["text"].as_str().unwrap());
+    }
+    text
 }
 
 /// Returns the bad examples of all rules, each with its rule.

@@ -52,7 +52,7 @@ pub(super) fn check_pair<'c>(
     if finding.changes.is_empty() {
         return Some(finding);
     }
-    Some(finding.change(Change::unset(ChangeTarget::of(held)?, name)))
+    Some(finding.fix_by(Change::unset(ChangeTarget::of(held)?, name)))
 }
 
 pub(super) fn is_fencer_parameter(name: &str) -> bool {

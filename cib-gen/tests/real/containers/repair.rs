@@ -1,0 +1,81 @@
+//! Repairs a live cluster with the recipe of the manual: fix a copy, write a plan, and run it.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+
+use cib_tests::cluster::{Containers, Site};
+
+use super::plans::announced;
+use super::user::{apply_spec, assert_lint_passes, crash, shell};
+use crate::common::CIB_GEN;
+
+/// Each command makes the mistake of one rule.
+const MISTAKES: [(&str, &str); 5] = [
+    (
+        "fence-device-without-ban",
+        r#"cibadmin --delete-all --force --xpath "//rsc_location[@rsc='fence-a']""#,
+    ),
+    (
+        "fence-action-stops-nothing",
+        "crm_resource --resource fence-b --set-parameter pcmk_reboot_action --parameter-value monitor",
+    ),
+    (
+        "parameter-unknown",
+        "crm --force configure primitive web ocf:heartbeat:Dummy params stat=/run/web op monitor interval=10s",
+    ),
+    (
+        "resource-without-monitor",
+        "crm configure primitive db ocf:heartbeat:Dummy",
+    ),
+    (
+        "meta-attribute-misspelt",
+        "crm_attribute --type rsc_defaults --name resource-stickyness --update 100",
+    ),
+];
+
+const RECORD_ACTIONS: &str = r"printf '#!/bin/sh\necho $CRM_alert_rsc $CRM_alert_task $CRM_alert_node >>/run/actions\n' >alert; : >actions; chmod 777 alert actions";
+
+#[test]
+#[ignore = "live: needs a cluster, crm and pcs"]
+fn repaired_cluster_passes_lint_and_fences() {
+    let site = Site::new(&[&["a", "b"]]);
+    let Some(cluster) = Containers::require_site("the repair of a live cluster", site) else {
+        return;
+    };
+    let programs = Path::new(CIB_GEN).parent().unwrap().display();
+    let run = |node, script: &str| {
+        let script = format!("set -e; PATH={programs}:$PATH; cd /run; {script}");
+        let ran = shell(&cluster, node, &script, "");
+        assert_eq!(ran.code, 0, "{script}: {ran:?}");
+        ran.stdout
+    };
+    let spec = "[[hypervisor]]\nuri = 'lxc+tcp://10.77.0.1/'\nguests = ['a', 'b']";
+    apply_spec(&cluster, "a", spec);
+    run("a", "mkdir -p /var/log/crmsh");
+    for (_, command) in MISTAKES {
+        run("a", command);
+    }
+    cluster.settle().unwrap();
+    for node in ["a", "b"] {
+        run(node, RECORD_ACTIONS);
+    }
+    run("a", "crm --force configure alert actions /run/alert");
+    let report = run("a", "cib-lint --live --format json || :");
+    for (rule, _) in MISTAKES {
+        assert!(report.contains(rule), "{rule}: {report}");
+    }
+
+    let plan = run(
+        "a",
+        "cibadmin --query | cib-lint --fix --unsafe-fixes - >repaired.xml || :
+         cib-lint diff --live --format pcs repaired.xml >plan.sh; cat plan.sh",
+    );
+    run("a", "sh plan.sh");
+    cluster.settle().unwrap();
+    let done = ["a", "b"].map(|node| run(node, "grep -E ' (start|stop) ' actions || :"));
+    let done: BTreeSet<_> = done.concat().lines().map(str::to_owned).collect();
+    assert_eq!(done, announced(&plan), "{plan}");
+    assert!(done.iter().any(|it| it.starts_with("web stop")), "{plan}");
+    assert_lint_passes(&cluster, "a");
+    crash(&cluster, "b", "a", 2);
+}

@@ -1,0 +1,135 @@
+//! Attaches the remedy of a finding, which a rule states once: as changes, or as edits of the XML.
+
+use cib_model::Cluster;
+use cib_model::change::{Change, Commands};
+use cib_model::cib::{Attr, NvPair, Setting};
+use cib_model::internal::fix_edits;
+use cib_model::text::{quote_value, truncated_list};
+
+use super::{Finding, quote_masked};
+use crate::fix::{Fix, Safety};
+
+/// The maximum number of changes that the title of a fix describes.
+const MAX_DESCRIBED: usize = 3;
+
+impl Finding {
+    /// Adds a change that is the one evident remedy. All changes of the finding become its commands, and an unsafe fix.
+    #[must_use]
+    pub(crate) fn fix_by(mut self, change: Change) -> Self {
+        self.safety_of_changes.get_or_insert(Safety::Unsafe);
+        self.change(change)
+    }
+
+    /// Like [`fix_by`](Self::fix_by), for any number of changes.
+    #[must_use]
+    pub(crate) fn fix_by_all(self, changes: impl IntoIterator<Item = Change>) -> Self {
+        changes.into_iter().fold(self, Self::fix_by)
+    }
+
+    /// Adds a change that is a fix if `is_evident`, and else only a command.
+    #[must_use]
+    pub(crate) fn fix_if(self, is_evident: bool, change: Change) -> Self {
+        if is_evident {
+            self.fix_by(change)
+        } else {
+            self.change(change)
+        }
+    }
+
+    /// Attaches an unsafe fix that changes a value where it is defined.
+    #[must_use]
+    pub(crate) fn fix_by_setting(
+        self,
+        cluster: &Cluster<'_>,
+        setting: &Setting<'_>,
+        value: &str,
+    ) -> Self {
+        let mut edits = cluster.edits();
+        edits.set(setting.value, value);
+        self.fix(Fix::new(
+            Safety::Unsafe,
+            describe_setting(setting.name, value),
+            edits,
+        ))
+    }
+
+    /// Attaches a fix that removes the `nvpair`, unless another element refers to it.
+    #[must_use]
+    pub(crate) fn fix_by_removing(
+        self,
+        cluster: &Cluster<'_>,
+        pair: &NvPair<'_>,
+        safety: Safety,
+    ) -> Self {
+        let id = pair.id.as_ref();
+        if id.is_some_and(|id| cluster.refers_to(id.as_str())) {
+            return self;
+        }
+        let mut edits = cluster.edits();
+        edits.remove(pair.place);
+        let name = pair.name.as_ref().map_or("nvpair", Attr::as_str);
+        self.fix(Fix::new(
+            safety,
+            format!("remove {}", quote_value(name)),
+            edits,
+        ))
+    }
+
+    /// Attaches a fix that removes the XML attribute.
+    #[must_use]
+    pub(crate) fn fix_by_removing_attribute<T>(
+        self,
+        cluster: &Cluster<'_>,
+        attr: &Attr<'_, T>,
+        safety: Safety,
+    ) -> Self {
+        let mut edits = cluster.edits();
+        edits.remove_attribute(attr);
+        self.fix(Fix::new(safety, "remove the attribute", edits))
+    }
+
+    /// Turns the changes into a fix, if they are meant as one and the document has the elements for them.
+    pub(crate) fn derive_fix(&mut self, commands: &Commands<'_, '_>) {
+        let Some(safety) = self.safety_of_changes.take() else {
+            return;
+        };
+        self.fix = fix_edits(commands, &self.changes).map(|edits| Fix {
+            title: truncated_list(self.changes.iter().map(describe), MAX_DESCRIBED),
+            safety,
+            edits,
+        });
+    }
+}
+
+fn describe(change: &Change) -> String {
+    match change {
+        Change::Value { name, value, .. } => match value {
+            Some(value) => describe_setting(name, value),
+            None => format!("remove {}", quote_value(name)),
+        },
+        Change::Operation { id, name, value } => {
+            format!("{} in {}", describe_setting(name, value), quote_value(id))
+        }
+        Change::Monitor { resource, .. } => format!("add a monitor to {}", quote_value(resource)),
+        Change::Location {
+            resource,
+            node,
+            allowed: false,
+        } => format!("ban {} from {}", quote_value(resource), quote_value(node)),
+        Change::AddConstraint { id, .. } => format!("add the constraint {}", quote_value(id)),
+        Change::RemoveConstraint { id } => format!("remove the constraint {}", quote_value(id)),
+        Change::Attributes { id, .. } => format!("change {}", quote_value(id)),
+        Change::Reorder { member, before } => {
+            format!(
+                "move {} before {}",
+                quote_value(member),
+                quote_value(before)
+            )
+        }
+        _ => "change the configuration".to_owned(),
+    }
+}
+
+fn describe_setting(name: &str, value: &str) -> String {
+    format!("set {} to {}", quote_value(name), quote_masked(name, value))
+}
