@@ -1,6 +1,6 @@
 //! Builds the changes that add or correct an order or a colocation.
 
-use cib_model::change::Change;
+use cib_model::change::{Change, ChangeTarget};
 use cib_model::cib::{Attr, Colocation, Order};
 use cib_model::cluster::ClusterResource;
 use cib_model::{Cluster, Span, Version, facts};
@@ -45,8 +45,9 @@ impl Dependency<'_, '_> {
         self.constraint("rsc_colocation", &id, attributes)
     }
 
-    /// Returns the mandatory order that starts the dependent after the provider.
-    pub(crate) fn order(self) -> Change {
+    /// Returns the mandatory order that starts the dependent after the provider. A clone that waits for another is also
+    /// interleaved, or each instance would restart whenever one of the provider does.
+    pub(crate) fn order(self) -> Vec<Change> {
         let [dependent, provider] = self.ids();
         let id = format!("{dependent}-after-{provider}");
         let action = if self.is_promoted { "promote" } else { "start" };
@@ -56,7 +57,16 @@ impl Dependency<'_, '_> {
             ("then", dependent),
             ("then-action", "start".to_owned()),
         ];
-        self.constraint("rsc_order", &id, attributes)
+        let mut changes = vec![self.constraint("rsc_order", &id, attributes)];
+        let [then, first] = [self.dependent, self.provider].map(|it| self.cluster.outermost(it));
+        if then.is_clone()
+            && first.is_clone()
+            && self.cluster.meta_of(&then, "interleave").is_none()
+        {
+            let meta = ChangeTarget::MetaAttributes(then.id().to_owned());
+            changes.push(Change::set(meta, "interleave", "true"));
+        }
+        changes
     }
 
     fn ids(self) -> [String; 2] {

@@ -194,5 +194,5 @@ fn finding<'v, 'c>(cluster: &'v Cluster<'c>, need: &Need<'v, 'c>) -> Finding {
     dependencies::finding(need, "neither runs with it nor starts after it")
         .help(help)
         .fix_by_all(colocation)
-        .fix_by_all(dependency.map(Dependency::order))
+        .fix_by_all(dependency.into_iter().flat_map(Dependency::order))
 }

@@ -1,12 +1,11 @@
 //! `fence-device-without-monitor`: a fence device has no recurring monitor
 
-use cib_model::Cluster;
-use cib_model::change::Change;
 use cib_model::cluster::FenceDevice;
 use cib_model::facts::FenceAgent;
+use cib_model::value::Duration;
 
 use crate::prelude::*;
-use crate::shared::monitors::{is_forgotten, unmonitored_severity};
+use crate::shared::monitors::{RecommendedMonitors, is_forgotten, unmonitored_severity};
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-device-without-monitor",
@@ -54,8 +53,11 @@ pub(crate) const TRAITS: Traits = Traits {
     ..Traits::NOT_CORE
 };
 
+const INTERVAL: Duration = Duration::from_seconds(60);
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
+    let recommended = RecommendedMonitors::new(cx);
     for device in cluster.fence_devices() {
         if cluster.recurring_monitor(&device.resource).is_some() || needs_no_monitor(device) {
             continue;
@@ -66,26 +68,15 @@ fn check(cx: &mut Context<'_>) {
         );
         let finding = Finding::for_device(device, device.span(), message)
             .severity(unmonitored_severity(cluster, &device.resource));
-        cx.report(add_details(cluster, device, finding));
-    }
-}
-
-fn add_details<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>, finding: Finding) -> Finding {
-    let finding = finding
-        .help("add a recurring monitor to the operations of the device")
-        .fix_if(
-            is_forgotten(cluster, &device.resource),
-            Change::Monitor {
-                resource: device.id().to_owned(),
-                role: None,
-                interval: "60s".to_owned(),
-                timeout: None,
-            },
-        );
-    let operations = cluster.operations(&device.resource);
-    match operations.iter().find(|it| it.action() == "monitor") {
-        Some(monitor) => finding.related(monitor.place.tag, "runs only once"),
-        None => finding,
+        let monitor = recommended.add(device.id(), None, INTERVAL, None);
+        let mut finding = finding
+            .help("add a recurring monitor to the operations of the device")
+            .fix_if(is_forgotten(cluster, &device.resource), monitor);
+        let operations = cluster.operations(&device.resource);
+        if let Some(monitor) = operations.iter().find(|it| it.action() == "monitor") {
+            finding = finding.related(monitor.place.tag, "runs only once");
+        }
+        cx.report(finding);
     }
 }
 

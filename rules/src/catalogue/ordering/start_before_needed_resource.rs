@@ -180,16 +180,19 @@ fn finding_by_kind<'c>(cluster: &Cluster<'c>, gap: &Unordered<'_, 'c>) -> Findin
     let message =
         format!("{dependent} runs with the {noun} {provider}, but {starts} before it: {harm}");
     let add = format!("add an order constraint: start {first}, then start {then}");
-    let (help, change) = if first == then {
+    let (help, changes) = if first == then {
         let help = format!("move {provider} before {dependent} in {first}");
-        (help, reorder(cluster, gap.provider, gap.dependent))
+        (
+            help,
+            Vec::from_iter(reorder(cluster, gap.provider, gap.dependent)),
+        )
     } else if gap.is_reversed {
         (
             format!("reverse the order: start {first}, then start {then}"),
-            None,
+            Vec::new(),
         )
     } else if cluster.outermost(gap.dependent).is_clone() && gap.kind == ResourceKind::Address {
-        (format!("{add}, with the kind `Optional`"), None)
+        (format!("{add}, with the kind `Optional`"), Vec::new())
     } else {
         let dependency = Dependency {
             cluster,
@@ -197,7 +200,7 @@ fn finding_by_kind<'c>(cluster: &Cluster<'c>, gap: &Unordered<'_, 'c>) -> Findin
             provider: gap.provider,
             is_promoted: false,
         };
-        (add, Some(dependency.order()))
+        (add, dependency.order())
     };
     let colocation = gap.colocation.filter(|_| !gap.is_reversed);
     let span = colocation.map_or(gap.dependent.span(), |colocation| {
@@ -210,7 +213,7 @@ fn finding_by_kind<'c>(cluster: &Cluster<'c>, gap: &Unordered<'_, 'c>) -> Findin
         .related(gap.provider.span(), format!("the {noun}"))
         .severity(dependencies::severity_by_kind(gap.is_likely))
         .help(help)
-        .fix_by_all(change.filter(|_| gap.is_likely))
+        .fix_by_all(changes.into_iter().filter(|_| gap.is_likely))
 }
 
 fn finding<'c>(cx: &Context<'c>, need: &Need<'c, 'c>) -> Finding {
@@ -224,7 +227,7 @@ fn finding<'c>(cx: &Context<'c>, need: &Need<'c, 'c>) -> Finding {
     let add_order = |finding: Finding| {
         let help = format!("add an order constraint: {action} {provider}, then start {dependent}");
         let order = dependencies::dependency(cluster, need).map(Dependency::order);
-        finding.help(help).fix_by_all(order)
+        finding.help(help).fix_by_all(order.unwrap_or_default())
     };
     match need.order {
         NeedOrder::BeforePromotion(said) => {

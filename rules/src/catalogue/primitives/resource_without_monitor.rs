@@ -9,7 +9,7 @@ use cib_model::value::{Duration, Role};
 
 use crate::prelude::*;
 use crate::shared::constraints::promoted_role;
-use crate::shared::monitors::{is_forgotten, unmonitored_severity};
+use crate::shared::monitors::{RecommendedMonitors, is_forgotten, unmonitored_severity};
 
 pub(crate) const RULE: Rule = Rule {
     id: "resource-without-monitor",
@@ -71,6 +71,7 @@ const DEFAULT_INTERVAL: Duration = Duration::from_seconds(10);
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
+    let recommended = RecommendedMonitors::new(cx);
     for resource in cluster.primitives() {
         let is_known = resource.primitive.template.is_none() || resource.template.is_some();
         if !is_known
@@ -96,17 +97,18 @@ fn check(cx: &mut Context<'_>) {
         let subject = Subject::new("primitive", resource.id());
         let finding =
             Finding::new(subject, place, message).severity(unmonitored_severity(cluster, resource));
-        cx.report(add_details(cluster, resource, finding));
+        cx.report(add_details(cluster, resource, &recommended, finding));
     }
 }
 
 fn add_details<'c>(
     cluster: &Cluster<'c>,
     resource: &ResolvedPrimitive<'c>,
+    recommended: &RecommendedMonitors,
     finding: Finding,
 ) -> Finding {
     let mut finding = finding.help("add a recurring monitor to the operations of the resource");
-    for monitor in monitors(cluster, resource) {
+    for monitor in monitors(cluster, resource, recommended) {
         finding = finding.fix_if(is_forgotten(cluster, resource), monitor);
     }
     let mut operations = cluster.operations(resource).into_iter();
@@ -119,17 +121,17 @@ fn add_details<'c>(
 }
 
 /// Returns the monitors that the agent recommends. A promoted instance needs its own, with another interval.
-fn monitors<'c>(cluster: &Cluster<'c>, resource: &ResolvedPrimitive<'c>) -> Vec<Change> {
+fn monitors<'c>(
+    cluster: &Cluster<'c>,
+    resource: &ResolvedPrimitive<'c>,
+    recommended: &RecommendedMonitors,
+) -> Vec<Change> {
     let agent = resource.known_agent();
     let interval = |role| agent.and_then(|agent| agent.advised_interval(role, None));
     let monitor = |role, interval: Duration| {
         let timeout = agent.and_then(|agent| agent.advised_timeout("monitor", role, None));
-        Change::Monitor {
-            resource: resource.id().to_owned(),
-            role: (role == Some(Role::Promoted)).then(|| promoted_role(cluster)),
-            interval: interval.to_string(),
-            timeout: timeout.map(|timeout| timeout.to_string()),
-        }
+        let role = (role == Some(Role::Promoted)).then(|| promoted_role(cluster));
+        recommended.add(resource.id(), role, interval, timeout)
     };
     let own = cluster.resource(resource.id());
     let is_promotable = own.is_some_and(|own| cluster.is_promotable(own) == Some(true));
