@@ -93,13 +93,10 @@ pub(crate) fn build_plan(
         None => pacemaker.unwrap_or_else(default_release),
     };
     let membership = Membership::new(cluster, corosync);
-    for guest in &spec.guests {
-        if let Some(note) = hypervisor::check_hypervisor_is_not_node(guest, spec, &membership)?
-            && !notes.contains(&note)
-        {
-            notes.push(note);
-        }
-    }
+    notes.extend(hypervisor::check_hypervisors_are_not_nodes(
+        spec,
+        &membership,
+    )?);
     let mut devices = plan_devices(spec, &membership, &mut ids)?;
     devices::shared::note_targets_not_in_spec(&devices, spec, &mut notes);
     let levels = topology::plan_fencing_levels(spec, cluster, &devices, &mut ids, &mut notes)?;

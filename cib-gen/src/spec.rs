@@ -4,6 +4,7 @@ mod default_agent;
 mod file;
 mod guest;
 pub(crate) mod hypervisor;
+mod index;
 pub(crate) mod migration;
 mod name;
 mod quorum;
@@ -23,6 +24,7 @@ pub(crate) use hypervisor::address::ADDRESS;
 pub use hypervisor::second_level::SecondLevel;
 pub use hypervisor::uri::Encryption;
 pub(crate) use hypervisor::uri::same_hypervisor;
+use index::GuestIndex;
 pub(crate) use name::{check_node, split_node_and_domain as split_guest};
 pub(crate) use quorum::{NO_QUORUM_POLICY, Policy};
 pub use sbd::Sbd;
@@ -37,6 +39,7 @@ use crate::diagnostic::note::Note;
 pub struct Spec {
     pub(crate) hypervisors: Vec<Hypervisor>,
     pub(crate) guests: Vec<Guest>,
+    pub(crate) index: GuestIndex,
     pub(crate) delay: String,
     pub(crate) no_quorum_policy: Option<Policy>,
     /// The `pcmk_delay_max` for every device, as an alternative to protecting one guest.
@@ -172,10 +175,19 @@ impl Spec {
     }
 
     /// Returns the entries of a node: none, one, or one for each hypervisor if it migrates.
-    pub(crate) fn entries_of<'s>(&'s self, node: &str) -> impl Iterator<Item = &'s Guest> {
+    pub(crate) fn entries_of<'s>(
+        &'s self,
+        node: &str,
+    ) -> impl Iterator<Item = &'s Guest> + use<'s> {
+        let positions = self.index.positions_of(node).iter();
+        positions.map(|position| &self.guests[*position])
+    }
+
+    /// Groups the guests by hypervisor, as a specification file does.
+    pub(crate) fn sort_guests(&mut self) {
         self.guests
-            .iter()
-            .filter(move |guest| guest.node.eq_ignore_ascii_case(node))
+            .sort_by_key(|guest| (guest.hypervisor, guest.migrates));
+        self.index.rebuild(&self.guests);
     }
 
     pub(crate) fn has_guest(&self, node: &str) -> bool {
@@ -193,14 +205,17 @@ impl Spec {
     /// Returns each host with the highest number of guests that it may run, in order of first appearance.
     pub(crate) fn guests_by_host(&self) -> Vec<(&str, usize)> {
         let mut hosts: Vec<(&str, usize)> = Vec::new();
-        for guest in &self.guests {
-            let host = self.hypervisor_of(guest).host();
+        for neighbours in self
+            .guests
+            .chunk_by(|one, next| one.hypervisor == next.hypervisor)
+        {
+            let host = self.hypervisor_of(&neighbours[0]).host();
             match hosts
                 .iter_mut()
                 .find(|(own, _)| own.eq_ignore_ascii_case(host))
             {
-                Some((_, guests)) => *guests += 1,
-                None => hosts.push((host, 1)),
+                Some((_, guests)) => *guests += neighbours.len(),
+                None => hosts.push((host, neighbours.len())),
             }
         }
         hosts
@@ -210,6 +225,7 @@ impl Spec {
         Self {
             hypervisors: Vec::new(),
             guests: Vec::new(),
+            index: GuestIndex::default(),
             delay: DELAY.to_owned(),
             no_quorum_policy: None,
             delay_max: None,
@@ -239,6 +255,11 @@ impl Spec {
         // A machine listed with two drivers has one second level, so skip duplicate notes.
         notes.retain(|note| !self.notes.contains(note));
         self.notes.extend(notes);
+        let mut earlier = self.hypervisors.iter();
+        let same = earlier.position(|other| same_hypervisor(&other.uri, &hypervisor.uri));
+        self.index
+            .connections
+            .push(same.unwrap_or(self.hypervisors.len()));
         self.hypervisors.push(hypervisor);
         Ok(self.hypervisors.len() - 1)
     }
@@ -301,36 +322,38 @@ impl Spec {
     pub(crate) fn add(&mut self, guest: Guest) -> Result<(), Error> {
         let checked = check_node(&guest.node).and_then(|()| name::check_domain(&guest.domain));
         checked.map_err(|problem| problem.in_spec(guest.span))?;
-        let uri = &self.hypervisor_of(&guest).uri;
-        for other in &self.guests {
-            let same = || same_hypervisor(&self.hypervisor_of(other).uri, uri);
-            let problem = if other.node.eq_ignore_ascii_case(&guest.node) {
-                if other.migrates && guest.migrates && !same() {
-                    continue;
-                }
-                Problem::GuestTwice(guest.node)
-            } else if other.domain == guest.domain && same() {
-                Problem::DomainTwice {
-                    domain: guest.domain,
-                    uri: uri.clone(),
-                    first: other.node.clone(),
-                    second: guest.node,
-                }
-            } else if other.delay.is_some() && guest.delay.is_some() {
-                Problem::DelayTwice {
-                    first: other.node.clone(),
-                    second: guest.node,
-                }
-            } else {
-                continue;
-            };
+        if let Some(problem) = self.conflict_with(&guest) {
             return Err(problem.in_spec(guest.span));
         }
         if guest.delay.is_some() && self.delay_max.is_some() {
             return Err(Problem::DelayAndRandom.in_spec(guest.span));
         }
+        self.index.insert(self.guests.len(), &guest);
         self.guests.push(guest);
         Ok(())
+    }
+
+    /// Returns the conflict of a new guest with an earlier one.
+    fn conflict_with(&self, guest: &Guest) -> Option<Problem> {
+        if let Some(first) = self.entries_of(&guest.node).next()
+            && (!first.migrates || !guest.migrates || self.index.is_placed(guest))
+        {
+            return Some(Problem::GuestTwice(guest.node.clone()));
+        }
+        if let Some(owner) = self.index.owner_of_domain(guest) {
+            return Some(Problem::DomainTwice {
+                domain: guest.domain.clone(),
+                uri: self.hypervisor_of(guest).uri.clone(),
+                first: self.guests[owner].node.clone(),
+                second: guest.node.clone(),
+            });
+        }
+        guest.delay.as_ref()?;
+        let first = self.guests.iter().find(|other| other.delay.is_some())?;
+        (!first.node.eq_ignore_ascii_case(&guest.node)).then(|| Problem::DelayTwice {
+            first: first.node.clone(),
+            second: guest.node.clone(),
+        })
     }
 
     pub(crate) fn finish(mut self, span: Option<Span>) -> Result<Self, Error> {

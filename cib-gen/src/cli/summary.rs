@@ -129,30 +129,31 @@ fn pluralize(number: usize, noun: &str) -> String {
 
 /// Returns what `cib-lint fencing` shows for the result once its nodes have joined.
 fn fencing_report(generated: &Generated, corosync: Option<&SourceFile>) -> Option<FencingReport> {
-    let source = SourceFile::new("the result", document_with_guests_as_nodes(generated)?);
+    let companions = Companions::read(corosync.map_or(&[], std::slice::from_ref));
+    let source = SourceFile::new("the result", generated.document.as_str());
     let parsed = parse(&source).ok()?;
     let cluster = Cluster::new(&parsed, Some(generated.plan.version));
-    let companions = Companions::read(corosync.map_or(&[], std::slice::from_ref));
+    if cluster.nodes().is_some() {
+        return FencingReport::for_display(&cluster, &companions);
+    }
+    let source = source.with_text(with_guests_as_nodes(&cluster, &generated.plan)?);
+    let parsed = parse(&source).ok()?;
+    let cluster = Cluster::new(&parsed, Some(generated.plan.version));
     FencingReport::for_display(&cluster, &companions)
 }
 
-/// Returns the result with the guests as its nodes, if it lists none.
-fn document_with_guests_as_nodes(generated: &Generated) -> Option<String> {
-    let source = SourceFile::new("the result", generated.document.as_str());
-    let parsed = parse(&source).ok()?;
-    let cluster = Cluster::new(&parsed, None);
+/// Returns the text of a cluster that lists no nodes, with the guests as its nodes.
+fn with_guests_as_nodes(cluster: &Cluster<'_>, plan: &Plan) -> Option<String> {
+    let section = cluster.cib.configuration.as_ref()?.nodes.as_ref()?;
     let mut edits = cluster.edits();
-    if cluster.nodes().is_none() {
-        let section = parsed.cib.configuration.as_ref()?.nodes.as_ref()?;
-        for (id, name) in generated.plan.nodes().iter().enumerate() {
-            // The specification allows only names that need no escaping.
-            edits.append(
-                section.place,
-                format!(r#"<node id="{id}" uname="{name}"/>"#),
-            );
-        }
+    for (id, name) in plan.nodes().iter().enumerate() {
+        // The specification allows only names that need no escaping.
+        edits.append(
+            section.place,
+            format!(r#"<node id="{id}" uname="{name}"/>"#),
+        );
     }
-    Some(apply_edits(source.text(), &edits.finish()))
+    Some(apply_edits(cluster.parsed().source.text(), &edits.finish()))
 }
 
 fn describe_survivor(split: &Split) -> Option<String> {

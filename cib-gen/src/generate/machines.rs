@@ -2,6 +2,8 @@
 //!
 //! This reads the result as cib-lint does, so it also covers the user's devices, levels and templates.
 
+use std::collections::{HashMap, HashSet};
+
 use cib_model::cluster::{FenceDevice, FencingStep};
 use cib_model::facts::Through;
 use cib_model::internal::plug_defect;
@@ -17,7 +19,7 @@ use crate::diagnostic::error::{Error, Input, Problem};
 use crate::diagnostic::note::Note;
 use crate::plan::existing::ownership::is_generated;
 use crate::plan::{Device, Plan, Target};
-use crate::spec::Spec;
+use crate::spec::{Hypervisor, Spec};
 
 /// Fails if a guest could count as fenced while it runs. Returns warnings about the devices for which that is unknown.
 pub(super) fn verify(
@@ -31,6 +33,12 @@ pub(super) fn verify(
         let parsed = read_base(&source)?;
         let result = Cluster::new(&parsed, Some(plan.version));
         let base = base.map(|base| &base.cluster);
+        let planned = plan
+            .devices
+            .iter()
+            .map(|device| (&*device.id, device))
+            .collect();
+        let names: Vec<_> = spec.hypervisors().iter().map(names_of).collect();
         let mut notes = Vec::new();
         for guest in spec.distinct_guests() {
             let Some((_, _, target)) = plan.first_level_device(guest) else {
@@ -38,20 +46,51 @@ pub(super) fn verify(
             };
             let check = GuestCheck {
                 spec,
-                plan,
+                planned: &planned,
+                own_hosts: spec
+                    .entries_of(&target.node)
+                    .flat_map(|entry| &names[entry.hypervisor])
+                    .map(String::as_str)
+                    .collect(),
                 target,
                 result: &result,
                 base,
             };
             for step in &steps(&result, &target.node) {
                 check.check_devices_without_list(step)?;
+                let omitted = omitted_device(plan, step, &target.node);
                 for device in devices_in_use(step) {
-                    check.check_device(device, step)?;
+                    check.check_device(device, omitted)?;
                     notes.extend(check.note_old_host(device));
                 }
             }
         }
         Ok(notes)
+    })
+}
+
+/// Returns the names by which a device can reach a hypervisor, in lower case. `fence_virt` has the address in a parameter.
+fn names_of(hypervisor: &Hypervisor) -> Vec<String> {
+    let values = hypervisor
+        .parameters
+        .iter()
+        .map(|(_, value)| value.as_str());
+    let names = values.chain([hypervisor.host()]);
+    names.map(str::to_ascii_lowercase).collect()
+}
+
+/// Returns a device for a hypervisor of a migrating guest that a step does not ask.
+fn omitted_device<'p>(
+    plan: &'p Plan,
+    step: &FencingStep<'_, '_>,
+    node: &str,
+) -> Option<&'p Device> {
+    let mut asked = HashSet::new();
+    if step.level.is_some() {
+        asked.extend(step.devices.iter().map(|entry| entry.name));
+    }
+    plan.devices.iter().find(|device| {
+        device.is_for_migration && !asked.contains(&*device.id) && device.has_target(node)
     })
 }
 
@@ -71,7 +110,10 @@ fn devices_in_use<'v, 'c>(step: &FencingStep<'v, 'c>) -> impl Iterator<Item = &'
 
 struct GuestCheck<'a> {
     spec: &'a Spec,
-    plan: &'a Plan,
+    /// The planned devices by their ids.
+    planned: &'a HashMap<&'a str, &'a Device>,
+    /// The names of the hypervisors that may run the guest.
+    own_hosts: HashSet<&'a str>,
     target: &'a Target,
     result: &'a Cluster<'a>,
     base: Option<&'a Cluster<'a>>,
@@ -81,7 +123,7 @@ impl GuestCheck<'_> {
     fn check_device(
         &self,
         device: &FenceDevice<'_>,
-        step: &FencingStep<'_, '_>,
+        omitted: Option<&Device>,
     ) -> Result<(), Error> {
         let (id, node) = (device.id(), &self.target.node);
         let planned = self.planned(device);
@@ -118,18 +160,10 @@ impl GuestCheck<'_> {
                 remove,
             ));
         }
-        let is_in_step = |other: &Device| {
-            step.level.is_some() && step.devices.iter().any(|entry| entry.name == other.id)
-        };
-        for other in &self.plan.devices {
-            if other.is_for_migration && other.has_target(node) && !is_in_step(other) {
-                let reason = format!("a fencing level has `{id}`, but not `{}`", other.id);
-                return Err(self.error(
-                    device,
-                    reason,
-                    format!("remove the fencing levels of `{node}` that have `{id}`"),
-                ));
-            }
+        if let Some(other) = omitted {
+            let reason = format!("a fencing level has `{id}`, but not `{}`", other.id);
+            let help = format!("remove the fencing levels of `{node}` that have `{id}`");
+            return Err(self.error(device, reason, help));
         }
         Ok(())
     }
@@ -213,23 +247,12 @@ impl GuestCheck<'_> {
     fn other_host(&self, device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> Option<String> {
         Agent::named(device.agent())?;
         let host = cluster.endpoint(device)?.host;
-        let is_own = self.spec.entries_of(&self.target.node).any(|guest| {
-            let hypervisor = self.spec.hypervisor_of(guest);
-            // `fence_virt` has the address in a parameter.
-            host.eq_ignore_ascii_case(hypervisor.host())
-                || hypervisor
-                    .parameters
-                    .iter()
-                    .any(|(_, value)| host.eq_ignore_ascii_case(value))
-        });
+        let is_own = self.own_hosts.contains(&*host.to_ascii_lowercase());
         (!is_own).then_some(host)
     }
 
     fn planned(&self, device: &FenceDevice<'_>) -> Option<&Device> {
-        self.plan
-            .devices
-            .iter()
-            .find(|planned| planned.id == device.id())
+        self.planned.get(device.id()).copied()
     }
 
     fn error(&self, device: &FenceDevice<'_>, reason: String, help: String) -> Error {

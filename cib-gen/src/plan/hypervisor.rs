@@ -1,5 +1,6 @@
 //! Checks that no hypervisor is also a cluster node, because both would fail together.
 
+use std::collections::HashSet;
 use std::net::IpAddr;
 
 use crate::base::membership::Membership;
@@ -7,15 +8,27 @@ use crate::diagnostic::error::{Error, Problem};
 use crate::diagnostic::note::Note;
 use crate::spec::{Guest, Spec};
 
-/// Rejects a hypervisor with a node's name. Returns a note if the names differ only by a DNS domain.
-pub(super) fn check_hypervisor_is_not_node(
-    guest: &Guest,
+/// Rejects a hypervisor with a node's name. Returns a note for each whose name differs only by a DNS domain.
+pub(super) fn check_hypervisors_are_not_nodes(
     spec: &Spec,
     membership: &Membership<'_, '_>,
-) -> Result<Option<Note>, Error> {
-    let host = spec.hypervisor_of(guest).host().trim_end_matches('.');
-    let guests = spec.guests.iter().map(|guest| guest.node.clone());
+) -> Result<Vec<Note>, Error> {
+    let guests = spec.distinct_guests().map(|guest| guest.node.clone());
     let names: Vec<_> = guests.chain(membership.nodes()).collect();
+    let (mut checked, mut notes) = (HashSet::new(), Vec::new());
+    for guest in spec
+        .guests
+        .iter()
+        .filter(|guest| checked.insert(guest.hypervisor))
+    {
+        let note = check_hypervisor(guest, spec, &names)?;
+        notes.extend(note.filter(|note| !notes.contains(note)));
+    }
+    Ok(notes)
+}
+
+fn check_hypervisor(guest: &Guest, spec: &Spec, names: &[String]) -> Result<Option<Note>, Error> {
+    let host = spec.hypervisor_of(guest).host().trim_end_matches('.');
     if let Some(node) = names.iter().find(|node| node.eq_ignore_ascii_case(host)) {
         let problem = Problem::HypervisorIsNode {
             guest: guest.node.clone(),

@@ -68,9 +68,7 @@ fn recover_spec(cluster: &Cluster<'_>) -> Result<(Spec, Vec<Note>), Error> {
     if spec.guests.is_empty() {
         return Err(left_out.unwrap_or_else(|| Problem::NoDevices.in_spec(None)));
     }
-    // Group the guests by hypervisor, as a specification file does.
-    spec.guests
-        .sort_by_key(|guest| (guest.hypervisor, guest.migrates));
+    spec.sort_guests();
     spec.check_migration()?;
     second::recover_second_levels(&mut spec, cluster, &mut notes);
     spec.delay_max = common_random_delay(&spec, cluster);

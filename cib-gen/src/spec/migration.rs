@@ -53,13 +53,12 @@ impl Spec {
             let help = "list the guest under `migrating` of every hypervisor that may run it, or under `guests` of one";
             return Some((format!("only `{host}` lists it"), help));
         }
-        if let Some(other) = self
-            .entries_of(&guest.node)
-            .find(|other| other.domain != guest.domain)
+        if let Some(first) = self.entries_of(&guest.node).next()
+            && first.domain != guest.domain
         {
             let reason = format!(
                 "its domain is both `{}` and `{}`",
-                guest.domain, other.domain
+                first.domain, guest.domain
             );
             return Some((reason, "write the same domain for every hypervisor"));
         }

@@ -61,3 +61,28 @@ fn work_is_linear_in_size_of_base() {
         );
     }
 }
+
+#[test]
+#[ignore = "growth: needs valgrind"]
+fn work_is_linear_in_hosts_of_migrating_guests() {
+    if !require("how the work for hypervisors grows", &[Tool::Valgrind]) {
+        return;
+    }
+    let guests: Vec<_> = (0..16).map(|at| format!("\"n{at}\"")).collect();
+    let [few, many] = [16, 64].map(|hosts| {
+        let hypervisors = (0..hosts).map(|at| {
+            let uri = format!("qemu+ssh://root@hv{at}/system?keyfile=/key");
+            format!(
+                "[[hypervisor]]\nuri = \"{uri}\"\nmigrating = [{}]\n",
+                guests.join(", ")
+            )
+        });
+        let specification = format!(
+            "agent = \"fence_virsh\"\n{}",
+            hypervisors.collect::<String>()
+        );
+        let counted = instructions::count(Path::new(CIB_GEN), &["-"], specification);
+        counted.expect("valgrind runs").total
+    });
+    assert!((few * 2..few * 5).contains(&many), "{few} and {many}");
+}

@@ -43,7 +43,7 @@ fn wanted_devices(spec: &Spec) -> Vec<WantedDevice<'_>> {
     for guest in &spec.guests {
         let hypervisor = spec.hypervisor_of(guest);
         let shared = (hypervisor.layout == Layout::Hypervisor || guest.migrates).then(|| {
-            all.iter_mut().find(|own| {
+            all.iter_mut().rfind(|own| {
                 std::ptr::eq(own.hypervisor, hypervisor) && own.is_for_migration == guest.migrates
             })
         });
