@@ -125,6 +125,31 @@ use crate::value::{Scalar, Version};
 
 /// A cluster configuration as one Pacemaker release interprets it.
 ///
+/// | question | method |
+/// |---|---|
+/// | Which nodes are there, and which of them run corosync? | [`nodes`](Self::nodes), [`members`](Self::members) |
+/// | What is the value of a node attribute? | [`node_attribute`](Self::node_attribute) |
+/// | What is a cluster option set to? | [`option`](Self::option) |
+/// | Is fencing enabled? | [`fencing_enabled`](Self::fencing_enabled) |
+/// | What happens without quorum? | [`no_quorum_policy`](Self::no_quorum_policy) |
+/// | Which resources are there, and which has this id? | [`resources`](Self::resources), [`resource`](Self::resource) |
+/// | Which primitives are there, with their templates resolved? | [`primitives`](Self::primitives), [`resolved`](Self::resolved) |
+/// | Which group, clone or bundle is a resource in? | [`container_of`](Self::container_of), [`outermost`](Self::outermost) |
+/// | Which value does an agent get for a parameter? | [`parameter`](Self::parameter) |
+/// | Which meta-attribute applies, after inheritance and defaults? | [`meta`](Self::meta) for a primitive, [`meta_of`](Self::meta_of) for any resource |
+/// | Which operations does a primitive have, and is it monitored? | [`operations`](Self::operations), [`recurring_monitor`](Self::recurring_monitor) |
+/// | Is a resource disabled, or promotable? | [`is_stopped`](Self::is_stopped), [`is_promotable`](Self::is_promotable) |
+/// | May a resource run on a node, and with which score? | [`placement`](Self::placement) |
+/// | What runs together, and what starts first? | [`colocations`](Self::colocations), [`orderings`](Self::orderings) |
+/// | Which fence devices are there, and which can fence a node? | [`fence_devices`](Self::fence_devices), [`devices_for`](Self::devices_for) |
+/// | Can a node be fenced, and how? | [`fencing_of`](Self::fencing_of) |
+/// | Which machine does a device switch for a node? | [`plug`](Self::plug) |
+/// | Which fencing levels does a node have? | [`levels_for`](Self::levels_for) |
+/// | What runs now, and what has failed? | [`active_instances`](Self::active_instances), [`recorded_failures`](Self::recorded_failures) |
+/// | Is the document complete enough to conclude that something is missing? | [`knows_options`](Self::knows_options), [`knows_resources`](Self::knows_resources), [`knows_constraints`](Self::knows_constraints) |
+///
+/// An `Option<bool>` is `None` if the document does not decide the answer. The other methods are grouped by subject below.
+///
 /// ```
 /// use cib_model::{Cluster, SourceFile, parse};
 ///
@@ -200,6 +225,7 @@ pub struct Cluster<'c> {
     pub(crate) guest_disks: HashMap<String, Vec<String>>,
 }
 
+/// # The document and its release
 impl<'c> Cluster<'c> {
     /// Interprets a document as Pacemaker `version` does.
     ///

@@ -55,7 +55,7 @@
 //! |---|---|
 //! | `compression` | files compressed with bzip2, gzip, xz or zstd |
 //! | `readers` | crm and pcs text, scripts, playbooks and guides, and the masking of what was not read in them |
-//! | `simulation` | the modules `drill`, `diff` and `change`; includes `readers` |
+//! | `simulation` | the modules `drill`, `diff`, `change` and `plan`; includes `readers` |
 //!
 //! # Modules
 //!
@@ -80,6 +80,7 @@
 //! | [`drill`] | simulation of failures |
 //! | [`diff`] | comparison of two configurations, and what the cluster does about the change |
 //! | [`change`] | suggested changes, and the crm and pcs commands for them |
+//! | [`plan`] | the script that turns one configuration into another |
 //!
 //! The hidden module `internal` serves the other crates of this project, and may change in any release.
 

@@ -617,19 +617,6 @@ mod tickets {
     pub(super) mod ticket_time_invalid;
 }
 
-/// The ids of the rules in [`ALL`], in the same order.
-// The compiler emits statics in the order of their mangled names, so this one comes first. The ids are then contiguous
-// in the binary, and looking one up does not page in the long texts of the rules.
-static IDS_OF_RULES: [&str; ALL.len()] = {
-    let mut ids = [""; ALL.len()];
-    let mut at = 0;
-    while at < ids.len() {
-        ids[at] = ALL[at].id;
-        at += 1;
-    }
-    ids
-};
-
 /// All rules, ordered by id.
 // Rules are constants so that their texts are emitted here, away from the code that every run pages in. Only the rules
 // that are also exported below are statics, so that each has a single address.
@@ -640,7 +627,11 @@ static TRAITS: [Option<Traits>; ALL.len()] = include!(concat!(env!("OUT_DIR"), "
 
 /// Returns the traits that a rule declares in its file.
 pub fn declared_traits(rule: &Rule) -> Option<&'static Traits> {
-    TRAITS[IDS_OF_RULES.binary_search(&rule.id).ok()?].as_ref()
+    TRAITS[position(rule.id)?].as_ref()
+}
+
+fn position(id: &str) -> Option<usize> {
+    ALL.binary_search_by_key(&id, |rule| rule.id).ok()
 }
 
 pub mod ids;
@@ -714,5 +705,5 @@ impl Rule {
 pub fn find(id: &str) -> Option<&'static Rule> {
     let former = FORMER_IDS.iter().find(|(former, _)| *former == id);
     let id = former.map_or(id, |(_, id)| id);
-    ALL.get(IDS_OF_RULES.binary_search(&id).ok()?).copied()
+    ALL.get(position(id)?).copied()
 }

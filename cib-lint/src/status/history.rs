@@ -7,7 +7,8 @@
 //! | `step` | compares two: `events`, `actions`, `fencing` and `changes`, unless there is a `gap` |
 //! | `fencing`, `membership`, `results` | add what only the logs and the fencer have recorded |
 //! | `timeline`, `picture` | follow each service over time |
-//! | `grouping`, `incident`, `findings` | group the events by trigger, and describe each group |
+//! | `grouping`, `filter` | group the events by trigger, and select the groups to show |
+//! | `incident`, `summary`, `findings` | describe each group |
 //! | `evidence`, `clauses`, `rows` | list an incident in order of time |
 
 mod actions;
@@ -17,6 +18,7 @@ pub(super) mod event;
 mod events;
 mod evidence;
 mod fencing;
+mod filter;
 mod findings;
 mod gap;
 mod grouping;
@@ -30,18 +32,21 @@ mod results;
 mod rows;
 pub(crate) mod series;
 mod step;
+mod summary;
 pub(super) mod timeline;
 
 use cib_model::value::DateTime;
 use cib_model::{Cluster, Version};
 use event::{Certainty, Event, EventKind, Source};
 use evidence::Evidence;
+use filter::Filter;
+use grouping::Group;
 use incident::Incident;
 use membership::Member;
 use rows::Detail;
 use series::{SavedCib, Series};
 use step::Step;
-use timeline::Timeline;
+use timeline::{Outage, Timeline};
 
 use super::logs::{LogScanner, Logs};
 use super::{State, StatusError, StatusOptions, StatusReport};
@@ -116,55 +121,34 @@ impl StatusReport {
         logs: &Logs,
         filter: &Filter<'_>,
     ) {
-        let is_listed = |event: &&Event| event.certainty != Certainty::Planned;
-        self.history = Some(
-            steps
-                .iter()
-                .flat_map(|step| &step.events)
-                .filter(is_listed)
-                .filter(|event| filter.accepts(event))
-                .cloned()
-                .collect(),
-        );
+        let events = steps.iter().flat_map(|step| &step.events);
+        let listed =
+            events.filter(|event| event.certainty != Certainty::Planned && filter.accepts(event));
+        self.history = Some(listed.cloned().collect());
         self.timeline.lanes.retain(|(id, _)| filter.has(id));
-        let (mut outages, mut next) = (self.timeline.outages(), None);
-        // An outage belongs to the latest incident that concerns its service.
+        let detail = if self.is_verbose {
+            Detail::Every
+        } else {
+            Detail::Brief
+        };
+        let mut outages = self.timeline.outages();
+        let mut start_of_next = None;
+        // An outage belongs to the latest incident that concerns its service, so begin at the end.
         for group in grouping::group(steps).into_iter().rev() {
             let start = group.events[0].seconds;
-            let concerns = |id: &String| {
-                group.events.iter().any(|event| {
-                    event.resource.as_ref() == Some(id)
-                        || matches!(event.kind, EventKind::Lost | EventKind::Fenced)
-                })
-            };
-            let own: Vec<_> = outages
-                .extract_if(.., |outage| {
-                    start.is_some_and(|start| start <= outage.start) && concerns(outage.service)
-                })
-                .collect();
-            if group.events.iter().any(|event| filter.accepts(event))
-                || own
-                    .iter()
-                    .any(|outage| filter.overlaps(outage.start, outage.over_by))
-                || filter.lies_in(&group.events)
-                || (group.is_gap()
-                    && start.is_some_and(|start| filter.overlaps(start, group.events[0].until)))
-            {
-                let findings = if self.incidents.len() < MAX_DETAILED {
-                    findings::of(&group, series)
-                } else {
-                    Vec::new()
-                };
-                let evidence = Evidence::new(&group.events, logs, next, &series.absent_nodes);
-                let detail = if self.is_verbose {
-                    Detail::Every
-                } else {
-                    Detail::Brief
-                };
-                self.incidents
-                    .push(Incident::new(group, &own, evidence, findings, detail));
+            let is_own = |outage: &mut Outage<'_>| may_have_caused(&group, outage);
+            let own_outages: Vec<_> = outages.extract_if(.., is_own).collect();
+            if filter.shows(&group, &own_outages) {
+                let mut findings = Vec::new();
+                if self.incidents.len() < MAX_DETAILED {
+                    findings = findings::of(&group, series);
+                }
+                let evidence =
+                    Evidence::new(&group.events, logs, start_of_next, &series.absent_nodes);
+                let incident = Incident::new(group, &own_outages, evidence, findings, detail);
+                self.incidents.push(incident);
             }
-            next = start;
+            start_of_next = start;
         }
         self.incidents.reverse();
     }
@@ -197,6 +181,16 @@ impl StatusReport {
         self.next.messages.clear();
         self.risks.clear();
     }
+}
+
+/// Returns whether an incident began before an outage, and concerns its service or a whole node.
+fn may_have_caused(group: &Group, outage: &Outage<'_>) -> bool {
+    let concerns_service = |event: &Event| {
+        event.resource.as_ref() == Some(outage.service)
+            || matches!(event.kind, EventKind::Lost | EventKind::Fenced)
+    };
+    let start = group.events[0].seconds;
+    start.is_some_and(|start| start <= outage.start) && group.events.iter().any(concerns_service)
 }
 
 fn members(cluster: &Cluster<'_>) -> Vec<Member> {
@@ -277,60 +271,5 @@ fn prepare(steps: &mut [Step], files: &[SavedCib], cluster: &Cluster<'_>) {
                 .chain([id])
                 .for_each(|name| secrets.hide_in_value(name));
         }
-    }
-}
-
-/// The period and the resources that the user has asked for.
-struct Filter<'f> {
-    options: &'f StatusOptions,
-    /// Empty for all.
-    ids: Vec<String>,
-}
-
-impl<'f> Filter<'f> {
-    fn new(cluster: &Cluster<'_>, options: &'f StatusOptions) -> Self {
-        let selected = options
-            .resource
-            .as_deref()
-            .and_then(|id| cluster.resource(id));
-        let inner = selected
-            .into_iter()
-            .flat_map(|it| cluster.primitives_within(it))
-            .map(|it| it.id().to_owned());
-        Self {
-            options,
-            ids: inner.chain(options.resource.clone()).collect(),
-        }
-    }
-
-    fn has(&self, id: &String) -> bool {
-        self.ids.is_empty() || self.ids.contains(id)
-    }
-
-    /// Returns whether the period has a part of this time, which may have no end.
-    fn overlaps(&self, start: i64, end: Option<i64>) -> bool {
-        let StatusOptions { since, until, .. } = self.options;
-        since
-            .zip(end)
-            .is_none_or(|(since, end)| since.epoch_seconds() <= end)
-            && until.is_none_or(|until| start <= until.epoch_seconds())
-    }
-
-    /// Returns whether the period lies between the events of an incident.
-    fn lies_in(&self, events: &[Event]) -> bool {
-        let times = events.iter().filter_map(|event| event.seconds);
-        self.ids.is_empty()
-            && times
-                .clone()
-                .min()
-                .is_some_and(|start| self.overlaps(start, times.max()))
-    }
-
-    fn accepts(&self, event: &Event) -> bool {
-        let StatusOptions { since, until, .. } = self.options;
-        let time = event.seconds.map(DateTime::from_epoch_seconds);
-        time.is_none_or(|time| {
-            since.is_none_or(|it| it <= time) && until.is_none_or(|it| time <= it)
-        }) && event.resource.as_ref().is_none_or(|id| self.has(id))
     }
 }

@@ -5,6 +5,8 @@
 //! Descriptions are omitted, because they are the agent authors' own text.
 
 pub mod collect;
+// The build script reads the files that this crate writes.
+#[path = "../../build/agents/format.rs"]
 mod format;
 mod rows;
 

@@ -194,6 +194,7 @@ pub(crate) fn collect_devices<'c>(
     devices
 }
 
+/// # Fence devices: lookup and delays
 impl<'c> Cluster<'c> {
     /// Looks up a fence device by its resource id.
     pub fn fence_device(&self, id: &str) -> Option<&FenceDevice<'c>> {

@@ -50,6 +50,7 @@ pub enum VolumeAccess<'c> {
     Unprotected,
 }
 
+/// # The files of the nodes
 impl<'c> Cluster<'c> {
     /// Adds what the files of the nodes specify about watchdog fencing and about the disks of guests.
     #[must_use]

@@ -54,6 +54,7 @@ pub struct OptionSetting<'c> {
     pub hidden_by: Option<(Setting<'c>, &'c AttributeSet<'c>)>,
 }
 
+/// # Cluster options
 impl<'c> Cluster<'c> {
     /// Returns the configured `no-quorum-policy` with its setting.
     ///

@@ -27,6 +27,7 @@ pub fn set_corosync_release(
     conf.set_platform(stated, cluster.corosync_generation(), pacemaker);
 }
 
+/// # The distribution
 impl Cluster<'_> {
     /// States the platform, which otherwise follows from `dc-version`.
     #[must_use]

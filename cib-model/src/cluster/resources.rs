@@ -353,6 +353,7 @@ impl<'c> ResolvedPrimitive<'c> {
     }
 }
 
+/// # Primitives: effective settings
 impl<'c> Cluster<'c> {
     /// Returns the effective value of a primitive's agent parameter.
     pub fn parameter(&self, of: &ResolvedPrimitive<'c>, name: &str) -> Option<Setting<'c>> {

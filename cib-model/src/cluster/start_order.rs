@@ -12,6 +12,7 @@ pub struct StartOrder<'v, 'c> {
     next: Vec<Vec<usize>>,
 }
 
+/// # The order of starts
 impl<'c> Cluster<'c> {
     /// Builds the graph from the order constraints.
     pub fn start_order(&self) -> StartOrder<'_, 'c> {

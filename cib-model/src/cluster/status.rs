@@ -126,6 +126,7 @@ impl NodeState<'_> {
     }
 }
 
+/// # Status: membership
 impl<'c> Cluster<'c> {
     /// Returns the node entries of the status section, in document order.
     pub fn node_statuses(&self) -> Vec<NodeStatus<'c>> {

@@ -20,6 +20,7 @@ use crate::cluster::Cluster;
 use crate::facts::Retired;
 use crate::input::{Companions, HostFiles};
 
+/// # Shortcuts for the functions of `analysis`
 #[doc(hidden)]
 impl<'c> Cluster<'c> {
     #[deprecated(note = "use `analysis::addresses_apart`")]

@@ -12,6 +12,7 @@ use crate::cluster::{
 use crate::drill::{Drill, Event, Outcome};
 use crate::facts::{ClusterOption, MetaAttribute};
 
+/// # Earlier names
 impl<'c> Cluster<'c> {
     #[doc(hidden)]
     pub fn telling_members(&self, primitive: &ResolvedPrimitive<'c>) -> Vec<&ClusterNode<'c>> {
@@ -92,6 +93,7 @@ impl<'c> Cluster<'c> {
     }
 }
 
+/// # Earlier names
 impl Cluster<'_> {
     #[doc(hidden)]
     pub fn garbles_option(&self, name: &str) -> bool {

@@ -10,6 +10,56 @@ use crate::status::remedy::Remedy;
 use crate::status::snapshot::Service;
 use crate::status::wording::names;
 
+/// What Pacemaker does about the failure of an instance.
+#[derive(Clone, Copy)]
+enum Recovery {
+    /// Fencing is enabled, but there is no device.
+    LacksFenceDevice,
+    /// The status does not tell.
+    Unknown,
+    /// `on-fail` is `stop`.
+    Stops,
+    /// No node may start it again.
+    StaysDown,
+    Recovers,
+}
+
+/// The reason why Pacemaker leaves a failed instance alone.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Block {
+    Unmanaged,
+    OnFail,
+    NoFencing,
+}
+
+impl Recovery {
+    /// Returns the advice that precedes the command.
+    fn advice(self) -> &'static str {
+        match self {
+            // With a device, a failed stop that is not cleaned up gets the node fenced.
+            Self::LacksFenceDevice => {
+                "without a fence device, Pacemaker recovers nothing; before you add one, fix the cause and run"
+            }
+            Self::Unknown => "fix the cause, then clear the failure with",
+            Self::Stops => "Pacemaker stops it; fix the cause, then clear the failure with",
+            Self::StaysDown => {
+                "Pacemaker stops it, and it stays down; fix the cause, then clear the failure with"
+            }
+            Self::Recovers => "Pacemaker recovers it; fix the cause, then clear the failure with",
+        }
+    }
+}
+
+impl Block {
+    fn reason(self) -> &'static str {
+        match self {
+            Self::Unmanaged => "it is unmanaged, so Pacemaker does not recover it",
+            Self::OnFail => "with `on-fail=block`, Pacemaker does not recover it",
+            Self::NoFencing => "without fencing, Pacemaker cannot recover it",
+        }
+    }
+}
+
 /// Puts the failure that has stopped an unmanaged service before the explanation why it stays down.
 pub(super) fn with_unmanaged_failure<'v>(
     service: &Service<'v>,
@@ -53,49 +103,52 @@ impl<'v> Investigator<'_, 'v> {
             self.add_outlook(fencing.node, &mut explanation);
             return (State::Failed, explanation);
         }
-        let is_unmanaged = self.unmanaged(service, true).is_some();
+        // The failure that the instance has not recovered from.
         let open = failures.iter().find(|recorded| {
-            let open = instance.failure;
-            open.is_some_and(|it| std::ptr::eq(it.operation, recorded.failure.operation))
+            let own = instance.failure;
+            own.is_some_and(|own| std::ptr::eq(own.operation, recorded.failure.operation))
         });
-        if !instance.is_blocked && !is_unmanaged {
-            let advice = match open.and_then(|it| it.reaction) {
-                // With a device, a failed stop that is not cleaned up gets the node fenced.
-                _ if self.snapshot.cluster.lacks_fencing() => {
-                    "without a fence device, Pacemaker recovers nothing; before you add one, fix the cause and run"
-                }
-                None => "fix the cause, then clear the failure with",
-                Some(OnFail::Stop) => {
-                    "Pacemaker stops it; fix the cause, then clear the failure with"
-                }
-                Some(_)
-                    if self
-                        .snapshot
-                        .service_of(service.id())
-                        .is_some_and(|it| self.stays_down(it)) =>
-                {
-                    "Pacemaker stops it, and it stays down; fix the cause, then clear the failure with"
-                }
-                Some(_) => "Pacemaker recovers it; fix the cause, then clear the failure with",
-            };
-            let remedy = self.remedies.cleanup(service, advice);
-            return (
-                State::Failed,
-                explanation.with_remedy(Remedy {
-                    edits: Vec::new(),
-                    ..remedy
-                }),
-            );
-        }
-        let is_stop = instance.failure.is_some_and(|it| it.task == "stop");
-        explanation.message += match open.and_then(|it| it.on_fail) {
-            _ if is_unmanaged => "; it is unmanaged, so Pacemaker does not recover it",
-            Some(policy) if policy.eq_ignore_ascii_case("block") => {
-                "; with `on-fail=block`, Pacemaker does not recover it"
-            }
-            _ => "; without fencing, Pacemaker cannot recover it",
+        let on_fail = open.and_then(|recorded| recorded.on_fail);
+        let block = if self.unmanaged(service, true).is_some() {
+            Block::Unmanaged
+        } else if !instance.is_blocked {
+            let recovery = self.recovery(service, open.and_then(|recorded| recorded.reaction));
+            let mut remedy = self.remedies.cleanup(service, recovery.advice());
+            remedy.edits.clear();
+            return (State::Failed, explanation.with_remedy(remedy));
+        } else if on_fail.is_some_and(|policy| policy.eq_ignore_ascii_case("block")) {
+            Block::OnFail
+        } else {
+            Block::NoFencing
         };
-        let advice = if is_stop {
+        explanation.message.extend(["; ", block.reason()]);
+        let remedy = self.remedy_for_blocked(service, instance, block);
+        (State::Blocked, explanation.with_remedy(remedy))
+    }
+
+    fn recovery(&self, service: &Service<'v>, reaction: Option<OnFail>) -> Recovery {
+        if self.snapshot.cluster.lacks_fencing() {
+            return Recovery::LacksFenceDevice;
+        }
+        let index = self.snapshot.service_of(service.id());
+        match reaction {
+            None => Recovery::Unknown,
+            Some(OnFail::Stop) => Recovery::Stops,
+            Some(_) if index.is_some_and(|index| self.stays_down(index)) => Recovery::StaysDown,
+            Some(_) => Recovery::Recovers,
+        }
+    }
+
+    fn remedy_for_blocked(
+        &self,
+        service: &Service<'v>,
+        instance: &ActiveInstance<'v>,
+        block: Block,
+    ) -> Remedy {
+        let advice = if instance
+            .failure
+            .is_some_and(|failure| failure.task == "stop")
+        {
             format!(
                 "stop it by hand on {}, then run",
                 quote_value(instance.node)
@@ -103,15 +156,12 @@ impl<'v> Investigator<'_, 'v> {
         } else {
             "fix the cause, then run".to_owned()
         };
-        let remedy = Remedy {
-            edits: Vec::new(),
-            effect: Some(
-                "Pacemaker then checks whether it runs, and starts it if it should".to_owned(),
-            )
-            .filter(|_| !is_unmanaged),
-            ..self.remedies.cleanup(service, &advice)
-        };
-        (State::Blocked, explanation.with_remedy(remedy))
+        let mut remedy = self.remedies.cleanup(service, &advice);
+        remedy.edits.clear();
+        remedy.effect = (block != Block::Unmanaged).then(|| {
+            "Pacemaker then checks whether it runs, and starts it if it should".to_owned()
+        });
+        remedy
     }
 
     /// Explains a disabled service that keeps running, although the failure of its stop has expired.

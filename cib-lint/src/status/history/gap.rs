@@ -13,12 +13,20 @@ pub(super) fn between(
     new: &Moment<'_>,
     absent: &BTreeSet<String>,
 ) -> Option<Event> {
-    let sign = sign(old, new)?;
+    let known = transitions(old);
+    let unseen = &transitions(new) - &known;
+    let sign = sign(old, new, &unseen)?;
+    // One controller has run all the time, so no other node has saved inputs.
+    let is_same_controller = old.header.dc == new.header.dc
+        && !unseen.is_empty()
+        && unseen
+            .iter()
+            .all(|new| known.iter().any(|old| old.0 == new.0));
     let end = new
         .time
         .map(|time| format!(" until {}", wording::time(time)));
     let own = format!("the other files of {}", names([&new.header.dc]));
-    let help = if is_same_controller(old, new) || (new.header.skips_a_number && absent.is_empty()) {
+    let help = if is_same_controller || (new.header.skips_a_number && absent.is_empty()) {
         format!("add {own}")
     } else if new.header.skips_a_number {
         format!("{}, and {own}", ask_for(absent))
@@ -49,17 +57,12 @@ fn transitions<'m>(moment: &'m Moment<'_>) -> BTreeSet<&'m Transition> {
     actions.filter_map(|it| it.transition.as_ref()).collect()
 }
 
-/// Returns whether one controller has run all the time, so that no other node has saved inputs.
-fn is_same_controller(old: &Moment<'_>, new: &Moment<'_>) -> bool {
-    let known = transitions(old);
-    let unseen = &transitions(new) - &known;
-    let is_of_known = |new: &&Transition| known.iter().any(|old| old.0 == new.0);
-    old.header.dc == new.header.dc && !unseen.is_empty() && unseen.iter().all(is_of_known)
-}
-
 /// Returns the sign that inputs are missing. Without a gap, the new results are from the transition of `old`.
-fn sign(old: &Moment<'_>, new: &Moment<'_>) -> Option<&'static str> {
-    let unseen = &transitions(new) - &transitions(old);
+fn sign(
+    old: &Moment<'_>,
+    new: &Moment<'_>,
+    unseen: &BTreeSet<&Transition>,
+) -> Option<&'static str> {
     // Each retry of a failed fencing is a transition without an input.
     let is_fencing = old.nodes.values().any(|node| node.fencing.is_some());
     let has_several = unseen

@@ -4,11 +4,12 @@ use cib_model::text::quote_value;
 use serde::Serialize;
 
 use super::clauses::{self, Clause};
-use super::event::{Certainty, Event, EventKind, Source};
+use super::event::{Certainty, Event, EventKind};
 use super::evidence::Evidence;
 use super::grouping::Group;
 use super::reaction::Reason;
-use super::rows::{self, Detail, Row};
+use super::rows::{self, Detail, Row, Trigger};
+use super::summary;
 use super::timeline::Outage;
 use crate::status::logs::LogLine;
 use crate::text::phrases::count;
@@ -53,24 +54,21 @@ impl Incident {
         let trigger = missing_trigger
             .clone()
             .unwrap_or_else(|| events[0].message.clone());
-        let mut reasons = evidence.reasons.clone();
-        for (reason, _) in &group.reasons {
-            let is_its_restart = |event: &Event| {
-                event.kind == EventKind::Restart && event.subject() == Some(&reason.subject)
-            };
-            let is_void = reason.is_for_restart && !events.iter().any(is_its_restart);
-            if !is_void && !reasons.iter().any(|known| known.text == reason.text) {
-                reasons.push(reason.clone());
-            }
-        }
+        let reasons = reasons(&group, &evidence);
         let clauses = clauses::of(events);
-        let later = &clauses[usize::from(missing_trigger.is_none()).min(clauses.len())..];
-        let summary = summary(events, outages).unwrap_or_else(|| trigger.clone());
-        let is_in_heading = missing_trigger.as_ref() == Some(&summary);
-        let mut rows = rows::of(events, missing_trigger, &reasons, &evidence, detail);
-        if is_in_heading {
-            rows.remove(0);
-        }
+        // The first clause is the trigger, unless that is missing.
+        let later = match clauses.split_first() {
+            Some((_, later)) if missing_trigger.is_none() => later,
+            _ => &clauses,
+        };
+        let harm = summary::of(events, outages);
+        let trigger_row = match missing_trigger {
+            None => Trigger::FirstEvent,
+            Some(_) if harm.is_none() => Trigger::InHeading,
+            Some(text) => Trigger::Missing(text),
+        };
+        let summary = harm.unwrap_or_else(|| trigger.clone());
+        let mut rows = rows::of(events, trigger_row, &reasons, &evidence, detail);
         // A single event needs no list.
         if events.len() == 1
             && rows.len() == 1
@@ -108,6 +106,24 @@ impl Incident {
             .any(|event| event.kind == EventKind::Fenced);
         (has_fencing, self.summary != self.trigger)
     }
+}
+
+/// Returns the reasons from the logs and those of the scheduler, each once.
+fn reasons(group: &Group, evidence: &Evidence) -> Vec<Reason> {
+    let mut reasons = evidence.reasons.clone();
+    for (reason, _) in &group.reasons {
+        let is_its_restart = |event: &Event| {
+            event.kind == EventKind::Restart && event.subject() == Some(&reason.subject)
+        };
+        // The scheduler has planned a restart that did not happen.
+        if reason.is_for_restart && !group.events.iter().any(is_its_restart) {
+            continue;
+        }
+        if !reasons.iter().any(|known| known.text == reason.text) {
+            reasons.push(reason.clone());
+        }
+    }
+    reasons
 }
 
 /// Says what is known instead if the first event is not the trigger.
@@ -173,64 +189,4 @@ fn causes(
             .map(|(_, text)| text.clone()),
     );
     texts
-}
-
-/// Returns each text once, with the number of its occurrences.
-fn counted(texts: impl Iterator<Item = String>) -> Vec<(String, usize)> {
-    let mut counts: Vec<(String, usize)> = Vec::new();
-    for text in texts {
-        match counts.iter_mut().find(|(known, _)| *known == text) {
-            Some((_, times)) => *times += 1,
-            None => counts.push((text, 1)),
-        }
-    }
-    counts
-}
-
-fn summary(events: &[Event], outages: &[Outage<'_>]) -> Option<String> {
-    let mut parts: Vec<_> = events
-        .iter()
-        .filter(|event| event.kind == EventKind::Fenced)
-        .map(clauses::fenced)
-        .collect();
-    // A node is gone for some seconds before the others notice.
-    let since = if events.iter().any(|event| event.kind == EventKind::Lost) {
-        " from the detection"
-    } else {
-        ""
-    };
-    // Only a log shows this loss, so no input shows what it took down.
-    let is_unseen = |event: &Event| event.kind == EventKind::Lost && event.source == Source::Record;
-    let outages = if events.iter().any(is_unseen) {
-        &[]
-    } else {
-        outages
-    };
-    let is_open = events
-        .iter()
-        .any(|event| event.certainty == Certainty::Planned);
-    let at_least = if is_open { "at least " } else { "" };
-    for has_ended in [true, false] {
-        let own = outages
-            .iter()
-            .filter(|outage| outage.end.is_some() == has_ended);
-        let longest = own
-            .clone()
-            .filter_map(|outage| Some(outage.end? - outage.start + 1))
-            .max();
-        let (subject, verb) = match &counted(own.map(|outage| outage.service.clone()))[..] {
-            [] => continue,
-            [(only, _)] => (quote_value(only), "was"),
-            all => (format!("{at_least}{}", count(all.len(), "service")), "were"),
-        };
-        parts.push(match longest {
-            Some(seconds @ ..600) => format!("{subject} {verb} down for up to {seconds}s{since}"),
-            Some(seconds) => format!(
-                "{subject} {verb} down for up to {} minutes",
-                seconds / 60 + 1
-            ),
-            None => format!("{subject} went down"),
-        });
-    }
-    (!parts.is_empty()).then(|| parts.join("; "))
 }

@@ -45,10 +45,20 @@ impl Row {
     }
 }
 
+/// Where an incident shows what began it.
+#[derive(PartialEq, Eq)]
+pub(super) enum Trigger {
+    FirstEvent,
+    /// No event shows it. The text says what is known instead.
+    Missing(String),
+    /// No event shows it, and the heading says so.
+    InHeading,
+}
+
 /// Returns the rows of an incident. `missing_trigger` replaces the trigger if the first event is none.
 pub(super) fn of(
     events: &[Event],
-    missing_trigger: Option<String>,
+    trigger: Trigger,
     reasons: &[Reason],
     evidence: &Evidence,
     detail: Detail,
@@ -65,8 +75,11 @@ pub(super) fn of(
             })
             .count();
     }
-    let has_trigger = missing_trigger.is_none() && events[0].kind != EventKind::Gap;
-    let mut rows = Vec::from_iter(missing_trigger.map(|text| Row::new("trigger", text)));
+    let has_trigger = trigger == Trigger::FirstEvent && events[0].kind != EventKind::Gap;
+    let mut rows = Vec::new();
+    if let Trigger::Missing(text) = trigger {
+        rows.push(Row::new("trigger", text));
+    }
     let mut reasons: Vec<_> = reasons
         .iter()
         .filter(|reason| !is_obvious(reason, events))

@@ -90,6 +90,7 @@ impl ExcludeBy {
     }
 }
 
+/// # Constraints: resources without a node
 impl<'c> Cluster<'c> {
     /// Returns the resources that location constraints exclude from every node, regardless of which nodes are online.
     ///

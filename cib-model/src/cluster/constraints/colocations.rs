@@ -59,6 +59,7 @@ struct ColocationSet<'v, 'c> {
     score: Option<&'c Attr<'c, Score>>,
 }
 
+/// # Constraints: colocations
 impl<'c> Cluster<'c> {
     /// Returns all colocations that Pacemaker accepts, as pairs. Constraints that refer to a missing resource are
     /// skipped.

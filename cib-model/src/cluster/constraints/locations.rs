@@ -103,6 +103,7 @@ pub enum PatternMatch<'v> {
     Unknown,
 }
 
+/// # Constraints: patterns
 impl Cluster<'_> {
     /// Matches the `rsc-pattern` of a location constraint against the resources. Only top-level resources count.
     pub fn match_pattern(&self, pattern: &str) -> PatternMatch<'_> {

@@ -208,6 +208,7 @@ impl<'v, 'c> OrderSet<'v, 'c> {
     }
 }
 
+/// # Constraints: orders
 impl<'c> Cluster<'c> {
     /// Returns the resource references of an order constraint with their actions, in document order.
     pub fn ordered_names(&self, order: &'c Order<'c>) -> Vec<OrderedName<'c>> {

@@ -87,6 +87,7 @@ impl PlacementScore<'_> {
     }
 }
 
+/// # Constraints: location scores
 impl<'c> Cluster<'c> {
     /// Returns the score of a resource on a node, from its location constraints and `symmetric-cluster`.
     ///

@@ -237,6 +237,7 @@ pub(super) fn all(all: impl IntoIterator<Item = Option<bool>>) -> Option<bool> {
     any(all.into_iter().map(|one| one.map(|one| !one))).map(|some_false| !some_false)
 }
 
+/// # Fencing: the steps for a node
 impl<'c> Cluster<'c> {
     /// Returns the steps to fence a node in the order in which the fencer tries them, or `None` if its topology is
     /// unknown.

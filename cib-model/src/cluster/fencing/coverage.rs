@@ -85,6 +85,7 @@ fn any_step_may_stop_target(steps: &[FencingStep<'_, '_>]) -> bool {
     any(steps.iter().map(FencingStep::stops_target)) != Some(false)
 }
 
+/// # Fencing: the verdict for a node
 impl<'c> Cluster<'c> {
     /// Returns the fencing analysis of every node in the order of [`Cluster::nodes`], or `None` if the nodes are
     /// unknown.

@@ -22,6 +22,7 @@ impl Eligibility {
     }
 }
 
+/// # Fencing: failing levels
 impl<'c> Cluster<'c> {
     /// Returns whether any of these levels has a device that is known not to work after `node` has failed. This is
     /// faster than [`Cluster::fencing_steps`].

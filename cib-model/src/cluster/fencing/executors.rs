@@ -62,6 +62,7 @@ impl Executors {
     }
 }
 
+/// # Fencing: the nodes that may use a device
 impl<'c> Cluster<'c> {
     /// Returns each cluster node with whether it may execute the device (`None` if that is unknown).
     ///

@@ -69,6 +69,7 @@ impl<'c> DeviceIndex<'c> {
     }
 }
 
+/// # Fencing: devices by target
 impl<'c> Cluster<'c> {
     /// Returns the devices that target this node and are not configured to be stopped, or `None` if an enabled device
     /// has unknown targets.

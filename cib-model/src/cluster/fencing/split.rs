@@ -53,6 +53,7 @@ pub enum SplitOutcome {
     Undecided,
 }
 
+/// # Fencing: network splits
 impl<'c> Cluster<'c> {
     /// Predicts what happens when the nodes in `one` lose contact with the other cluster nodes.
     ///

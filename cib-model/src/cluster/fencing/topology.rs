@@ -178,6 +178,7 @@ impl<'c> FencingLevel<'c> {
     }
 }
 
+/// # Fencing: levels
 impl<'c> Cluster<'c> {
     /// Returns the fencing levels that apply to a node, sorted by index. An empty list means that the node has no
     /// topology, so any device may be used.

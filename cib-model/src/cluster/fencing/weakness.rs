@@ -37,6 +37,7 @@ pub enum Weakness<'v, 'c> {
     SharedEndpoint(Endpoint<'c>),
 }
 
+/// # Fencing: what a device depends on
 impl<'c> Cluster<'c> {
     pub(super) fn weaknesses<'v>(
         &'v self,

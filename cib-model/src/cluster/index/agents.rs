@@ -40,6 +40,7 @@ impl AgentIndex {
     }
 }
 
+/// # Resources: by agent
 impl<'c> Cluster<'c> {
     /// Returns whether any primitive satisfies the predicate. The predicate must depend only on the agent, because it
     /// runs once per agent.

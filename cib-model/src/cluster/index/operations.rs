@@ -61,6 +61,7 @@ fn operation_key<'c>(
     is_plain.then(|| (primitive.name_parts(), primitive.agent().is_some(), texts))
 }
 
+/// # Operations: search
 impl<'c> Cluster<'c> {
     /// Returns the [`Cluster::operations_in_use`] that satisfy the predicate.
     ///

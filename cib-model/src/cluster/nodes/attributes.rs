@@ -7,6 +7,7 @@ use crate::cluster::settings::LayeredSets;
 use crate::cluster::{Cluster, ClusterNode};
 use crate::facts::{SpecialAttributeKind, special_attribute};
 
+/// # Nodes: attributes
 impl<'c> Cluster<'c> {
     /// Returns the value of a permanent node attribute.
     pub fn node_attribute(&self, node: &ClusterNode<'_>, name: &str) -> Option<Setting<'c>> {

@@ -25,6 +25,7 @@ pub struct RemoteHost<'v, 'c> {
     pub port: Option<i64>,
 }
 
+/// # Nodes: remote and guest nodes
 impl<'c> Cluster<'c> {
     /// Returns the `ocf:pacemaker:remote` primitives, which connect to remote nodes.
     pub fn remote_connections(&self) -> impl Iterator<Item = &ClusterResource<'c>> {

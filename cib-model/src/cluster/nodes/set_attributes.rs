@@ -56,6 +56,7 @@ impl SetAttributes {
     }
 }
 
+/// # Nodes: missing attributes
 impl<'c> Cluster<'c> {
     /// Returns whether a node attribute is definitely missing: nodes were online when the document was saved, none had
     /// the attribute, and no resource sets it.

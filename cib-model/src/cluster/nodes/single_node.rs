@@ -3,6 +3,7 @@
 use crate::cib::Attr;
 use crate::cluster::{Cluster, NodeKind, Targets};
 
+/// # Nodes: clusters of one
 impl Cluster<'_> {
     /// Returns whether the cluster has one cluster node and no remote node, so that no other node can fence it or take
     /// over.

@@ -6,6 +6,7 @@ use crate::cluster::settings::LayeredSets;
 use crate::cluster::{Cluster, ClusterNode};
 use crate::facts;
 
+/// # Nodes: utilization and health
 impl<'c> Cluster<'c> {
     /// Returns whether `placement-strategy` enables placement by utilization. `None` if that depends on a rule or the
     /// options are unknown.

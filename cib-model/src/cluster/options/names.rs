@@ -4,6 +4,7 @@ use crate::cluster::{Cluster, ClusterResource};
 use crate::facts::{self, ClusterOption, MetaAttribute, MetaKind};
 use crate::text::suggest;
 
+/// # Misspelt names
 impl Cluster<'_> {
     /// Suggests the cluster option for a name that no release reads: one with a small edit distance, or the only one
     /// that contains the name.

@@ -21,6 +21,7 @@ pub struct Replica {
     pub node: Option<String>,
 }
 
+/// # Resources: bundles
 impl<'c> Cluster<'c> {
     /// Returns the replicas of a bundle. Returns `None` for other resources, and for an invalid or huge bundle.
     pub fn replicas_of(&self, bundle: &ClusterResource<'c>) -> Option<&[Replica]> {

@@ -16,6 +16,7 @@ const PROMOTION_LIMITS: [&str; 4] = [
     "master-node-max",
 ];
 
+/// # Resources: clones
 impl<'c> Cluster<'c> {
     /// Parses a numeric clone meta-attribute as Pacemaker does: a negative or invalid value is 0. Returns `None` if it
     /// is unset, conditional or hidden.

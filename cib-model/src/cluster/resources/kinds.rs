@@ -3,6 +3,7 @@
 use crate::cluster::{Cluster, ClusterResource, ResolvedPrimitive};
 use crate::facts::{self, ResourceKind};
 
+/// # Resources: kinds of agents
 impl<'c> Cluster<'c> {
     /// Returns the purpose of a primitive, as far as its agent shows it.
     pub fn kind_of(&self, of: &ResolvedPrimitive<'c>) -> ResourceKind {

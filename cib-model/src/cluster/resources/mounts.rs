@@ -4,6 +4,7 @@ use crate::cib::Setting;
 use crate::cluster::{Cluster, ResolvedPrimitive};
 use crate::facts;
 
+/// # Resources: file systems
 impl<'c> Cluster<'c> {
     /// Returns the `fstype` of a `Filesystem` resource if only one node at a time may mount that type.
     pub fn local_filesystem(&self, of: &ResolvedPrimitive<'c>) -> Option<Setting<'c>> {

@@ -49,6 +49,7 @@ pub(crate) fn collect_op_defaults<'c>(
     SettingsByName::new(&LayeredSets::new(sets, None, references), references)
 }
 
+/// # Operations: options and defaults
 impl<'c> Cluster<'c> {
     /// Returns every primitive paired with each of its operations. A template's operation appears once for each
     /// primitive that inherits it.

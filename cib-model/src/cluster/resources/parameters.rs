@@ -29,6 +29,7 @@ pub struct KnownParameter<'v, 'c> {
     pub settings: Vec<(Setting<'c>, &'v AgentParameter)>,
 }
 
+/// # Primitives: parameters and agent metadata
 impl<'c> Cluster<'c> {
     /// Returns every parameter value that may take effect for any primitive.
     pub fn given_parameters(&self) -> Vec<GivenParameter<'_, 'c>> {

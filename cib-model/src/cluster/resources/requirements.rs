@@ -44,6 +44,7 @@ impl<'c> Verdict<'c> {
     }
 }
 
+/// # Primitives: requirements of agents
 impl<'c> Cluster<'c> {
     /// Returns the requirements of agents that are certainly not met, in document order.
     pub fn unmet_requirements(&self) -> Vec<UnmetRequirement<'_, 'c>> {

@@ -11,6 +11,7 @@ pub enum SapRole {
     Replication,
 }
 
+/// # Resources: SAP
 impl<'c> Cluster<'c> {
     /// Returns the SAP role of a resource, or `None` if it is not an `SAPInstance` with such a role.
     ///

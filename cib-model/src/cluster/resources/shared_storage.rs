@@ -14,6 +14,7 @@ pub enum SharedStorage {
     DualPrimary,
 }
 
+/// # Resources: shared storage
 impl<'c> Cluster<'c> {
     /// Returns the primitives that manage storage which several nodes write to concurrently.
     pub fn shared_storage(&self) -> impl Iterator<Item = (&ResolvedPrimitive<'c>, SharedStorage)> {

@@ -4,6 +4,7 @@ use std::collections::{BTreeSet, HashSet};
 
 use crate::cluster::Cluster;
 
+/// # Ids and references
 impl<'c> Cluster<'c> {
     /// Returns the ids of all configured elements, including nodes. An `id` that only refers to another element does
     /// not count.

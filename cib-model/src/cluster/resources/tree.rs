@@ -238,6 +238,7 @@ impl<'c> ResourceTree<'c> {
     }
 }
 
+/// # Resources: lookup, nesting and inheritance
 impl<'c> Cluster<'c> {
     /// Returns all resources in document order, with each parent before its children.
     pub fn resources(&self) -> &[ClusterResource<'c>] {

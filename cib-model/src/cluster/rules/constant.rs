@@ -18,6 +18,7 @@ pub struct DecidingConditions<'c> {
     pub second: &'c Condition<'c>,
 }
 
+/// # Rules: constant results
 impl Cluster<'_> {
     /// Returns the period in which a rule can be true, allowing for any time zone on the nodes.
     pub fn span_of_rule(&self, rule: &Rule<'_>) -> TimeSpan {
@@ -105,6 +106,7 @@ impl Cluster<'_> {
     }
 }
 
+/// # Rules: constant results
 impl<'c> Cluster<'c> {
     /// Resolves a rule's `id-ref` to the rule of a location constraint, or returns the rule itself.
     pub fn resolved_rule(&self, rule: &'c Rule<'c>) -> &'c Rule<'c> {

@@ -250,6 +250,7 @@ impl<'a> DateExpression<'a> {
     }
 }
 
+/// # Rules: dates
 impl Cluster<'_> {
     /// Parses a date as the cluster's release does.
     pub fn date(&self, text: &str) -> Option<WrittenDate> {

@@ -18,6 +18,7 @@ pub(in crate::cluster) enum AttributeScope {
     Recorded(DateTime),
 }
 
+/// # Rules: node expressions
 impl<'c> Cluster<'c> {
     /// Evaluates a location constraint's rule on a node. Returns `None` if the result depends on the running cluster.
     pub fn rule_holds_on(&self, rule: &'c Rule<'c>, node: &ClusterNode<'_>) -> Option<bool> {

@@ -31,6 +31,7 @@ pub struct ActiveInstance<'c> {
     pub last_action: Option<&'c LrmOperation<'c>>,
 }
 
+/// # Status: active resources
 impl<'c> Cluster<'c> {
     /// Returns the instances that `crm_mon` shows as active at the time `now`, in the order of the status section. They
     /// include failed, starting and orphaned instances, and those on a node that waits for fencing.

@@ -36,6 +36,7 @@ impl SlowOperation<'_> {
     }
 }
 
+/// # Status: slow operations
 impl<'c> Cluster<'c> {
     /// Returns the slowest run of each slow operation, in the order of the status section.
     ///

@@ -42,6 +42,7 @@ fn resource_in_counter_name<'n>(
     }
 }
 
+/// # Status: fail counts
 impl<'c> Cluster<'c> {
     fn counts_by_operation(&self) -> bool {
         let feature_set = self.cib.crm_feature_set.as_ref();

@@ -101,6 +101,7 @@ pub(super) fn latest_time(now: Option<DateTime>) -> i64 {
     now.map_or(i64::MAX, DateTime::epoch_seconds)
 }
 
+/// # Status: operation history
 impl<'c> Cluster<'c> {
     /// Returns the operation history of each resource on each node, in document order.
     pub fn histories(&self) -> Vec<History<'_, 'c>> {

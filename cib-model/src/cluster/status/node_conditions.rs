@@ -26,6 +26,7 @@ pub enum NodeCondition<'c> {
     Unclean(UncleanReason),
 }
 
+/// # Status: nodes
 impl<'c> Cluster<'c> {
     /// Returns the condition of each cluster node, remote node and guest node. `active` is the result of
     /// [`active_instances`](Self::active_instances), which shows the remote connections that work.

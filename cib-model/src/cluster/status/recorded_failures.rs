@@ -48,6 +48,7 @@ pub enum FailureBan {
     Everywhere,
 }
 
+/// # Status: failures
 impl<'c> Cluster<'c> {
     /// Returns the failed operations in the order of the status section, including expired ones. Those with
     /// `on-fail="ignore"` are omitted.

@@ -43,6 +43,7 @@ pub fn is_held_by_other_site(cluster: &Cluster<'_>, ticket: &str, now: DateTime)
         && number("expires").is_some_and(|expires| expires > now.epoch_seconds())
 }
 
+/// # Status: tickets
 impl<'c> Cluster<'c> {
     /// Returns the state of each ticket that is granted to this site.
     pub fn granted_tickets(&self) -> impl Iterator<Item = &'c TicketState<'c>> + use<'c> {

@@ -16,43 +16,64 @@ pub(crate) struct Checkpoint {
     /// The number of steps so far.
     pub(crate) steps: usize,
     state: Option<ClusterState>,
-    deferred: Vec<(String, String, usize)>,
-    cleared: Vec<(String, String)>,
+    deferred: Vec<Deferred>,
+    cleared: Vec<Instance>,
     already_fenced: Vec<String>,
     unknown_agents: BTreeSet<String>,
+}
+
+/// A resource on a node.
+struct Instance {
+    resource: String,
+    node: String,
+}
+
+/// An instance that still runs with the definition of an earlier configuration.
+struct Deferred {
+    instance: Instance,
+    /// The key of that configuration.
+    step: usize,
+}
+
+impl Instance {
+    fn new((resource, node): (&str, &str)) -> Self {
+        Self {
+            resource: resource.to_owned(),
+            node: node.to_owned(),
+        }
+    }
+
+    fn key(&self) -> (&str, &str) {
+        (&self.resource, &self.node)
+    }
 }
 
 impl Checkpoint {
     /// Returns the keys of the configurations that [`Reconfiguration::resume`] needs.
     pub(crate) fn needed(&self) -> impl Iterator<Item = usize> {
-        self.deferred
-            .iter()
-            .map(|(.., step)| *step)
-            .chain([self.steps])
+        let earlier = self.deferred.iter().map(|deferred| deferred.step);
+        earlier.chain([self.steps])
     }
 }
 
 impl<'v, 'c> Reconfiguration<'v, 'c> {
     pub(crate) fn save(&self, steps: usize, configurations: &Configurations<'c>) -> Checkpoint {
-        let step_of = |cluster| {
-            configurations
-                .iter()
-                .find(|(_, other)| std::ptr::eq(*other, cluster))
-                .map_or(0, |(step, _)| *step)
-        };
+        let mut deferred = Vec::new();
+        let sorted: BTreeMap<_, _> = self.deferred.iter().collect();
+        for (&key, &definition) in sorted {
+            let mut all = configurations.iter();
+            // The first configuration has no entry.
+            let own = all.find(|(_, other)| std::ptr::eq(*other, definition));
+            deferred.push(Deferred {
+                instance: Instance::new(key),
+                step: own.map_or(0, |(step, _)| *step),
+            });
+        }
         Checkpoint {
             steps,
             state: self.latest().initial_state().as_ref().ok().cloned(),
-            deferred: self
-                .deferred
-                .iter()
-                .map(|(&(id, node), cluster)| (id.to_owned(), node.to_owned(), step_of(*cluster)))
-                .collect(),
-            cleared: self
-                .cleared
-                .iter()
-                .map(|&(id, node)| (id.to_owned(), node.to_owned()))
-                .collect(),
+            deferred,
+            cleared: self.cleared.iter().copied().map(Instance::new).collect(),
             already_fenced: self
                 .already_fenced
                 .iter()
@@ -79,13 +100,9 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         self.deferred = saved
             .deferred
             .iter()
-            .map(|(id, node, step)| ((&**id, &**node), cluster(step)))
+            .map(|deferred| (deferred.instance.key(), cluster(&deferred.step)))
             .collect();
-        self.cleared = saved
-            .cleared
-            .iter()
-            .map(|(id, node)| (&**id, &**node))
-            .collect();
+        self.cleared = saved.cleared.iter().map(Instance::key).collect();
         self.already_fenced = saved.already_fenced.iter().map(String::as_str).collect();
         self.unknown_agents.clone_from(&saved.unknown_agents);
         Ok(self)

@@ -23,6 +23,7 @@ pub struct RequestedAction<'c> {
     pub limit: Option<Setting<'c>>,
 }
 
+/// # Fence devices: actions and timeouts
 impl<'c> Cluster<'c> {
     /// Returns whether the cluster uses unfencing: some resource has `provides=unfencing` or `requires=unfencing`.
     ///

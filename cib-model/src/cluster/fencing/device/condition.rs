@@ -17,6 +17,7 @@ pub enum TargetCondition {
     CloudInstance,
 }
 
+/// # Fence devices: what their success depends on
 impl<'c> Cluster<'c> {
     /// Returns the condition on which a device fences a node, if it has no host list and queries a disk or a cloud
     /// instead.

@@ -33,6 +33,7 @@ pub enum Connection {
     Pretended,
 }
 
+/// # Fence devices: connections
 impl<'c> Cluster<'c> {
     /// Returns the addresses that `fence_virt` or `fence_xvm` cannot send a request to. Conditional sets can give a
     /// device several.

@@ -97,6 +97,7 @@ pub struct CappedDelay<'c> {
     pub limit: Duration,
 }
 
+/// # Fence devices: ineffective delays
 impl<'c> Cluster<'c> {
     /// Returns the details if a device's `pcmk_delay_base` exceeds its `pcmk_delay_max`.
     pub fn cut_delay(&self, device: &FenceDevice<'c>) -> Option<CappedDelay<'c>> {

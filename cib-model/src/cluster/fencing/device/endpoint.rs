@@ -72,6 +72,7 @@ impl<'c> Endpoint<'c> {
     }
 }
 
+/// # Fence devices: addresses
 impl<'c> Cluster<'c> {
     /// Returns the endpoint of a device. `None` if the agent is unknown, or the parameter is unset, conditional or
     /// hidden.

@@ -22,6 +22,7 @@ pub enum OnOwnTarget<'c> {
     Undecided,
 }
 
+/// # Fence devices: running on their own target
 impl<'c> Cluster<'c> {
     /// Returns the only target of a device, and the device's placement relative to it.
     ///

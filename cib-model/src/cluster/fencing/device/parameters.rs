@@ -10,6 +10,7 @@ use crate::value::Version;
 /// The first release in which the fencer is called `pacemaker-fenced`.
 const FENCER_RENAMED_IN: Version = Version::new(2, 0, 0);
 
+/// # Fence devices: parameters
 impl<'c> Cluster<'c> {
     /// Returns every fence device parameter that may take effect. A parameter that devices share appears once, with the
     /// first of them.

@@ -19,6 +19,7 @@ pub struct Plug<'c> {
     pub span: Span,
 }
 
+/// # Fence devices: plugs
 impl<'c> Cluster<'c> {
     /// Returns a device's plug for each node, from `pcmk_host_map`, the agent's own host list, or `plug` if there is
     /// only one target.

@@ -43,6 +43,7 @@ impl<'c> Companions<'c> {
     }
 }
 
+/// # libvirt: daemons
 impl<'c> Cluster<'c> {
     /// Returns the URIs that may connect to the daemon with this configuration, or `None` if a device's URI is hidden.
     ///

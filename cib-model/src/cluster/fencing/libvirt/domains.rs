@@ -43,6 +43,7 @@ impl<'c> Companions<'c> {
     }
 }
 
+/// # libvirt: domains
 impl<'c> Cluster<'c> {
     /// Returns whether a `fence_virsh` device sets `LIBVIRT_DEFAULT_URI` for the `virsh` that it runs on the
     /// hypervisor.

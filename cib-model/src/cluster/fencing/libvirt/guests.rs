@@ -4,6 +4,7 @@ use crate::cluster::{Cluster, FenceDevice};
 use crate::facts::Through;
 use crate::text::hash::HashSet;
 
+/// # libvirt: guests
 impl Cluster<'_> {
     /// Returns whether the fence devices show that all these nodes are virtual machines on one host, so that powering
     /// off that host stops them all.

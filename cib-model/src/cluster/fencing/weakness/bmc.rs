@@ -4,6 +4,7 @@ use crate::cluster::fencing::Endpoint;
 use crate::cluster::{Cluster, ClusterNode};
 use crate::text::hash::HashMap;
 
+/// # Fencing: dependence on a BMC
 impl<'c> Cluster<'c> {
     /// Returns the nodes that [depend on a BMC](Self::only_board_of) and have no watchdog, each with that BMC, in
     /// document order.

@@ -33,6 +33,7 @@ impl Hypervisor<'_> {
     }
 }
 
+/// # Fencing: dependence on a hypervisor
 impl<'c> Cluster<'c> {
     /// Returns the hypervisors through which nodes are fenced, in the order of the devices. If the document lists no nodes,
     /// the targets of the devices are used instead.
