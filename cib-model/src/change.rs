@@ -29,6 +29,7 @@ mod edited;
 pub(crate) mod element;
 mod impact;
 mod located;
+mod operation;
 mod pacemaker;
 pub(crate) mod patch;
 mod pcs;

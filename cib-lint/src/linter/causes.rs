@@ -9,7 +9,7 @@ use std::iter::successors;
 
 use cib_model::Span;
 use cib_model::text::Edit;
-use cib_rules::{Area, Category, Severity};
+use cib_rules::{Category, Severity};
 use foldhash::{HashMap, HashSet};
 
 use super::Diagnostics;
@@ -114,7 +114,8 @@ impl<'f> Trials<'f, '_> {
         if resolved.is_empty() || endangers_data(causes[0]) {
             return Some(resolved);
         }
-        if self.suspends_something(trial) {
+        // The findings of a stopped or unmanaged resource are hidden, but come back with it.
+        if trial.suspends_something() {
             return None;
         }
         // A harmful correction proves nothing: findings also disappear when their resources stop.
@@ -137,17 +138,6 @@ impl<'f> Trials<'f, '_> {
             .filter(|it| it.category == Category::Safety && !is_own_id(it.id));
         let dangers = trial.findings(&safety.copied().collect::<Vec<_>>());
         (!dangers.iter().filter(is_new).any(endangers_data)).then_some(resolved)
-    }
-
-    /// Returns whether a correction stops or unmanages resources, as that of `target_role=Stopped` does. Their findings are
-    /// then hidden, but come back with the resources.
-    fn suspends_something(&self, trial: &Trial<'_, '_, '_>) -> bool {
-        let rules = cib_rules::ALL.iter().copied();
-        let rules =
-            rules.filter(|rule| rule.category == Category::State && rule.area != Area::Status);
-        let rules: Vec<_> = rules.collect();
-        let after = trial.findings(&rules).len();
-        after > 0 && after > self.original.findings(&rules).len()
     }
 }
 

@@ -12,7 +12,7 @@ use cib_model::diff::{Diff, DiffOptions};
 use cib_model::input::{FileKind, Translation};
 use cib_model::secrets::Secrets;
 use cib_model::{Cluster, Parsed, SourceFile, parse};
-use cib_rules::{Safety, Severity};
+use cib_rules::{Category, Safety, Severity};
 use foldhash::{HashMap, HashSet};
 use previewer::Previewer;
 
@@ -57,6 +57,7 @@ pub(super) fn add_proposals(found: &mut [Diagnostics], document: Document) {
                     advice: finding.help.clone(),
                     changes: std::mem::take(&mut finding.changes),
                     fix: finding.fix.clone(),
+                    is_rejected: found.record.rule.category == Category::Schema,
                 }));
             }
         }

@@ -7,7 +7,7 @@ use cib_model::Cluster;
 use cib_model::input::Companions;
 use cib_model::internal::with_files_of;
 use cib_model::text::{Edit, apply_edits, quote_value};
-use cib_rules::{Rule, Severity};
+use cib_rules::{Area, Category, Rule, Severity};
 
 use super::related::RelatedFiles;
 use super::{Config, Diagnostics, Linter};
@@ -111,6 +111,17 @@ impl Trial<'_, '_, '_> {
             return Some(Harm::Outage(outage));
         }
         self.rule_with_more_findings(counts).map(Harm::Findings)
+    }
+
+    /// Returns whether more resources or nodes are stopped or unmanaged afterwards, as after correcting the name in
+    /// `target_role=Stopped`.
+    pub(super) fn suspends_something(&self) -> bool {
+        let rules = cib_rules::ALL.iter().copied();
+        let rules =
+            rules.filter(|rule| rule.category == Category::State && rule.area != Area::Status);
+        let rules: Vec<_> = rules.collect();
+        let after = self.findings(&rules).len();
+        after > 0 && after > self.original.findings(&rules).len()
     }
 
     fn enables_broken_fencing(&self) -> Option<&'static Rule> {

@@ -39,6 +39,8 @@ pub(crate) struct Proposal {
     pub(crate) advice: Option<String>,
     pub(crate) changes: Vec<Change>,
     pub(crate) fix: Option<Fix>,
+    /// Whether Pacemaker rejects the document. No cluster has it then, and crm and pcs cannot load it.
+    pub(crate) is_rejected: bool,
 }
 
 /// The parts of a finding's help.

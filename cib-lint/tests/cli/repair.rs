@@ -77,7 +77,7 @@ fn constraints_have_commands_in_each_syntax() {
 #[test]
 fn misspelt_default_has_a_crm_command() {
     let text = lint("rsc_defaults rsc-options: resource-stickyness=100\n", "crm");
-    let command = "run: crm configure rsc_defaults resource-stickiness=100 && crm_attribute --type rsc_defaults --name resource-stickyness --delete";
+    let command = r#"run: crm configure rsc_defaults resource-stickiness=100 && cibadmin --delete --scope rsc_defaults --xml-text '<nvpair name="resource-stickyness"/>'"#;
     assert!(text.contains(command), "{text}");
 }
 
@@ -183,4 +183,50 @@ fn fixes_become_a_plan_and_leave_decisions() {
 fn plain_fix_adds_nothing() {
     let sandbox = Sandbox::new(&[("cib.xml", BROKEN.as_bytes())]);
     assert_eq!(sandbox.run(&["--diff", "cib.xml"]).stdout, "");
+}
+
+/// Returns the text after all fixes of a cluster with these resources and constraints.
+fn fixed(resources: &str, constraints: &str) -> String {
+    let (head, _) = BROKEN.split_once("<resources>").unwrap_or_default();
+    let cib = format!(
+        "{head}<resources>{resources}</resources><constraints>{constraints}</constraints></configuration></cib>"
+    );
+    let sandbox = Sandbox::new(&[("cib.xml", cib.as_bytes())]);
+    sandbox.run(&["--fix", "--unsafe-fixes", "cib.xml"]);
+    sandbox.read("cib.xml")
+}
+
+fn primitive(id: &str, agent: &str, (name, value): (&str, &str)) -> String {
+    format!(
+        r#"<primitive id="{id}" class="ocf" provider="heartbeat" type="{agent}"><instance_attributes id="{id}-i"><nvpair id="{id}-p" name="{name}" value="{value}"/></instance_attributes></primitive>"#
+    )
+}
+
+#[test]
+fn two_findings_get_one_colocation() {
+    let resources = [
+        primitive("vip", "IPaddr2", ("ip", "192.0.2.9")),
+        primitive("www", "Filesystem", ("directory", "/var/www")),
+        primitive("web", "apache", ("configfile", "/var/www/httpd.conf")),
+    ];
+    let constraints = r#"<rsc_colocation id="c" rsc="www" with-rsc="vip" score="INFINITY"/>
+        <rsc_order id="a" first="vip" then="web"/><rsc_order id="b" first="www" then="web"/>"#;
+    let text = fixed(&resources.concat(), constraints);
+    assert!(text.contains(r#"rsc="web" with-rsc="www""#), "{text}");
+    assert_eq!(text.matches("<rsc_colocation").count(), 2, "{text}");
+}
+
+#[test]
+fn no_fix_stops_a_resource() {
+    for (name, value) in [
+        ("target_role", "Stopped"),
+        ("target-role", "Stoped"),
+        ("is_managed", "false"),
+    ] {
+        let pair = format!(r#"<nvpair id="p" name="{name}" value="{value}"/>"#);
+        let web = format!(
+            r#"<primitive id="web" class="systemd" type="nginx"><meta_attributes id="m">{pair}</meta_attributes></primitive>"#
+        );
+        assert!(fixed(&web, "").contains(&pair), "{pair}");
+    }
 }

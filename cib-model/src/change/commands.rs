@@ -3,9 +3,11 @@
 use std::cell::OnceCell;
 
 use super::apply::new_element;
+use super::definition::words::Tool;
 use super::edited::ConfigIndex;
-use super::located::ElementIndex;
-use super::{Change, ChangeTarget, crm, pacemaker, pcs};
+use super::element::with_element;
+use super::located::{CONSTRAINTS, ElementIndex};
+use super::{Change, ChangeTarget, ElementPair, constraint, crm, operation, pacemaker, pcs};
 use crate::cib::{Attr, Operation, Primitive, Resource, Scope, ScopedSet};
 use crate::cluster::{Cluster, ClusterResource};
 use crate::secrets::has_secret;
@@ -113,8 +115,8 @@ impl<'v, 'c> Commands<'v, 'c> {
             .chain(removals)
             .map(|change| match self.language {
                 Language::Xml => xml_snippet(change),
-                Language::Crm => crm::command(self, change),
-                Language::Pcs => pcs::command(self, change),
+                Language::Crm => self.command(Tool::Crm, change),
+                Language::Pcs => self.command(Tool::Pcs, change),
             });
         let mut lines: Vec<CommandLine> = Vec::new();
         for line in commands.collect::<Option<Vec<_>>>()? {
@@ -131,6 +133,46 @@ impl<'v, 'c> Commands<'v, 'c> {
             _ => " && ",
         };
         texts.reduce(|all, next| [&all, separator, &next].concat())
+    }
+
+    fn command(&self, tool: Tool, change: &Change) -> Option<CommandLine> {
+        let replace = |tag: &str, id: &str, xml: &str| match tag {
+            "op" => operation::replace(self, tool, id, xml),
+            _ => constraint::replace(self, tool, (tag, id), xml),
+        };
+        let command = match (change, tool) {
+            (Change::Replace { tag, id, xml }, _) => replace(tag, id, xml),
+            (Change::Operation { id, .. }, _) => {
+                replace("op", id, &self.changed_element("op", id, change)?)
+            }
+            (Change::Attributes { tag, id, .. }, _) if CONSTRAINTS.contains(tag) => {
+                replace(tag, id, &self.changed_element(tag, id, change)?)
+            }
+            (
+                Change::AddConstraint {
+                    tag,
+                    id,
+                    attributes,
+                },
+                _,
+            ) => constraint::add(tool, &new_element(tag, id, attributes, &[])),
+            (_, Tool::Crm) => return crm::command(self, change),
+            (_, Tool::Pcs) => return pcs::command(self, change),
+        };
+        command.map(CommandLine::from)
+    }
+
+    /// Calls `write` with the element that has this tag and id, and with its new version in an XML text.
+    pub(super) fn with_versions(
+        &self,
+        (tag, id): (&str, &str),
+        xml: &str,
+        write: impl FnOnce(ElementPair<'_>) -> Option<String>,
+    ) -> Option<String> {
+        let old = self.elements().find(tag, id)?;
+        with_element(old.source().slice(old.span()), |old| {
+            with_element(xml, |new| write(ElementPair::new(Some(old), Some(new))))
+        })
     }
 
     /// Returns the command for one change. Uses Pacemaker's own tools for [`Language::Xml`], and if crm or pcs cannot

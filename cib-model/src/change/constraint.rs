@@ -3,12 +3,12 @@
 //! The command acts on the running cluster, which must never be without the constraint. A constraint is therefore replaced
 //! in one step, or else the new one is created first.
 
+use super::Element;
 use super::commands::{Commands, quote_word};
 use super::definition::words::Tool;
 use super::definition::{crm, pcs};
 use super::element::with_element;
 use super::pacemaker::cibadmin_replace;
-use super::{Element, ElementPair};
 use crate::value::{Role, Scalar as _};
 
 /// The attributes that make a constraint a different one for pcs, with their defaults. It refuses a duplicate.
@@ -40,18 +40,16 @@ pub(super) fn replace(
     (tag, id): (&str, &str),
     xml: &str,
 ) -> Option<String> {
-    let old = commands.elements().find(tag, id)?;
-    with_element(old.source().slice(old.span()), |old| {
-        with_element(xml, |new| {
-            // crmsh gives the rules of a new definition other ids.
-            let mut rules = old.children().filter_map(Element::id);
-            let own = match tool {
-                Tool::Crm if rules.any(|id| commands.cluster.refers_to(id)) => None,
-                Tool::Crm => crm_load(new),
-                Tool::Pcs => pcs_replace(old, new),
-            };
-            own.or_else(|| cibadmin_replace(ElementPair::new(Some(old), Some(new))))
-        })
+    commands.with_versions((tag, id), xml, |pair| {
+        let (old, new) = pair.before.zip(pair.after)?;
+        // crmsh gives the rules of a new definition other ids.
+        let mut rules = old.children().filter_map(Element::id);
+        let own = match tool {
+            Tool::Crm if rules.any(|id| commands.cluster.refers_to(id)) => None,
+            Tool::Crm => crm_load(new),
+            Tool::Pcs => pcs_replace(old, new),
+        };
+        own.or_else(|| cibadmin_replace(pair))
     })
 }
 

@@ -5,9 +5,8 @@ use super::apply::{location, new_element, valid_id};
 use super::commands::{self, CommandLine, Commands, Container, displayable_value};
 use super::definition::words::Tool::Crm;
 use super::element::with_element;
-use super::located::CONSTRAINTS;
 use super::pacemaker::{self, cibadmin_modify};
-use super::{Change, ChangeTarget, ElementPair, constraint};
+use super::{Change, ChangeTarget, constraint};
 use crate::cluster::BOOTSTRAP_OPTIONS;
 
 pub(super) fn command(commands: &Commands<'_, '_>, change: &Change) -> Option<CommandLine> {
@@ -18,9 +17,10 @@ pub(super) fn command(commands: &Commands<'_, '_>, change: &Change) -> Option<Co
             }
             value_command(commands, among, name, value.as_deref())?
         }
-        Change::Operation { id, name, value } => set_operation_option(commands, id, name, value)?,
-        Change::Replace { tag, id, xml } if tag == "op" => replace_operation(commands, id, xml)?,
-        Change::Replace { tag, id, xml } => constraint::replace(commands, Crm, (tag, id), xml)?,
+        // Both tools get these from the definitions that plans use.
+        Change::Operation { .. } | Change::Replace { .. } | Change::AddConstraint { .. } => {
+            return None;
+        }
         Change::Monitor {
             resource,
             role,
@@ -33,10 +33,6 @@ pub(super) fn command(commands: &Commands<'_, '_>, change: &Change) -> Option<Co
                 .filter(|_| commands.has_resource(resource));
             let often = quote_word(&format!("{interval}{}", timeout.collect::<String>()))?;
             format!("crm configure monitor {} {often}", resource?)
-        }
-        Change::Attributes { tag, id, .. } if CONSTRAINTS.contains(tag) => {
-            let xml = commands.changed_element(tag, id, change)?;
-            constraint::replace(commands, Crm, (tag, id), &xml)?
         }
         Change::Attributes {
             tag,
@@ -52,11 +48,6 @@ pub(super) fn command(commands: &Commands<'_, '_>, change: &Change) -> Option<Co
             let id = commands.cluster.free_id(&valid_id(&id));
             constraint::add(Crm, &new_element("rsc_location", &id, &attributes, &[]))?
         }
-        Change::AddConstraint {
-            tag,
-            id,
-            attributes,
-        } => constraint::add(Crm, &new_element(tag, id, attributes, &[]))?,
         Change::Reorder { member, .. } => {
             let group = commands.group_of(member)?;
             let xml = commands.changed_element("group", group, change)?;
@@ -78,41 +69,14 @@ pub(super) fn command(commands: &Commands<'_, '_>, change: &Change) -> Option<Co
     Some(command.into())
 }
 
-fn set_operation_option(
-    commands: &Commands<'_, '_>,
-    id: &str,
-    name: &str,
-    value: &str,
-) -> Option<String> {
-    let (resource, same) = commands.operation(id)?;
-    let own = same.iter().find(|operation| operation.id() == id)?;
-    let mut action = own.action().to_owned();
-    if same.len() > 1 {
-        // If an action occurs several times, crmsh finds the operation only by the id that it would generate itself.
-        let interval = own.interval.as_ref()?.as_str();
-        (id == format!("{resource}-{action}-{interval}")).then_some(())?;
-        action = format!("{action}.{interval}");
-    }
-    if resource.contains('.') {
+/// Returns the arguments of `crm` that set an option of an operation. `path` has the resource, the action and the option.
+pub(super) fn set_operation_option(path: [&str; 3], value: &str) -> Option<String> {
+    let [resource, _, option] = path;
+    if resource.contains('.') || option == "name" {
         return None;
     }
-    let path = quote_word(&format!("{resource}.{action}.{name}"))?;
-    Some(format!("crm configure set {path} {}", quote_word(value)?))
-}
-
-/// Returns the command for an operation of which one option differs. crmsh can neither remove an option nor rename an operation.
-fn replace_operation(commands: &Commands<'_, '_>, id: &str, xml: &str) -> Option<String> {
-    let old = commands.elements().find("op", id)?;
-    with_element(old.source().slice(old.span()), |old| {
-        with_element(xml, |new| {
-            match &ElementPair::new(Some(old), Some(new)).new_attributes()?[..] {
-                [(name, value)] if *name != "name" => {
-                    set_operation_option(commands, id, name, value)
-                }
-                _ => None,
-            }
-        })
-    })
+    let path = quote_word(&path.join("."))?;
+    Some(format!("configure set {path} {}", quote_word(value)?))
 }
 
 fn release(commands: &Commands<'_, '_>, primitives: &[String]) -> Option<String> {
@@ -157,13 +121,13 @@ fn value_command(
     };
     let holder = match (among, name, value) {
         // crmsh has no command that removes a cluster option or a default.
-        (
-            ChangeTarget::ClusterOptions
-            | ChangeTarget::ResourceDefaults
-            | ChangeTarget::OperationDefaults,
-            _,
-            None,
-        ) => {
+        (ChangeTarget::ResourceDefaults, _, None) => {
+            return pacemaker::remove_default("rsc_defaults", name);
+        }
+        (ChangeTarget::OperationDefaults, _, None) => {
+            return pacemaker::remove_default("op_defaults", name);
+        }
+        (ChangeTarget::ClusterOptions, _, None) => {
             return pacemaker::value_command(among, name, None);
         }
         (ChangeTarget::ClusterOptions, _, Some(value)) => {

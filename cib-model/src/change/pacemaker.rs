@@ -33,8 +33,6 @@ pub(super) fn value_command(
     let name = quote_word(name)?;
     let tool = match among {
         ChangeTarget::ClusterOptions => "crm_attribute".to_owned(),
-        ChangeTarget::ResourceDefaults => "crm_attribute --type rsc_defaults".to_owned(),
-        ChangeTarget::OperationDefaults => "crm_attribute --type op_defaults".to_owned(),
         ChangeTarget::NodeAttributes(node) => format!("crm_attribute --node {}", quote_word(node)?),
         ChangeTarget::MetaAttributes(id) => {
             let (id, value) = (quote_word(id)?, value?);
@@ -48,6 +46,12 @@ pub(super) fn value_command(
         Some(value) => format!("{tool} --name {name} --update {value}"),
         None => format!("{tool} --name {name} --delete"),
     })
+}
+
+/// Returns the command that removes a default. `crm_attribute` would need a running node for that.
+pub(super) fn remove_default(section: &str, name: &str) -> Option<String> {
+    let pair = quote_word(&format!("<nvpair name=\"{name}\"/>"))?;
+    is_plain(name).then(|| format!("cibadmin --delete --scope {section} --xml-text {pair}"))
 }
 
 /// Returns a `cibadmin --modify` command, for attributes that neither crmsh nor pcs can change with one command.
@@ -86,8 +90,11 @@ fn quote_element(tag: &str, id: &str, attributes: &[(&str, String)]) -> Option<S
     for (name, value) in attributes {
         element.extend([" ", name, "=\"", value, "\""]);
     }
-    let is_plain = |text: &str| !text.contains(['"', '&', '<']);
     let is_safe =
         !id.is_empty() && is_plain(id) && attributes.iter().all(|(_, value)| is_plain(value));
     quote_word(&(element + "/>")).filter(|_| is_safe)
+}
+
+fn is_plain(text: &str) -> bool {
+    !text.contains(['"', '&', '<'])
 }

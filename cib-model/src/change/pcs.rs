@@ -1,12 +1,8 @@
 //! Generates pcs commands, using the syntax common to pcs 0.10.7 through 0.12. Tested with 0.11.5.
 
-use super::apply::new_element;
 use super::commands::{CommandLine, Commands, Container, quote_pair, quote_word};
-use super::definition::words::Tool::Pcs;
-use super::element::with_element;
-use super::located::CONSTRAINTS;
 use super::pacemaker::{self, cibadmin_modify};
-use super::{Change, ChangeTarget, constraint};
+use super::{Change, ChangeTarget};
 use crate::facts;
 
 pub(super) fn command(commands: &Commands<'_, '_>, change: &Change) -> Option<CommandLine> {
@@ -17,26 +13,16 @@ pub(super) fn command(commands: &Commands<'_, '_>, change: &Change) -> Option<Co
             }
             return value_command(commands, among, name, value.as_deref());
         }
-        Change::Operation { id, .. } => {
-            replace_operation(commands, id, &commands.changed_element("op", id, change)?)?
+        // Both tools get these from the definitions that plans use.
+        Change::Operation { .. } | Change::Replace { .. } | Change::AddConstraint { .. } => {
+            return None;
         }
-        Change::Replace { tag, id, xml } if tag == "op" => replace_operation(commands, id, xml)?,
-        Change::Replace { tag, id, xml } => constraint::replace(commands, Pcs, (tag, id), xml)?,
         Change::Monitor {
             resource,
             role,
             interval,
             timeout,
         } => add_monitor(commands, resource, *role, interval, timeout.as_deref())?,
-        Change::Attributes { tag, id, .. } if CONSTRAINTS.contains(tag) => {
-            let xml = commands.changed_element(tag, id, change)?;
-            constraint::replace(commands, Pcs, (tag, id), &xml)?
-        }
-        Change::AddConstraint {
-            tag,
-            id,
-            attributes,
-        } => constraint::add(Pcs, &new_element(tag, id, attributes, &[]))?,
         Change::Reorder { member, before } => format!(
             "pcs resource group add {} {} --before {}",
             quote_word(commands.group_of(member)?)?,
@@ -153,24 +139,9 @@ pub(super) fn noun(commands: &Commands<'_, '_>, id: &str) -> &'static str {
 }
 
 /// Returns `pcs resource update ID` or, for a fence device, `pcs stonith update ID`.
-fn update_command(commands: &Commands<'_, '_>, id: &str) -> Option<String> {
+pub(super) fn update_command(commands: &Commands<'_, '_>, id: &str) -> Option<String> {
     let word = quote_word(id).filter(|_| commands.has_resource(id))?;
     Some(format!("pcs {} update {word}", noun(commands, id)))
-}
-
-/// Returns the command with all options of the new operation, because pcs drops those that a command omits.
-fn replace_operation(commands: &Commands<'_, '_>, id: &str, xml: &str) -> Option<String> {
-    let (resource, same) = commands.operation(id)?;
-    // pcs always updates the first operation with a given action.
-    let own = same.first().filter(|operation| operation.id() == id)?;
-    let operation = with_element(xml, |new| {
-        (new.attribute("name") == Some(own.action())).then_some(())?;
-        Pcs.operation(new).ok()
-    })?;
-    Some(format!(
-        "{} op {operation}",
-        update_command(commands, resource)?
-    ))
 }
 
 fn add_monitor(

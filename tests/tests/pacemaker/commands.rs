@@ -255,12 +255,14 @@ fn check_result(case: &Case, suggestion: &Suggestion, after: &str) -> Result<(),
         return Err(format!("leaves {remaining} of {before} findings"));
     }
     // pcs chooses the id of a new constraint.
-    let mut from_fix = suggestion
-        .fixed
-        .iter()
-        .flat_map(|it| differences(it, after));
+    let fixed = suggestion.fixed.as_ref().filter(|_| !is_a_step);
+    let mut from_fix = fixed.iter().flat_map(|it| differences(it, after));
     if let Some(difference) = from_fix.find(|(_, kind, _)| *kind != ChangeKind::Renamed) {
         return Err(format!("differs from the fix in {difference:?}"));
+    }
+    // The help names what a fix removes, and a new definition only omits it.
+    if suggestion.fixed.is_some() {
+        return Ok(());
     }
     // A group or clone disappears with its last member.
     let releases = ["unclone", "group remove", "modgroup", "configure delete"]

@@ -100,6 +100,11 @@ impl<'r, 'c> FixVerifier<'r, 'c> {
             }
             None => {}
         }
+        // The setting may be years old, and has never had an effect.
+        if trial.suspends_something() {
+            let effect = "would stop a resource or end its management, which is your decision";
+            return Err((FixRejection::Harmful, Some(effect.to_owned())));
+        }
         // A rule may report its next finding only once the first is gone, so its total says nothing.
         let after = trial.findings(&rules);
         let (old, new) = (count_by_content(&before), count_by_content(&after));

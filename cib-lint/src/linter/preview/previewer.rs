@@ -73,7 +73,7 @@ impl<'p, 'c> Previewer<'p, 'c> {
             }
             _ => proposal.changes.clone(),
         };
-        let mut command = self.commands.of(&changes);
+        let mut command = self.commands.of(&changes).filter(|_| !proposal.is_rejected);
         let is_runnable = command.is_some() && language != Language::Xml;
         let mut effect = match safe_fix {
             _ if is_runnable && is_shown => Some(self.preview(&changes, None, Some(severity))),

@@ -67,6 +67,13 @@ fn unfenced_nodes<'v>(
     let is_unfencing_new = !provides_unfencing(definitions.old, old);
     let has_new_monitor =
         monitor_timeout(definitions.old, old) != monitor_timeout(definitions.new, new);
+    // No node has been unfenced by a new provider, so each resource that needs unfencing asks for it.
+    let mut is_needed = model.nodes.with_each(false);
+    for (index, unit) in model.units.indexed().filter(|_| is_unfencing_new) {
+        if let (Some(running), Some([_, new])) = (state.running[index], definitions.both(unit.id)) {
+            is_needed[running.node] |= requires_unfencing(definitions.new, new);
+        }
+    }
     let mut nodes = Vec::new();
     for (index, node) in model.nodes.indexed() {
         let mut instances = model.instances_of(device).iter();
@@ -76,7 +83,7 @@ fn unfenced_nodes<'v>(
         let is_unfenced = if runs_device {
             is_redefined || is_unfencing_new || has_new_monitor
         } else {
-            is_redefined && definitions.new.version >= UNFENCES_ALL_NODES
+            is_needed[index] || (is_redefined && definitions.new.version >= UNFENCES_ALL_NODES)
         };
         if is_unfenced && state.is_online(index) && node.connection.is_none() {
             nodes.push(index);

@@ -3,9 +3,10 @@
 use cib_model::Cluster;
 use cib_model::analysis::{ApartReason, Need, NeedOrder, NeedPlace, Uncolocated};
 use cib_model::cib::Attr;
+use foldhash::HashSet;
 
 use crate::prelude::*;
-use crate::shared::constraints::{Dependency, require_promoted};
+use crate::shared::constraints::{Dependency, order_at, require_promoted};
 use crate::shared::dependencies::{self, MissingConstraint};
 
 pub(crate) const RULE: Rule = Rule {
@@ -89,7 +90,10 @@ pub(crate) const TRAITS: Traits = Traits {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
+    // The resources that get a new colocation. A second one could be redundant, and close a loop.
+    let mut colocated = HashSet::default();
     for need in dependencies::unmet_needs(cx, MissingConstraint::Colocation) {
+        colocated.insert(cluster.outermost(need.dependent()).number());
         cx.report(dependencies::lower_for_copies(
             cluster,
             &need,
@@ -98,14 +102,50 @@ fn check(cx: &mut Context<'_>) {
     }
     // `address-without-promoted` reports the others.
     for apart in cx.uncolocated().filter(|it| !it.partners.is_promoted) {
-        cx.report(finding_by_kind(cluster, &apart));
+        let dependency = direction(cx, &apart);
+        // Without an order or a parameter that connects them, the pair is a guess.
+        let is_connected = matches!(
+            apart.reason,
+            ApartReason::Helper { is_certain: true } | ApartReason::Ordered(_)
+        );
+        let is_evident = apart.is_likely
+            && is_connected
+            && colocated.insert(cluster.outermost(dependency.dependent).number());
+        let finding = finding_by_kind(cluster, &apart, dependency);
+        cx.report(finding.fix_by_all(is_evident.then(|| dependency.colocation())));
     }
 }
 
-fn finding_by_kind<'c>(cluster: &Cluster<'c>, apart: &Uncolocated<'_, 'c>) -> Finding {
+/// Returns which resource follows the other. If they are ordered, that is the one that starts later.
+fn direction<'c>(cx: &Context<'c>, apart: &Uncolocated<'c, 'c>) -> Dependency<'c, 'c> {
+    let cluster = cx.cluster;
+    let (mut dependent, mut provider) = (apart.partners.dependent, apart.partners.provider);
+    if let ApartReason::Ordered(span) = apart.reason
+        && let Some(first) = order_at(cx, span).and_then(|order| order.first.as_ref())
+        && let Some(first) = cluster.resource(first.as_str())
+        && cluster.outermost(first).is(&cluster.outermost(dependent))
+        // The instances of a clone cannot follow a single resource.
+        && !cluster.outermost(provider).is_clone()
+    {
+        (dependent, provider) = (provider, dependent);
+    }
+    Dependency {
+        cluster,
+        dependent,
+        provider,
+        is_promoted: false,
+    }
+}
+
+fn finding_by_kind<'c>(
+    cluster: &Cluster<'c>,
+    apart: &Uncolocated<'_, 'c>,
+    dependency: Dependency<'_, 'c>,
+) -> Finding {
     let ends = [apart.partners.dependent, apart.partners.provider];
     let [dependent, provider] = ends.map(|it| quote_value(it.id()));
-    let [one, other] = ends.map(|it| dependencies::top_level_id(cluster, it));
+    let [one, other] = [dependency.dependent, dependency.provider]
+        .map(|it| dependencies::top_level_id(cluster, it));
     let mut help = format!("add a colocation constraint: {one} with {other}, score `INFINITY`");
     let mut span = ends[0].span();
     let message = match apart.reason {
@@ -132,23 +172,10 @@ fn finding_by_kind<'c>(cluster: &Cluster<'c>, apart: &Uncolocated<'_, 'c>) -> Fi
             "the address {dependent} runs with no service, and {provider} with no address: they can run on different nodes"
         ),
     };
-    // Without an order or a parameter that connects them, the pair is a guess.
-    let is_evident = apart.is_likely
-        && matches!(
-            apart.reason,
-            ApartReason::Helper { is_certain: true } | ApartReason::Ordered(_)
-        );
-    let dependency = Dependency {
-        cluster,
-        dependent: ends[0],
-        provider: ends[1],
-        is_promoted: false,
-    };
     Finding::for_resource(ends[0], span, message)
         .related(ends[1].span(), "can run on another node")
         .severity(dependencies::severity_by_kind(apart.is_likely))
         .help(help)
-        .fix_by_all(is_evident.then(|| dependency.colocation()))
 }
 
 fn finding<'v, 'c>(cluster: &'v Cluster<'c>, need: &Need<'v, 'c>) -> Finding {

@@ -91,7 +91,7 @@ fn check(cx: &mut Context<'_>) {
             // The edits of a fix belong to the file of its finding.
             found.push(match location.0 {
                 FileId::Cib => advice.add_changes(finding, name),
-                _ => finding,
+                FileId::Companion(_) => finding,
             });
         }
     }

@@ -72,10 +72,16 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let mut misnamed = HashSet::new();
-    for attribute in cluster.misnamed_attributes() {
+    let all = cluster.misnamed_attributes();
+    for attribute in &all {
         let (used, set, setter) = (
             quote_value(attribute.used.as_str()),
             quote_value(&attribute.set),
@@ -88,6 +94,13 @@ fn check(cx: &mut Context<'_>) {
             "a location rule uses the node attribute {used}, which nothing sets: {} sets {set}",
             quote_value(setter.id())
         );
+        let mut edits = cluster.edits();
+        for other in all
+            .iter()
+            .filter(|it| it.used.as_str() == attribute.used.as_str())
+        {
+            edits.set(other.used, &attribute.set);
+        }
         cx.report(
             Finding::new(
                 Subject::new("primitive", setter.id()),
@@ -95,7 +108,8 @@ fn check(cx: &mut Context<'_>) {
                 message,
             )
             .related(setter.span(), format!("sets {set}"))
-            .help(format!("write {set} in every rule that has {used}")),
+            .help(format!("write {set} in every rule that has {used}"))
+            .fix(Fix::new(Safety::Unsafe, format!("write {set}"), edits)),
         );
     }
     for location in cluster.cib.locations() {

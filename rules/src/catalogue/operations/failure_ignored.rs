@@ -60,7 +60,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::NodeUnfenced);
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::NodeUnfenced)
+};
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
@@ -93,18 +96,16 @@ fn check(cx: &mut Context<'_>) {
             quote_value(operation.action()),
             quote_value(primitive.id())
         );
-        let (help, default) = if is_stop {
-            ("write `on-fail=block`, or remove `on-fail`", "block")
-        } else {
-            (
-                "remove `on-fail`, or write the default, `restart`",
-                "restart",
-            )
+        let default = match cluster.fencing_enabled() {
+            _ if !is_stop => "restart",
+            Some(false) => "block",
+            _ => "fence",
         };
+        let help = format!("remove `on-fail`, or write the default, `{default}`");
         let finding = Finding::for_operation(operation, value.span, message)
             .severity(severity)
             .help(help)
-            .change(Change::operation(operation, "on-fail", default));
+            .fix_if(is_stop, Change::operation(operation, "on-fail", default));
         cx.report(if watches_node {
             finding.related(primitive.span(), "the remote node")
         } else {
@@ -119,7 +120,7 @@ fn check(cx: &mut Context<'_>) {
                 .severity(Severity::Warning)
                 .not_core()
                 .help("remove `on-fail` from the operation defaults")
-                .change(Change::unset(ChangeTarget::OperationDefaults, "on-fail")),
+                .fix_by(Change::unset(ChangeTarget::OperationDefaults, "on-fail")),
         );
     }
 }

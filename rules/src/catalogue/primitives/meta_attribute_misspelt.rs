@@ -6,6 +6,7 @@ use cib_model::facts::MetaAttribute;
 
 use crate::finding::{Finding, describe_scope};
 use crate::prelude::*;
+use crate::shared::move_meta::suspends;
 
 pub(crate) const RULE: Rule = Rule {
     id: "meta-attribute-misspelt",
@@ -82,7 +83,12 @@ fn finding(cluster: &Cluster<'_>, meta: &ScopedMeta<'_>, meant: &MetaAttribute) 
         quote_value(name.as_str()),
         quote_value(meant.name)
     );
-    finding.fix(Fix::new(Safety::Unsafe, title, edits))
+    let safety = if suspends(meant.name) {
+        Safety::Manual
+    } else {
+        Safety::Unsafe
+    };
+    finding.fix(Fix::new(safety, title, edits))
 }
 
 /// Describes the value that applies instead of the ignored one.

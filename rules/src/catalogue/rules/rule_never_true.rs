@@ -1,6 +1,6 @@
 //! `rule-never-true`: a rule is never true
 
-use cib_model::cib::Attr;
+use cib_model::cib::{self, Attr, Condition};
 use cib_model::cluster::SpecPart;
 use cib_model::value::NumberRange;
 
@@ -55,6 +55,11 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::NOT_CORE
+};
+
 fn check(cx: &mut Context<'_>) {
     for held in cx.cluster.scoped_rules() {
         let decided = cx.cluster.decided(held.rule());
@@ -64,12 +69,27 @@ fn check(cx: &mut Context<'_>) {
                 "the rule {} is never true: two of its conditions exclude each other",
                 quote_value(id)
             );
-            let help = "use `boolean-op=\"or\"` if one of the conditions is enough, or correct the wrong one";
-            cx.report(
+            let help =
+                "join the conditions with `or` if one of them is enough, or correct the wrong one";
+            let mut finding =
                 Finding::new(Subject::new("rule", id), pair.second.place().tag, message)
                     .related(pair.first.place().tag, "excludes the other one")
-                    .help(help),
-            );
+                    .help(help);
+            if is_usual_test_of_attribute(pair.rule) {
+                let mut edits = cx.cluster.edits();
+                edits.set_or_add(
+                    pair.rule.place,
+                    pair.rule.boolean_op.as_ref(),
+                    "boolean-op",
+                    "or",
+                );
+                finding = finding.fix(Fix::new(
+                    Safety::Unsafe,
+                    "join the conditions with `or`",
+                    edits,
+                ));
+            }
+            cx.report(finding);
         }
         for spec in held
             .rule()
@@ -94,4 +114,14 @@ fn check(cx: &mut Context<'_>) {
             );
         }
     }
+}
+
+/// Returns whether a rule tests for an attribute that is missing or too low, as in `not_defined pingd or pingd lte 0`.
+fn is_usual_test_of_attribute(rule: &cib::Rule<'_>) -> bool {
+    let [Condition::Expression(one), Condition::Expression(other)] = &rule.conditions[..] else {
+        return false;
+    };
+    let mut operations = [one, other].map(|test| test.operation.as_ref().map_or("", Attr::as_str));
+    operations.sort_unstable();
+    matches!(operations, ["lt" | "lte", "not_defined"])
 }
