@@ -25,6 +25,7 @@ mod markdown;
 mod plan;
 mod regressions;
 mod rows;
+mod script;
 mod terminal;
 
 pub use error::CompareError;
@@ -66,8 +67,11 @@ pub struct DiffReport {
     pub better: Vec<Consequence>,
     /// The assumptions behind the prediction, and the values that could not be compared.
     pub notes: Vec<String>,
-    /// The parts of the input that were skipped.
+    /// The parts of the input that were skipped, and the commands of a script that are not followed.
     pub not_checked: Vec<NotChecked>,
+    /// The programs of those commands.
+    #[serde(skip)]
+    unfollowed: Vec<script::Program>,
     /// Whether a script may do more than the changes and actions show.
     #[serde(skip)]
     has_assumptions: bool,

@@ -47,7 +47,7 @@ mod paste;
 #[cfg(feature = "readers")]
 mod pcs;
 #[cfg(feature = "readers")]
-mod script;
+pub(crate) mod script;
 #[cfg(feature = "readers")]
 mod shell;
 #[cfg(feature = "readers")]

@@ -64,9 +64,14 @@ pub use crate::input::companions::GENERATED_COROSYNC;
 pub use crate::input::document::play::Play;
 #[cfg(feature = "readers")]
 pub use crate::input::translation::{
-    Mistake, acts_on_cluster,
+    Mistake, accept_commands, acts_on_cluster,
     generated::{GeneratedFiles, generated_files},
-    lacks_backslash, mistakes, operations, sets_up_cluster, unsupported_commands,
+    lacks_backslash, mistakes, operations, sets_up_cluster, unfollowed, unsupported_commands,
+};
+#[cfg(feature = "readers")]
+pub use crate::input::{
+    comments::comments_above_lines,
+    script::{Unfollowed, UnfollowedReason},
 };
 pub use crate::resolved::sbd::sbd_values;
 pub use crate::secrets::exit_reasons::{mask_log_message, secret_values, without_secrets};

@@ -1,7 +1,10 @@
 //! Builds the report from the model's comparison: adds line numbers, and redacts secrets.
 
-use cib_model::diff::{self, ActionKind, Diff, DiffOptions, PropertyKind, apply_script};
+use std::cell::Cell;
+
+use cib_model::diff::{self, ActionKind, Diff, DiffOptions, PropertyKind};
 use cib_model::input::Translation;
+use cib_model::secrets::Secrets;
 use cib_model::{SourceFile, Span};
 
 use super::CompareError;
@@ -9,7 +12,7 @@ use super::files::changed_files;
 use super::regressions::Side;
 use super::{
     Action, Cause, Change, ChangeKind, Consequence, DiffReport, NodeAction, Property, Trap, harms,
-    regressions,
+    regressions, script,
 };
 use crate::linter::Linter;
 use crate::linter::project::{Loader, Project};
@@ -51,6 +54,7 @@ impl DiffReport {
         let (changes, state) = diff
             .changes
             .split_at(diff.changes.partition_point(|it| !it.is_state));
+        let (unfollowed, skipped) = script::programs(new);
         let builder = Builder {
             old,
             new,
@@ -120,7 +124,8 @@ impl DiffReport {
                 .map(|it| builder.redact(it))
                 .collect(),
             has_assumptions: !diff.assumptions.is_empty(),
-            not_checked: [&old.unread[..], &new.unread].concat(),
+            not_checked: [&old.unread[..], &new.unread, &skipped].concat(),
+            unfollowed,
         })
     }
 }
@@ -138,19 +143,29 @@ pub(super) fn load<T>(
         loader
     };
     let report = loader(old, new).load(Translation::of, |old_project| {
-        let is_script = std::cell::Cell::new(false);
+        let (is_script, refusal) = (Cell::new(false), Cell::new(None));
         let translate = |source: &SourceFile| {
             let mut options = options(linter);
             options.use_files_of(old_project.cluster, old_project.cluster);
-            let applied = apply_script(source, old_project.cluster.parsed(), &options);
+            let applied = script::apply(source, old_project.cluster.parsed(), &options);
             is_script.set(applied.is_some());
+            let secrets = Secrets::of(new.iter().chain(old));
+            refusal.set(
+                applied
+                    .as_ref()
+                    .and_then(|it| script::refusal(source, it, &secrets)),
+            );
             applied.or_else(|| Translation::of(source))
         };
         let report = loader(new, old).load(translate, |new_project| {
             let old = Side::new(old_project, old, false);
             read(&old, &Side::new(new_project, new, is_script.get()))
         });
-        report.map_err(|error| CompareError::of_side("new", &error))?
+        report.map_err(|error| {
+            refusal
+                .take()
+                .unwrap_or_else(|| CompareError::of_side("new", &error))
+        })?
     });
     report.map_err(|error| CompareError::of_side("old", &error))?
 }

@@ -5,7 +5,7 @@ use cib_model::internal::acts_on_cluster;
 use cib_model::plan::{Plan, PlanError, PlanFormat, PlanOptions};
 
 use super::files::changed_files;
-use super::{CompareError, build};
+use super::{CompareError, build, script};
 use crate::linter::Linter;
 
 /// Writes the script or patch that turns `old` into `new`. The arguments are those of
@@ -33,6 +33,13 @@ pub fn plan(
             format,
             &options,
         )?;
+        let (programs, _) = script::programs(new.project);
+        if !programs.is_empty() {
+            let names = script::names(&programs);
+            plan.notes.push(format!(
+                "the plan leaves out the commands that are not followed: {names}"
+            ));
+        }
         for file in changed_files(old, new) {
             plan.notes.push(format!(
                 "{} differs, but a plan changes only the CIB",

@@ -2,7 +2,7 @@
 
 use foldhash::HashMap;
 
-use super::{Action, Cause, Change, ChangeKind, Consequence, DiffReport, Property};
+use super::{Action, Cause, Change, ChangeKind, Consequence, DiffReport, Property, script};
 use crate::text::phrases::{count, line, name, short_comma_list};
 use crate::text::terminal::Style;
 
@@ -310,6 +310,15 @@ pub(super) fn lists(
             Style::Strong,
             report.state.iter().map(describe_state).collect(),
         ),
+        (
+            "Not followed",
+            Style::Doubtful,
+            report
+                .unfollowed
+                .iter()
+                .map(|it| format!("{} {}", name(&it.name), it.details))
+                .collect(),
+        ),
         ("Notes", Style::Strong, report.notes.clone()),
     ];
     lists.into_iter().filter(|(.., items)| !items.is_empty())
@@ -344,6 +353,17 @@ fn describe_consequences(consequences: &[Consequence], state: &str) -> Vec<Strin
 
 /// Returns the closing line, such as `2 changes: 2 restarts, 1 move. 1 failure is worse. No new findings.`
 pub(super) fn summary(report: &DiffReport) -> String {
+    let result = describe_result(report);
+    if report.unfollowed.is_empty() {
+        return result;
+    }
+    format!(
+        "{result} Not followed: {}.",
+        script::names(&report.unfollowed)
+    )
+}
+
+fn describe_result(report: &DiffReport) -> String {
     if !report.has_effect() && report.worse.is_empty() {
         return "No changes.".to_owned();
     }

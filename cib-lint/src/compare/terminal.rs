@@ -44,7 +44,7 @@ pub fn text(report: &DiffReport, color: bool, width: usize, out: &mut dyn Write)
             page.item("  ", 4, &line(item), Style::Normal);
         }
     }
-    if report.has_effect() || !report.notes.is_empty() {
+    if report.has_effect() || !report.notes.is_empty() || !report.unfollowed.is_empty() {
         page.blank_line();
     }
     page.paragraph(&rows::summary(report), Style::Strong);

@@ -2,6 +2,7 @@
 
 mod gates;
 mod operations;
+mod scripts;
 mod steps;
 
 use std::os::unix::fs::PermissionsExt as _;

@@ -212,7 +212,7 @@ fn diff_follows_constants_and_literal_loops() {
                 "package commands are skipped",
             ),
             ("ssh n1 reboot", 2, "running cluster"),
-            ("dnf -y remove pacemaker", 2, "may change"),
+            ("dnf -y remove pacemaker", 2, "`dnf`: it may stop"),
             (
                 "pcs cluster cib a; cat b >a; pcs cluster cib-push a",
                 2,
@@ -228,8 +228,8 @@ fn diff_follows_constants_and_literal_loops() {
                 2,
                 "unknown or outdated",
             ),
-            ("systemctl stop corosync", 2, "may change"),
-            ("echo c >/proc/sysrq-trigger", 2, "may change"),
+            ("systemctl stop corosync", 2, "`systemctl`: it may stop"),
+            ("echo c >/proc/sysrq-trigger", 2, "may stop a node"),
             (
                 "pcs resource ban vip n2\npcs constraint location vip avoids n2\npcs resource move vip n2",
                 2,
@@ -266,6 +266,26 @@ fn platform_selects_the_release_of_the_tools() {
         &[
             (old, 1, "defaults update"),
             ("pcs property list", 1, "`config`"),
+            (
+                "pcs stonith create f fence_xvm\npcs resource delete f",
+                1,
+                "use `pcs stonith`",
+            ),
+            (
+                "pcs stonith create f fence_xvm\npcs resource group add g a f",
+                1,
+                "leave the fence device out",
+            ),
+            (
+                "pcs stonith create f fence_xvm\npcs resource clone f",
+                1,
+                "without a clone",
+            ),
+            (
+                "pcs stonith create f fence_xvm\npcs resource unmanage a f",
+                1,
+                "is-managed=false",
+            ),
         ],
     );
     assert_all(

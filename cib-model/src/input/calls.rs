@@ -14,8 +14,7 @@ pub(crate) use copies::{
 pub(crate) use effect::{Effect, is_configure, is_edit, is_reset, operands};
 pub(crate) use prose::is_sentence;
 pub(crate) use releases::CallText;
-pub(crate) use wrappers::Wrappers;
-use wrappers::is_wrapper;
+pub(crate) use wrappers::{Wrappers, is_wrapper};
 
 use super::draft::{SpannedText, values};
 use super::shell::{self, base_name};

@@ -34,6 +34,23 @@ pub fn comments_with<'a>(source: &'a SourceFile, word: &str) -> Vec<Comment<'a>>
     comments
 }
 
+/// Returns the comment lines of a script, each with the next line of commands and its continuation lines.
+pub fn comments_above_lines(source: &SourceFile) -> Vec<Comment<'_>> {
+    let (mut lines, mut start, mut is_continued) = (Vec::<Span>::new(), 0, false);
+    for line in source.text().split_inclusive('\n') {
+        let content = line.trim();
+        let span = Span::from_range(&(start..start + line.trim_end().len()));
+        match lines.last_mut() {
+            Some(last) if is_continued => *last = last.union(span),
+            _ if content.is_empty() || content.starts_with('#') => {}
+            _ => lines.push(span),
+        }
+        is_continued = content.ends_with('\\') && !content.starts_with('#');
+        start += line.len();
+    }
+    line_comments(source, &lines)
+}
+
 /// Returns the lines that begin with `#`, each with the span of the statement that follows it.
 fn line_comments<'a>(source: &'a SourceFile, statements: &[Span]) -> Vec<Comment<'a>> {
     let mut comments = Vec::new();

@@ -2,12 +2,16 @@
 //!
 //! The readers for the lint are tolerant, because they do not know the rest of the cluster. Here the configuration is
 //! known, and a missed change would give a wrong result. So each command is applied to a copy, which is kept only if
-//! the command is understood completely and passes the [`integrity`] check. All other commands are reported.
+//! the command is understood completely and passes the [`integrity`] check. Other cluster commands are refused, and
+//! so are the programs with one of the [`hazards`]. The remaining programs are listed as [`unfollowed`].
 
 mod base;
 mod cibadmin;
+mod conditions;
+mod copies;
 mod crm;
 mod files;
+mod hazards;
 mod integrity;
 mod moves;
 mod operations;
@@ -16,15 +20,18 @@ mod programs;
 mod steps;
 #[cfg(test)]
 mod tests;
+mod unfollowed;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
+use conditions::InitialJumps;
 use files::Files;
 pub(super) use moves::Locate;
 pub(crate) use moves::Places;
 pub(crate) use steps::{Cleanup, MAX_STEPS, Operation, Step};
+pub use unfollowed::{Unfollowed, UnfollowedReason};
 
-use super::calls::{CallText, Effect, Program, changed_copy, mentions_program};
+use super::calls::{CallText, Effect, Program, mentions_program};
 use super::detect::FileKind;
 use super::document::{self, Invocation};
 use super::draft::{Element, SpannedText, values, writer};
@@ -32,8 +39,15 @@ use super::store::Store;
 use super::store::refusal::{self, Outcome, refuse};
 use super::{crmsh, paste, shell};
 use crate::cib::Parsed;
+use crate::facts;
 use crate::facts::command_forms::ToolReleases;
 use crate::text::{Language, SourceFile, Span, SyntaxError};
+
+/// The value that stands for a secret in a variable.
+pub(crate) const UNKNOWN_SECRET: &str = "secret-from-a-variable";
+
+const SECRET: &str = "a password in a variable is assumed to be a new one";
+const DEFAULTS: &str = "the script is assumed to get no arguments and no variables, so `${NAME:-DEFAULT}` is the default";
 
 /// The result of a script.
 pub(super) struct Applied {
@@ -42,6 +56,7 @@ pub(super) struct Applied {
     pub(super) steps: Vec<Step>,
     pub(super) assumptions: Vec<&'static str>,
     pub(super) unread: Vec<SyntaxError>,
+    pub(super) unfollowed: Vec<Unfollowed>,
     pub(super) statements: Vec<Span>,
     pub(super) language: Language,
 }
@@ -84,24 +99,26 @@ pub(super) fn apply(
         assumptions: Vec::new(),
         files: Files::default(),
         unread: Vec::new(),
+        unfollowed: Vec::new(),
+        committed: Element::new("configuration", Span::NONE),
+        program: "crm".to_owned(),
+        copy: None,
+        exported_copy: None,
+        tests: BTreeMap::new(),
     };
     if configuration.is_none() {
         let span = statements.first().map_or(Span::new(0, 0), |it| it.span);
         let problem = "the old configuration is only a fragment";
-        run.report(refuse(
-            span,
-            problem,
-            "use the whole output of `cibadmin --query`",
-        ));
+        let help = "use the whole output of `cibadmin --query`";
+        run.unread.extend(refuse::<()>(span, problem, help).err());
     } else if let Some(level) = crm_level {
         crm::run_input(&all, level, &mut run);
     } else {
         run.unread = errors;
         run.invoke_all(&statements);
     }
+    run.unread.extend(run.files.finish().err());
     run.commit(statements.last().map_or(Span::NONE, |it| it.span));
-    let outcome = run.files.finish();
-    run.report(outcome);
     run.unread.sort_by_key(|error| error.span);
     run.unread.dedup_by_key(|error| error.span);
     let statements: BTreeSet<_> = statements.iter().map(|it| it.span).collect();
@@ -113,6 +130,7 @@ pub(super) fn apply(
         steps: run.steps,
         assumptions: run.assumptions,
         unread: run.unread,
+        unfollowed: run.unfollowed,
         statements: statements.into_iter().collect(),
         language: match first {
             Some(Program::Pcs) => Language::Pcs,
@@ -166,10 +184,20 @@ struct Run<'l> {
     /// The `<cib>` element without its children, if the base has one.
     root: Option<Element>,
     configuration: Element,
+    /// The configuration of the cluster, if [`is_changed`](Self::is_changed).
+    committed: Element,
     /// The changes to the status so far.
     status: Element,
     environment: Environment<'l>,
     locate: Locate<'l>,
+    /// The name of the current program.
+    program: String,
+    /// The copy of the CIB on which the current command works.
+    copy: Option<SpannedText>,
+    /// The copy that `export CIB_shadow=NAME` has selected.
+    exported_copy: Option<SpannedText>,
+    /// Whether the tests with these numbers have succeeded.
+    tests: BTreeMap<usize, bool>,
     /// Whether the current command may not run.
     is_conditional: bool,
     /// The node on which the current command runs, if that is known.
@@ -180,51 +208,67 @@ struct Run<'l> {
     assumptions: Vec<&'static str>,
     files: Files,
     unread: Vec<SyntaxError>,
+    unfollowed: Vec<Unfollowed>,
 }
 
 impl Run<'_> {
     fn invoke_all(&mut self, invocations: &[Invocation]) {
-        // A jump before the first change skips the whole script, but a later one leaves it half applied.
-        let mut initial_jumps = None;
-        let mut end = None;
+        let (mut initial_jumps, mut end) = (InitialJumps::default(), None);
         for invocation in invocations {
+            let surroundings = &invocation.surroundings;
             // After `exit`, only the traps that were set before it run.
-            if end.is_some_and(|end| invocation.span > end) {
+            if end.is_some_and(|end| surroundings.exit_trap.is_none_or(|trap| trap > end)) {
                 continue;
             }
             end = end.or(invocation.is_last.then_some(invocation.span));
-            let surroundings = &invocation.surroundings;
-            let changes_copy = invocation
-                .program()
-                .is_some_and(|it| changed_copy(&invocation.words, 0, it).is_some());
-            if !programs::is_harmless(invocation) && !changes_copy {
-                initial_jumps.get_or_insert(&surroundings.jumps);
-            }
-            self.is_conditional = surroundings.is_conditional
-                || initial_jumps.is_some_and(|it| *it != surroundings.jumps);
-            let local = self
-                .environment
-                .local_node
-                .map(|node| SpannedText::replaced(node, invocation.name_span()));
-            self.host = surroundings.host.clone().or(local);
-            let outcome = self.invoke(invocation);
-            self.report(outcome);
-            if !self.files.is_edited() {
-                self.commit(invocation.name_span());
+            self.name_program(invocation);
+            self.assumptions
+                .extend(surroundings.uses_default.then_some(DEFAULTS));
+            let reason = match self.passes_tests(invocation) {
+                _ if surroundings.is_error_handler => UnfollowedReason::ErrorHandler,
+                Some(false) => UnfollowedReason::FalseCondition,
+                passes => {
+                    self.is_conditional = surroundings.is_conditional
+                        || passes.is_none()
+                        || initial_jumps.may_skip(invocation);
+                    self.run(invocation);
+                    initial_jumps.record(invocation, self);
+                    continue;
+                }
+            };
+            if !programs::is_harmless(invocation) {
+                self.add_unfollowed(invocation.name_span(), reason);
             }
         }
     }
 
-    fn invoke(&mut self, invocation: &Invocation) -> Outcome {
-        invocation.error.clone().map_or(Ok(()), Err)?;
+    fn run(&mut self, invocation: &Invocation) {
+        let (surroundings, span) = (&invocation.surroundings, invocation.name_span());
+        self.record_test(invocation);
+        let local = self.environment.local_node;
+        let local = local.map(|node| SpannedText::replaced(node, span));
+        self.host = surroundings.host.clone().or(local);
+        let outcome = self.invoke(invocation.clone());
+        let outcome = self.excuse(invocation, outcome);
+        self.report(outcome);
+        self.commit(span);
+    }
+
+    fn invoke(&mut self, mut invocation: Invocation) -> Outcome {
+        invocation.error.take().map_or(Ok(()), Err)?;
         invocation
             .output
             .iter()
             .try_for_each(|file| self.files.overwrite(file))?;
+        if let Some(outcome) = self.export_copy(&invocation) {
+            return outcome;
+        }
+        self.select_copy(&mut invocation)?;
+        self.name_program(&invocation);
         let Some(program) = invocation.program() else {
-            return programs::run(invocation, self);
+            return programs::run(&invocation, self);
         };
-        if let Some(tools) = self.environment.tools.filter(|_| !invocation.is_rewritten) {
+        if let (Some(tools), None) = (self.environment.tools, &invocation.rewritten_tool) {
             let is_device =
                 |id: &str| Some(self.store().resource(id)?.text("class") == Some("stonith"));
             CallText::new(program, invocation.arguments())
@@ -232,14 +276,13 @@ impl Run<'_> {
                 .pop()
                 .map_or(Ok(()), Err)?;
         }
-        match program {
-            Program::Pcs => pcs::run(invocation, self),
-            Program::Crm => crm::run(invocation, self),
+        if replace_secret_variables(&mut invocation.words) {
+            self.assumptions.push(SECRET);
         }
-    }
-
-    fn report(&mut self, outcome: Outcome) {
-        self.unread.extend(outcome.err());
+        match program {
+            Program::Pcs => pcs::run(&invocation, self),
+            Program::Crm => crm::run(&invocation, self),
+        }
     }
 
     /// Returns a copy of the configuration, in which objects can be looked up.
@@ -259,7 +302,10 @@ impl Run<'_> {
         let mut new = store.into_configuration(Span::NONE);
         writer::assign_ids(&mut new);
         integrity::check(&self.configuration, &new, refusal::command_span(words))?;
-        (self.configuration, self.is_changed) = (new, true);
+        let old = std::mem::replace(&mut self.configuration, new);
+        if !std::mem::replace(&mut self.is_changed, true) {
+            self.committed = old;
+        }
         Ok(())
     }
 
@@ -274,6 +320,27 @@ impl Run<'_> {
             refuse(word.span(), problem, "write the value itself")
         })
     }
+}
+
+/// Replaces the variable in `password=$PASSWORD` or `set password $PASSWORD`, and returns whether there was one.
+fn replace_secret_variables(words: &mut [SpannedText]) -> bool {
+    let mut is_replaced = false;
+    for at in 2..words.len() {
+        let (mut word, name, value) = match words[at].split_once('=') {
+            Some((name, value)) => (words[at].slice(0..name.text().len() + 1), name, value),
+            None if words[at - 2].text() == "set" => (
+                SpannedText::default(),
+                words[at - 1].clone(),
+                words[at].clone(),
+            ),
+            None => continue,
+        };
+        if facts::is_secret(name.text()) && value.text().starts_with('$') {
+            word.push(&SpannedText::replaced(UNKNOWN_SECRET, value.span()));
+            (words[at], is_replaced) = (word, true);
+        }
+    }
+    is_replaced
 }
 
 fn is_placeholder(word: &SpannedText) -> bool {

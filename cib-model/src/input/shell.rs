@@ -3,6 +3,7 @@
 //! This is not brush-parser, because that rejects a whole text for one placeholder such as `<address>` or one line of
 //! output, and needs wasm-bindgen on WebAssembly. Here a syntax error affects only its own line.
 
+mod conditions;
 mod expansion;
 mod functions;
 mod jumps;
@@ -16,10 +17,13 @@ mod semicolon;
 mod variables;
 pub(super) mod words;
 
+pub(super) use conditions::Truth;
 pub(super) use expansion::may_be_secret;
 pub(super) use functions::CallOrder;
-pub(super) use jumps::Jump;
-pub(super) use scanner::Scanner;
+pub(super) use jumps::{Jump, mark_error_handlers};
+pub(super) use scanner::{Scanner, Scope};
+
+use std::rc::Rc;
 
 use crate::input::draft::SpannedText;
 use crate::text::{Span, SyntaxError};
@@ -64,14 +68,30 @@ pub(super) struct Command {
     pub(super) separator: Separator,
     /// Whether the command is in a condition, loop or function.
     pub(super) is_nested: bool,
-    /// Whether the command is in a function, or in a loop that is not unrolled.
+    /// Whether the command is in a loop that is not unrolled.
     pub(super) may_repeat: bool,
     /// Whether the command calls a function, whose commands follow it.
     pub(super) calls_function: bool,
     /// Whether that function runs its arguments as a command.
     pub(super) runs_arguments: bool,
+    /// The commands of the function that this one calls, if the scanner [follows calls](Scanner::in_run_order).
+    body: Option<Vec<Self>>,
+    /// Whether such a scanner has read the command as a part of a definition, so that it does not run here.
+    is_definition: bool,
+    /// The variables and functions for the scripts inside the command.
+    pub(super) scope: Option<Rc<Scope>>,
+    /// Whether a word has the default value of a variable that the caller of the script can set.
+    pub(super) uses_default: bool,
+    /// Whether the command runs only after an error or a signal.
+    pub(super) is_error_handler: bool,
     /// The offsets of the branches that must be taken for the command to run.
     pub(super) branches: Vec<u32>,
+    /// The conditions of some of those branches.
+    pub(super) conditions: Vec<(u32, Truth)>,
+    /// The number by which such a condition refers to this command.
+    pub(super) test: Option<usize>,
+    /// The condition that the command succeeds.
+    success: Option<Truth>,
     /// The earlier jumps that can skip the command.
     pub(super) jumps: Vec<Jump>,
     /// The loops and subshells around the command, with their offsets, starting with the outermost.
@@ -80,6 +100,8 @@ pub(super) struct Command {
     function: Option<SpannedText>,
     /// The file after `>`.
     pub(super) output: Option<SpannedText>,
+    /// Whether that file follows `>>`.
+    pub(super) appends: bool,
     /// The here-document or here-string.
     pub(super) input: Option<SpannedText>,
     /// The texts inside `$(...)` and backticks.
@@ -101,9 +123,17 @@ impl Command {
         self.name() == "trap" && self.words.iter().any(|it| it.text() == "EXIT")
     }
 
-    /// Returns whether the command is an `exit` outside of loops, subshells and pipelines.
+    /// Returns whether the command is a trap that is set until the script ends, and runs then.
+    pub(super) fn runs_at_exit(&self) -> bool {
+        self.is_exit_trap() && self.scopes.is_empty()
+    }
+
+    /// Returns whether the command is an `exit` outside of functions, loops, subshells and pipelines.
     pub(super) fn leaves_script(&self) -> bool {
-        self.name() == "exit" && self.scopes.is_empty() && self.separator != Separator::Pipe
+        self.name() == "exit"
+            && !self.is_nested
+            && self.scopes.is_empty()
+            && self.separator != Separator::Pipe
     }
 
     /// Returns whether nothing remains of the command without its keywords.
@@ -162,6 +192,12 @@ pub(super) fn base_name(word: &SpannedText) -> &str {
 pub(super) fn assigned_name(word: &str) -> Option<&str> {
     let name = &word[..expansion::name_length(word)];
     (!name.is_empty() && word[name.len()..].starts_with('=')).then_some(name)
+}
+
+/// Returns whether an environment variable makes the tools use another CIB, as `CIB_file` does. `CIB_FILE` does not.
+pub(super) fn is_cib_variable(name: &str) -> bool {
+    let rest = name.strip_prefix("CIB_");
+    rest.is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_lowercase()))
 }
 
 /// Returns whether a text starts with `#!`.

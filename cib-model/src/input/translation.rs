@@ -25,6 +25,8 @@ pub(super) mod role;
 pub(super) mod setup;
 mod unknown_ids;
 
+use std::collections::BTreeSet;
+
 pub use super::draft::Mistake;
 use generated::GeneratedFiles;
 
@@ -71,6 +73,7 @@ pub struct Translation {
     /// The steps of an applied script, and what they assume about the tools.
     pub(crate) steps: Vec<script::Step>,
     pub(crate) assumptions: Vec<&'static str>,
+    unfollowed: Vec<script::Unfollowed>,
 }
 
 /// Returns whether a text contains a CIB in XML. Raw XML in a crmsh command, such as `xml <acls>`, does not count.
@@ -156,6 +159,7 @@ impl Translation {
             unread: applied.unread,
             statements: applied.statements,
             assumptions: applied.assumptions,
+            unfollowed: applied.unfollowed,
             ..of(applied.root)
         })
     }
@@ -226,6 +230,7 @@ impl Translation {
             role: None,
             steps: Vec::new(),
             assumptions: Vec::new(),
+            unfollowed: Vec::new(),
         }
     }
 
@@ -353,10 +358,12 @@ pub fn unsupported_commands(
     tools: ToolReleases,
     is_device: impl Fn(&str) -> Option<bool>,
 ) -> Vec<SyntaxError> {
-    let mut errors: Vec<_> = translation
-        .call_texts
-        .iter()
-        .flat_map(|call| call.rejected_by(tools, &is_device))
+    // The result of the script lacks a device that it deletes again.
+    let calls = translation.call_texts.iter();
+    let created: BTreeSet<_> = calls.clone().filter_map(CallText::created_device).collect();
+    let is_device = |id: &str| is_device(id).or(created.contains(id).then_some(true));
+    let mut errors: Vec<_> = calls
+        .flat_map(|call| call.rejected_by(tools, is_device))
         .collect();
     errors.sort_by_key(|error| error.span);
     errors.dedup_by_key(|error| error.span);
@@ -384,6 +391,24 @@ pub fn acts_on_cluster(translation: &Translation) -> bool {
         .steps
         .iter()
         .any(|step| step.operation.is_some())
+}
+
+/// Returns the commands of an applied script that its result does not include, in the order in which they run.
+pub fn unfollowed(translation: &Translation) -> &[script::Unfollowed] {
+    &translation.unfollowed
+}
+
+/// Accepts that the commands in these spans of an applied script are not followed, so that they are no errors.
+pub fn accept_commands(translation: &mut Translation, lines: &[Span]) {
+    let mut accepted = BTreeSet::new();
+    for command in &mut translation.unfollowed {
+        let start = command.span.start();
+        command.is_accepted = lines
+            .iter()
+            .any(|it| (it.start()..=it.end()).contains(&start));
+        accepted.extend(command.is_accepted.then_some(command.span));
+    }
+    translation.unread.retain(|it| !accepted.contains(&it.span));
 }
 
 /// The help for a line that should continue the one before.

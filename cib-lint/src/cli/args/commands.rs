@@ -98,7 +98,7 @@ Examples:
 Exit status:
   0  nothing that runs is disturbed, and nothing gets worse
   1  something is disturbed, gets worse, or cannot be predicted (see --fail-on)
-  2  usage error, or a file cannot be read
+  2  usage error, a file cannot be read, a command is refused, or --strict fails
 
 Examples:
   cib-lint diff cib.xml new.xml

@@ -28,6 +28,10 @@ pub(in crate::cli) struct DiffArgs {
     #[arg(long, value_name = "RESULTS", value_delimiter = ',')]
     pub(in crate::cli) fail_on: Vec<DiffResult>,
 
+    /// Exit with 2 if a script runs a program that is not followed, unless an allow comment accepts it
+    #[arg(long)]
+    pub(in crate::cli) strict: bool,
+
     /// Let a plan delete the resources that NEW lacks
     #[arg(long)]
     pub(in crate::cli) prune: bool,

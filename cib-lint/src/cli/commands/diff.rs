@@ -16,7 +16,9 @@ use crate::cli::settings::scope::{self, SettingsScope};
 use crate::cli::{CommandResult, EXIT_ERROR};
 use crate::compare::{self, DiffReport};
 use crate::linter::Linter;
+use crate::report::not_checked::Cause;
 use crate::system::git;
+use crate::text::phrases::count;
 use crate::text::sanitize::plain;
 
 pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
@@ -40,6 +42,7 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
     let [old, new] =
         [old, new].map(|files| files.into_iter().map(|it| it.source).collect::<Vec<_>>());
     let scope = SettingsScope::for_report(&args.settings, path.as_deref(), old.iter().chain(&new))?;
+    let is_strict = args.strict || scope.args.strict;
     let mut config = scope.with_rules()?.linter.config().clone();
     config.local_node = args.live.then(input::this_node::name).flatten();
     let linter = Linter::new(config);
@@ -58,6 +61,9 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
         let plan = parallel::with_progress("planning", || {
             compare::plan(&old, &new, &linter, format, args.prune)
         })?;
+        if is_strict && fails_strict(&DiffReport::new(&old, &new, &linter)?) {
+            return Ok(EXIT_ERROR);
+        }
         return print_plan(args, plan, &old, &linter);
     }
     let mut report = parallel::with_progress("comparing", || DiffReport::new(&old, &new, &linter))?;
@@ -83,10 +89,29 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
     } else {
         &args.fail_on
     };
-    Ok(report::exit_status(
-        has_any(&report, results) && !args.report.exit_zero,
-        &report.not_checked,
-    ))
+    let has_problem = has_any(&report, results) && !args.report.exit_zero;
+    let status = report::exit_status(has_problem, &report.not_checked);
+    Ok(if is_strict && fails_strict(&report) {
+        EXIT_ERROR
+    } else {
+        status
+    })
+}
+
+/// Returns whether a script has commands that are neither followed nor accepted, and says so.
+fn fails_strict(report: &DiffReport) -> bool {
+    let mut entries = report
+        .not_checked
+        .iter()
+        .filter(|it| it.cause == Cause::Partial && it.leaves_cluster_open());
+    let Some(first) = entries.next() else {
+        return false;
+    };
+    let commands = count(1 + entries.count(), "command");
+    output::print_message(&format_args!(
+        "--strict fails with {commands} not followed; {first}"
+    ));
+    true
 }
 
 /// Prints a plan, and on stderr its notes and what it makes worse.

@@ -3,6 +3,7 @@
 use super::Program;
 use crate::facts::command_forms::ToolReleases;
 use crate::input::draft::{SpannedText, values};
+use crate::input::shell::words;
 use crate::text::{SyntaxError, quote_value};
 
 /// The arguments of a call in one text: its operands, followed by its options without their values.
@@ -42,6 +43,12 @@ impl CallText {
         self.text.text().contains(words)
     }
 
+    /// Returns the id of the fence device that the call creates.
+    pub(crate) fn created_device(&self) -> Option<&str> {
+        let arguments = self.text.text().strip_prefix("stonith create ")?;
+        arguments.split(' ').next()
+    }
+
     /// Returns an error for each form that these releases reject. `is_device` is `None` for an unknown resource.
     pub(crate) fn rejected_by(
         &self,
@@ -50,8 +57,15 @@ impl CallText {
     ) -> Vec<SyntaxError> {
         let mut errors = Vec::new();
         for (form, range) in tools.rejected_forms(self.program.name(), self.text.text()) {
-            let word = self.text.slice(range);
-            if form.is_device.is_none() || form.is_device == is_device(word.text()) {
+            let found = self.text.slice(range);
+            let word = match form.is_device {
+                Some(_) => words::split(&found)
+                    .unwrap_or_default()
+                    .into_iter()
+                    .find(|id| is_device(id.text()) == form.is_device),
+                None => Some(found),
+            };
+            if let Some(word) = word {
                 errors.push(SyntaxError {
                     message: format!(
                         "{} reject this use of {}",

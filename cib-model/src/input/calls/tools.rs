@@ -25,7 +25,7 @@ const ATTRIBUTE_OPTIONS: &[(char, &str)] = &[
     ('t', "-t --type -l --lifetime ="),
 ];
 
-const TOOLS: [Tool; 6] = [
+const TOOLS: [Tool; 8] = [
     Tool {
         name: "crm_resource",
         options: &[
@@ -103,6 +103,28 @@ const TOOLS: [Tool; 6] = [
         ],
     },
     Tool {
+        name: "attrd_updater",
+        options: &[
+            ('N', "-N --node ="),
+            ('n', "-n --name ="),
+            ('v', "-U --update ="),
+            ('D', "-D --delete"),
+        ],
+        commands: &[
+            ("Nnv", "crm node status-attr $N set $n $v"),
+            ("NnD", "crm node status-attr $N delete $n"),
+        ],
+    },
+    Tool {
+        name: "crm_failcount",
+        options: &[
+            ('N', "-N --node ="),
+            ('r', "-r --resource ="),
+            ('D', "-D --delete"),
+        ],
+        commands: &[("DrN", "pcs resource cleanup $r node=$N")],
+    },
+    Tool {
         name: "crm_ticket",
         options: &[
             ('T', "-t --ticket ="),
@@ -134,11 +156,15 @@ const TOOLS: [Tool; 6] = [
             ('o', "stop"),
             ('r', "restart"),
             ('p', "pacemaker pacemaker.service"),
+            ('c', "corosync corosync.service"),
         ],
         commands: &[
             ("ap", "crm cluster start"),
             ("op", "crm cluster stop"),
             ("rp", "crm cluster restart"),
+            ("apc", "crm cluster start"),
+            ("opc", "crm cluster stop"),
+            ("rpc", "crm cluster restart"),
         ],
     },
 ];
@@ -179,7 +205,7 @@ const EFFECTS: [(&str, &str, &str); 13] = [
     ("crmadmin", "-S --status -D --dc_lookup -N --nodes", "*"),
     (
         "stonith_admin",
-        "-H --history -l --list -L --list-registered -I --list-installed -M --metadata",
+        "-H --history -l --list -L --list-registered -I --list-installed -M --metadata -Q --query -s --list-targets -h --last -K --validate",
         "*",
     ),
 ];
@@ -206,10 +232,19 @@ pub(crate) fn effect(program: &str, arguments: &str) -> Option<Effect> {
     let has = |options| {
         arguments
             .split([' ', '='])
-            .any(|word| is_listed(options, word))
+            // `-Dq` is `-D` with `--quiet`.
+            .any(|word| {
+                is_listed(options, word)
+                    || (word.len() == 3 && is_listed(options, &word.replacen('q', "", 1)))
+            })
     };
     // With two commands, the tools run the last.
-    let is_read_only = has(reads) && !has(acts) && !has("-v --update --move --ban --cleanup");
+    let acts_too = match program {
+        // Their lifetime `reboot` only selects the attribute.
+        "crm_attribute" | "crm_standby" => has("-D --delete"),
+        _ => has(acts),
+    };
+    let is_read_only = has(reads) && !acts_too && !has("-v --update --move --ban --cleanup");
     Some(
         if is_read_only || has("--help --version") || !arguments.contains(['-', '$']) {
             Effect::Reads

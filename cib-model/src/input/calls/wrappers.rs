@@ -2,7 +2,7 @@
 
 use super::is_listed;
 use crate::input::draft::SpannedText;
-use crate::input::shell::{assigned_name, base_name};
+use crate::input::shell::{assigned_name, base_name, is_cib_variable};
 
 /// The wrappers that run a command exactly once, with their options that take a value, and their number of operands.
 const WRAPPERS: [(&str, &str, usize); 17] = [
@@ -34,6 +34,10 @@ pub(crate) struct Wrappers {
     pub(crate) host: Option<SpannedText>,
     /// The rest of the command, if a shell parses it again. Empty if that shell reads its standard input.
     pub(crate) script: Option<SpannedText>,
+    /// Whether the command gets another environment than the script has.
+    pub(crate) resets_environment: bool,
+    /// Whether the command is a file for a shell, as in `sh deploy`.
+    pub(crate) runs_file: bool,
 }
 
 impl Wrappers {
@@ -41,7 +45,7 @@ impl Wrappers {
         let mut found = Self::default();
         while let Some(word) = words.get(found.length) {
             // `CIB_file` and its like send the calls to another CIB, so they are no harmless prefix.
-            if assigned_name(word.text()).is_some_and(|name| !name.starts_with("CIB_")) {
+            if assigned_name(word.text()).is_some_and(|name| !is_cib_variable(name)) {
                 found.length += 1;
                 continue;
             }
@@ -57,9 +61,12 @@ impl Wrappers {
                     .iter()
                     .any(|it| !it.text().starts_with("--") && it.text().contains(flag))
             };
-            if name == "command" && has_flag('v') {
+            // `command -v` and `sudo -v` run nothing.
+            if matches!(name, "command" | "sudo") && options.iter().any(|it| it.text() == "-v") {
                 break;
             }
+            found.resets_environment |= matches!(name, "doas" | "env" | "ssh" | "sudo");
+            found.runs_file |= matches!(name, "bash" | "sh") && !has_flag('c');
             if name == "ssh" {
                 found.host = words.get(first_operand).map(|login| {
                     login
@@ -75,6 +82,9 @@ impl Wrappers {
             };
             found.script = match name {
                 "sh" | "bash" | "ssh" | "sudo" if rest.is_empty() => Some(SpannedText::default()),
+                "ssh" if matches!(rest, [only] if is_input_shell(only.text())) => {
+                    Some(SpannedText::default())
+                }
                 "sh" | "bash" if has_flag('c') => rest.first().cloned(),
                 "trap" => rest.first().cloned(),
                 "ssh" | "eval" if rest.iter().any(has_syntax) => Some(SpannedText::join(rest)),
@@ -87,10 +97,15 @@ impl Wrappers {
 }
 
 /// Returns whether a program runs its last arguments as a command.
-pub(super) fn is_wrapper(program: &str) -> bool {
+pub(crate) fn is_wrapper(program: &str) -> bool {
     /// These choose the machine or the user in their own ways, or can run the command several times.
     const OTHERS: &str = "su runuser pdsh clush docker podman lxc kubectl vagrant xargs";
     WRAPPERS.iter().any(|(name, ..)| *name == program) || is_listed(OTHERS, program)
+}
+
+/// Returns whether a command is a shell that reads its standard input, such as `sudo bash -s`.
+fn is_input_shell(command: &str) -> bool {
+    matches!(command.trim_start_matches("sudo "), "bash -s" | "sh -s")
 }
 
 fn skip_options(words: &[SpannedText], mut at: usize, with_value: &str) -> usize {

@@ -2,12 +2,14 @@
 
 mod commands;
 
+use std::rc::Rc;
+
 use super::invocation::Surroundings;
 use super::session::{Lead, emphasized, is_hash_a_prompt, logical_line_end, may_be_shell};
 use super::{Block, BlockKind, Condition, Contents, continuation, languages};
 use crate::input::calls::{self, Target, Wrappers, is_sentence, tools};
 use crate::input::draft::SpannedText;
-use crate::input::shell::{CallOrder, Command, Scanner, Syntax};
+use crate::input::shell::{CallOrder, Command, Scanner, Scope, Syntax};
 use crate::input::{crmsh, paste, skipped};
 use crate::text::{Span, SyntaxError};
 
@@ -23,6 +25,7 @@ pub(super) fn read(block: &Block, is_optional: bool, contents: &mut Contents) {
         depth: 0,
         conditions: block.conditions.clone(),
         surroundings: Surroundings::default(),
+        scope: None,
         handled: Vec::new(),
     };
     let text = reader.read_block(&block.text);
@@ -44,6 +47,8 @@ struct Reader<'c> {
     /// The conditions of the current command.
     conditions: Vec<Condition>,
     surroundings: Surroundings,
+    /// The variables and functions that the next inner script inherits.
+    scope: Option<Rc<Scope>>,
     /// The spans of the calls, definitions and comments, which need no search for missed calls.
     handled: Vec<Span>,
 }
@@ -78,6 +83,13 @@ impl Reader<'_> {
         text
     }
 
+    fn scanner<'t>(&mut self, block: &'t SpannedText, syntax: Syntax) -> Scanner<'t> {
+        if self.lists_all() && syntax == Syntax::Script {
+            return Scanner::in_run_order(block, self.scope.take().as_deref());
+        }
+        Scanner::new(block, syntax).with_variables()
+    }
+
     fn read_lines(&mut self, block: &SpannedText) {
         let text = block.text();
         let is_script = self.kind == BlockKind::Script;
@@ -86,7 +98,7 @@ impl Reader<'_> {
         } else {
             Syntax::Mixed
         };
-        let mut scanner = Scanner::new(block, syntax).with_variables();
+        let mut scanner = self.scanner(block, syntax);
         let mut order = CallOrder::new(syntax, may_call);
         let hash_is_prompt =
             !is_script && self.kind != BlockKind::Data && is_hash_a_prompt(text, self.kind);

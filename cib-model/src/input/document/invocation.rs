@@ -1,22 +1,54 @@
 //! A program that a script runs, with where it runs and how certain that is.
 
-use crate::input::calls::{Effect, Program, Wrappers, tools};
+use crate::input::calls::{Effect, Program, Wrappers, is_listed, tools};
 use crate::input::draft::SpannedText;
-use crate::input::shell::{Command, Jump, base_name};
+use crate::input::shell::{Command, Jump, Separator, Truth, base_name};
 use crate::input::store::refusal::command_span;
 use crate::text::{Span, SyntaxError};
 
 /// What the enclosing commands and scripts pass on to a command.
 #[derive(Debug, Clone, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent")]
 pub(in crate::input) struct Surroundings {
     /// The node after `ssh`.
     pub(in crate::input) host: Option<SpannedText>,
-    /// Whether the command may not run, or may run several times.
+    /// Whether the command may not run, or may run several times, for other reasons than its `conditions`.
     pub(in crate::input) is_conditional: bool,
+    pub(in crate::input) conditions: Vec<Truth>,
     /// The earlier jumps that can skip the command.
     pub(in crate::input) jumps: Vec<Jump>,
+    /// Whether the command runs only after an error or a signal.
+    pub(in crate::input) is_error_handler: bool,
+    /// Whether the script goes on if the command fails, as after `|| true`.
+    pub(in crate::input) ignores_failure: bool,
+    /// Whether a word has the default value of a variable that the caller of the script can set.
+    pub(in crate::input) uses_default: bool,
+    /// Whether the command lacks the variables that the script has exported, as after `sudo` or `ssh`.
+    pub(in crate::input) lacks_environment: bool,
+    /// The span of the trap that runs the command when the script ends.
+    pub(in crate::input) exit_trap: Option<Span>,
     /// Whether the text is only an argument or the input of a program that is no shell.
     pub(super) is_data: bool,
+}
+
+impl Surroundings {
+    /// Adds what is known about a command. `next` is the one after it.
+    pub(super) fn enter(&mut self, command: &Command, next: Option<&Command>) {
+        let is_harmless = |next: &Command| is_listed("true : echo printf log warn", next.name());
+        if command.runs_at_exit() {
+            self.exit_trap = command.span;
+        } else {
+            self.is_conditional |= command.name() == "trap";
+            self.jumps.extend(&command.jumps);
+        }
+        let has_condition = |branch: &u32| command.conditions.iter().any(|(own, _)| own == branch);
+        self.is_conditional |= command.may_repeat || !command.branches.iter().all(has_condition);
+        self.conditions
+            .extend(command.conditions.iter().map(|(_, truth)| truth));
+        self.is_error_handler |= command.is_error_handler;
+        self.ignores_failure |= command.separator == Separator::Or && next.is_some_and(is_harmless);
+        self.uses_default |= command.uses_default;
+    }
 }
 
 /// One run of a program.
@@ -24,14 +56,20 @@ pub(in crate::input) struct Surroundings {
 pub(in crate::input) struct Invocation {
     /// The program and its arguments, without keywords, wrappers and redirections.
     pub(in crate::input) words: Vec<SpannedText>,
-    /// Whether the script calls another tool, such as `crm_resource`, for which `words` has the equivalent.
-    pub(in crate::input) is_rewritten: bool,
+    /// The tool that the script calls, such as `crm_resource`, if `words` has the equivalent call of crm or pcs.
+    pub(in crate::input) rewritten_tool: Option<SpannedText>,
+    /// Whether a shell runs a script that is not known, as in `sh deploy` or `ssh node1 <deploy`.
+    pub(in crate::input) is_script_file: bool,
     pub(in crate::input) span: Span,
     pub(in crate::input) surroundings: Surroundings,
     /// Whether this is an `exit` that always ends the whole script.
     pub(in crate::input) is_last: bool,
+    /// The number by which the conditions of later commands refer to this one.
+    pub(in crate::input) test: Option<usize>,
     /// The file after `>`.
     pub(in crate::input) output: Option<SpannedText>,
+    /// Whether that file follows `>>`.
+    pub(in crate::input) appends: bool,
     /// The here-document, or the text from a pipe.
     pub(in crate::input) input: Option<SpannedText>,
     pub(in crate::input) error: Option<SyntaxError>,
@@ -47,11 +85,14 @@ impl Invocation {
         };
         Self {
             words: command.words[start..].to_vec(),
-            is_rewritten: false,
+            rewritten_tool: None,
+            is_script_file: wrappers.runs_file || wrappers.script.is_some(),
             span: command.span.unwrap_or(Span::NONE),
             surroundings: surroundings.clone(),
-            is_last: command.leaves_script() && !surroundings.is_conditional,
+            is_last: command.leaves_script() && command.branches.is_empty(),
+            test: command.test,
             output: command.output.clone(),
+            appends: command.appends,
             input: command.input.clone(),
             error: command.error.clone(),
         }

@@ -1,6 +1,7 @@
 //! Runs a call of crm, or the lines that crm reads from a here-document or file.
 
-use super::Run;
+use super::moves::is_promotable;
+use super::{Run, cibadmin, files};
 use crate::input::calls::is_listed;
 use crate::input::crmsh::edit::{self, Level};
 use crate::input::document::Invocation;
@@ -25,6 +26,8 @@ fn queries(level: Level) -> &'static str {
 struct Session {
     level: Level,
     is_forced: bool,
+    /// Whether the level `configure` has changes that wait for `commit`.
+    has_changes: bool,
 }
 
 /// Returns the level at which a file of crm commands starts, or `None` if the file has only definitions, as the output
@@ -37,7 +40,7 @@ pub(super) fn level_of_file(text: &SpannedText) -> Option<Level> {
         .map(|it| it.text().split_whitespace().take(4).collect())
         .collect();
     let is_top = |words: &Vec<&str>| match words[..] {
-        ["configure" | "resource" | "node"] | ["configure", _, _, ..] => true,
+        ["configure" | "resource" | "node"] | ["configure", _, _, ..] | ["cib", "new", _] => true,
         ["resource" | "node", verb, _, ..] => is_listed(VERBS, verb),
         _ => false,
     };
@@ -54,43 +57,37 @@ pub(super) fn level_of_file(text: &SpannedText) -> Option<Level> {
 }
 
 pub(super) fn run_input(text: &SpannedText, level: Level, run: &mut Run<'_>) {
-    let mut session = Session {
-        level,
-        is_forced: false,
-    };
-    session.read(text, run);
+    Session::new(level).read(text, run);
 }
 
 pub(super) fn run(invocation: &Invocation, run: &mut Run<'_>) -> Outcome {
-    let mut session = Session {
-        level: Level::Top,
-        is_forced: false,
-    };
-    let mut words = invocation.arguments();
+    let mut session = Session::new(Level::Top);
+    let (mut words, mut input) = (invocation.arguments(), invocation.input.clone());
     while let [option, rest @ ..] = words
         && option.text().starts_with('-')
     {
         words = rest;
-        match option.text() {
+        let (name, attached) = option.split_once('=').unzip();
+        let value = || match attached.or_else(|| words.split_off_first().cloned()) {
+            Some(value) => Ok(value),
+            None => unsupported(option.span()),
+        };
+        match name.as_ref().unwrap_or(option).text() {
             "-F" | "--force" => session.is_forced = true,
             "-w" | "--wait" | "-d" | "--debug" | "-" => {}
-            "-f" | "--file" if rest.first().is_some_and(|it| it.text() == "-") => {}
+            "-D" | "--display" => drop(value()?),
+            "-c" | "--cib" => run.copy = shadow_or_live(&value()?),
+            "-f" | "--file" => input = text_of(&value()?, input, run)?,
             "-h" | "--help" | "--version" => return Ok(()),
             _ => return unsupported(option.span()),
         }
     }
-    if let Some(input) = &invocation.input
-        && words
-            .iter()
-            .map(SpannedText::text)
-            .eq(["configure", "load", "update", "-"])
+    if let [level, verb, method, file] = words
+        && [level.text(), verb.text(), method.text()] == ["configure", "load", "update"]
+        && let Some(text) = text_of(file, input.clone(), run)?
     {
-        run.files.change(None, invocation.name_span())?;
-        for line in lines(input) {
-            let words = shell::words::split(&line)?;
-            run.change(&words, |store| edit::load(store, &words))?;
-        }
-        return Ok(());
+        run.use_cib(invocation.name_span())?;
+        return lines(&text).iter().try_for_each(|line| load(line, run));
     }
     if words.len() > 1
         || words
@@ -99,7 +96,7 @@ pub(super) fn run(invocation: &Invocation, run: &mut Run<'_>) -> Outcome {
     {
         return session.command(words, run);
     }
-    let Some(input) = &invocation.input else {
+    let Some(input) = input else {
         return refuse(
             invocation.name_span(),
             "the input of crm is unknown",
@@ -107,8 +104,32 @@ pub(super) fn run(invocation: &Invocation, run: &mut Run<'_>) -> Outcome {
         );
     };
     session.command(words, run)?;
-    session.read(input, run);
+    session.read(&input, run);
     Ok(())
+}
+
+/// Returns the text of a file, which is the `input` of crm for `-`.
+fn text_of(
+    file: &SpannedText,
+    input: Option<SpannedText>,
+    run: &Run<'_>,
+) -> Outcome<Option<SpannedText>> {
+    match file.text() {
+        "-" => Ok(input),
+        _ => run.file_text(file).map(Some),
+    }
+}
+
+fn load(line: &SpannedText, run: &mut Run<'_>) -> Outcome {
+    if line.text().trim_start().starts_with("xml <") {
+        return cibadmin::define(line, run);
+    }
+    let words = shell::words::split(line)?;
+    run.change(&words, |store| edit::load(store, &words))
+}
+
+fn shadow_or_live(name: &SpannedText) -> Option<SpannedText> {
+    (name.text() != "live").then(|| files::shadow(name))
 }
 
 /// Returns the commands of crm's input, with continuation lines joined and without comments.
@@ -131,6 +152,14 @@ fn lines(text: &SpannedText) -> Vec<SpannedText> {
 }
 
 impl Session {
+    fn new(level: Level) -> Self {
+        Self {
+            level,
+            is_forced: false,
+            has_changes: false,
+        }
+    }
+
     fn read(&mut self, text: &SpannedText, run: &mut Run<'_>) {
         for line in lines(text) {
             if matches!(line.text().trim(), "quit" | "exit" | "bye") {
@@ -140,6 +169,7 @@ impl Session {
             run.report(outcome);
             // At the level `configure`, changes wait for `commit`.
             if self.level != Level::Configure || line.text().trim_start().starts_with("commit") {
+                self.has_changes = false;
                 run.commit(line.span());
             }
         }
@@ -180,7 +210,48 @@ impl Session {
             | (Level::Resource, ["failcount", _, "show", ..]) => {}
             (_, [verb, ..]) if is_listed(queries(level), verb) => {}
             (Level::Top, ["site", "ticket", "show" | "time", _]) => {}
-            _ => return self.change(level, words, &texts, run),
+            (Level::Top | Level::Configure, ["cib", ..]) => return self.use_shadow(words, run),
+            (Level::Top, ["cluster", verb @ ("enable" | "disable"), ..]) => {
+                let program = std::mem::replace(&mut run.program, format!("crm cluster {verb}"));
+                run.skip(refusal::command_span(words));
+                run.program = program;
+            }
+            _ => {
+                self.has_changes = self.level == Level::Configure;
+                return self.change(level, words, &texts, run);
+            }
+        }
+        Ok(())
+    }
+
+    /// Runs `cib new`, `cib commit` and the like. The choice of a shadow CIB lasts only as long as this process.
+    fn use_shadow(&self, words: &[SpannedText], run: &mut Run<'_>) -> Outcome {
+        let span = refusal::command_span(words);
+        let mut words: Vec<_> = words[1..].iter().collect();
+        words.retain(|word| !is_listed("force --force withstatus", word.text()));
+        let (verb, shadow) = match words[..] {
+            [verb] => (verb.text(), None),
+            [verb, name] if name.text() != "empty" => (verb.text(), shadow_or_live(name)),
+            _ => return unsupported(span),
+        };
+        match (verb, shadow) {
+            ("diff" | "list", _) => {}
+            _ if self.has_changes => {
+                let problem = "the changes before it are not committed yet";
+                return refuse(span, problem, "write `commit` first");
+            }
+            ("new", Some(shadow)) => {
+                run.save(&shadow)?;
+                run.copy = Some(shadow);
+            }
+            ("reset", Some(shadow)) => run.save(&shadow)?,
+            ("use", shadow) => run.copy = shadow,
+            ("delete", Some(shadow)) => run.delete_shadow(&shadow)?,
+            ("commit", shadow) => match shadow.or_else(|| run.copy.clone()) {
+                Some(shadow) => run.push(&shadow, None, span)?,
+                None => return unsupported(span),
+            },
+            _ => return unsupported(span),
         }
         Ok(())
     }
@@ -193,7 +264,7 @@ impl Session {
         run: &mut Run<'_>,
     ) -> Outcome {
         let span = refusal::command_span(words);
-        run.files.change(None, span)?;
+        run.use_cib(span)?;
         match (level, texts) {
             (Level::Resource, ["cleanup" | "refresh" | "reprobe", rest @ ..])
                 if rest.len() <= 2 =>
@@ -211,6 +282,7 @@ impl Session {
                 );
             }
             (Level::Resource, ["restart", _, ..]) => {
+                run.use_cluster(span)?;
                 for verb in ["stop", "start"] {
                     let words =
                         [&[SpannedText::replaced(verb, words[0].span())], &words[1..]].concat();
@@ -221,6 +293,7 @@ impl Session {
                 }
                 return Ok(());
             }
+            (Level::Resource, ["promote" | "demote", _]) => return set_role(words, run),
             (Level::Node, ["fence" | "clearstate", ..]) => return run.fence(words),
             (Level::Node, _) => return change_node(words, run),
             (Level::Top, ["cluster", "start" | "stop" | "restart", ..]) => {
@@ -240,6 +313,30 @@ impl Session {
             edit::apply(store, level, words, self.is_forced)
         })
     }
+}
+
+/// Runs `promote` or `demote`, which set `target-role`.
+fn set_role(words: &[SpannedText], run: &mut Run<'_>) -> Outcome {
+    let (verb, id) = (&words[0], &words[1]);
+    if !is_promotable(&run.store(), id)? {
+        let problem = "the resource has no promoted role";
+        return refuse(id.span(), problem, "name a promotable clone");
+    }
+    let role = if verb.text() == "promote" {
+        "Promoted"
+    } else {
+        "Unpromoted"
+    };
+    let [meta, set, name, role] =
+        ["meta", "set", "target-role", role].map(|it| SpannedText::replaced(it, verb.span()));
+    run.change(words, |store| {
+        edit::apply(
+            store,
+            Level::Resource,
+            &[meta, id.clone(), set, name, role],
+            false,
+        )
+    })
 }
 
 fn change_node(words: &[SpannedText], run: &mut Run<'_>) -> Outcome {

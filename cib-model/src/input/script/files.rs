@@ -1,13 +1,32 @@
-//! Follows the file that a script saves with `pcs cluster cib`, edits with `pcs -f`, and loads with `cib-push`.
+//! Follows the copy of the CIB that a script saves, edits and loads again: a file, or a shadow CIB.
 //!
 //! Changes to the file are applied at once, so this only has to report a script in which they do not reach the cluster,
 //! or overwrite other changes.
 
+use crate::input::calls::copy_name;
 use crate::input::draft::SpannedText;
 use crate::input::store::refusal::{Outcome, refuse};
 use crate::text::Span;
 
 const HELP: &str = "save one file with `pcs cluster cib FILE`, change it with `pcs -f FILE`, then run `pcs cluster cib-push FILE`";
+const SHADOW_HELP: &str = "create one copy with `crm cib new NAME`, change it with `crm -c NAME`, then run `crm cib commit NAME`";
+const LEAVES: &str = "the script leaves the folder or node of this copy before it pushes it";
+/// The start of the path that stands for a shadow CIB.
+const SHADOW: &str = "/shadow/";
+
+/// Returns the path that stands for a shadow CIB.
+pub(super) fn shadow(name: &SpannedText) -> SpannedText {
+    SpannedText::replaced(format!("{SHADOW}{}", name.text()), name.span())
+}
+
+fn refuse_copy(file: &SpannedText, problem: &str) -> Outcome {
+    let is_shadow = file.text().starts_with(SHADOW);
+    refuse(
+        file.span(),
+        problem,
+        if is_shadow { SHADOW_HELP } else { HELP },
+    )
+}
 
 #[derive(Debug, Default)]
 pub(super) struct Files {
@@ -19,21 +38,13 @@ pub(super) struct Files {
     uses_cluster: bool,
     /// The node with the files. Empty if that is not known.
     node: String,
+    /// The node, path and text of each file that the script has written from a here-document.
+    texts: Vec<(String, String, SpannedText)>,
 }
 
 impl Files {
     pub(super) fn save(&mut self, file: &SpannedText) -> Outcome {
-        if self
-            .edited
-            .as_ref()
-            .is_some_and(|it| it.text() == file.text())
-        {
-            return refuse(
-                file.span(),
-                "it overwrites changes that are not pushed",
-                HELP,
-            );
-        }
+        self.overwrite(file)?;
         self.current.push(file.text().to_owned());
         self.uses_cluster = true;
         Ok(())
@@ -49,65 +60,90 @@ impl Files {
         if is_edited(to) || self.is_current(from) && !is_edited(from) {
             return self.save(to);
         }
-        self.current.retain(|it| it != to.text());
-        Ok(())
+        self.overwrite(to)
     }
 
     /// Records that another program writes a file.
     pub(super) fn overwrite(&mut self, file: &SpannedText) -> Outcome {
-        if self
-            .edited
-            .as_ref()
-            .is_some_and(|it| it.text() == file.text())
-        {
-            return refuse(
-                file.span(),
-                "it overwrites changes that are not pushed",
-                HELP,
-            );
+        match self.forget(|path| path == file.text()) {
+            Some(_) => refuse_copy(file, "it overwrites changes that are not pushed"),
+            None => Ok(()),
         }
-        self.current.retain(|it| it != file.text());
+    }
+
+    /// Records that a program may change the files in its arguments, as `sed -i` does.
+    pub(super) fn pass_to_program(&mut self, arguments: &[SpannedText]) -> Outcome {
+        for word in arguments {
+            let named = copy_name(word.text());
+            let is_named = |path: &str| !path.starts_with(SHADOW) && named == copy_name(path);
+            if self.forget(is_named).is_some() {
+                return refuse_copy(word, "it may change the copy of the CIB");
+            }
+        }
         Ok(())
     }
 
-    /// Records that the names of the files may now mean other files, after `cd` or on another node.
-    pub(super) fn forget(&mut self) -> Outcome {
-        self.current.clear();
-        self.edited.as_ref().map_or(Ok(()), |file| {
-            refuse(
-                file.span(),
-                "the script leaves the folder or node of this file before it pushes it",
-                HELP,
-            )
-        })
+    pub(super) fn write(&mut self, node: &str, file: &SpannedText, text: &SpannedText) -> Outcome {
+        self.overwrite(file)?;
+        self.texts
+            .push((node.to_owned(), file.text().to_owned(), text.clone()));
+        Ok(())
     }
 
-    /// Records the node on which a command uses a file.
+    pub(super) fn text(&self, node: &str, file: &SpannedText) -> Outcome<SpannedText> {
+        let mut texts = self.texts.iter();
+        match texts.find(|(own_node, path, _)| own_node == node && path == file.text()) {
+            Some((.., text)) => Ok(text.clone()),
+            None => refuse(
+                file.span(),
+                "the content of the file is not known",
+                "pass the content in a here-document",
+            ),
+        }
+    }
+
+    /// Records that relative paths now mean other files.
+    pub(super) fn change_folder(&mut self) -> Outcome {
+        let edited = self.forget(|path| !path.starts_with('/'));
+        edited.map_or(Ok(()), |file| refuse_copy(&file, LEAVES))
+    }
+
+    /// Records the node on which a command uses a copy.
     pub(super) fn use_on(&mut self, node: &str) -> Outcome {
         if self.node == node {
             return Ok(());
         }
         node.clone_into(&mut self.node);
-        self.forget()
+        self.current.clear();
+        let edited = self.edited.as_ref();
+        edited.map_or(Ok(()), |file| refuse_copy(file, LEAVES))
+    }
+
+    /// Forgets the content of some files. Returns the one that has changes, if it is among them.
+    fn forget(&mut self, is_affected: impl Fn(&str) -> bool) -> Option<SpannedText> {
+        self.texts.retain(|(_, path, _)| !is_affected(path));
+        let edited = self.edited.clone().filter(|file| is_affected(file.text()));
+        if edited.is_none() {
+            self.current.retain(|path| !is_affected(path));
+        }
+        edited
     }
 
     /// Records a change to a file, or to the cluster if there is no file.
     pub(super) fn change(&mut self, file: Option<&SpannedText>, span: Span) -> Outcome {
         let edited = self.edited.as_ref().map(SpannedText::text);
-        if edited.is_some() && edited != file.map(SpannedText::text) {
-            return refuse(
-                span,
-                "another file has changes that are not pushed yet",
-                HELP,
+        if let Some(edited) = edited.filter(|it| Some(*it) != file.map(SpannedText::text)) {
+            return refuse_copy(
+                &SpannedText::replaced(edited, span),
+                "a copy of the CIB has changes that are not pushed yet",
             );
         }
         match file {
-            Some(file) if self.uses_cluster && !self.is_current(file) => {
-                return refuse(
-                    file.span(),
-                    "the file is not a current copy of the CIB",
-                    HELP,
-                );
+            Some(file)
+                if (self.uses_cluster || file.text().starts_with(SHADOW))
+                    && !self.is_current(file) =>
+            {
+                return refuse_copy(file, "it does not work on a current copy of the CIB");
             }
             Some(file) => self.edited = Some(file.clone()),
             None => {
@@ -124,11 +160,7 @@ impl Files {
             None => self.is_current(file),
         };
         if !is_known {
-            return refuse(
-                file.span(),
-                "the content of the file is unknown or outdated",
-                HELP,
-            );
+            return refuse_copy(file, "the content of the copy is unknown or outdated");
         }
         self.edited = None;
         self.current = vec![file.text().to_owned()];
@@ -136,10 +168,19 @@ impl Files {
         Ok(())
     }
 
-    pub(super) fn finish(&self) -> Outcome {
-        match &self.edited {
+    /// Forgets the copy of the cluster that has changes, and returns whether there was one.
+    pub(super) fn discard(&mut self) -> bool {
+        let Some(edited) = self.edited.take_if(|_| self.uses_cluster) else {
+            return false;
+        };
+        self.current.retain(|path| path != edited.text());
+        true
+    }
+
+    pub(super) fn finish(&mut self) -> Outcome {
+        match self.edited.take() {
             Some(file) if self.uses_cluster => {
-                refuse(file.span(), "the script never pushes this file", HELP)
+                refuse_copy(&file, "the script never pushes this copy")
             }
             _ => Ok(()),
         }

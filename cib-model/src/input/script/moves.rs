@@ -4,7 +4,7 @@ use super::Run;
 use super::steps::Step;
 use crate::input::draft::SpannedText;
 use crate::input::store::refusal::{Outcome, command_span, refuse};
-use crate::input::store::{Move, tree};
+use crate::input::store::{Move, Store, tree};
 
 const LIFETIME: &str =
     "a move with a lifetime is shown as if it lasted; when it ends, the resource can return";
@@ -21,19 +21,23 @@ pub(crate) struct Places {
     pub(crate) is_from_status: bool,
 }
 
+/// Returns whether a resource is a promotable clone, or inside one.
+pub(super) fn is_promotable(store: &Store, id: &SpannedText) -> Outcome<bool> {
+    let resource = store.find(id)?;
+    let elements = tree::walk(store.top_level(id.text()).unwrap_or(resource));
+    let mut elements = elements.iter();
+    Ok(elements.any(|it| it.tag() == "master" || it.text("name") == Some("promotable")))
+}
+
 impl Run<'_> {
     pub(super) fn move_resource(&mut self, words: &[SpannedText], command: &Move) -> Outcome {
         let (store, span) = (self.store(), command_span(words));
         self.check_certain(words)?;
-        let resource = store.find(&command.resource)?;
+        let is_promotable = is_promotable(&store, &command.resource)?;
         command
             .node
             .iter()
             .try_for_each(|it| store.check_node(it))?;
-        let is_promotable =
-            tree::walk(store.top_level(command.resource.text()).unwrap_or(resource))
-                .iter()
-                .any(|it| it.tag() == "master" || it.text("name") == Some("promotable"));
         if command.role != "Started" && !is_promotable {
             return refuse(
                 span,

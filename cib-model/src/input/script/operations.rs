@@ -18,13 +18,21 @@ const RESERVED: [&str; 5] = [
 ];
 
 impl Run<'_> {
+    /// Records that the current command needs the running cluster.
+    pub(super) fn use_cluster(&mut self, span: Span) -> Outcome {
+        if self.copy.is_some() {
+            return acts_on_cluster(span);
+        }
+        self.use_cib(span)
+    }
+
     /// Checks a command that needs the running cluster, and the nodes that it names.
     fn check_operation<'n>(
         &mut self,
         words: &[SpannedText],
         nodes: impl IntoIterator<Item = &'n SpannedText>,
     ) -> Outcome {
-        self.files.change(None, command_span(words))?;
+        self.use_cluster(command_span(words))?;
         self.check_certain(words)?;
         let store = self.store();
         nodes.into_iter().try_for_each(|it| store.check_node(it))

@@ -29,30 +29,30 @@ pub(super) fn run(invocation: &Invocation, run: &mut Run<'_>) -> Outcome {
     };
     let all = call.words.clone();
     let words: Vec<_> = all.iter().map(SpannedText::text).collect();
-    if call.has("-f") || matches!(words[..], ["cluster", "cib" | "cib-push", ..]) {
-        run.files
-            .use_on(run.host.as_ref().map_or("", SpannedText::text))?;
-    }
     let is_query = Program::Pcs.effect(invocation.arguments()) == Effect::Reads;
+    let is_saving = matches!(words[..], ["cluster", "cib", ..]);
+    if let Some(file) = call.value("-f") {
+        run.copy = Some(file.clone());
+    } else if run.copy.is_some() && invocation.rewritten_tool.is_none() && (is_saving || !is_query)
+    {
+        // Only some commands of pcs pass their environment on to Pacemaker's tools.
+        let problem = "pcs may ignore `CIB_file` and `CIB_shadow`, and use the cluster";
+        return refuse(span, problem, "use `pcs -f FILE`");
+    }
     match words[..] {
         ["cluster", "cib", ..] if !call.has("-f") => {
             let file = all.get(2).filter(|it| !it.text().contains('='));
             return file
                 .or(invocation.output.as_ref())
-                .map_or(Ok(()), |it| run.files.save(it));
+                .map_or(Ok(()), |it| run.save(it));
         }
         ["cluster", "cib-push", _, ref options @ ..] => {
-            if run.is_conditional {
-                return refusal::conditional(span);
+            let scope = options.iter().find_map(|it| it.strip_prefix("scope="));
+            let is_known = |it: &&str| it.starts_with("scope=") || it.starts_with("diff-against=");
+            if call.has("-f") || !options.iter().all(is_known) {
+                return unsupported(span);
             }
-            let is_whole =
-                |it: &&str| *it == "scope=configuration" || it.starts_with("diff-against=");
-            run.files.push(&all[2])?;
-            return if options.iter().all(is_whole) {
-                Ok(())
-            } else {
-                unsupported(span)
-            };
+            return run.push(&all[2], scope, span);
         }
         _ if call.has("--help") || call.has("--simulate") => return Ok(()),
         ["resource" | "stonith", "cleanup" | "refresh", ..]
@@ -76,6 +76,11 @@ pub(super) fn run(invocation: &Invocation, run: &mut Run<'_>) -> Outcome {
         // Authentication does not change the cluster.
         ["host", "auth", ..] => return Ok(()),
         _ if is_query => return Ok(()),
+        ["cluster", "enable" | "disable" | "sync", ..] | ["stonith", "history", ..] => {
+            run.program = format!("pcs {} {}", words[0], words[1]);
+            run.skip(span);
+            return Ok(());
+        }
         _ => {}
     }
     if invocation
@@ -95,7 +100,7 @@ pub(super) fn run(invocation: &Invocation, run: &mut Run<'_>) -> Outcome {
 /// Runs a command that changes the configuration.
 fn change(mut call: Arguments, words: &[&str], span: Span, run: &mut Run<'_>) -> Outcome {
     let all = call.words.clone();
-    run.files.change(call.value("-f"), span)?;
+    run.use_cib(span)?;
     let mut checked = all.clone();
     checked.extend(
         ["--group", "--before", "--after"]
@@ -128,9 +133,7 @@ fn change(mut call: Arguments, words: &[&str], span: Span, run: &mut Run<'_>) ->
                 run.move_resource(&all, &command)
             };
         }
-        ["resource" | "stonith", "delete" | "remove", ..]
-            if !call.has("-f") && !call.has("--force") =>
-        {
+        ["resource" | "stonith", "delete" | "remove", ..] if !call.has("--force") => {
             run.stop_first(&all, &all[2..])?;
         }
         ["resource", "create", _, _, ..] => {
@@ -148,7 +151,7 @@ fn operate(call: &Arguments, words: &[&str], run: &mut Run<'_>) -> Outcome {
     let (all, span) = (&call.words, refusal::command_span(&call.words));
     match *words {
         [_, "restart", _] => {
-            run.files.change(None, span)?;
+            run.use_cluster(span)?;
             if (run.locate)(&run.steps, all[2].text()).is_some_and(|places| places.nodes.is_empty())
             {
                 return refuse(

@@ -50,9 +50,9 @@ pub(crate) struct Cleanup {
 }
 
 impl Run<'_> {
-    /// Ends a step, if the configuration has changed since the last one.
+    /// Ends a step, if the configuration of the cluster has changed since the last one.
     pub(super) fn commit(&mut self, span: Span) {
-        if std::mem::take(&mut self.is_changed) {
+        if !self.files.is_edited() && std::mem::take(&mut self.is_changed) {
             self.add_step(span, None);
         }
     }
@@ -78,6 +78,10 @@ impl Run<'_> {
 
     /// Makes a step in which resources are stopped, as before a restart or deletion.
     pub(super) fn stop_first(&mut self, words: &[SpannedText], ids: &[SpannedText]) -> Outcome {
+        // Nothing runs in a copy.
+        if self.copy.is_some() {
+            return Ok(());
+        }
         let old = self.configuration.clone();
         self.change(words, |store| ids.iter().try_for_each(|id| stop(store, id)))?;
         let earlier = self.steps.len();

@@ -85,7 +85,7 @@ impl Variables {
             .trim_start_matches(['$', '{'])
             .trim_end_matches('}');
         match self.value(name) {
-            Some(value) if !may_be_secret(last_words(before)) => Some(value.clone()),
+            Some(value) if !may_be_secret(last_words(before)) => Some(value),
             _ => Some(one_word(expansion)).filter(|it| it != expansion),
         }
     }
@@ -133,7 +133,8 @@ fn unescape(text: &str, context: Context) -> (usize, Option<String>) {
 /// Returns the length of the expansion that starts with `$` or a backtick.
 fn expansion_length(text: &str) -> usize {
     if text.starts_with('$') && !text[1..].starts_with(['(', '{']) {
-        return 1 + name_length(&text[1..]);
+        let is_argument = text[1..].starts_with(|c: char| c.is_ascii_digit() || "@*".contains(c));
+        return 1 + name_length(&text[1..]).max(usize::from(is_argument));
     }
     let end = (0..=text.len().min(MAX_SUBSTITUTION_LENGTH)).rfind(|at| text.is_char_boundary(*at));
     quoting::enclosed_length(&text[..end.unwrap_or_default()]).unwrap_or(1)

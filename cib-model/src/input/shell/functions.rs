@@ -7,9 +7,9 @@ use crate::text::hash::HashMap;
 use crate::text::{Span, SyntaxError};
 
 /// The limit for functions that call functions.
-const MAX_DEPTH: usize = 8;
+pub(super) const MAX_DEPTH: usize = 8;
 /// The limit for the text that repeated calls add to a script, in KiB.
-const MAX_REPEATED_KIB: usize = 256;
+pub(super) const MAX_REPEATED_KIB: usize = 256;
 
 /// Inserts the commands of a function after each of its calls.
 pub(in crate::input) struct CallOrder {
@@ -91,14 +91,19 @@ impl CallOrder {
         let mut commands = commands.into_iter();
         let mut previous = None;
         while let Some(mut command) = commands.next() {
+            if command.is_definition {
+                continue;
+            }
             if let Some(name) = command.function.take() {
                 self.define(&name, command);
                 continue;
             }
             self.exits_on_error = errexit_setting(&command).unwrap_or(self.exits_on_error);
             let called = self.by_name.get(command.name()).copied();
-            let is_checked = called.is_some() && self.is_checked(&command, commands.as_slice());
-            command.calls_function = called.is_some() && depth < MAX_DEPTH;
+            let body = take_body(&mut command);
+            let is_call = called.is_some() || body.is_some();
+            let is_checked = is_call && self.is_checked(&command, commands.as_slice());
+            command.calls_function = is_call && depth < MAX_DEPTH;
             command.runs_arguments =
                 called.is_some_and(|index| self.functions[index].runs_arguments);
             command.branches.extend(outer);
@@ -106,18 +111,17 @@ impl CallOrder {
             let branches = command.branches.clone();
             self.jumps
                 .pass(&mut command, previous.map(|at| &self.ordered[at]));
-            if command.is_exit_trap() && command.scopes.is_empty() {
-                // It can replace the earlier trap.
-                if let Some(earlier) = self.exit_traps.last_mut() {
-                    earlier.branches.push(earlier.start());
-                }
-                self.exit_traps.push(command);
+            if command.runs_at_exit() {
+                self.set_exit_trap(command);
                 previous = None;
                 continue;
             }
             let (indirect, start) = (self.indirect_call(&command), command.start());
             previous = Some(self.ordered.len());
             self.ordered.push(command);
+            if let Some(body) = body {
+                self.insert(body, &branches, is_checked, depth + 1);
+            }
             if let Some(index) = called.filter(|_| depth < MAX_DEPTH) {
                 self.call(index, &branches, is_checked, depth + 1);
             }
@@ -125,6 +129,21 @@ impl CallOrder {
                 self.call(index, &[&[start], &branches[..]].concat(), false, depth + 1);
             }
         }
+    }
+
+    fn insert(&mut self, body: Vec<Command>, branches: &[u32], is_checked: bool, depth: usize) {
+        self.jumps.enter_call(is_checked);
+        self.append(body, branches, depth);
+        self.jumps.leave_call();
+    }
+
+    fn set_exit_trap(&mut self, trap: Command) {
+        // It can replace the earlier trap, which then runs only if the script fails in between.
+        if let Some(earlier) = self.exit_traps.last_mut() {
+            earlier.branches.push(earlier.start());
+            earlier.is_error_handler = trap.branches.is_empty();
+        }
+        self.exit_traps.push(trap);
     }
 
     /// Returns the function that a command may call again, as in `retry 3 setup` or `out=$(setup)`.
@@ -180,9 +199,7 @@ impl CallOrder {
             }
         }
         let first = self.ordered.len();
-        self.jumps.enter_call(is_checked);
-        self.append(body.clone(), branches, depth);
-        self.jumps.leave_call();
+        self.insert(body.clone(), branches, is_checked, depth);
         let matters = |it: &Command| matches!(it.name(), "exit" | "exec") || (self.is_relevant)(it);
         if self.ordered[first..].iter().any(matters) {
             self.functions[index].body = body;
@@ -203,6 +220,17 @@ impl CallOrder {
         }
         handler.any(|it| it.has_error_status() || matches!(it.name(), "die" | "fatal" | "abort"))
     }
+}
+
+/// Takes the commands that the scanner has read for a call.
+fn take_body(call: &mut Command) -> Option<Vec<Command>> {
+    let mut body = call.body.take()?;
+    for command in &mut body {
+        command.may_repeat |= call.may_repeat;
+        command.is_nested = true;
+        command.conditions.extend(&call.conditions);
+    }
+    Some(body)
 }
 
 /// Returns whether a command such as `set -eu` or `set +o errexit` turns that option on, if it changes it.

@@ -8,6 +8,34 @@ pub(in crate::input) struct Jump {
     offset: u32,
     /// Tells apart the executions of one command, in a loop or in several calls.
     serial: usize,
+    /// Whether it ends the script, and not only a function, loop or subshell.
+    pub(in crate::input) leaves_script: bool,
+}
+
+/// Marks the traps for errors and signals, and the commands of each branch that ends the script with an error.
+pub(in crate::input) fn mark_error_handlers(commands: &mut [Command]) {
+    const SIGNALS: [&str; 9] = ["ERR", "HUP", "INT", "QUIT", "TERM", "1", "2", "3", "15"];
+    for end in 0..commands.len() {
+        let (earlier, rest) = commands.split_at_mut(end);
+        let last = &mut rest[0];
+        if last.name() == "trap" {
+            let mut signals = last.words.iter().skip(2);
+            last.is_error_handler |=
+                signals.all(|word| SIGNALS.contains(&word.text().trim_start_matches("SIG")));
+        }
+        let is_fatal = last.name() == "exit" && last.has_error_status();
+        let Some(branch) = last.branches.first().filter(|_| is_fatal) else {
+            continue;
+        };
+        for command in earlier.iter_mut().rev() {
+            // After a jump in the branch, the script may go on.
+            let reaches_exit = last.jumps.iter().all(|jump| command.jumps.contains(jump));
+            if !command.branches.contains(branch) || !reaches_exit {
+                break;
+            }
+            command.is_error_handler = true;
+        }
+    }
 }
 
 /// A script, call, loop or subshell that is running.
@@ -65,6 +93,7 @@ impl Jumps {
             self.scopes[target].jump = Some(Jump {
                 offset: command.start(),
                 serial: self.serial,
+                leaves_script: target == 0,
             });
         }
     }

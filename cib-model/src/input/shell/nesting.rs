@@ -25,19 +25,20 @@ struct Level {
     branch: Option<u32>,
     /// Whether this or an outer construct is a loop that is not unrolled.
     may_repeat: bool,
+    is_case: bool,
 }
 
 impl Nesting {
     /// Removes the keywords at the start of the next command, and records what surrounds it. `end` is the offset of
-    /// its separator.
-    pub(super) fn place(&mut self, command: &mut Command, end: u32) {
-        let keywords = self.read_keywords(&command.words);
-        command.words.drain(..keywords);
+    /// its separator. Returns the keywords.
+    pub(super) fn place(&mut self, command: &mut Command, end: u32) -> Vec<SpannedText> {
+        let count = self.read_keywords(&command.words);
+        let keywords = command.words.drain(..count).collect();
         if !command.words.is_empty() {
             self.end_function();
         }
         command.function = self.function.as_ref().map(|(name, _)| name.clone());
-        command.may_repeat = self.may_repeat() || self.function.is_some();
+        command.may_repeat = self.may_repeat();
         let inner = || self.levels.iter().rev().take(MAX_BRANCHES);
         command.is_nested =
             inner().any(|it| it.construct != Construct::Subshell || it.branch.is_some());
@@ -53,6 +54,7 @@ impl Nesting {
             Separator::Sequence if !command.words.is_empty() => self.guard = None,
             _ => {}
         }
+        keywords
     }
 
     /// Passes the operator at the start of `rest`, after the command that it ends.
@@ -75,7 +77,11 @@ impl Nesting {
         self.levels.len()
     }
 
-    /// Returns whether the next command is still in a branch.
+    pub(super) fn is_in_function(&self) -> bool {
+        self.function.is_some()
+    }
+
+    /// Returns whether the next command is still in the branch, loop or subshell that starts at this offset.
     pub(super) fn is_in(&self, branch: u32) -> bool {
         self.guard == Some(branch)
             || self
@@ -83,7 +89,7 @@ impl Nesting {
                 .iter()
                 .rev()
                 .take(MAX_BRANCHES)
-                .any(|level| level.branch == Some(branch))
+                .any(|level| level.branch == Some(branch) || level.start == branch)
     }
 
     fn may_repeat(&self) -> bool {
@@ -99,6 +105,7 @@ impl Nesting {
             start,
             branch,
             may_repeat,
+            is_case: false,
         });
     }
 
@@ -111,6 +118,11 @@ impl Nesting {
     fn end_function(&mut self) {
         self.function
             .take_if(|(_, depth)| self.levels.len() <= *depth);
+    }
+
+    /// Returns whether the innermost construct is a `case`, in which `)` ends a pattern.
+    pub(super) fn is_in_case(&self) -> bool {
+        self.levels.last().is_some_and(|level| level.is_case)
     }
 
     fn is_in_subshell(&self) -> bool {
@@ -156,6 +168,9 @@ impl Nesting {
                 "case" => {
                     self.open(Construct::Other, start);
                     self.start_branch(start);
+                    if let Some(level) = self.levels.last_mut() {
+                        level.is_case = true;
+                    }
                     return words.len();
                 }
                 "if" | "{" => self.open(Construct::Other, start),

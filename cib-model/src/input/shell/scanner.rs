@@ -1,13 +1,19 @@
 //! Splits the lines of a script into commands and words.
 
+mod calls;
+
 use std::ops::Range;
+
+use calls::Calls;
+pub(in crate::input) use calls::Scope;
 
 use super::expansion::Context;
 use super::loops::{self, Loops, MAX_REPEATED_KIB};
 use super::nesting::Nesting;
 use super::variables::{Assignments, Variables};
 use super::{
-    Command, Line, Separator, Syntax, line_end, quoting, secret_expansion, semicolon, words,
+    Command, Line, Separator, Syntax, assigned_name, line_end, quoting, secret_expansion,
+    semicolon, words,
 };
 use crate::input::draft::{SpannedText, values};
 use crate::text::{Span, SyntaxError};
@@ -32,6 +38,8 @@ pub(in crate::input) struct Scanner<'t> {
     variables: Variables,
     /// The assignments so far, during the first of two passes.
     assignments: Option<Assignments>,
+    /// `None` unless the scanner follows the calls of functions.
+    calls: Option<Calls>,
     loops: Loops,
     nesting: Nesting,
     /// The number of bytes that searches for closing quotes and delimiters may still read in vain.
@@ -56,6 +64,7 @@ impl<'t> Scanner<'t> {
             at: 0,
             variables: Variables::default(),
             assignments: None,
+            calls: None,
             loops: Loops::default(),
             nesting: Nesting::default(),
             lookahead: script.text().len().saturating_mul(MAX_FAILED_SEARCHES),
@@ -136,6 +145,9 @@ span: self.span(0..0),
             self.finish(std::mem::take(&mut command), offset, &mut line);
             if line.repeats {
                 return line;
+            }
+            if rest.starts_with(')') {
+                self.drop_patterns(&mut line);
             }
             self.nesting.pass_operator(rest, offset);
             self.variables.leave_branches(&self.nesting);
@@ -306,10 +318,16 @@ span: self.span(0..0),
         {
             return vec![self.script.slice(range)];
         }
+        if let Some(items) = self.variables.array(written) {
+            return items;
+        }
         let substitutions = &mut command.substitutions;
         let word = self
             .variables
             .expand(self.script, range, Context::Word, substitutions);
+        if self.calls.is_some() && is_array_assignment(written) {
+            return vec![word];
+        }
         words::split(&word).unwrap_or_else(|_| vec![word])
     }
 
@@ -347,7 +365,7 @@ span: self.span(0..0),
                 });
             }
             "<<<" => command.input = Some(target),
-            ">" | ">>" => command.output = Some(target),
+            ">" | ">>" => (command.output, command.appends) = (Some(target), operator == ">>"),
             _ => {}
         }
         None
@@ -373,6 +391,8 @@ span: self.span(0..0),
                 self.variables
                     .expand(self.script, range, Context::Document, substitutions)
             });
+            command.uses_default |= self.variables.take_default_use();
+            self.add_scope(command);
         }
     }
 
@@ -393,15 +413,24 @@ span: self.span(0..0),
             items = loops::literal_items(&command.words);
         }
         self.nesting.unrolls_next_loop = items.is_some();
-        self.nesting.place(&mut command, end);
+        if self.calls.is_some() {
+            self.follow(&mut command, end);
+        } else {
+            self.nesting.place(&mut command, end);
+            self.variables.assign(&command);
+        }
         if let Some(items) = items {
             self.loops
                 .enter(items, self.at, self.nesting.depth(), &mut self.variables);
         }
-        self.variables.assign(&command);
         self.variables.leave_branches(&self.nesting);
         line.commands.push(command);
     }
+}
+
+/// Returns whether a word has the form `NAME=(...)`.
+fn is_array_assignment(word: &str) -> bool {
+    assigned_name(word).is_some_and(|name| word[name.len()..].starts_with("=("))
 }
 
 fn is_space(c: char) -> bool {

@@ -1,5 +1,12 @@
 //! Finds the variables of a script that have one literal value.
 
+mod flow;
+
+use std::rc::Rc;
+
+use flow::Flow;
+pub(super) use flow::assigned_names;
+
 use super::expansion::{may_be_secret, name_length};
 use super::nesting::Nesting;
 use super::{Command, assigned_name, loops};
@@ -49,25 +56,23 @@ impl Assignments {
 }
 
 /// The variables whose values are known at the current command.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub(super) struct Variables {
     /// `None` while the assignments are still being counted.
-    assignments: Option<Assignments>,
+    assignments: Option<Rc<Assignments>>,
     values: HashMap<String, String>,
     /// The variables that a branch has set, which are known only inside it.
     conditional: Vec<(String, u32)>,
+    /// `None` unless a variable can have several values in turn.
+    flow: Option<Flow>,
 }
 
 impl Variables {
     pub(super) fn new(assignments: Assignments) -> Self {
         Self {
-            assignments: Some(assignments),
+            assignments: Some(Rc::new(assignments)),
             ..Self::default()
         }
-    }
-
-    pub(super) fn value(&self, name: &str) -> Option<&String> {
-        self.values.get(name)
     }
 
     /// Records the assignments of a command, if nothing else can set their variables.
@@ -106,15 +111,15 @@ impl Variables {
             .conditional
             .pop_if(|(_, branch)| !nesting.is_in(*branch))
         {
-            self.values.remove(&name);
+            self.forget(&name);
         }
     }
 
     /// Sets or clears the variable of a loop.
     pub(super) fn bind(&mut self, name: &str, item: Option<&SpannedText>) {
-        self.values.remove(name);
+        self.forget(name);
         if let (Some(item), Some(all)) = (item, &self.assignments)
-            && !all.counts.contains_key(name)
+            && (self.flow.is_some() || !all.counts.contains_key(name))
             && !may_be_secret(name)
             && !may_be_secret(item.text())
         {

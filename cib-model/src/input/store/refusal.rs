@@ -8,12 +8,28 @@ pub(in crate::input) type Outcome<T = ()> = Result<T, SyntaxError>;
 /// The help for a command whose result only the real tool can compute.
 pub(in crate::input) const USE_A_COPY: &str = "run the commands on a copy of the CIB (`pcs -f FILE`, `CIB_file=FILE crm`), and compare that file";
 
+const CHECK_NAME: &str =
+    "correct the name, or check that the script is meant for this configuration";
+const PREFIX: &str = "cannot apply this command";
+
 pub(in crate::input) fn refuse<T>(span: Span, problem: &str, help: &str) -> Outcome<T> {
     Err(SyntaxError {
-        message: format!("cannot apply this command: {problem}"),
+        message: format!("{PREFIX}: {problem}"),
         help: help.to_owned(),
         span,
     })
+}
+
+/// Adds the name of the program to the message of a refusal.
+pub(in crate::input) fn name_program(error: &mut SyntaxError, program: &str) {
+    if let Some(problem) = error.message.strip_prefix(PREFIX) {
+        error.message = format!("cannot follow {}{problem}", quote_value(program));
+    }
+}
+
+/// Returns whether the error is that of [`missing`].
+pub(in crate::input) fn is_missing(error: &SyntaxError) -> bool {
+    error.help == CHECK_NAME
 }
 
 /// Returns the span of the first two words of a command.
@@ -32,7 +48,7 @@ pub(in crate::input) fn unsupported<T>(span: Span) -> Outcome<T> {
 }
 
 pub(in crate::input) fn conditional<T>(span: Span) -> Outcome<T> {
-    let problem = "it runs in a condition, loop or function, or after a conditional `exit`";
+    let problem = "it runs in a condition or loop, or after a conditional `exit` or `return`";
     refuse(
         span,
         problem,
@@ -63,6 +79,6 @@ pub(in crate::input) fn missing<T>(kind: &str, id: &SpannedText) -> Outcome<T> {
     refuse(
         id.span(),
         &format!("there is no {kind} {}", quote_value(name)),
-        "correct the name, or check that the script is meant for this configuration",
+        CHECK_NAME,
     )
 }

@@ -1,6 +1,7 @@
 //! Parses `<!-- cib-lint: allow(RULE) REASON -->`, which accepts findings in the next element.
 
 use cib_model::input::comments_with;
+use cib_model::internal::comments_above_lines;
 use cib_model::text::{quote_value, suggest};
 use cib_model::xml::Comment;
 use cib_model::{SourceFile, Span};
@@ -33,8 +34,17 @@ pub(crate) struct CommentAllow {
 
 impl Directives {
     pub(crate) fn parse(source: &SourceFile, checks: &[Check]) -> Self {
+        Self::among(source, comments_with(source, PREFIX), checks)
+    }
+
+    /// Parses the comments of a script. Each applies to the next line, whichever program that runs.
+    pub(crate) fn of_script(source: &SourceFile) -> Self {
+        Self::among(source, comments_above_lines(source), &[])
+    }
+
+    fn among(source: &SourceFile, comments: Vec<Comment<'_>>, checks: &[Check]) -> Self {
         let mut directives = Self::default();
-        for comment in comments_with(source, PREFIX) {
+        for comment in comments {
             // A comment may also just mention cib-lint further on.
             if comment.text.trim_start().starts_with(PREFIX) {
                 directives.read(source, &comment, checks);

@@ -111,8 +111,7 @@ pub(in crate::input) fn load(store: &mut Store, words: &[SpannedText]) -> Outcom
             *known = definition.element;
             Ok(())
         }
-        _ if definition.members.is_empty() => define(store, definition, span),
-        _ => unsupported(span),
+        _ => define(store, definition, span),
     }
 }
 

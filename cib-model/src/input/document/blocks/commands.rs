@@ -21,20 +21,22 @@ struct Position {
 }
 
 impl Reader<'_> {
-    pub(super) fn read_commands(&mut self, commands: Vec<Command>, is_executed: bool) {
+    pub(super) fn read_commands(&mut self, mut commands: Vec<Command>, is_executed: bool) {
+        if self.lists_all() {
+            shell::mark_error_handlers(&mut commands);
+        }
         // The text that the previous command writes to a pipe, if it is known.
         let mut piped: Option<Option<SpannedText>> = None;
         let mut is_guarded = false;
         self.contents.record_conditions(&self.conditions);
         let (outer_conditions, outer) = (self.conditions.len(), self.surroundings.clone());
-        for mut command in commands {
+        let mut commands = commands.into_iter().peekable();
+        while let Some(mut command) = commands.next() {
             self.conditions
                 .extend(command.branches.iter().copied().map(Condition::Branch));
             self.conditions
                 .extend(command.jumps.iter().copied().map(Condition::NoJump));
-            self.surroundings.is_conditional |=
-                command.may_repeat || !command.branches.is_empty() || command.name() == "trap";
-            self.surroundings.jumps.extend(&command.jumps);
+            self.surroundings.enter(&command, commands.peek());
             let position = Position {
                 is_executed,
                 is_optional: command.is_nested || is_guarded,
@@ -46,6 +48,7 @@ impl Reader<'_> {
                 let is_arithmetic =
                     inner.text().starts_with('(') && !calls::mentions_program(inner.text());
                 if self.is_wanted(&inner) && is_executed && !is_arithmetic {
+                    self.scope.clone_from(&command.scope);
                     self.read_nested(&inner, BlockKind::Script, position.is_optional);
                 }
             }
@@ -61,7 +64,11 @@ impl Reader<'_> {
     }
 
     fn read_command(&mut self, mut command: Command, position: Position) {
+        if self.lists_all() && command.calls_function && command.error.is_none() {
+            return;
+        }
         let wrappers = Wrappers::of(&command.words);
+        self.surroundings.lacks_environment |= wrappers.resets_environment;
         self.surroundings.host = wrappers.host.clone().or(self.surroundings.host.take());
         let tool = self.rewrite_tool(&mut command, wrappers.length);
         let script = wrappers.script.as_ref().and_then(|script| {
@@ -72,10 +79,11 @@ impl Reader<'_> {
             }
         });
         if let Some(script) = script.filter(|_| self.lists_all() && command.error.is_none()) {
+            self.scope = command.scope.clone().filter(|_| wrappers.host.is_none());
             return self.read_nested(script, BlockKind::Script, true);
         }
         let mut invocation = Invocation::new(&command, &wrappers, &self.surroundings);
-        invocation.is_rewritten = tool.is_some();
+        invocation.rewritten_tool.clone_from(&tool);
         invocation.is_last &= self.depth == 0;
         // A shell on another node reads a script that is not known.
         if script.is_none()
@@ -85,7 +93,7 @@ impl Reader<'_> {
         {
             self.contents.operations.push(invocation.span);
         }
-        self.record(invocation, command.calls_function);
+        self.record(invocation);
 
         self.read_target(command, wrappers, tool, position);
     }
@@ -213,13 +221,13 @@ impl Reader<'_> {
         }
     }
 
-    fn record(&mut self, invocation: Invocation, is_function: bool) {
+    fn record(&mut self, invocation: Invocation) {
         self.note_tool(&invocation.words);
         if let Some(all) = self
             .contents
             .invocations
             .as_mut()
-            .filter(|_| !is_function && !self.surroundings.is_data)
+            .filter(|_| !self.surroundings.is_data)
         {
             all.push(invocation);
         }

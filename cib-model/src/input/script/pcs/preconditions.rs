@@ -10,6 +10,7 @@ use crate::text::{Span, quote_value};
 /// Checks a command. Returns whether pcs fails if the command changes nothing.
 pub(super) fn check(store: &Store, call: &Arguments, words: &[&str], span: Span) -> Outcome<bool> {
     let all = &call.words;
+    let is_tag = |id: &SpannedText| store.elements("tags").any(|it| tree::has_id(it, id.text()));
     match *words {
         ["resource" | "stonith", ..] => return check_resource(store, call, &words[1..], span),
         ["constraint", "delete" | "remove", ..] => {
@@ -19,6 +20,10 @@ pub(super) fn check(store: &Store, call: &Arguments, words: &[&str], span: Span)
             exist(store, "constraints", "constraint", &all[3..])?;
         }
         ["constraint", _, "delete" | "remove", ..] => {}
+        ["constraint", "order" | "colocation", ..] if all[2..].iter().any(is_tag) => {
+            let help = "name the resources of the tag, or use `cibadmin --create`";
+            return refuse(span, "pcs does not accept a tag here", help);
+        }
         ["constraint", ..] if !call.has("--force") => {
             let is_cloned = |id: &&SpannedText| {
                 let parent = store.parent(id.text());
