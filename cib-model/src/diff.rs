@@ -3,7 +3,7 @@
 //! | module | step |
 //! |---|---|
 //! | `objects` | reduces a configuration to objects with effective values, so that its form does not matter |
-//! | `changes` | compares the objects, and detects renames |
+//! | `changes`, `shared` | compare the objects, and detect renames; show an inherited value once |
 //! | `state`, `checksum` | separate what agents write; sum up the rest |
 //! | `effects` | runs the [drill's](crate::drill) scheduler, and links each action to the changes that cause it |
 //! | `script` | does that for each step of a script |
@@ -37,6 +37,7 @@ mod outages;
 mod resilience;
 mod script;
 pub(crate) mod sections;
+mod shared;
 pub(crate) mod state;
 mod status;
 mod traps;

@@ -3,10 +3,11 @@
 //! | module | step |
 //! |---|---|
 //! | `selection` | chooses the differences to apply |
-//! | `tree`, `values`, `merge` | apply them to a copy of the old configuration, which gives the goal |
+//! | `tree`, `values`, `merge`, `shared` | apply them to a copy of the old configuration, which gives the goal |
 //! | `safety` | refuses traps, or adds a step that stops resources first |
 //! | `commands` | writes and replays commands until the goal is reached |
-//! | `script` | adds the guards and the effects |
+//! | `secrets` | notes the secrets in the text |
+//! | `script` | adds the guards, the effects and the checks of the result |
 //!
 //! ```
 //! use cib_model::plan::{Plan, PlanFormat, PlanOptions};
@@ -25,7 +26,9 @@ mod error;
 mod merge;
 mod safety;
 mod script;
+mod secrets;
 mod selection;
+mod shared;
 mod tree;
 mod values;
 
@@ -42,8 +45,7 @@ use crate::change::patch::render_patch;
 use crate::cib::gap::is_pcs_output;
 use crate::cib::{Parsed, parse};
 use crate::cluster::Cluster;
-use crate::diff::changes::compare_templates;
-use crate::diff::{ChangeKind, Diff, DiffOptions};
+use crate::diff::{Diff, DiffOptions};
 use crate::facts::{self, Schema};
 use crate::schema::is_valid;
 use crate::text::{SourceFile, quote_value};
@@ -142,7 +144,10 @@ impl Planner<'_> {
         let old_tree = Tree::of(old).ok_or_else(|| incomplete(old.source))?;
         let (goal_tree, mut notes) = self.goal(&old_tree, new)?;
         let goal = goal_tree.to_source(old);
-        let diff = self.check_goal(&read(&goal)?.0, new)?;
+        let (wanted, before) = (goal.with_text(goal.text()), old_tree.to_source(old));
+        let (wanted, before) = (read(&wanted)?.0, read(&before)?.0);
+        let check_secrets = |text: &str| secrets::check(text, &before, &wanted, self.format);
+        let diff = self.check_goal(&wanted, new)?;
         notes.extend(safety::check_traps(&diff)?);
         let stopped = safety::resources_to_stop(self.old, &diff);
         let tool = match self.format {
@@ -150,12 +155,7 @@ impl Planner<'_> {
             PlanFormat::Crm => Tool::Crm,
             PlanFormat::Patch => {
                 let text = self.patch(&goal_tree, &stopped)?;
-                notes.extend(safety::check_secrets(
-                    &text,
-                    &old_tree,
-                    &goal_tree,
-                    self.format,
-                )?);
+                notes.extend(check_secrets(&text)?);
                 return Ok(Plan {
                     text,
                     notes,
@@ -187,12 +187,7 @@ impl Planner<'_> {
             });
         }
         let commands: Vec<_> = steps.iter().map(|step| step.commands.join("\n")).collect();
-        notes.extend(safety::check_secrets(
-            &commands.join("\n"),
-            &old_tree,
-            &goal_tree,
-            self.format,
-        )?);
+        notes.extend(check_secrets(&commands.join("\n"))?);
         Ok(Plan {
             text: self.script(tool, &steps, &notes)?,
             notes,
@@ -202,26 +197,25 @@ impl Planner<'_> {
 
     /// Returns the old configuration with the selected changes, and notes on the others.
     fn goal(&self, old: &Tree, new: &Parsed<'_>) -> Result<(Tree, Vec<String>), PlanError> {
-        let source = self.source(&Tree::of(new).ok_or_else(|| incomplete(new.source))?);
-        let new = self.cluster(new);
-        let notes = Selection::new(self.old, &new, self.options)?.notes;
-        // A changed template comes first, or each of its primitives would override it.
-        let mut templates = compare_templates(self.old, &new);
-        templates
-            .retain(|change| change.kind != ChangeKind::Removed && !is_pcs_output(new.parsed()));
-        let base = source.merge(old, &templates);
+        let tree = Tree::of(new).ok_or_else(|| incomplete(new.source))?;
+        let (source, new) = (self.source(&tree), self.cluster(new));
+        let mut selection = Selection::new(self.old, &new, self.options)?;
+        let mut notes = std::mem::take(&mut selection.notes);
+        notes.extend(shared::copy_notes(&tree, &selection.changes));
+        let Some(base) = shared::apply(old, &tree, &source, &selection.shared, &selection.changes)
+        else {
+            return Ok((source.merge(old, &selection.changes), notes));
+        };
         let text = base.to_source(self.old.parsed());
-        let changes = Selection::new(&self.cluster(&read(&text)?.0), &new, self.options)?.changes;
-        Ok((source.merge(&base, &changes), notes))
+        let rest = Selection::new(&self.cluster(&read(&text)?.0), &new, self.options)?;
+        Ok((source.merge(&base, &rest.changes), notes))
     }
 
     /// Checks that the goal has all selected changes and is valid, and simulates it as one step.
     fn check_goal(&self, goal: &Parsed<'_>, new: &Parsed<'_>) -> Result<Diff, PlanError> {
         let old = self.old.parsed();
-        if let Some(change) = Selection::new(&self.cluster(goal), &self.cluster(new), self.options)?
-            .changes
-            .first()
-        {
+        let rest = Selection::new(&self.cluster(goal), &self.cluster(new), self.options)?;
+        if let Some(change) = rest.changes.iter().chain(&rest.shared).next() {
             let subject = describe(change);
             return Err(PlanError::Refused(format!(
                 "{subject} has a masked, shared or inherited value that a plan cannot change; change it by hand"

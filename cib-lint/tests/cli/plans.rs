@@ -136,6 +136,138 @@ fn refusal_prints_no_plan() {
     }
 }
 
+const XML: &str = r#"<cib validate-with="pacemaker-3.9" epoch="1"><configuration><crm_config/>
+<nodes><node id="1" uname="n1" description="left"/></nodes><resources>
+<primitive id="fence" class="stonith" type="fence_xvm"/>
+<template id="base" class="ocf" provider="pacemaker" type="Dummy">
+ <instance_attributes id="base-p"><nvpair id="base-fake" name="fake" value="in-template"/></instance_attributes></template>
+<primitive id="shop" template="base"/>
+<primitive id="a" class="systemd" type="a">
+ <meta_attributes id="shared"><nvpair id="shared-p" name="priority" value="111"/></meta_attributes>
+ <operations><op id="a-m" name="monitor" interval="10s" timeout="20s" description="ping"/></operations></primitive>
+<primitive id="b" class="systemd" type="b"><meta_attributes id-ref="shared"/></primitive>
+<group id="g"><instance_attributes id="g-p"><nvpair id="g-fake" name="fake" value="in-group"/></instance_attributes>
+ <primitive id="c" class="ocf" provider="pacemaker" type="Dummy"/></group>
+<bundle id="cache"><podman image="redis:6" options="-e REDIS_PASSWORD=Kq81zzp"/></bundle>
+</resources><constraints></constraints>
+<acls><acl_role id="r"/><acl_target id="operator" name="anna"><role id="r"/></acl_target></acls>
+</configuration><status/></cib>"#;
+
+fn diff_xml(from: &str, to: &str, arguments: &[&str]) -> RunResult {
+    assert!(XML.contains(from), "{from}");
+    let new = XML.replace(from, to);
+    let sandbox = Sandbox::new(&[("old.xml", XML.as_bytes()), ("new.xml", new.as_bytes())]);
+    sandbox.run(&[&["diff", "old.xml", "new.xml"], arguments].concat())
+}
+
+#[test]
+fn patch_changes_a_value_where_it_is_defined() {
+    for (from, to, id) in [
+        ("in-template", "new", "base-fake"),
+        ("111", "222", "shared-p"),
+        ("in-group", "new", "g-fake"),
+        ("anna", "ben", "operator"),
+        ("ping", "new", "a-m"),
+    ] {
+        assert_eq!(
+            diff_xml(from, to, &["--fail-on", "change"]).code,
+            1,
+            "{from}"
+        );
+        let patch = diff_xml(from, to, &["--format", "patch"]).stdout;
+        let is_only_change = patch.matches("<change ").count() == 1;
+        assert!(
+            is_only_change && patch.contains(&format!("[@id='{id}']\"")),
+            "{from}: {patch}"
+        );
+    }
+}
+
+#[test]
+fn script_changes_a_shared_definition_or_refuses() {
+    for (from, format, text) in [
+        (
+            "in-template",
+            "crm",
+            r#"<nvpair id="base-fake" value="5"/>"#,
+        ),
+        ("in-group", "crm", r#"<nvpair id="g-fake" value="5"/>"#),
+        ("111", "crm", "meta a set priority 5\n  prepare"),
+        ("111", "pcs", "update a meta priority=5\n  prepare"),
+        (
+            "in-template",
+            "pcs",
+            "use `--format crm` or `--format patch`",
+        ),
+        ("in-group", "pcs", "use `--format crm` or `--format patch`"),
+        ("left", "pcs", "`description` of the node `n1` stays"),
+    ] {
+        let ran = diff_xml(from, "5", &["--format", format]);
+        assert!(
+            ran.stdout.contains(text) || ran.stderr.contains(text),
+            "{from}: {ran:?}"
+        );
+    }
+}
+
+#[test]
+fn note_covers_a_secret_outside_of_parameters() {
+    let ran = diff_xml("redis:6", "redis:7", &["--format", "patch"]);
+    assert!(
+        ran.stderr.contains("secret `options` of `cache`") && !ran.stderr.contains("Kq81zzp"),
+        "{ran:?}"
+    );
+}
+
+#[test]
+fn pcs_never_deletes_the_last_device_without_force() {
+    let plan = |to| {
+        diff_xml(
+            r#""fence" class="stonith" type="fence_xvm""#,
+            to,
+            &["--prune", "--format", "pcs"],
+        )
+        .stdout
+    };
+    let other = plan(r#""other" class="stonith" type="fence_virt""#);
+    let position = |command| other.find(command).unwrap();
+    assert!(
+        position("stonith create other") < position("\" stonith delete fence"),
+        "{other}"
+    );
+    for same in [
+        r#""fence" class="stonith" type="fence_virt""#,
+        r#""other" class="stonith" type="fence_xvm""#,
+    ] {
+        assert!(
+            plan(same).contains("--force stonith delete fence"),
+            "{same}"
+        );
+    }
+}
+
+#[test]
+fn crm_plan_refuses_values_that_crmsh_cannot_read_back() {
+    let rule = |value| {
+        format!(
+            r#"<rsc_location id="l" rsc="a"><rule id="l-r" score="1"><expression id="l-e" attribute="site" operation="eq" value="{value}"/></rule></rsc_location></constraints>"#
+        )
+    };
+    for (from, to) in [
+        ("in-group", r"end\".to_owned()),
+        ("111", r"a\&quot;b".to_owned()),
+        ("</constraints>", rule("two words")),
+        ("</constraints>", rule("it's")),
+        ("</constraints>", rule("a{b}")),
+    ] {
+        let ran = diff_xml(from, &to, &["--format", "crm"]);
+        assert!(
+            ran.code == 2 && ran.stderr.contains("`--format patch`"),
+            "{to}: {ran:?}"
+        );
+    }
+}
+
 #[test]
 fn checksum_follows_settings_but_not_state() {
     let sum = |from, to| {

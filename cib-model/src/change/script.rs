@@ -1,8 +1,9 @@
 //! Writes the crm definitions or pcs commands that turn one configuration into another. They contain its secrets.
 //!
 //! [`crm_script`] and [`pcs_script`] cover fencing, and act on the cluster itself. A plan covers all objects, and acts on a copy:
-//! `edits` orders its changes, and `crm_edits` and `pcs_edits` write each of them.
+//! `edits` orders its changes, and `crm_edits` and `pcs_edits` write each of them, or leave it to `cibadmin`.
 
+mod cibadmin;
 mod crm;
 pub(crate) mod crm_edits;
 pub(crate) mod edits;

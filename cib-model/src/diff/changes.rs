@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 
 use super::objects::{self, Object, ObjectKind, PropertyKind, Renames, Value};
 use super::sections::is_text;
+use super::shared;
 use super::unprinted::Unprinted;
-use crate::cib::gap::is_pcs_output;
+use crate::cib::gap::{Gap, is_pcs_output};
 use crate::cluster::{Cluster, ClusterResource};
 use crate::text::Span;
 use crate::text::hash::{HashMap, HashSet};
@@ -102,25 +103,15 @@ pub(crate) struct Comparison {
     /// The parts of the old and the new configuration that the other one cannot show.
     unprinted: [Unprinted; 2],
     pub(crate) changes: Vec<Change>,
+    /// The changes to the definitions from which primitives inherit: used templates, and the parameters of containers.
+    pub(crate) shared: Vec<Change>,
     pub(crate) not_compared: Vec<String>,
     /// Whether the resources that both have are in a different order.
     pub(super) is_reordered: bool,
 }
 
 pub(crate) fn compare(old: &Cluster<'_>, new: &Cluster<'_>) -> Comparison {
-    compare_objects(old, new, comparable(old, new))
-}
-
-/// Compares all templates, whereas [`compare`] shows the values of a used one at its primitives.
-pub(crate) fn compare_templates(old: &Cluster<'_>, new: &Cluster<'_>) -> Vec<Change> {
-    compare_objects(old, new, |object| object.kind == ObjectKind::Template).changes
-}
-
-fn compare_objects(
-    old: &Cluster<'_>,
-    new: &Cluster<'_>,
-    is_compared: impl Fn(&Object) -> bool,
-) -> Comparison {
+    let is_compared = comparable(old, new);
     let collect = |cluster: &Cluster<'_>, renames: &Renames| {
         let mut objects = objects::collect(cluster, renames);
         objects.retain(&is_compared);
@@ -176,24 +167,31 @@ fn compare_objects(
             comparison.add(Some(removed), None);
         }
     }
+    comparison.shared = shared::separate(&mut comparison.changes, [old, new]);
     comparison.changes.sort_by_key(|it| it.object);
     comparison.is_reordered =
         !is_text(old.parsed()) && !is_text(new.parsed()) && order(old, new) != order(new, old);
     comparison
 }
 
-/// Returns a filter that drops used templates, and nodes unless both configurations list them.
+/// Returns a filter that drops what pcs does not print, and nodes unless both configurations list them.
 fn comparable<'v>(
     old: &'v Cluster<'_>,
     new: &'v Cluster<'_>,
 ) -> impl Fn(&Object) -> bool + use<'v> {
-    let primitives = old.cib.primitives().chain(new.cib.primitives());
-    let used: HashSet<String> = primitives
-        .filter_map(|it| Some(it.template.as_ref()?.as_str().to_owned()))
-        .collect();
     let lists_nodes =
         |cluster: &Cluster<'_>| cluster.nodes().is_some() && cluster.cib.nodes().next().is_some();
     let has_nodes = lists_nodes(old) && lists_nodes(new);
+    // Without a cluster node, a list may be incomplete, but its entries are not.
+    let names = |cluster: &Cluster<'_>| {
+        let nodes = cluster
+            .cib
+            .nodes()
+            .filter(|_| !cluster.parsed().has_gap(Gap::Nodes));
+        let names = nodes.filter_map(|node| Some(node.uname.as_ref()?.as_str().to_owned()));
+        names.collect::<HashSet<_>>()
+    };
+    let (old_names, new_names) = (names(old), names(new));
     let is_from_pcs = is_pcs_output(old.parsed()) || is_pcs_output(new.parsed());
     // `pcs config` lists only the nodes that run corosync.
     let remotes = old.cib.nodes().chain(new.cib.nodes()).filter(|node| {
@@ -206,8 +204,10 @@ fn comparable<'v>(
         .collect();
     move |object| match object.kind {
         ObjectKind::Acl | ObjectKind::Template if is_from_pcs => false,
-        ObjectKind::Template => !used.contains(&object.id),
-        ObjectKind::Node => has_nodes && !(is_from_pcs && remotes.contains(&object.id)),
+        ObjectKind::Node => {
+            let is_in_both = old_names.contains(&object.id) && new_names.contains(&object.id);
+            (has_nodes || is_in_both) && !(is_from_pcs && remotes.contains(&object.id))
+        }
         _ => true,
     }
 }
@@ -255,7 +255,7 @@ fn find_renames(old: &[Object], new: &[Object], is_wanted: impl Fn(ObjectKind) -
 fn signature(object: &Object) -> String {
     let properties = object.properties.iter().filter(|((kind, name), value)| {
         matches!(kind, PropertyKind::Definition | PropertyKind::Parameter)
-            && name != "description"
+            && !name.starts_with("description")
             && !value.is_secret
     });
     let properties: Vec<_> = properties.map(|(key, value)| (key, &value.text)).collect();
@@ -303,8 +303,12 @@ impl Comparison {
                     "" => format!("the {}", object.kind.name()),
                     id => format!("`{id}`"),
                 };
+                let reason = match (object.kind, key.0) {
+                    (ObjectKind::Options, PropertyKind::Definition) => "only a whole CIB shows",
+                    _ => "pcs does not print",
+                };
                 self.not_compared
-                    .push(format!("`{}` of {owner}, which pcs does not print", key.1));
+                    .push(format!("`{}` of {owner}, which {reason}", key.1));
             } else if is_masked && may_be_equal {
                 if old.is_some() && new.is_some() {
                     self.not_compared.push(format!(

@@ -8,6 +8,10 @@ use super::{ObjectKind, PropertyKind};
 use crate::cib::Parsed;
 use crate::cluster::Cluster;
 
+/// Change this whenever the checksum covers something else. All checksums then differ, so that an older plan stops before
+/// its first step, and not between two.
+const VERSION: &str = "2";
+
 /// Returns a checksum that depends neither on the form of a configuration nor on the state in it, such as
 /// `8c1f07d2a95b34e6-4f`. `ignored` is as in [`DiffOptions`](super::DiffOptions).
 ///
@@ -15,12 +19,13 @@ use crate::cluster::Cluster;
 pub fn checksum(parsed: &Parsed<'_>, ignored: &[String]) -> String {
     let cluster = Cluster::new(parsed, None);
     let state = StateFilter::new(&cluster, ignored);
-    let (mut settings, mut secrets, mut is_masked) = (Vec::new(), Vec::new(), false);
+    let (mut settings, mut secrets, mut is_masked) = (vec![VERSION.to_owned()], Vec::new(), false);
     for object in objects::collect(&cluster, &Renames::default()) {
         let (kind, id) = (object.kind, &object.id);
         for ((property, name), value) in &object.properties {
-            // Pacemaker adds the entry of a remote node by itself.
-            let is_state = (kind, *property) == (ObjectKind::Node, PropertyKind::Definition)
+            // Pacemaker adds the entry of a remote node by itself, and only XML shows the attributes of `cib`.
+            let is_state = (matches!(kind, ObjectKind::Node | ObjectKind::Options)
+                && *property == PropertyKind::Definition)
                 || state.has_object(kind, id)
                 || state.has_value(kind, id, *property, name)
                 || (kind != ObjectKind::Options && state.supplies(kind, id, *property, name));

@@ -4,6 +4,7 @@
 
 mod constraints;
 mod defaults;
+mod details;
 mod resources;
 pub(crate) mod values;
 
@@ -35,7 +36,7 @@ pub enum ObjectKind {
     ResourceDefaults,
     OperationDefaults,
     Node,
-    /// A template that no primitive uses. The values of other templates count as those of their primitives.
+    /// A template. Its values count as those of its primitives, unless none of them uses a value.
     Template,
     Primitive,
     Group,
@@ -118,6 +119,7 @@ pub enum PropertyKind {
 }
 
 #[derive(Debug, Clone)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent")]
 pub(super) struct Value {
     pub(super) text: String,
     pub(super) span: Span,
@@ -126,6 +128,8 @@ pub(super) struct Value {
     pub(super) is_masked: bool,
     /// Whether the value means the same as none.
     pub(super) is_default: bool,
+    /// Whether the value is one of the [`details`], which pcs may not print.
+    pub(super) is_detail: bool,
 }
 
 #[derive(Debug, Clone)]
@@ -168,6 +172,7 @@ impl Object {
             let value = Value {
                 is_secret: crate::secrets::has_secret("", &text),
                 is_default: false,
+                is_detail: false,
                 is_masked: text.contains(HIDDEN),
                 text,
                 span,
@@ -209,6 +214,7 @@ pub(super) fn collect(cluster: &Cluster<'_>, renames: &Renames) -> Vec<Object> {
     builder.add_tags();
     builder.add_alerts();
     builder.add_acls();
+    builder.add_details();
     builder.mark_defaults();
     builder.objects
 }
@@ -254,6 +260,10 @@ impl Builder<'_, '_> {
         ];
         for (kind, sets, first) in kinds {
             let mut object = Object::new(kind, "", Span::NONE);
+            let parsed = self.cluster.parsed();
+            if kind == ObjectKind::Options && parsed.document.root().tag() != "cib" {
+                object.omitted.push(PropertyKind::Definition);
+            }
             let mut values = self.cluster.effective_values([sets], first);
             values.retain(|name, _| !WRITTEN_BY_CLUSTER.contains(name));
             self.add_values(&mut object, PropertyKind::Parameter, values);

@@ -46,7 +46,7 @@ impl Unprinted {
         if kind == PropertyKind::Operation {
             return self.is_other_from_pcs && object.borrows_operations;
         }
-        self.has_span(value.span)
+        (value.is_detail && self.is_other_from_pcs) || self.has_span(value.span)
     }
 
     /// Returns whether pcs would print a value of the property `name` as `printed`, although the two differ.

@@ -2,7 +2,7 @@
 
 use super::selection::describe;
 use super::tree::Tree;
-use super::{PlanError, Planner, read, safety};
+use super::{PlanError, Planner, read, secrets, shared};
 use crate::change::definition::words::Tool;
 use crate::change::difference::ElementPair;
 use crate::change::element::Element;
@@ -12,7 +12,7 @@ use crate::cib::Parsed;
 use crate::diff::changes::compare;
 use crate::input::Translation;
 use crate::text::{SourceFile, crm_word, shell_word};
-use crate::value::placeholder::{HIDDEN, is_unknown};
+use crate::value::placeholder::is_unknown;
 
 impl Planner<'_> {
     /// Returns the commands that turn `current` into `goal`, and leaves their result in `current`.
@@ -28,17 +28,29 @@ impl Planner<'_> {
         loop {
             let base = current.with_text(current.text());
             let (parsed, tree) = read(&base)?;
-            let changes = compare(&self.cluster(&parsed), &goal).changes;
+            let comparison = compare(&self.cluster(&parsed), &goal);
+            let changes = comparison.changes;
             let Some(first) = changes.first() else {
                 return Ok(all);
             };
+            let merged =
+                match shared::apply(&tree, &goal_tree, &source, &comparison.shared, &changes) {
+                    Some(base) => {
+                        let text = base.to_source(&parsed);
+                        source.merge(
+                            &base,
+                            &compare(&self.cluster(&read(&text)?.0), &goal).changes,
+                        )
+                    }
+                    None => source.merge(&tree, &changes),
+                };
             let resources = changes.iter().filter(|change| change.object.is_resource());
             let renames: Vec<_> = resources
                 .filter_map(|change| Some((change.old_id.clone()?, change.id.clone())))
                 .collect();
             let (before, after) = (
                 parsed.raw_configuration().unwrap_or_default(),
-                source.merge(&tree, &changes).to_raw(),
+                merged.to_raw(),
             );
             let difference = Difference::new(
                 ElementPair::new(Element::root(&before), Element::root(&after)),
@@ -57,9 +69,9 @@ impl Planner<'_> {
                 };
                 commands.extend(written.map_err(|error| self.inexpressible(error.what))?);
             }
-            if commands.iter().any(|command| command.contains(HIDDEN)) {
-                return Err(safety::masked_value());
-            }
+            commands
+                .iter()
+                .try_for_each(|it| secrets::check_masks(it))?;
             *current = replay(&commands, &parsed, &goal_tree)
                 .ok_or_else(failure)?
                 .to_source(&parsed);
@@ -80,10 +92,11 @@ fn replay(commands: &[String], base: &Parsed<'_>, goal: &Tree) -> Option<Tree> {
         .zip(0..)
         .map(|(value, number)| (value, format!("literal{number}of-plan")))
         .collect();
-    let mut script = format!("#!/bin/sh\n{}\n", commands.join("\n"));
+    let mut script = format!("#!/bin/sh\nexport CIB_file=copy\n{}\n", commands.join("\n"));
     for (value, word) in &literals {
         script = script
             .replace(&format!("\"{value}\""), &format!("\"{word}\""))
+            .replace(&crm_word(&format!("/{value}/")), &format!("/{word}/"))
             .replace(&shell_word(value), word)
             .replace(&crm_word(value), word);
     }

@@ -1,33 +1,109 @@
 # shellcheck shell=sh
-# shellcheck disable=SC2034 # The commands of the plan use `force`.
-force=${1-}
+# shellcheck disable=SC2034,SC2154,SC2317 # The plan sets `stops_first` and uses `force`, but not each function.
+force=${1-} work='' waiting='' applied=0 is_committing='' failed=0
+warn() { echo "$0: $1" >&2; }
+fail() { warn "$1"; exit 1; }
+is_live() { [ -z "${CIB_file-}" ]; }
+is_pending() { [ "$applied" -lt "$1" ]; }
+
+# Removes the copies of the CIB. After a failure or a signal, says what state the cluster is in.
+clean_up() {
+  status=$?
+  set +e
+  trap '' HUP INT PIPE TERM
+  [ -z "$waiting" ] || kill "$waiting" 2>/dev/null
+  rm -rf "$work"
+  [ "$status" -ne 0 ] || return
+  [ -n "$is_committing" ] || warn 'this run has changed nothing'
+  [ -z "$is_committing" ] || [ "$status" -lt 128 ] || warn 'interrupted; run this plan again to finish it'
+  for id in $stops_first; do
+    cibadmin --query --xpath "//*[@id='$id']/meta_attributes/nvpair[@name='target-role'][@value='Stopped']" >/dev/null 2>&1 &&
+      warn "$id is left stopped; finish the change, or start it with: crm_resource -r $id --meta -d target-role"
+  done
+}
+trap clean_up EXIT
+trap 'exit 129' HUP; trap 'exit 130' INT; trap 'exit 141' PIPE; trap 'exit 143' TERM
 work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-copy=$work/copy.xml
-fail() { echo "$0: $1" >&2; exit 1; }
+copy=$work/copy.xml trial=$work/trial.xml
+export TMPDIR="$work"
+
 # The feature set selects the current format of crm_diff.
 configuration() { echo '<cib crm_feature_set="3.0.14">'; CIB_file=$copy cibadmin --query --scope configuration; echo '</cib>'; }
-# Copies the configuration of the cluster, which must have the checksum $1.
+# Copies the configuration. It must have the checksum from before the first step, or from after one of the steps.
 begin() {
-  before=$1
-  cibadmin --query >"$copy"
-  has_checksum "$1" <"$copy" || fail 'the configuration has changed; write a new plan'
+  cibadmin --query >"$trial"
+  until has_checksum "$1" <"$trial"; do
+    shift
+    applied=$((applied + 1))
+    [ $# -gt 0 ] || fail 'the configuration has changed, or cib-lint has another version; write a new plan'
+  done
+  [ "$applied" -eq 0 ] || warn "the cluster has the result of step $applied already"
+  cp "$trial" "$copy"
   CIB_file=$copy cibadmin --replace --xml-text '<status/>'
   configuration >"$work/old.xml"
 }
-# Applies the changes of the copy, which must have the checksum $1, as one transaction. Then waits for the cluster.
-commit() {
-  has_checksum "$1" <"$copy" || fail 'the tools gave an unexpected result, which was not applied'
-  configuration >"$work/new.xml"
-  crm_diff --no-version --original "$work/old.xml" --new "$work/new.xml" >"$work/patch.xml" || [ $? -eq 1 ]
-  cibadmin --query >"$copy"
-  has_checksum "$before" <"$copy" || fail 'the configuration has changed; write a new plan'
-  CIB_file=$copy cibadmin --patch --xml-file "$work/patch.xml"
-  has_checksum "$1" <"$copy" || fail 'crm_diff gave an unexpected result, which was not applied'
-  cibadmin --patch --xml-file "$work/patch.xml"
-  [ -n "${CIB_file-}" ] || crm_resource --wait
+# Applies the patch of step $1 to a copy of the whole CIB, which must then have the checksum $2.
+try_patch() {
+  CIB_file=$trial cibadmin --patch --xml-file "$work/$1.patch"
+  has_checksum "$2" <"$trial" || fail "crm_diff gave an unexpected result in step $1, which was not applied"
 }
+# Turns the changes to the copy, which must have the checksum $2, into the patch of step $1.
+prepare() {
+  has_checksum "$2" <"$copy" || fail "the tools gave an unexpected result in step $1, which was not applied"
+  configuration >"$work/new.xml"
+  crm_diff --no-version --original "$work/old.xml" --new "$work/new.xml" >"$work/$1.patch" || [ $? -eq 1 ]
+  try_patch "$1" "$2"
+  mv "$work/new.xml" "$work/old.xml"
+}
+# Applies step $1 as one transaction, from the checksum $2 to $3. Then waits for the cluster.
+commit() {
+  is_live && read_status
+  if is_pending "$1"; then
+    cibadmin --query >"$trial"
+    has_checksum "$2" <"$trial" || fail 'the configuration has changed; write a new plan'
+    try_patch "$1" "$3"
+    is_committing=yes
+    cibadmin --patch --xml-file "$work/$1.patch"
+  fi
+  rm -f "$work"/*.xml
+  is_live || return 0
+  # Unlike a command in the foreground, `wait` does not delay a signal.
+  crm_resource --wait &
+  waiting=$!
+  wait "$waiting" || { warn 'the cluster has not settled'; failed=1; }
+  waiting=''
+  check_nodes
+}
+
+read_status() { state=$(crm_mon --output-as=xml 2>/dev/null) || state=$(crm_mon --as-xml); }
+online_nodes() { echo "$state" | sed -n '/<node .* online="true".* unclean="false".* type="member"/s/.* name="\([^"]*\)".*/\1/p'; }
+fencings() { echo "$state" | sed -n '/<fence_event .* status="success"/{/ action="on"/!p;}'; }
+# Reports the nodes that were fenced or lost since the status was last read.
+check_nodes() {
+  were_online=$(online_nodes) earlier=$(fencings)
+  read_status
+  fenced=$(fencings | grep -vxF -e "$earlier" | sed 's/.* target="\([^"]*\)".*/\1/' | sort -u)
+  for node in $fenced; do warn "the node $node was fenced"; failed=1; done
+  for node in $were_online; do
+    { online_nodes; echo "$fenced"; } | grep -qxF -e "$node" || { warn "the node $node is lost, or was fenced"; failed=1; }
+  done
+}
+# Prints the active instances of the resource $1.
+instances() { echo "$state" | grep -E "<resource id=\"$1(:[0-9]+|-(docker|podman|rkt)-[0-9]+)?\" .* active=\"true\""; }
 require_stopped() {
-  nodes=$(crm_resource --quiet --locate --resource "$1" 2>/dev/null)
-  [ -n "${CIB_file-}" ] || [ -z "$nodes" ] || fail "$1 is disabled, but has not stopped"
+  if is_live && instances "$1" >/dev/null; then fail "$1 is disabled, but has not stopped"; fi
+}
+# Reports the resource $1 unless $2 of its instances run without a failure.
+expect_running() {
+  is_live || return 0
+  running=$(instances "$1" | grep -c ' failed="false"') || true
+  [ "$running" -lt "$2" ] || return 0
+  failed=1
+  if [ "$running" -eq 0 ]; then warn "$1 does not run"; else warn "only $running of $2 instances of $1 run"; fi
+}
+expect_promoted() {
+  if is_live && ! instances "$1" | grep -qE ' role="(Promoted|Master)"'; then warn "$1 is not promoted"; failed=1; fi
+}
+finish() {
+  [ "$failed" -eq 0 ] || fail 'the change is applied, but the cluster is not as announced; see: cib-lint status --live'
 }

@@ -1,7 +1,7 @@
 //! Applies changes to a copy of the old configuration, with the elements of the new one. All else keeps its form.
 
 use super::tree::Tree;
-use super::values::{copy_operations, copy_value, set_value};
+use super::values::{copy_descriptions, copy_operations, copy_value, set_value};
 use crate::diff::{Change, ChangeKind, ObjectKind, PropertyKind};
 use crate::text::hash::HashMap;
 use crate::value::placeholder::{NOT_SHOWN, is_masked};
@@ -182,6 +182,10 @@ impl Source {
                 .map(|shown| written.unwrap_or(shown));
             copy_value(owner, wanted, tag, &property.name, value);
         }
+        let mut names = change.properties.iter().map(|it| &it.name);
+        if names.any(|name| name.starts_with("description of op ")) {
+            copy_descriptions(owner, wanted);
+        }
     }
 }
 
@@ -283,11 +287,14 @@ fn arranged(new: &Tree, old: &HashMap<&str, &Tree>) -> Tree {
 fn copy_definition(owner: &mut Tree, wanted: &Tree, property: &str) {
     match property {
         "members" => {}
-        "description" => owner.set(property, wanted.get(property)),
+        _ if property.contains(" of ") && owner.tag != "bundle" => {}
         "agent" | "template" => {
             for name in ["class", "provider", "type", "template"] {
                 owner.set(name, wanted.get(name));
             }
+        }
+        _ if property == "description" || owner.tag != "bundle" => {
+            owner.set(property, wanted.get(property));
         }
         // The container, network or storage of a bundle.
         _ => {

@@ -1,13 +1,9 @@
-//! Decides which resources a plan stops first, and keeps it from showing secrets or writing masks.
+//! Decides which resources a plan stops first, and which traps it refuses.
 
+use super::PlanError;
 use super::selection::is_deletion;
-use super::tree::Tree;
-use super::{PlanError, PlanFormat};
 use crate::cluster::Cluster;
 use crate::diff::{ActionKind, ChangeKind, Diff, ObjectKind, TrapKind};
-use crate::secrets::has_secret;
-use crate::text::quote_value;
-use crate::value::placeholder::HIDDEN;
 
 /// Fails for a trap that no order of steps avoids, and returns warnings for those that the administrator may accept.
 pub(super) fn check_traps(diff: &Diff) -> Result<Vec<String>, PlanError> {
@@ -62,79 +58,4 @@ pub(super) fn resources_to_stop(old: &Cluster<'_>, diff: &Diff) -> Vec<String> {
         ids.clear();
     }
     ids
-}
-
-/// Returns the id of the owner, and the name and value, of each secret.
-fn secrets(configuration: &Tree) -> Vec<[&str; 3]> {
-    let mut secrets = Vec::new();
-    for owner in configuration.descendants() {
-        let pairs = owner
-            .children
-            .iter()
-            .flat_map(|set| set.children_named("nvpair"));
-        for pair in pairs.chain(owner.children_named("recipient")) {
-            let (name, value) = (
-                pair.get("name").unwrap_or("value"),
-                pair.get("value").unwrap_or_default(),
-            );
-            if has_secret(name, value) {
-                secrets.push([owner.id(), name, value]);
-            }
-        }
-    }
-    secrets
-}
-
-/// Checks the text of a plan, and returns a note for each secret in it.
-pub(super) fn check_secrets(
-    text: &str,
-    old: &Tree,
-    new: &Tree,
-    format: PlanFormat,
-) -> Result<Vec<String>, PlanError> {
-    if text.contains(HIDDEN) {
-        return Err(masked_value());
-    }
-    let known = secrets(old);
-    let (unchanged, changed): (Vec<_>, Vec<_>) =
-        secrets(new).into_iter().partition(|it| known.contains(it));
-    for [owner, name, value] in unchanged {
-        // Quoting leaves the start of a value as it is.
-        let start = value
-            .split(['\'', '"', '\\', '&', '<', '>'])
-            .next()
-            .unwrap_or_default();
-        let is_shown = text
-            .lines()
-            .any(|line| line.contains(name) && line.contains(start));
-        if is_shown
-            && !changed
-                .iter()
-                .any(|other| other[1] == name && other[2].contains(start))
-        {
-            return Err(PlanError::inexpressible(
-                format,
-                format!(
-                    "the change to {} without repeating its secret `{name}`",
-                    quote_value(owner)
-                ),
-            ));
-        }
-    }
-    Ok(changed
-        .iter()
-        .map(|[owner, name, _]| {
-            format!(
-                "the plan contains the secret `{name}` of {}",
-                quote_value(owner)
-            )
-        })
-        .collect())
-}
-
-pub(super) fn masked_value() -> PlanError {
-    PlanError::Refused(
-        "a value that the plan must write is masked or a placeholder; write it out, or use XML"
-            .to_owned(),
-    )
 }

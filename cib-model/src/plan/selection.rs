@@ -11,6 +11,8 @@ use crate::text::{quote_value, truncated_list};
 
 pub(super) struct Selection {
     pub(super) changes: Vec<Change>,
+    /// The changes to the definitions from which primitives inherit.
+    pub(super) shared: Vec<Change>,
     /// The descriptions of the differences that stay.
     pub(super) notes: Vec<String>,
 }
@@ -22,7 +24,11 @@ impl Selection {
         options: &PlanOptions,
     ) -> Result<Self, PlanError> {
         let comparison = changes::compare(old, new);
-        let mut changes = StateFilter::new(old, &options.diff.ignored).separate(comparison.changes);
+        let state = StateFilter::new(old, &options.diff.ignored);
+        let (mut changes, mut shared) = (
+            state.separate(comparison.changes),
+            state.separate(comparison.shared),
+        );
         sections::check(old, new, &changes).map_err(PlanError::Fragment)?;
         let mut notes = Vec::new();
         if changes.iter().any(|change| change.is_state) {
@@ -37,6 +43,8 @@ impl Selection {
             ));
         }
         changes.retain_mut(|change| !change.is_state && reduce(change, new, &mut notes));
+        // The primitives that inherit a value have the notes about it.
+        shared.retain_mut(|change| !change.is_state && reduce(change, new, &mut Vec::new()));
         for change in &changes {
             check(change)?;
         }
@@ -48,7 +56,11 @@ impl Selection {
         if !options.prune && !deleted.is_empty() {
             return Err(PlanError::NeedsPrune(deleted));
         }
-        Ok(Self { changes, notes })
+        Ok(Self {
+            changes,
+            shared,
+            notes,
+        })
     }
 }
 
@@ -67,9 +79,14 @@ fn reduce(change: &mut Change, new: &Cluster<'_>, notes: &mut Vec<String>) -> bo
             ));
             return false;
         }
-        (ObjectKind::Node, _) => change
-            .properties
-            .retain(|it| it.property != PropertyKind::Definition),
+        (ObjectKind::Node | ObjectKind::Options, _) => {
+            let kept = change
+                .properties
+                .extract_if(.., |it| it.property == PropertyKind::Definition);
+            notes.extend(
+                kept.map(|it| format!("`{}` of {subject} stays: a plan cannot change it", it.name)),
+            );
+        }
         (_, ChangeKind::Added | ChangeKind::Removed) => return true,
         // pcs may not print the id of a constraint.
         (object, ChangeKind::Renamed) if object.is_constraint() && is_pcs_output(new.parsed()) => {

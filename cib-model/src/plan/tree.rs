@@ -95,6 +95,11 @@ impl Tree {
         REFERENCE_ELEMENTS.contains(&&*self.tag)
     }
 
+    /// Returns the children that are no comments.
+    pub(super) fn elements(&self) -> impl Iterator<Item = &Self> {
+        self.children.iter().filter(|child| !child.tag.is_empty())
+    }
+
     pub(super) fn children_named(&self, tag: &str) -> impl Iterator<Item = &Self> {
         self.children.iter().filter(move |child| child.tag == tag)
     }

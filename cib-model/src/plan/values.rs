@@ -94,13 +94,33 @@ pub(super) fn set_value(owner: &mut Tree, tag: &str, name: &str, value: Option<&
     set.children.push(pair);
 }
 
+fn interval(op: &Tree) -> Option<String> {
+    let duration = Duration::read(op.get("interval").unwrap_or("0")).ok()?;
+    Some(duration.to_string())
+}
+
+/// Gives the operations of `owner` the descriptions that they have in `wanted`.
+pub(super) fn copy_descriptions(owner: &mut Tree, wanted: &Tree) {
+    let key = |op: &Tree| {
+        (
+            op.get("name").map(|it| operation_key(it, op.get("role"))),
+            interval(op),
+        )
+    };
+    for op in &mut owner.section("operations").children {
+        let mut new = wanted.children_named("operations").flat_map(Tree::elements);
+        if let Some(new) = new.find(|new| key(new) == key(op)) {
+            op.set("description", new.get("description"));
+        }
+    }
+}
+
 /// Gives `owner` the operations that `wanted` has for one name and role.
 pub(super) fn copy_operations(owner: &mut Tree, wanted: &Tree, key: &str) {
     let has_key = |op: &Tree| {
         op.get("name")
             .is_some_and(|name| operation_key(name, op.get("role")) == key)
     };
-    let interval = |op: &Tree| Duration::read(op.get("interval").unwrap_or("0")).ok();
     let mut new: Vec<_> = wanted
         .children_named("operations")
         .flat_map(|list| &list.children)
@@ -125,6 +145,8 @@ pub(super) fn copy_operations(owner: &mut Tree, wanted: &Tree, key: &str) {
         }
         op.set("id", old.get("id"));
         op.set("role", old.get("role"));
+        // pcs does not print it, so it is a property of its own.
+        op.set("description", old.get("description"));
         op.is_new = false;
         *old = op;
         true

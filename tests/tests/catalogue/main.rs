@@ -5,6 +5,7 @@ mod article;
 mod conventions;
 mod corpus;
 mod damaged;
+mod differences;
 mod examples;
 mod guides;
 mod healthy;

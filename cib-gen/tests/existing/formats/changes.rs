@@ -184,6 +184,7 @@ fn error_names_inexpressible_change() {
     let rule = own.replace("<nvpair", r#"<rule id="r" score="1"><expression id="e" attribute="x" operation="defined"/></rule><nvpair"#);
     let line = own.replace("value=\"a\"", "value=\"a&#10;b\"");
     let accent = own.replace("value=\"a\"", "value=\"é\"");
+    let backslash = own.replace("value=\"a\"", "value=\"a\\\"");
     let silent = own.replace(MONITOR, "");
     let with_role = ban("vip", "a", "1").replace("score", "role=\"Started\" score");
     let first = ON
@@ -204,12 +205,6 @@ fn error_names_inexpressible_change() {
         (
             with("", ""),
             with(&rule, ""),
-            Format::Crmsh,
-            "a `rule` in `instance_attributes` `d-p`",
-        ),
-        (
-            with("", ""),
-            with(&rule, ""),
             Format::Pcs,
             "a `rule` in `instance_attributes` `d-p`",
         ),
@@ -224,6 +219,12 @@ fn error_names_inexpressible_change() {
             with(&accent, ""),
             Format::Crmsh,
             "a letter that is not ASCII, or a line end, in `instance_attributes` `d-p`",
+        ),
+        (
+            with("", ""),
+            with(&backslash, ""),
+            Format::Crmsh,
+            "a backslash before a quote or at the end of a value, in `instance_attributes` `d-p`",
         ),
         (
             with("", ""),

@@ -1,5 +1,7 @@
 //! Runs plans on a live cluster, and compares what its agents do with what the plans announce.
 
+mod failures;
+
 use std::collections::BTreeSet;
 use std::path::Path;
 

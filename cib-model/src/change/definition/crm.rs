@@ -1,5 +1,7 @@
 //! Writes elements as crm definitions. Tested with crmsh 4.4.1.
 
+mod constraints;
+
 use super::words::Tool::Crm;
 use super::words::{Result, operations};
 use super::{Statement, clause, members, objects, wrap};
@@ -24,9 +26,11 @@ pub(super) fn section(section: Element<'_>) -> Result<String> {
 pub(in crate::change) fn definition(element: Element<'_>, keeps_ids: bool) -> Result<String> {
     Ok(wrap(&match element.tag() {
         "node" => node(element, keeps_ids)?,
-        "rsc_location" => location(element)?,
-        "rsc_colocation" => colocation(element)?,
-        "rsc_order" => order(element)?,
+        "rsc_location" => constraints::location(element)?,
+        "rsc_colocation" => constraints::colocation(element)?,
+        "rsc_order" => constraints::order(element)?,
+        "rsc_ticket" => constraints::ticket(element)?,
+        "alert" => alert(element)?,
         "fencing-topology" => topology(element)?,
         _ => resource(element, keeps_ids)?,
     }))
@@ -39,22 +43,26 @@ fn node(node: Element<'_>, keeps_ids: bool) -> Result<Statement> {
 }
 
 fn resource(resource: Element<'_>, keeps_ids: bool) -> Result<Statement> {
-    const ATTRIBUTES: [&str; 4] = ["class", "provider", "type", "description"];
+    const ATTRIBUTES: [&str; 5] = ["class", "provider", "type", "template", "description"];
     let (keyword, attributes, children): (_, &[_], &[_]) = match resource.tag() {
         "primitive" => ("primitive", &ATTRIBUTES, &["operations"]),
-        "group" => ("group", &[], &["primitive"]),
-        "master" => ("ms", &[], &["primitive", "group"]),
-        _ => ("clone", &[], &["primitive", "group"]),
+        "template" => ("rsc_template", &ATTRIBUTES, &["operations"]),
+        "group" => ("group", &["description"], &["primitive"]),
+        "master" => ("ms", &["description"], &["primitive", "group"]),
+        _ => ("clone", &["description"], &["primitive", "group"]),
     };
     resource.allow_only(attributes, &[&SETS, children].concat())?;
     let mut head = format!("{keyword} {}", Crm.word(resource, "id")?);
-    if keyword == "primitive" {
+    if resource.attribute("template").is_some() {
+        resource.allow_only(&ATTRIBUTES[3..], &[&SETS, children].concat())?;
+        head.extend([" @", &Crm.word(resource, "template")?]);
+    } else if children == ["operations"] {
         head.extend([" ", &Crm.agent(resource)?]);
     }
     for member in members(resource) {
         head.extend([" ", &Crm.word(member, "id")?]);
     }
-    let description = Crm.options(resource, &ATTRIBUTES[..3])?;
+    let description = Crm.options(resource, &ATTRIBUTES[..4])?;
     with_children(clause(&head, description), resource, keeps_ids)
 }
 
@@ -70,7 +78,7 @@ fn with_children(head: Vec<String>, parent: Element<'_>, keeps_ids: bool) -> Res
     for (tag, keyword) in SETS.into_iter().zip([parameters, "meta", "utilization"]) {
         for set in parent.children_named(tag) {
             let keyword = format!("{keyword}{}", id(set)?);
-            statement.push(clause(&keyword, Crm.nvpairs(set)?));
+            statement.push(clause(&keyword, nvset(set)?));
         }
     }
     let mut lists = parent.children_named("operations");
@@ -83,61 +91,69 @@ fn with_children(head: Vec<String>, parent: Element<'_>, keeps_ids: bool) -> Res
     Ok(statement)
 }
 
-fn location(location: Element<'_>) -> Result<Statement> {
-    location.allow_children(&["rule"])?;
-    let (id, resource) = (Crm.word(location, "id")?, Crm.word(location, "rsc")?);
-    let mut words = Crm.options(location, &["rsc", "node", "score"])?;
-    if location.children().next().is_none() {
-        words.push(format!(
-            "{} {}",
-            score(location)?,
-            Crm.word(location, "node")?
-        ));
+/// Returns the score, rule and pairs of an nvset, as in `10: rule #uname eq a nic=eth0`.
+fn nvset(set: Element<'_>) -> Result<Vec<String>> {
+    set.allow_only(&["score"], &["rule", "nvpair"])?;
+    let mut words = Vec::new();
+    if set.attribute("score").is_some() {
+        words.push(constraints::score(set)?);
     }
-    let mut statement = vec![clause(&format!("location {id} {resource}"), words)];
-    for rule in location.children() {
-        rule.allow_only(&["score", "boolean-op"], &["expression"])?;
-        statement.push(vec![format!(
-            "rule {} {}",
-            score(rule)?,
-            Crm.condition(rule)?
-        )]);
+    for rule in set.children_named("rule") {
+        rule.allow_only(&["score", "boolean-op"], &["expression", "date_expression"])?;
+        words.push(format!("rule {}", Crm.condition(rule)?));
+    }
+    for pair in set.children_named("nvpair") {
+        words.push(Crm.nvpair(set, pair)?);
+    }
+    Ok(words)
+}
+
+fn alert(alert: Element<'_>) -> Result<Statement> {
+    let children = [
+        "instance_attributes",
+        "meta_attributes",
+        "select",
+        "recipient",
+    ];
+    alert.allow_only(&["path", "description"], &children)?;
+    let head = format!(
+        "alert {} {}",
+        Crm.word(alert, "id")?,
+        Crm.word(alert, "path")?
+    );
+    let mut statement = vec![clause(&head, Crm.options(alert, &["path"])?)];
+    statement.extend(alert_sets(alert)?);
+    for select in alert.children_named("select") {
+        let kinds = select.children().map(selection).collect::<Result<_>>()?;
+        statement.push(clause("select", kinds));
+    }
+    for recipient in alert.children_named("recipient") {
+        recipient.allow_only(&["value"], &children[..2])?;
+        let mut words = vec![Crm.word(recipient, "value")?];
+        words.extend(alert_sets(recipient)?.concat());
+        statement.push(vec![format!("to {{ {} }}", words.join(" "))]);
     }
     Ok(statement)
 }
 
-fn colocation(colocation: Element<'_>) -> Result<Statement> {
-    colocation.allow_children(&[])?;
-    let id = Crm.word(colocation, "id")?;
-    let dependent = Crm.qualified(colocation, "rsc", "role")?;
-    let primary = Crm.qualified(colocation, "with-rsc", "role")?;
-    let head = format!(
-        "colocation {id} {} {dependent} {primary}",
-        score(colocation)?
-    );
-    let written = ["score", "rsc", "rsc-role", "with-rsc", "with-rsc-role"];
-    Ok(vec![vec![head], Crm.options(colocation, &written)?])
+fn alert_sets(owner: Element<'_>) -> Result<Statement> {
+    let mut clauses = Vec::new();
+    for (tag, keyword) in SETS.into_iter().zip(["attributes", "meta"]) {
+        let pairs = Crm.only_set(owner, tag)?;
+        clauses.extend((!pairs.is_empty()).then(|| clause(keyword, pairs)));
+    }
+    Ok(clauses)
 }
 
-fn order(order: Element<'_>) -> Result<Statement> {
-    order.allow_children(&[])?;
-    let strength = match (order.attribute("kind"), order.attribute("score")) {
-        (Some(_), Some(_)) => return Err(order.inexpressible("both `kind` and `score`")),
-        (None, Some(_)) => score(order)?,
-        (kind, None) => Crm.quote(order, kind.unwrap_or("Mandatory"))? + ":",
-    };
-    let first = Crm.qualified(order, "first", "action")?;
-    let then = Crm.qualified(order, "then", "action")?;
-    let head = format!("order {} {strength} {first} {then}", Crm.word(order, "id")?);
-    let written = [
-        "kind",
-        "score",
-        "first",
-        "first-action",
-        "then",
-        "then-action",
-    ];
-    Ok(vec![vec![head], Crm.options(order, &written)?])
+/// Returns one kind of event that an alert selects, such as `nodes` or `attributes { standby }`.
+fn selection(kind: Element<'_>) -> Result<String> {
+    let name = kind.tag().trim_start_matches("select_");
+    if name != "attributes" {
+        return Crm.quote(kind, name);
+    }
+    let names = kind.children().map(|attribute| Crm.word(attribute, "name"));
+    let names = names.collect::<Result<Vec<_>>>()?;
+    Ok(format!("attributes {{ {} }}", names.join(" ")))
 }
 
 /// Returns `fencing_topology`. crmsh numbers the levels of each target itself, so they must have no gaps.
@@ -161,14 +177,4 @@ fn topology(section: Element<'_>) -> Result<Statement> {
         statement[at].push(Crm.level_devices(level)?.join(","));
     }
     Ok(statement)
-}
-
-fn score(element: Element<'_>) -> Result<String> {
-    let score = element.required("score")?;
-    match &*score.to_ascii_uppercase() {
-        "INFINITY" | "+INFINITY" => Ok("inf:".to_owned()),
-        "-INFINITY" => Ok("-inf:".to_owned()),
-        _ if score.parse::<i32>().is_ok() => Ok(format!("{score}:")),
-        _ => Err(element.inexpressible("the score")),
-    }
 }

@@ -21,6 +21,9 @@ impl Tool {
             Self::Crm if has_control || !text.is_ascii() => {
                 "a letter that is not ASCII, or a line end,"
             }
+            Self::Crm if !survives_quoting(text) => {
+                "a backslash before a quote or at the end of a value,"
+            }
             Self::Pcs if has_control => "a line end, or another control character,",
             Self::Crm => return Ok(crm_word(text)),
             Self::Pcs => return Ok(shell_word(text)),
@@ -104,10 +107,14 @@ impl Tool {
         self.quote(primitive, &parts.join(":"))
     }
 
-    /// Returns the condition of a rule that only tests node attributes, such as `#uname eq node1`.
+    /// Returns the condition of a rule, such as `#uname eq node1`. Dates are written only for crm.
     pub(in crate::change) fn condition(self, rule: Element<'_>) -> Result<String> {
-        rule.allow_children(&["expression"])?;
         let test = |test: Element<'_>| {
+            match (self, test.tag()) {
+                (_, "expression") => {}
+                (Self::Crm, "date_expression") => return crm_date(test),
+                _ => return Err(rule.unsupported(test)),
+            }
             test.allow_only(&["attribute", "operation", "value", "type"], &[])?;
             let name = test.required("attribute")?;
             let name = match name.strip_prefix('#') {
@@ -125,6 +132,10 @@ impl Tool {
                 };
             }
             Ok(match test.attribute("value") {
+                Some(value) if self == Self::Crm => {
+                    check_crm_rule_value(test, value)?;
+                    format!("{name} {operation} {}", self.quote(test, value)?)
+                }
                 Some(value) => format!("{name} {operation} {}", self.quote(test, value)?),
                 None => format!("{operation} {name}"),
             })
@@ -196,6 +207,55 @@ impl Tool {
         let devices = devices.filter(|device| !device.is_empty());
         devices.map(|device| self.quote(level, device)).collect()
     }
+}
+
+/// Returns a date expression in the syntax of crm, such as `date spec hours=9-16`.
+fn crm_date(date: Element<'_>) -> Result<String> {
+    const PARTS: [&str; 7] = [
+        "hours",
+        "monthdays",
+        "weekdays",
+        "months",
+        "weeks",
+        "years",
+        "weekyears",
+    ];
+    date.allow_only(&["operation", "start", "end"], &["date_spec", "duration"])?;
+    let mut fields = Tool::Crm.options(date, &["operation"])?;
+    for parts in date.children() {
+        parts.allow_only(&PARTS, &[])?;
+        fields.extend(Tool::Crm.options(parts, &[])?);
+    }
+    match (date.required("operation")?, fields.len()) {
+        ("lt", 1) => Ok(format!("date lt {}", Tool::Crm.word(date, "end")?)),
+        ("gt", 1) => Ok(format!("date gt {}", Tool::Crm.word(date, "start")?)),
+        ("in_range", 2..) => Ok(format!("date in {}", fields.join(" "))),
+        ("date_spec", 1..) => Ok(format!("date spec {}", fields.join(" "))),
+        _ => Err(date.inexpressible("the dates")),
+    }
+}
+
+/// Returns whether crmsh can read a value again. It prints and parses each object that it loads, and escapes quotes but
+/// not backslashes then.
+pub(in crate::change) fn survives_quoting(text: &str) -> bool {
+    let mut parts = text.split('"');
+    parts.all(|part| (part.len() - part.trim_end_matches('\\').len()) % 2 == 0)
+}
+
+/// Quotes a text that crmsh prints without quotes, such as the pattern of a location.
+pub(in crate::change) fn bare_crm_word(element: Element<'_>, text: &str) -> Result<String> {
+    if text.is_empty() || text.contains(|c: char| c.is_whitespace() || "\"'".contains(c)) {
+        return Err(element.inexpressible("a value that is empty or has a space or quote,"));
+    }
+    Tool::Crm.quote(element, text)
+}
+
+/// Fails for the value of an expression that crmsh cannot read again. `param{NAME}` would name a parameter.
+pub(in crate::change) fn check_crm_rule_value(expression: Element<'_>, value: &str) -> Result<()> {
+    if value.contains(['{', '}']) {
+        return Err(expression.inexpressible("a value with a brace,"));
+    }
+    bare_crm_word(expression, value).map(drop)
 }
 
 /// Returns the operations of a resource. Fails if an `operations` element is a reference.

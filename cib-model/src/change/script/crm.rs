@@ -1,4 +1,4 @@
-//! Writes definitions for `crm configure load update`, which applies them atomically.
+//! Writes definitions for `crm configure load update`, which applies them atomically if it can read all of them.
 //!
 //! A definition replaces the object with the same id, so it must be complete. Options are merged, and nothing is ever
 //! removed. (Tested with crmsh 4.4.1.)

@@ -1,19 +1,27 @@
 //! Writes the crm commands for the edits of a plan. Where crm has none, such as for removing an option, cibadmin steps in.
 
+use super::cibadmin::{add_setting, xml_lines};
 use super::edits::{Difference, Edit, changed_settings, has_other_attributes};
+use super::pcs::is_device;
 use crate::change::crm::quote_word;
 use crate::change::definition::crm::definition;
 use crate::change::definition::members;
 use crate::change::definition::words::Tool::Crm;
-use crate::change::definition::words::{Result, is_crm_id, operations};
+use crate::change::definition::words::{
+    Result, bare_crm_word, check_crm_rule_value, is_crm_id, operations, survives_quoting,
+};
 use crate::change::pacemaker::{cibadmin_delete, cibadmin_modify};
-use crate::change::patch::copy_subtree;
 use crate::change::{Element, ElementPair};
-use crate::cib::RawElement;
+use crate::secrets::has_secret;
 use crate::text::shell_word;
 
 pub(crate) fn commands(edit: &Edit<'_>, difference: &Difference<'_>) -> Result<Vec<String>> {
     let words = match *edit {
+        // crm refuses a configuration without a fence device, also in a file.
+        Edit::Remove(old) if is_device(old) && !difference.keeps_device() => {
+            let id = shell_word(old.required("id")?);
+            return Ok(vec![format!("crm --force configure delete {id}")]);
+        }
         Edit::Remove(old) => vec!["delete", old.id().unwrap_or("fencing_topology")],
         Edit::Create(new) if matches!(new.tag(), "group" | "clone" | "master") => {
             let keyword = if new.tag() == "master" {
@@ -52,26 +60,36 @@ fn load(definition: &str) -> String {
 
 /// Returns the definition of a new object, as XML if the writer has no other syntax for it.
 fn new_definition(new: Element<'_>) -> Result<String> {
-    let written = match new.tag() {
-        "primitive" | "fencing-topology" => return definition(new, false),
-        "tag" => {
-            return Ok(format!(
-                "tag {} {}\n",
-                Crm.word(new, "id")?,
-                Crm.child_ids(new)?
-            ));
+    match new.tag() {
+        "primitive" | "template" | "fencing-topology" => definition(new, false),
+        "tag" => Ok(format!(
+            "tag {} {}\n",
+            Crm.word(new, "id")?,
+            Crm.child_ids(new)?
+        )),
+        "rsc_location" | "rsc_colocation" | "rsc_order" | "rsc_ticket" | "alert" => {
+            definition(new, false).or_else(|_| {
+                check_values(new)?;
+                Ok(format!("xml {}\n", xml_lines(new).join(" \\\n  ")))
+            })
         }
-        "rsc_location" | "rsc_colocation" | "rsc_order" => definition(new, false).ok(),
-        "rsc_ticket" | "alert" => None,
-        _ => return Err(ElementPair::new(None, Some(new)).inexpressible()),
-    };
-    Ok(written.unwrap_or_else(|| {
-        let xml = RawElement {
-            nodes: copy_subtree(0, new).collect(),
+        _ => Err(ElementPair::new(None, Some(new)).inexpressible()),
+    }
+}
+
+/// Fails if an element has a value that crmsh cannot read again, even if it gets it as XML.
+fn check_values(element: Element<'_>) -> Result<()> {
+    for (name, value) in element.attributes() {
+        Crm.quote(element, value)?;
+        match (element.tag(), name) {
+            ("expression", "value") => check_crm_rule_value(element, value)?,
+            (_, "rsc-pattern") => drop(bare_crm_word(element, value)?),
+            // crmsh splits XML into words, and joins them with one space.
+            _ if value.contains("  ") => return Err(element.inexpressible("two spaces in a row,")),
+            _ => {}
         }
-        .to_xml();
-        format!("xml {}\n", xml.trim_end().replace('\n', " \\\n"))
-    }))
+    }
+    element.children().try_for_each(check_values)
 }
 
 /// Changes single values if possible, because a new definition repeats all others.
@@ -80,22 +98,44 @@ fn update(pair: ElementPair<'_>, difference: &Difference<'_>) -> Result<Vec<Stri
     let mut commands = Vec::new();
     for set in changed_settings(pair) {
         for setting in set.changed_children() {
-            commands.push(match setting.tag() {
+            let command = match setting.tag() {
                 "op" => operation_command(owner, setting),
                 "nvpair" => {
                     value_command(owner, set, setting, difference).or_else(|| cibadmin(setting))
                 }
                 _ => None,
-            });
+            };
+            commands.push(command.or_else(|| addition(owner, set, setting)));
         }
     }
     match commands.into_iter().collect() {
         Some(commands) if !has_other_attributes(pair) => Ok(commands),
-        _ if matches!(owner.tag(), "primitive" | "group" | "clone" | "master") => {
+        _ if matches!(
+            owner.tag(),
+            "primitive" | "template" | "group" | "clone" | "master"
+        ) =>
+        {
             Ok(vec![load(&definition(owner, false)?)])
         }
         _ => Err(pair.inexpressible()),
     }
+}
+
+/// Adds a setting with cibadmin if the resource has a secret, which a new definition would repeat.
+fn addition(owner: Element<'_>, list: ElementPair<'_>, setting: ElementPair<'_>) -> Option<String> {
+    let mut pairs = owner
+        .children()
+        .flat_map(|set| set.children_named("nvpair"));
+    let is_secret = |pair: Element<'_>| {
+        let [name, value] = ["name", "value"].map(|it| pair.attribute(it).unwrap_or_default());
+        has_secret(name, value)
+    };
+    let new = setting.after.filter(|_| setting.before.is_none())?;
+    list.allow_only(&[], &["nvpair", "op"]).ok()?;
+    check_values(new).ok()?;
+    pairs
+        .any(is_secret)
+        .then(|| add_setting(owner, list, new))?
 }
 
 fn value_command(
@@ -182,6 +222,7 @@ fn operation_command(owner: Element<'_>, pair: ElementPair<'_>) -> Option<String
 fn cibadmin(pair: ElementPair<'_>) -> Option<String> {
     let old = pair.before?;
     match pair.after {
+        Some(new) if !new.attributes().all(|(_, value)| survives_quoting(value)) => None,
         Some(_) => cibadmin_modify(old.tag(), old.id()?, &new_attributes(pair)?),
         None => cibadmin_delete(old.tag(), old.id()?),
     }

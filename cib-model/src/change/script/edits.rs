@@ -3,6 +3,7 @@
 //! The tools have side effects: a new clone, for example, takes over the constraints of its member. The caller therefore
 //! replays the edits of each phase, and compares again for the next.
 
+use super::pcs::is_device;
 use crate::change::definition::members;
 use crate::change::definition::words::Tool;
 use crate::change::{Element, ElementPair};
@@ -143,13 +144,7 @@ impl<'t> Difference<'t> {
             Phase::RemoveConstraints => self.remove_constraints(),
             Phase::Unclone => self.removals(&["clone", "master"]),
             Phase::Ungroup => self.ungroup(),
-            Phase::Replace => {
-                const TAGS: [&str; 3] = ["template", "primitive", "bundle"];
-                self.removals(&TAGS)
-                    .into_iter()
-                    .chain(self.creations(&TAGS))
-                    .collect()
-            }
+            Phase::Replace => self.replace(),
             Phase::Group => self.group(),
             Phase::Clone => self.creations(&["clone", "master"]),
             Phase::Update => self.updates(),
@@ -163,6 +158,50 @@ impl<'t> Difference<'t> {
                     .collect()
             }
         }
+    }
+
+    /// Removes resources, then creates the new ones, which can have their ids and unique parameters. A fence device
+    /// without such a conflict is created first, because crm, and pcs 0.11.10 and later, refuse to delete the last one.
+    fn replace(&self) -> Vec<Edit<'t>> {
+        const TAGS: [&str; 3] = ["template", "primitive", "bundle"];
+        let (mut first, last): (Vec<_>, Vec<_>) = self
+            .creations(&TAGS)
+            .into_iter()
+            .partition(|edit| matches!(edit, Edit::Create(new) if self.is_created_first(*new)));
+        first.extend(self.removals(&TAGS));
+        first.extend(last);
+        first
+    }
+
+    fn is_created_first(&self, new: Element<'_>) -> bool {
+        let mut old = self.old.all.iter();
+        is_device(new)
+            && old.all(|old| id(*old) != id(new) && old.attribute("type") != new.attribute("type"))
+    }
+
+    /// Returns whether an enabled fence device exists at all times.
+    pub(super) fn keeps_device(&self) -> bool {
+        let is_enabled = |device: Element<'_>| {
+            let mut pairs = device
+                .children_named("meta_attributes")
+                .flat_map(Element::children);
+            pairs.all(|pair| pair.attribute("value") != Some("Stopped"))
+        };
+        let devices = self.new.all.iter().copied().filter(|it| is_device(*it));
+        let mut present = devices.filter_map(|new| {
+            self.old
+                .counterpart(new)
+                .or_else(|| self.is_created_first(new).then_some(new))
+        });
+        present.any(is_enabled)
+    }
+
+    /// Returns whether an id names a resource afterwards, and not a tag or template.
+    pub(super) fn is_resource(&self, id: &str) -> bool {
+        self.new
+            .by_id
+            .get(id)
+            .is_some_and(|it| it.tag() != "template")
     }
 
     /// Returns the objects of a section that differ. For crm, all fencing levels are one object.

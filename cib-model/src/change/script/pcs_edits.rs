@@ -1,5 +1,6 @@
 //! Writes the pcs commands for the edits of a plan. `$force` marks those that validate names and values.
 
+use super::cibadmin::create_constraint;
 use super::edits::{Difference, Edit, changed_settings, has_other_attributes, references};
 use super::pcs::{
     add_location, changed_values, delete_level, first_operation, is_device, line, update_primitive,
@@ -13,15 +14,21 @@ use crate::text::shell_word;
 
 pub(crate) fn commands(edit: &Edit<'_>, difference: &Difference<'_>) -> Result<Vec<String>> {
     let commands = match *edit {
+        // pcs refuses to delete the last fence device, also in a file.
+        Edit::Remove(old) if is_device(old) && !difference.keeps_device() => {
+            vec![format!("--force {}", remove(old)?)]
+        }
         Edit::Remove(old) => vec![remove(old)?],
         Edit::Create(new) if new.tag().starts_with("rsc_") => {
+            // pcs accepts neither a tag nor a template in a constraint.
+            let has_resources = references(new).all(|name| difference.is_resource(name));
+            let Some(command) = constraint(new).ok().filter(|_| has_resources) else {
+                return Ok(vec![create_constraint(new)]);
+            };
             // pcs refuses a constraint on a resource inside a clone.
             let is_inside = references(new).any(|name| difference.new.is_cloned(name));
-            vec![format!(
-                "{} {}",
-                if is_inside { "--force" } else { "$force" },
-                constraint(new)?
-            )]
+            let force = if is_inside { "--force" } else { "$force" };
+            vec![format!("{force} {command}")]
         }
         Edit::Create(new) => create(new)?,
         Edit::Rename { .. } => Vec::new(),
@@ -46,25 +53,29 @@ pub(crate) fn commands(edit: &Edit<'_>, difference: &Difference<'_>) -> Result<V
         }
         Edit::Update(pair) => update(pair)?,
     };
-    Ok(commands
-        .iter()
-        .map(|command| {
-            let validates = [
-                "resource create",
-                "resource update",
-                "stonith create",
-                "stonith update",
-                "stonith level add",
-                "property",
-            ];
-            let force = if validates.iter().any(|start| command.starts_with(start)) {
-                "$force "
-            } else {
-                ""
-            };
-            format!("pcs {force}{}", command.trim_end())
-        })
-        .collect())
+    let line = |command: &String| format!("pcs {}{}", force_option(command), command.trim_end());
+    Ok(commands.iter().map(line).collect())
+}
+
+fn force_option(command: &str) -> &'static str {
+    const VALIDATING: [&str; 6] = [
+        "resource create",
+        "resource update",
+        "stonith create",
+        "stonith update",
+        "stonith level add",
+        "property",
+    ];
+    // pcs wants `pcs cluster node add-remote` or `add-guest` for these, which also set up the other machine.
+    let defines_node =
+        command.contains(" ocf:pacemaker:remote") || command.contains(" remote-node=");
+    if defines_node && command.starts_with("resource ") {
+        "--force "
+    } else if VALIDATING.iter().any(|start| command.starts_with(start)) {
+        "$force "
+    } else {
+        ""
+    }
 }
 
 fn remove(old: Element<'_>) -> Result<String> {

@@ -35,6 +35,7 @@ impl<'c> Builder<'_, 'c> {
                             span: object.span,
                             is_secret: false,
                             is_default: false,
+                            is_detail: false,
                             is_masked: false,
                         };
                         object
@@ -125,7 +126,7 @@ impl<'c> Builder<'_, 'c> {
         object
     }
 
-    /// Builds a group, clone or bundle. Its parameters count as those of its primitives.
+    /// Builds a group, clone or bundle. Its primitives have its parameters too.
     fn container(
         &self,
         kind: ObjectKind,
@@ -138,6 +139,13 @@ impl<'c> Builder<'_, 'c> {
         object.define("members", object.summary.clone(), object.span);
         object.define_attribute("description", description);
         self.add_sets(&mut object, PropertyKind::Meta, resource.meta_attributes());
+        let parameters = match resource.element {
+            ResourceElement::Group(group) => &group.instance_attributes[..],
+            ResourceElement::Clone { clone, .. } => &clone.instance_attributes,
+            ResourceElement::Bundle(bundle) => &bundle.instance_attributes,
+            ResourceElement::Primitive(_) => &[],
+        };
+        self.add_sets(&mut object, PropertyKind::Parameter, parameters);
         object
     }
 
@@ -164,6 +172,7 @@ impl<'c> Builder<'_, 'c> {
                 text: format!("{}; {}", one.text, other.text),
                 is_secret: one.is_secret || other.is_secret,
                 is_default: false,
+                is_detail: false,
                 is_masked: one.is_masked || other.is_masked,
                 span: one.span,
             });
@@ -212,6 +221,7 @@ impl<'c> Builder<'_, 'c> {
             span: operation.place.tag,
             is_secret: sets.properties.values().any(|it| it.is_secret),
             is_default: false,
+            is_detail: false,
             is_masked: sets.properties.values().any(|it| it.is_masked),
         }
     }

@@ -53,6 +53,7 @@ impl<'c> Builder<'_, 'c> {
                     .clone()
                     .any(|it| has_secret(name, it.value.as_str()) || it.is_hidden()),
                 is_default: false,
+                is_detail: false,
                 is_masked: settings.any(|it| it.is_hidden() && it.value.as_str() != "lrm://"),
                 text,
             };

@@ -1,5 +1,7 @@
 //! Applies plans to files with the real cibadmin, pcs and crm.
 
+mod tools;
+
 use std::collections::BTreeMap;
 use std::{env, fs};
 
@@ -17,20 +19,24 @@ use crate::random::Random;
 
 const FORMATS: [PlanFormat; 3] = [PlanFormat::Patch, PlanFormat::Pcs, PlanFormat::Crm];
 
+/// Prepares to run the script of a plan on a file.
+fn script(plan: &str, file: &CibFile) -> Invocation {
+    let test = env::current_exe().unwrap();
+    let programs = test.ancestors().nth(2).unwrap().display();
+    Invocation::new("unshare")
+        .args(["--net", "sh", "-c", plan, "plan"])
+        .env("PATH", format!("{programs}:{SEARCH_PATH}"))
+        .env("CIB_file", file.path())
+}
+
 /// Applies a plan, and returns the new CIB or the messages of the tool.
 fn apply(old: &str, plan: &Plan, format: PlanFormat) -> Result<String, String> {
     let file = CibFile::with(old.as_bytes()).unwrap();
     let ran = if format == PlanFormat::Patch {
         file.cibadmin(&["--patch", "--xml-pipe"], &*plan.text)
     } else {
-        let test = env::current_exe().unwrap();
-        let programs = test.ancestors().nth(2).unwrap().display();
         // Many agents of the corpus are not installed.
-        Invocation::new("unshare")
-            .args(["--net", "sh", "-c", &plan.text, "plan", "--force"])
-            .env("PATH", format!("{programs}:{SEARCH_PATH}"))
-            .env("CIB_file", file.path())
-            .run()
+        script(&plan.text, &file).arg("--force").run()
     };
     let ran = ran.unwrap();
     if ran.code == 0 {
