@@ -273,6 +273,9 @@ struct Secrets {
     settings_containing: Vec<String>,
     options: Vec<(String, String)>,
     logins: Vec<(String, String, String)>,
+    connectors: Vec<String>,
+    phrases: Vec<String>,
+    printers: Vec<String>,
     schemes: Vec<String>,
     shown: Vec<String>,
 }
@@ -634,6 +637,9 @@ fn write_secrets(code: &mut String) -> Result<(), Box<dyn Error>> {
         ("SECRET_EXCEPTIONS", secrets.except),
         ("SECRET_SETTINGS", secrets.settings),
         ("SECRET_SETTING_PARTS", secrets.settings_containing),
+        ("LOGIN_CONNECTORS", secrets.connectors),
+        ("PASSWORD_PHRASES", secrets.phrases),
+        ("PASSWORD_PRINTERS", secrets.printers),
         ("AUTHORIZATION_SCHEMES", secrets.schemes),
         ("SHOWN_IN_DOMAINS", secrets.shown),
     ] {

@@ -21,6 +21,7 @@ use archive::ArchiveKind;
 use cib_model::SourceFile;
 use cib_model::host::HostFileKind;
 use cib_model::input::{FileKind, OtherFormat, SourceError, Translation};
+use cib_model::internal::is_program_source;
 use cib_model::text::limits;
 use cib_model::xml::XmlRecovery;
 pub(crate) use note::Note;
@@ -160,6 +161,10 @@ pub(crate) fn validate(source: SourceFile) -> Result<SourceFile, InputRejection>
     let name = plain(source.name()).into_owned();
     if reports::is_report(&source) {
         return Err(InputRejection::Report { name });
+    }
+    if is_program_source(&source) {
+        let reason = "this is program source, which cib-lint does not read".to_owned();
+        return Err(InputRejection::Foreign { name, reason });
     }
     if is_cluster_file(&source) || Translation::reads(&source) {
         return Ok(source);

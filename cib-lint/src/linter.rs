@@ -34,6 +34,7 @@ use std::collections::BTreeMap;
 
 use cib_model::SourceFile;
 use cib_model::input::{FileId, FileKind};
+use cib_model::internal::Play;
 use cib_model::secrets::Secrets;
 use cib_rules::Rule;
 use cib_rules::finding::Finding;
@@ -121,32 +122,50 @@ impl Linter {
     ///
     /// Accepted findings are left out; [`review`](Self::review) returns them too.
     pub fn lint_cluster(&self, sources: &[SourceFile]) -> Report {
-        let mut review = self.filter(self.lint_unfiltered(sources, Wanted::default()), sources);
-        review.add_previews(self.previews(&review, 0, sources));
+        let mut review = self.filter(
+            self.lint_unfiltered(sources, None, Wanted::default()),
+            sources,
+            None,
+        );
+        review.add_previews(self.previews(&review, 0, sources, None));
         review.report
     }
 
     /// Lints the files of one cluster like [`lint_cluster`](Self::lint_cluster), and also returns the findings accepted
     /// by [`Config::allows`] or by comments in the files.
     pub fn review(&self, sources: &[SourceFile]) -> Review {
-        let mut review = self.review_before_previews(sources);
-        review.add_previews(self.previews(&review, 0, sources));
+        self.review_with_play(sources, None)
+    }
+
+    /// Like [`Self::review`]. With a play, the only source is its joined text.
+    pub(crate) fn review_with_play(&self, sources: &[SourceFile], play: Option<&Play>) -> Review {
+        let mut review = self.review_before_previews(sources, play);
+        review.add_previews(self.previews(&review, 0, sources, play));
         review
     }
 
     /// Like [`review`](Self::review), for callers that apply a baseline before they ask for [`previews`](Self::previews).
-    pub(crate) fn review_before_previews(&self, sources: &[SourceFile]) -> Review {
+    pub(crate) fn review_before_previews(
+        &self,
+        sources: &[SourceFile],
+        play: Option<&Play>,
+    ) -> Review {
         /// Up to this size, even a brief report says which findings follow from others.
         const SMALL: usize = 1 << 17;
         let wanted = Wanted {
             causes: !self.is_brief || sources.iter().all(|source| source.text().len() <= SMALL),
             core_checks: true,
         };
-        self.filter(self.lint_unfiltered(sources, wanted), sources)
+        self.filter(self.lint_unfiltered(sources, play, wanted), sources, play)
     }
 
     /// Returns all findings, accepted or not, and the record of what was not checked.
-    fn lint_unfiltered(&self, sources: &[SourceFile], wanted: Wanted) -> Review {
+    fn lint_unfiltered(
+        &self,
+        sources: &[SourceFile],
+        play: Option<&Play>,
+        wanted: Wanted,
+    ) -> Review {
         let is_cib = |at: &usize| FileKind::is_read_as_cib(&sources[*at]);
         let (cibs, others): (Vec<_>, Vec<_>) = (0..sources.len()).partition(is_cib);
         let main_file = match cibs[..] {
@@ -162,7 +181,7 @@ impl Linter {
                 findings: Vec::new(),
             });
         }
-        let related = RelatedFiles::read(sources);
+        let related = RelatedFiles::with_play(sources, play);
         let secrets = Secrets::of(sources);
         let none = RelatedFiles::default();
         let mut clusters = Vec::new();

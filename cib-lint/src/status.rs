@@ -132,7 +132,7 @@ impl StatusOptions {
 pub enum StatusError {
     /// The CIB has no status section, or an empty one.
     #[error(
-        "{0} has no status section; on a cluster node, run `cib-lint status --live`, or save `cibadmin --query >cib.xml`"
+        "{0} has no status section in XML; on a cluster node, run `cib-lint status --live`, or save `cibadmin --query >cib.xml`"
     )]
     NoStatus(String),
     /// The CIB lacks a part of the configuration.

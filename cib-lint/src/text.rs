@@ -3,6 +3,7 @@
 #[cfg(feature = "html")]
 pub(crate) mod html;
 pub(crate) mod markdown;
+pub(crate) mod mask;
 pub(crate) mod phrases;
 pub(crate) mod sanitize;
 pub(crate) mod stable_hash;

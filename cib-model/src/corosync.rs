@@ -295,7 +295,9 @@ impl Entry<'_> {
 
     /// Returns whether the value was masked with `***` before the file was shared, or is a placeholder.
     pub fn is_hidden(&self) -> bool {
-        self.value.starts_with("***") || placeholder::is_unknown(self.value)
+        self.value.starts_with("***")
+            || placeholder::is_unknown(self.value)
+            || placeholder::is_redacted(self.value)
     }
 }
 

@@ -89,7 +89,8 @@ pub use requirements::{AgentRequirement, Demand, ParameterType, needs_notify};
 pub(crate) use requirements::{Within, requirements_of};
 pub use secrets::is_secret;
 pub(crate) use secrets::{
-    PasswordOption, is_password_as_command, is_secret_setting, password_options,
+    PasswordOption, is_login_connector, is_password_as_command, is_secret_setting,
+    password_in_script, password_options, password_phrases, printed_text,
     strip_authorization_scheme,
 };
 pub use timeouts::{Harm, Inequality, Timer, inequalities};

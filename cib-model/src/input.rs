@@ -49,7 +49,7 @@ mod pcs;
 #[cfg(feature = "readers")]
 mod script;
 #[cfg(feature = "readers")]
-mod shell;
+pub(crate) mod shell;
 #[cfg(feature = "readers")]
 mod skipped;
 #[cfg(feature = "readers")]
@@ -68,8 +68,6 @@ pub use decode::{EncodingError, SourceError, read_limited};
 pub use detect::FileKind;
 #[cfg(feature = "readers")]
 pub use detect::other_formats::OtherFormat;
-#[cfg(feature = "readers")]
-pub(crate) use document::play::Play;
 pub use host_files::{DrbdResource, HostFiles, OnHost, Unit};
 #[cfg(feature = "readers")]
 pub(crate) use script::{Cleanup, Environment, MAX_STEPS, Operation, Places, Step};

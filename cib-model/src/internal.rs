@@ -34,7 +34,9 @@ pub use crate::cluster::platform::tool_releases;
 pub use crate::cluster::plug_defect::{PlugDefect, plug_defect};
 pub use crate::cluster::recorded_failures::ignored_failures;
 pub use crate::cluster::replication::{broken_replication, doubtful_drbd_score};
-pub use crate::cluster::shipping::{MissingAgent, missing_agent, missing_cluster_glue};
+pub use crate::cluster::shipping::{
+    MissingAgent, missing_agent, missing_cluster_glue, unlisted_agents,
+};
 pub use crate::cluster::status::fencing_history::{FencingResult, fencing_results};
 pub use crate::cluster::tickets::is_held_by_other_site;
 pub use crate::corosync::quorum::heuristics_commands;
@@ -61,15 +63,29 @@ pub use crate::facts::synonyms::parameter_synonyms;
 pub use crate::host::disk_name::DiskName;
 pub use crate::input::companions::GENERATED_COROSYNC;
 #[cfg(feature = "readers")]
-pub use crate::input::document::play::Play;
-#[cfg(feature = "readers")]
 pub use crate::input::translation::{
     Mistake, acts_on_cluster,
     generated::{GeneratedFiles, generated_files},
-    lacks_backslash, mistakes, operations, sets_up_cluster, unsupported_commands,
+    lacks_backslash, mistakes, operations, sets_up_cluster, translate, unsupported_commands,
+};
+#[cfg(feature = "readers")]
+pub use crate::input::{
+    comments::comments_of,
+    companions::add_embedded_files,
+    detect::other_formats::status_line,
+    document::format::is_program_source,
+    document::play::{
+        Play,
+        doubt::{Doubt, DoubtCause},
+        repository::{Repository, RepositoryEntry},
+    },
+    shell::prompt::has_prompt,
 };
 pub use crate::resolved::sbd::sbd_values;
 pub use crate::secrets::exit_reasons::{mask_log_message, secret_values, without_secrets};
+#[cfg(feature = "readers")]
+pub use crate::secrets::hidden::hide_by_translation;
 pub use crate::secrets::hidden::part_of;
 pub use crate::text::suggest::suggest_name;
+pub use crate::value::placeholder::is_omission;
 pub use crate::xml::recovery::without_surrounding_text;

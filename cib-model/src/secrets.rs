@@ -20,6 +20,7 @@ pub(crate) mod hidden;
 mod host;
 mod keywords;
 mod lines;
+mod logins;
 mod messages;
 mod misplaced;
 mod prefilter;
@@ -94,7 +95,7 @@ fn password_in_value(value: &str, closed: bool) -> Option<Range<usize>> {
 /// ```
 pub fn has_secret(name: &str, value: &str) -> bool {
     facts::is_secret(name)
-        || facts::is_password_as_command(name, value)
+        || facts::password_in_script(name, value).is_some()
         || password_in_value(value, true).is_some()
 }
 

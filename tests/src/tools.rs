@@ -58,6 +58,8 @@ pub enum Tool {
     Pcs,
     /// drbdadm, which reads the configuration of DRBD.
     Drbdadm,
+    /// `ansible-playbook` and `ansible-inventory`.
+    Ansible,
     /// The fence agents whose parameters crmsh and pcs check, detected by the presence of `fence_virsh`.
     FenceVirsh,
     /// The fence agents for guests, which are in a separate package.
@@ -119,6 +121,7 @@ impl Tool {
             Self::Crm => "crm",
             Self::Pcs => "pcs",
             Self::Drbdadm => "drbdadm",
+            Self::Ansible => "ansible-playbook",
             Self::FenceVirsh => "fence_virsh",
             Self::FenceXvm => "fence_xvm",
             Self::FenceVirtd => "fence_virtd",
@@ -163,6 +166,7 @@ impl Tool {
             Self::Crm => "crmsh",
             Self::Pcs => "pcs",
             Self::Drbdadm => "drbd-utils",
+            Self::Ansible => "ansible-core",
             Self::FenceVirsh => "fence-agents",
             Self::FenceXvm => "fence-virt",
             Self::FenceVirtd => "fence-virtd",

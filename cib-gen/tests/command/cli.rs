@@ -326,7 +326,7 @@ fn diff_shows_changes_and_redacts_secrets() {
         diff.contains("\n+      <primitive id=\"fence-a\""),
         "{diff}"
     );
-    assert!(diff.contains("name=\"passwd\" value=\"*******\""), "{diff}");
+    assert!(diff.contains("name=\"passwd\" value=\"****\""), "{diff}");
     assert!(
         !diff.contains("hunter2") && !diff.contains("num_updates"),
         "{diff}"

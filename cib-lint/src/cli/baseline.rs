@@ -170,15 +170,16 @@ fn from_configuration(
         current.iter().partition(|it| FileKind::is_read_as_cib(it));
     let is_one_cluster = cibs.len() == 1 && inputs.clusters.len() == 1;
     let (mut all, linter) = (Review::default(), scope.linter.without_previews());
-    for cluster in inputs.clusters {
+    for mut cluster in inputs.clusters {
+        let play = cluster.first_mut().and_then(|read| read.play.take());
         let mut sources: Vec<_> = cluster.into_iter().map(|read| read.source).collect();
         let own = sources.len();
         // If the baseline is a lone CIB, lint it together with the current related files. Findings in those files may
         // be new, so they are left out of the baseline.
-        if is_one_cluster && own == 1 {
+        if is_one_cluster && own == 1 && play.is_none() {
             sources.extend(related.iter().map(|it| it.with_text(it.text())));
         }
-        let mut review = linter.review(&sources);
+        let mut review = linter.review_with_play(&sources, play.as_ref());
         review.report.files.truncate(own);
         review.origins.truncate(own);
         all.append(review);

@@ -11,6 +11,7 @@ pub(super) mod logs;
 mod named;
 mod node_folders;
 pub(super) mod plays;
+mod repository;
 mod search;
 pub(super) mod series;
 pub(super) mod this_node;
@@ -21,6 +22,7 @@ use std::path::{Path, PathBuf};
 
 use archive::Archive;
 use cib_model::SourceFile;
+use cib_model::internal::Play;
 pub(super) use clusters::{Inputs, read, read_all, read_bytes};
 use found::FoundFile;
 
@@ -49,6 +51,8 @@ pub(super) struct InputFile {
     pub(super) source: SourceFile,
     /// The file, folder or archive where the search for `cib-lint.toml` starts.
     pub(super) origin: PathBuf,
+    /// Set if the source joins the files of an Ansible playbook or role.
+    pub(super) play: Option<Play>,
 }
 
 /// The reason why an input cannot be linted.
@@ -90,7 +94,7 @@ pub(super) fn is_relevant(path: &Path) -> bool {
         .and_then(|bytes| FoundFile::new(path, bytes))
     {
         Ok(FoundFile::Report) => false,
-        Ok(FoundFile::Other | FoundFile::Program) => {
+        Ok(FoundFile::Other | FoundFile::Program | FoundFile::Status) => {
             is_named_so || Archive::from_file(path).is_some()
         }
         Ok(
@@ -125,6 +129,7 @@ impl Input {
             origin: self.path().unwrap_or(Path::new(".")).to_owned(),
             input: self,
             source,
+            play: None,
         })
     }
 

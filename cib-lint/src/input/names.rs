@@ -82,7 +82,14 @@ pub(crate) fn is_named_like_cib(path: &Path) -> bool {
         let word = word.trim_matches(|c: char| c.is_ascii_digit());
         word.starts_with("cib") || word.ends_with("cib")
     };
-    let is_named = words.iter().any(is_cib) && words.iter().any(|word| FORMATS.contains(word));
+    // In `parse_cib_xml.py`, `xml` is only a word.
+    let extensions = name
+        .split_once('.')
+        .map_or(&*name, |(_, extensions)| extensions);
+    let has_format = self::words(extensions)
+        .iter()
+        .any(|word| FORMATS.contains(word));
+    let is_named = words.iter().any(is_cib) && has_format;
     (is_named || is_scheduler_input(path)) && !is_sidecar(path)
 }
 
@@ -193,6 +200,8 @@ mod tests {
             "mysql.cnf",
             "recibo.xml",
             "cib.sh",
+            "parse_cib_xml.pyc",
+            "cib-xml.md",
             "cib.txt",
             "cib-7.raw.sig",
             "cib.xml.sig",

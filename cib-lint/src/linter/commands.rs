@@ -1,7 +1,9 @@
 //! Checks the commands of a script themselves, apart from the configuration that they build.
 
 use cib_model::input::{Companions, Translation};
-use cib_model::internal::{Mistake, ToolReleases, mistakes, tool_releases, unsupported_commands};
+use cib_model::internal::{
+    Mistake, Play, ToolReleases, mistakes, sets_up_cluster, tool_releases, unsupported_commands,
+};
 use cib_model::{Parsed, SourceFile};
 use cib_rules::reading::{
     CIB_NEVER_PUSHED, CIB_PUSH_STALE, COMMAND_ID_UNKNOWN, COMMAND_UNSUPPORTED,
@@ -11,7 +13,7 @@ use super::diagnostic::Diagnostic;
 use super::read_errors::syntax_finding;
 use super::survey::CibInfo;
 use super::{Diagnostics, Linter};
-use crate::report::not_checked::unjudged;
+use crate::report::not_checked::{plays, unjudged};
 
 impl Linter {
     /// Returns the commands that fail or have no effect, and records those that nothing checks.
@@ -19,15 +21,21 @@ impl Linter {
         &self,
         source: &SourceFile,
         translation: &Translation,
+        play: Option<&Play>,
         parsed: &Parsed<'_>,
         survey: &mut CibInfo,
     ) -> Diagnostics {
-        survey
-            .unjudged
-            .extend(unjudged::operations(source, translation));
-        survey
-            .unjudged
-            .extend(unjudged::bare_setup(source, translation, parsed));
+        let entries = &mut survey.unjudged;
+        match play {
+            Some(play) => entries.extend(plays::entries(source, play, translation)),
+            None => {
+                entries.extend(unjudged::status_text(source));
+                entries.extend(unjudged::operations(source, translation));
+            }
+        }
+        if play.map_or(sets_up_cluster(translation), |play| play.has_setup) {
+            entries.extend(unjudged::bare_setup(source, parsed));
+        }
         let mut findings = self.find_unsupported_commands(translation, parsed);
         for (mistake, error) in mistakes(translation) {
             let rule = match mistake {

@@ -7,11 +7,11 @@ use super::related::{RelatedFiles, map_to_text};
 use super::survey::{CibInfo, Wanted};
 use super::{Config, Diagnostics, Linter, alternatives, continuation, role, threads};
 use crate::linter::selector::is_own_id;
-use crate::report::not_checked::Cause;
+use crate::report::not_checked::{Cause, unjudged};
 use crate::report::suggestion::Document;
 use cib_model::cib::WellFormed;
 use cib_model::input::{FileId, Translation};
-use cib_model::internal::{Play, generated_files};
+use cib_model::internal::{generated_files, has_prompt, translate};
 use cib_model::schema::ValidationReport;
 use cib_model::secrets::Secrets;
 use cib_model::text::Language;
@@ -33,8 +33,7 @@ impl Linter {
     ) -> Vec<Diagnostics> {
         if is_placeholder(source) {
             survey.document = Document::Placeholder;
-        }
-        if let Some(translation) = Translation::of(source) {
+        } else if let Some(translation) = translate(source, related.play) {
             survey.document = Document::Translated;
             return vec![self.lint_translated(source, &translation, related, survey)];
         }
@@ -59,7 +58,7 @@ impl Linter {
                 self.push_if_enabled(&mut findings, reading::FOREIGN_DOCUMENT, finding);
                 findings
             }
-            None => self.lint_recovered(&recovery, related, survey),
+            None => self.lint_recovered(source, &recovery, related, survey),
         }]
     }
 
@@ -98,14 +97,24 @@ impl Linter {
     /// Reports the syntax errors of malformed XML, and lints the configuration that could be recovered.
     fn lint_recovered(
         &self,
+        source: &SourceFile,
         recovery: &XmlRecovery,
         related: &RelatedFiles<'_>,
         survey: &mut CibInfo,
     ) -> Diagnostics {
         survey.document = Document::Recovered;
-        survey.add_syntax_errors(Cause::Syntax, recovery.flaws());
+        // A terminal session is no file for Pacemaker, unless its name says so.
+        let is_session = recovery.rest().is_some() && !source.name().contains(".xml");
+        let (prompts, flaws): (Vec<_>, Vec<_>) = recovery
+            .flaws()
+            .iter()
+            .partition(|flaw| is_session && has_prompt(source.slice(flaw.span)));
+        if !prompts.is_empty() {
+            survey.unjudged.push(unjudged::session(source.name()));
+        }
+        survey.add_syntax_errors(Cause::Syntax, flaws.iter().copied());
         let mut findings = Vec::new();
-        for flaw in recovery.flaws() {
+        for flaw in flaws {
             self.push_if_enabled(&mut findings, reading::XML_SYNTAX, syntax_finding(flaw));
         }
         let Some(rest) = recovery.rest().and_then(|rest| parse(rest).ok()) else {
@@ -158,21 +167,21 @@ impl Linter {
             findings.extend(self.lint_companions(related));
             return findings;
         };
-        findings.extend(self.check_commands(source, translation, &parsed, survey));
+        findings.extend(self.check_commands(source, translation, related.play, &parsed, survey));
         let original = |place| translation.original(place);
         let language = translation.language();
         let completed = related.with_generated(translation);
         let related = completed.as_ref().unwrap_or(related);
         // The next run of Ansible would undo the change of a command.
         survey.omits_commands = self.config.commands.is_none()
-            && (translation.role().is_some() || Play::of(source).is_some());
+            && (translation.role().is_some() || related.play.is_some());
         let mut found = self.lint_derived(&parsed, related, language, survey, original);
         if let Some(variables) = translation.role() {
             for finding in role::ignored_keys(variables) {
                 self.push_if_enabled(&mut findings, reading::ROLE_VARIABLE_IGNORED, finding);
             }
         }
-        if Play::of(source).is_none()
+        if related.play.is_none()
             && let Some((restored, translation)) =
                 continuation::restore_backslashes(source, translation)
             && let Ok(parsed) = translation.parse()

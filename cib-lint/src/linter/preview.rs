@@ -9,7 +9,8 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use cib_model::diff::{Diff, DiffOptions};
-use cib_model::input::{FileKind, Translation};
+use cib_model::input::FileKind;
+use cib_model::internal::{Play, translate};
 use cib_model::secrets::Secrets;
 use cib_model::{Cluster, Parsed, SourceFile, parse};
 use cib_rules::{Safety, Severity};
@@ -102,6 +103,7 @@ impl Linter {
         review: &Review,
         first_file: usize,
         sources: &[SourceFile],
+        play: Option<&Play>,
     ) -> HashMap<FindingId, Preview> {
         let mut previews = HashMap::default();
         if self.previews == Previews::None {
@@ -122,7 +124,10 @@ impl Linter {
         if by_cluster.is_empty() {
             return previews;
         }
-        let (related, none) = (RelatedFiles::read(sources), RelatedFiles::default());
+        let (related, none) = (
+            RelatedFiles::with_play(sources, play),
+            RelatedFiles::default(),
+        );
         let secrets = Secrets::of(sources);
         let has_several_cibs = cibs(sources).nth(1).is_some();
         for (main_file, open) in by_cluster {
@@ -163,7 +168,7 @@ impl Linter {
         proposals.sort_by_cached_key(|(record, Proposal { document, turn, .. })| {
             (*document, turn.0, Reverse(severity(record)), turn.1)
         });
-        let (translation, mut previews) = (Translation::of(source), Vec::new());
+        let (translation, mut previews) = (translate(source, related.play), Vec::new());
         for own in proposals.chunk_by(|one, other| one.1.document == other.1.document) {
             let preview_all = |parsed: &Parsed<'_>, related: &RelatedFiles<'_>, language| {
                 let cluster = self

@@ -1,7 +1,7 @@
 //! Loads a cluster from its files and settings. Every report starts here.
 
 use cib_model::input::{Companions, FileKind, HostFiles, Translation};
-use cib_model::internal::without_surrounding_text;
+use cib_model::internal::{Play, translate, without_surrounding_text};
 use cib_model::secrets::Secrets;
 use cib_model::{Cluster, SourceFile, Span, parse};
 
@@ -29,6 +29,8 @@ pub struct Project<'p> {
     pub source: &'p SourceFile,
     /// The translation of `source`, unless it is XML.
     pub translation: Option<&'p Translation>,
+    /// Whether `source` joins the files of a play, so that its lines mean nothing to the user.
+    is_joined: bool,
 }
 
 /// The reason why a set of files is not exactly one readable cluster.
@@ -66,6 +68,16 @@ impl Project<'_> {
     pub fn load_each<T>(
         sources: &[SourceFile],
         config: &Config,
+        read: impl FnMut(&Project<'_>) -> Option<T>,
+    ) -> Vec<Option<T>> {
+        Self::load_each_with_play(sources, None, config, read)
+    }
+
+    /// Like [`Self::load_each`]. With a play, the only source is its joined text.
+    pub(crate) fn load_each_with_play<T>(
+        sources: &[SourceFile],
+        play: Option<&Play>,
+        config: &Config,
         mut read: impl FnMut(&Project<'_>) -> Option<T>,
     ) -> Vec<Option<T>> {
         let is_one_cluster = cibs(sources).count() == 1;
@@ -73,8 +85,10 @@ impl Project<'_> {
             FileKind::is_read_as_cib(source).then_some(())?;
             let alone = std::slice::from_ref(source);
             let mut loader = Loader::new(if is_one_cluster { sources } else { alone }, config);
-            loader.is_strict = false;
-            loader.load(Translation::of, &mut read).ok()?
+            (loader.is_strict, loader.play) = (false, play);
+            loader
+                .load(|source| translate(source, play), &mut read)
+                .ok()?
         });
         results.collect()
     }
@@ -94,8 +108,7 @@ impl Project<'_> {
         let span = self
             .translation
             .map_or(Some(span), |it| it.original(span))?;
-        (!span.is_none() && cib_model::internal::Play::of(self.source).is_none())
-            .then(|| self.source.position(span.start()).line)
+        (!span.is_none() && !self.is_joined).then(|| self.source.position(span.start()).line)
     }
 }
 
@@ -107,6 +120,7 @@ pub(crate) struct Loader<'l> {
     pub(crate) others: &'l [SourceFile],
     /// Whether a line that cannot be read is an error.
     is_strict: bool,
+    play: Option<&'l Play>,
 }
 
 impl<'l> Loader<'l> {
@@ -116,6 +130,7 @@ impl<'l> Loader<'l> {
             config,
             others: &[],
             is_strict: true,
+            play: None,
         }
     }
 
@@ -129,7 +144,10 @@ impl<'l> Loader<'l> {
             sources, config, ..
         } = *self;
         let source = self.single_cib()?;
-        let (translation, related) = (translate(source), RelatedFiles::read(sources));
+        let (translation, related) = (
+            translate(source),
+            RelatedFiles::with_play(sources, self.play),
+        );
         let translation = translation.as_ref();
         let parsed = translation.map_or_else(|| parse(source), Translation::parse);
         let trimmed = if parsed.is_err() {
@@ -167,6 +185,7 @@ impl<'l> Loader<'l> {
             unread,
             source,
             translation,
+            is_joined: self.play.is_some(),
         }))
     }
 

@@ -1,7 +1,7 @@
 //! Parses the files that accompany a CIB.
 
 use cib_model::input::{Companions, FileId, HostFiles, Translation};
-use cib_model::internal::{GeneratedFiles, generated_files};
+use cib_model::internal::{GeneratedFiles, Play, add_embedded_files, generated_files, translate};
 use cib_model::{SourceFile, Span};
 use cib_rules::Label;
 use cib_rules::finding::Finding;
@@ -12,6 +12,8 @@ pub(super) struct RelatedFiles<'c> {
     pub(super) companions: Companions<'c>,
     pub(super) hosts: HostFiles<'c>,
     sources: &'c [SourceFile],
+    /// The play whose joined text is the only source.
+    pub(super) play: Option<&'c Play>,
 }
 
 impl<'c> RelatedFiles<'c> {
@@ -20,13 +22,31 @@ impl<'c> RelatedFiles<'c> {
             companions: Companions::read(sources),
             hosts: HostFiles::read(sources),
             sources,
+            play: None,
+        }
+    }
+
+    /// Like [`Self::read`]. A play has only the related files that its tasks write.
+    pub(super) fn with_play(sources: &'c [SourceFile], play: Option<&'c Play>) -> Self {
+        let ([source], Some(_)) = (sources, play) else {
+            return Self::read(sources);
+        };
+        let mut companions = Companions::default();
+        if let Some(translation) = translate(source, play) {
+            add_embedded_files(&mut companions, FileId::Companion(0), source, &translation);
+        }
+        Self {
+            companions,
+            hosts: HostFiles::default(),
+            sources,
+            play,
         }
     }
 
     /// Adds the files that the commands or the Ansible role write. Returns `None` if there are none.
     pub(super) fn with_generated(&self, translation: &'c Translation) -> Option<Self> {
         let generated = generated_files(translation)?;
-        let mut files = Self::read(self.sources);
+        let mut files = Self::with_play(self.sources, self.play);
         if let Some(companions) = generated.complete(&files.companions) {
             files.companions = companions;
         }

@@ -129,6 +129,10 @@ impl CibInfo {
             .config
             .target_release()
             .map(|target| RollingUpgrade::of(cluster, companions, target, linter.config.platform));
+        if let Some(platform) = linter.config.platform {
+            self.unjudged
+                .extend(unjudged::unlisted_agents(file, cluster, platform));
+        }
         self.unjudged.extend(unjudged::variables(file, cluster));
         if !linter.is_enabled(ids::RESOURCE_FAILED) {
             let status = unjudged::status(file, cluster, linter.config.now);
@@ -157,9 +161,7 @@ impl CibInfo {
         source: &SourceFile,
         secrets: &Secrets<'_>,
     ) {
-        let mut entries = unjudged::tasks(source);
-        entries.extend(self.entries(source, secrets));
-        for mut entry in entries {
+        for mut entry in self.entries(source, secrets) {
             entry.main_file = Some(main_file);
             review.not_checked.push(entry);
         }

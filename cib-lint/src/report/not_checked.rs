@@ -1,6 +1,7 @@
 //! The record of what was not checked: input that could not be read, and questions that the input does not answer.
 
 pub(crate) mod lines;
+pub(crate) mod plays;
 pub(crate) mod syntax;
 pub(crate) mod unjudged;
 
@@ -73,6 +74,8 @@ pub(crate) enum Topic {
     Operations,
     UnfollowedTasks,
     IdleTasks,
+    Variables,
+    Upgrade,
     Template,
     QuotedFile,
     ShippedAgent,

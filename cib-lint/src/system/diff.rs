@@ -101,7 +101,7 @@ mod tests {
     fn no_secret_is_shown() {
         let secret = "<nvpair name=\"passwd\" value=\"hunter2\"/>\n";
         let diff = unified(&format!("<a/>\n{secret}"), "<a/>\n", false);
-        let hidden = secret.replace("hunter2", "*******");
+        let hidden = secret.replace("hunter2", "****");
         assert!(diff.ends_with(&format!(" <a/>\n-{hidden}")), "{diff}");
     }
 
@@ -109,7 +109,7 @@ mod tests {
     fn shows_changed_secret_as_change() {
         let secret = "<nvpair name=\"passwd\" value=\"hunter2\"/>\n";
         let diff = unified(secret, &secret.replace("hunter2", "hunter3"), false);
-        let hidden = secret.replace("hunter2", "*******");
+        let hidden = secret.replace("hunter2", "****");
         let expected = format!("--- f\n+++ f\n@@ -1 +1 @@\n-{hidden}+{hidden}");
         assert_eq!(diff, expected);
     }
@@ -118,7 +118,7 @@ mod tests {
     fn masks_renamed_secret_on_both_sides() {
         let was = "<nvpair name=\"pin\" value=\"hunter2\"/>\n";
         let is = was.replace("pin", "pid");
-        let both = format!("-{was}+{is}").replace("hunter2", "*******");
+        let both = format!("-{was}+{is}").replace("hunter2", "****");
         assert_eq!(
             unified(was, &is, false),
             format!("--- f\n+++ f\n@@ -1 +1 @@\n{both}")

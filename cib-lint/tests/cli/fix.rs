@@ -132,7 +132,7 @@ fn diff_redacts_secrets_and_writes_nothing() {
      <instance_attributes id=\"f-params\">
 -      <nvpair id=\"f-hosts\" name=\"hostlist\" value=\"node1:vm1 node1:vm1\"/>
 +      <nvpair id=\"f-hosts\" name=\"hostlist\" value=\"node1:vm1\"/>
-       <nvpair id=\"f-passwd\" name=\"passwd\" value=\"*******\"/>
+       <nvpair id=\"f-passwd\" name=\"passwd\" value=\"****\"/>
        <nvpair id=\"f-uri\" name=\"hypervisor_uri\" value=\"kvmhost1\"/>
      </instance_attributes>
 ";

@@ -1,5 +1,12 @@
 //! An Ansible playbook or role is checked as one cluster.
 
+mod ansible;
+mod layout;
+#[path = "../../../tests/tests/pacemaker/random.rs"]
+#[expect(dead_code, reason = "other test programs use the rest")]
+mod random;
+mod variables;
+
 use crate::sandbox::Sandbox;
 
 const TASKS: &str = "\

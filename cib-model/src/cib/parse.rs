@@ -11,8 +11,9 @@ use crate::cib::element::{self, DepthLimit, RawElement};
 use crate::cib::elements::document::{Cib, Configuration};
 use crate::cib::gap::Gap;
 use crate::text::{SourceFile, Span};
+use crate::value::placeholder::is_omission;
 use crate::xml::root::{XPATH_QUERY, is_part};
-use crate::xml::{Content, Document, Root, XmlError, XmlRecovery, recovery};
+use crate::xml::{Content, Document, Node, Root, XmlError, XmlRecovery, recovery};
 
 /// A parsed CIB document.
 #[derive(Debug)]
@@ -145,7 +146,7 @@ impl<'a> WellFormed<'a> {
                 ..Cib::default()
             },
         };
-        if is_excerpt {
+        if is_excerpt || has_omission(node) {
             gaps.extend(Gap::OF_EXCERPT);
         }
         Parsed {
@@ -214,7 +215,7 @@ impl Parsed<'_> {
     /// ```
     pub fn ids(&self) -> BTreeSet<String> {
         let nodes = self.document.root().walk().map(|(_, node)| node);
-        let attributes = nodes.flat_map(crate::xml::Node::attributes);
+        let attributes = nodes.flat_map(Node::attributes);
         let ids = attributes.filter(|attribute| attribute.name == "id");
         ids.map(|id| id.value.into_owned()).collect()
     }
@@ -251,13 +252,13 @@ impl Parsed<'_> {
     pub(crate) fn configured_ids(&self) -> BTreeSet<String> {
         let nodes = self.configured().map(|(_, node)| node);
         let own = nodes.filter(|node| !REFERENCE_ELEMENTS.contains(&node.tag()));
-        let attributes = own.flat_map(crate::xml::Node::attributes);
+        let attributes = own.flat_map(Node::attributes);
         let ids = attributes.filter(|attribute| attribute.name == "id");
         ids.map(|id| id.value.into_owned()).collect()
     }
 
     /// Iterates over all elements outside `<status>` in document order, each with its depth.
-    pub(crate) fn configured(&self) -> impl Iterator<Item = (u32, crate::xml::Node<'_, '_>)> {
+    pub(crate) fn configured(&self) -> impl Iterator<Item = (u32, Node<'_, '_>)> {
         let mut status = None;
         self.document.root().walk().filter(move |(depth, node)| {
             if status.is_some_and(|outer| *depth <= outer) {
@@ -275,11 +276,17 @@ impl Parsed<'_> {
 pub(crate) const REFERENCE_ELEMENTS: [&str; 4] = ["obj_ref", "resource_ref", "role", "role_ref"];
 
 /// Wraps `node` in a default parent element that is not in the source.
-fn wrap_in_parent<'a, E: element::Element<'a>>(node: crate::xml::Node<'_, 'a>) -> E {
+fn wrap_in_parent<'a, E: element::Element<'a>>(node: Node<'_, 'a>) -> E {
     let mut parent = E::default();
     if !parent.take_child(node, DepthLimit::MAX) {
         let unknown = RawElement::read(node);
         parent.extra_mut().elements.push(unknown);
     }
     parent
+}
+
+/// Returns whether a document has a mark such as `...` in place of some elements.
+fn has_omission(root: Node<'_, '_>) -> bool {
+    let mut contents = root.walk().flat_map(|(_, element)| element.content());
+    contents.any(|content| matches!(content, Content::Text(text, _) if is_omission(&text)))
 }

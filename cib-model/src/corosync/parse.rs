@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 
 use super::{CorosyncConf, Entry, Problem, ProblemKind, Section, SectionId};
 use crate::text::{SourceFile, Span};
-use crate::value::placeholder::is_unknown;
+use crate::value::placeholder::{is_omission, is_unknown};
 
 /// Corosync's limits in bytes: for a line without its line ending, and for a dotted name.
 const MAX_LINE_LENGTH: usize = 510;
@@ -19,7 +19,7 @@ const IDENTIFYING_SECTIONS: [&str; 3] = ["totem", "nodelist", "quorum"];
 
 impl<'c> CorosyncConf<'c> {
     /// Parses a `corosync.conf`. Syntax errors are recorded in [`problems`](Self::problems), and parsing continues
-    /// after them.
+    /// after them. A line such as `...` makes the file an [excerpt](Self::is_excerpt).
     pub fn parse(source: &'c SourceFile) -> Self {
         parse(source)
     }
@@ -35,7 +35,7 @@ impl<'c> CorosyncConf<'c> {
             ..Parser::new(source)
         };
         let mut conf = parser.parse_lines(lines);
-        conf.is_excerpt = is_excerpt;
+        conf.is_excerpt |= is_excerpt;
         conf.problems.retain(|_| !is_excerpt);
         conf
     }
@@ -130,6 +130,9 @@ impl<'c> Parser<'c> {
                 self.conf.problems.push(Problem { kind, span });
             }
         }
+        if self.conf.is_excerpt {
+            self.conf.problems.clear();
+        }
         self.conf.problems.sort_by_key(|problem| problem.span);
         self.conf
     }
@@ -158,6 +161,10 @@ impl<'c> Parser<'c> {
         let line_range = trim_range(self.text, start..start + line.len());
         let content = &self.text[line_range.clone()];
         if content.is_empty() || content.starts_with('#') {
+            return true;
+        }
+        if is_omission(content) {
+            self.conf.is_excerpt = true;
             return true;
         }
         if let Some(brace) = content

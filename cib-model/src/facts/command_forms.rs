@@ -22,7 +22,7 @@ static PATTERNS: LazyLock<Vec<[Option<Regex>; 2]>> = LazyLock::new(|| {
 /// A form of a command that only some releases accept.
 pub(crate) struct CommandForm {
     program: &'static str,
-    removed: Option<Version>,
+    pub(crate) removed: Option<Version>,
     added: Option<Version>,
     pattern: &'static str,
     unless: Option<&'static str>,
@@ -115,6 +115,19 @@ impl ToolReleases {
                 ))
             })
     }
+}
+
+/// Returns the forms in a command of pcs that the release 0.`minor` rejects.
+pub(crate) fn rejected_by_pcs(
+    minor: u16,
+    command: &str,
+) -> impl Iterator<Item = &'static CommandForm> {
+    let releases = [Version::new(0, minor, 0); 2];
+    let tools = ToolReleases {
+        pcs: releases,
+        crmsh: releases,
+    };
+    tools.rejected_forms("pcs", command).map(|(form, _)| form)
 }
 
 #[cfg(test)]

@@ -1,9 +1,11 @@
 //! Recognizes the names of parameters and options whose values are secrets.
 
+use std::ops::Range;
+
 use super::{
-    AUTHORIZATION_SCHEMES, LOGIN_OPTIONS, PASSWORD_OPTIONS, SECRET_ENDS, SECRET_EXCEPTIONS,
-    SECRET_NAMES, SECRET_PARTS, SECRET_SETTING_PARTS, SECRET_SETTINGS, SECRET_WORD_PARTS,
-    SECRET_WORDS,
+    AUTHORIZATION_SCHEMES, LOGIN_CONNECTORS, LOGIN_OPTIONS, PASSWORD_OPTIONS, PASSWORD_PHRASES,
+    PASSWORD_PRINTERS, SECRET_ENDS, SECRET_EXCEPTIONS, SECRET_NAMES, SECRET_PARTS,
+    SECRET_SETTING_PARTS, SECRET_SETTINGS, SECRET_WORD_PARTS, SECRET_WORDS,
 };
 use crate::value::placeholder;
 
@@ -35,13 +37,51 @@ pub fn is_secret(name: &str) -> bool {
 ///
 /// A single word counts as a program only if it is written like `get-password` or `bmc.sh`.
 pub(crate) fn is_password_as_command(name: &str, value: &str) -> bool {
-    let Some(subject) = name.strip_suffix("_script") else {
-        return false;
-    };
     let is_of_program = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || "-_.".contains(c);
     let is_program = value.chars().all(is_of_program) && value.contains(['-', '_', '.']);
     let is_word = !value.is_empty() && !value.contains(|c: char| c == '/' || c.is_whitespace());
-    subject.contains("passw") && is_word && !is_program && !placeholder::is_unknown(value)
+    is_password_script(name) && is_word && !is_program && !placeholder::is_unknown(value)
+}
+
+fn is_password_script(name: &str) -> bool {
+    name.ends_with("_script") && name.contains("passw")
+}
+
+/// Returns the range of the password in a parameter that takes a command: all of it, or what `echo` prints.
+pub(crate) fn password_in_script(name: &str, value: &str) -> Option<Range<usize>> {
+    if is_password_as_command(name, value) {
+        return Some(0..value.len());
+    }
+    is_password_script(name).then(|| printed_text(value))?
+}
+
+/// Returns the range of the literal text in a command such as `echo -n hunter2` or `sh -c 'echo hunter2'`.
+pub(crate) fn printed_text(command: &str) -> Option<Range<usize>> {
+    let is_printer = |word: &str| {
+        let program = word.rsplit(['/', '\'', '"', ';', '(']).next();
+        PASSWORD_PRINTERS.contains(&program.unwrap_or(word))
+    };
+    let mut words = command.split_whitespace();
+    words.find(|word| is_printer(word))?;
+    let first = words.find(|word| !matches!(*word, "-n" | "-e" | "-E" | "--"))?;
+    let start = first.as_ptr().addr() - command.as_ptr().addr();
+    // The shell takes the password from elsewhere.
+    let text = command[start..].trim().trim_matches('"');
+    let is_indirect = ["$(", "${", "`"].iter().any(|sign| text.starts_with(sign))
+        || (text.starts_with('$') && placeholder::is_leftover(text));
+    (!is_indirect).then(|| start..command.trim_end().len())
+}
+
+/// Returns whether a program or command takes a login as `user/password@database`.
+pub(crate) fn is_login_connector(program: &str) -> bool {
+    LOGIN_CONNECTORS
+        .iter()
+        .any(|known| known.eq_ignore_ascii_case(program))
+}
+
+/// Returns the words of SQL that precede a quoted password, in lower case.
+pub(crate) fn password_phrases() -> &'static [&'static str] {
+    PASSWORD_PHRASES
 }
 
 /// Returns whether a setting in `corosync.conf` or in a libvirt daemon's configuration has a secret value.

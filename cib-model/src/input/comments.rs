@@ -1,7 +1,8 @@
 //! Finds the comments in a configuration. Pacemaker preserves comments, so tools can use them for directives.
 
 use crate::input::ansible;
-use crate::input::translation::Translation;
+use crate::input::document::play::Play;
+use crate::input::translation::translate;
 use crate::text::{SourceFile, Span};
 use crate::xml::{Comment, Document};
 
@@ -20,14 +21,25 @@ use crate::xml::{Comment, Document};
 /// assert_eq!(source.slice(comments[0].covers.unwrap()), "<node id='1'/>");
 /// ```
 pub fn comments_with<'a>(source: &'a SourceFile, word: &str) -> Vec<Comment<'a>> {
+    comments_of(source, None, word)
+}
+
+/// Like [`comments_with`]. With a play, `source` is its joined text.
+pub fn comments_of<'a>(
+    source: &'a SourceFile,
+    play: Option<&Play>,
+    word: &str,
+) -> Vec<Comment<'a>> {
     // Most documents do not contain the word, so avoid parsing them again.
     if memchr::memmem::find(source.text().as_bytes(), word.as_bytes()).is_none() {
         return Vec::new();
     }
     let mut comments = match Document::comments(source) {
         Ok(comments) => comments,
-        Err(_) if ansible::is_role_file(source) => ansible::comments(source.text()),
-        Err(_) => Translation::of(source)
+        Err(_) if play.is_none() && ansible::is_role_file(source) => {
+            ansible::comments(source.text())
+        }
+        Err(_) => translate(source, play)
             .map_or_else(Vec::new, |it| line_comments(source, it.statements())),
     };
     comments.retain(|comment| comment.text.contains(word));

@@ -98,13 +98,8 @@ impl<'c> Companions<'c> {
                 },
                 #[cfg(feature = "readers")]
                 None if source.text().contains('{') => {
-                    for embedded in Translation::of(source)
-                        .iter()
-                        .flat_map(Translation::corosync)
-                    {
-                        let conf =
-                            CorosyncConf::parse_lines(source, &embedded.lines, embedded.is_excerpt);
-                        companions.corosync.push(InFile::new(file, conf));
+                    if let Some(translation) = Translation::of(source) {
+                        add_embedded_files(&mut companions, file, source, &translation);
                     }
                 }
                 Some(FileKind::Cib) | None => {}
@@ -117,5 +112,19 @@ impl<'c> Companions<'c> {
     pub fn is_empty(&self) -> bool {
         let parsed = self.corosync.is_empty() && self.daemons.is_empty() && self.domains.is_empty();
         parsed && self.malformed.is_empty()
+    }
+}
+
+/// Adds the `corosync.conf` files within a translated text.
+#[cfg(feature = "readers")]
+pub fn add_embedded_files<'c>(
+    companions: &mut Companions<'c>,
+    file: FileId,
+    source: &'c SourceFile,
+    translation: &Translation,
+) {
+    for embedded in translation.corosync() {
+        let conf = CorosyncConf::parse_lines(source, &embedded.lines, embedded.is_excerpt);
+        companions.corosync.push(InFile::new(file, conf));
     }
 }

@@ -10,7 +10,7 @@ mod continuation;
 mod copies;
 mod corosync;
 mod examples;
-mod format;
+pub(crate) mod format;
 mod html;
 mod invocation;
 mod languages;
@@ -102,6 +102,17 @@ pub(super) struct CorosyncCall {
     conditions: Vec<Condition>,
 }
 
+/// What the readers need to know about the playbook or role that a text joins.
+#[derive(Debug)]
+pub(super) struct PlayOutline {
+    /// The spans of the definitions of variables that a report can show.
+    pub(super) definitions: Vec<Span>,
+    /// The hosts that get a `corosync.conf`. Empty if there is no inventory.
+    pub(super) corosync_hosts: Option<Vec<SpannedText>>,
+    /// Whether no other file can add commands.
+    pub(super) is_followed: bool,
+}
+
 /// The contents of a file. A template has one for each combination of its branches.
 #[derive(Debug, Default)]
 pub(super) struct Contents {
@@ -148,6 +159,7 @@ pub(super) struct Contents {
     pub(super) is_structured: bool,
     /// Whether the file calls crm or pcs, even if only for a query.
     pub(super) has_calls: bool,
+    pub(super) play: Option<PlayOutline>,
 }
 
 impl Contents {

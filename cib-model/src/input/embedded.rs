@@ -4,7 +4,7 @@ use super::calls::is_listed;
 use super::crmsh::Section;
 use super::draft::{Draft, Element, SpannedText, values};
 use crate::text::{SourceFile, Span, SyntaxError};
-use crate::value::placeholder::has_control_tags;
+use crate::value::placeholder::{has_control_tags, is_omission};
 use crate::xml::{Content, Document, root};
 
 /// A `corosync.conf` inside another file.
@@ -80,9 +80,10 @@ pub(super) fn cib_fragment(xml: &SpannedText, notes: &mut Draft) -> Option<Draft
     let section = root::root_tag(text).and_then(|tag| Section::for_element(tag, text));
     let content = xml.slice(inner.clone().unwrap_or(0..text.len()));
     let wrapped = SourceFile::new("", format!("<a>{}</a>", content.text()));
-    let is_omission =
-        |line: &str| line.trim().starts_with(['.', '…', '[']) || line.contains(" ...");
-    let is_literal = !values::is_unknown(&text.replace('<', "")) && !text.lines().any(is_omission);
+    let is_shortened = |line: &str| {
+        is_omission(line) || line.trim().starts_with(['.', '…', '[']) || line.contains(" ...")
+    };
+    let is_literal = !values::is_unknown(&text.replace('<', "")) && !text.lines().any(is_shortened);
     if !is_literal || section.is_none() && inner.is_none() || Document::parse(&wrapped).is_err() {
         notes.ignored.push(SyntaxError {
             message: "this XML is incomplete or has placeholders: it is not checked".to_owned(),

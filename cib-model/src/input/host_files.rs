@@ -11,7 +11,7 @@ use crate::host::{
 };
 use crate::libvirt::domain::GuestDisks;
 use crate::text::{SourceFile, Span, SyntaxError, limits};
-use crate::value::placeholder::has_control_tags;
+use crate::value::placeholder::{self, has_control_tags};
 
 /// The parsed host files that accompany a CIB, possibly from several nodes.
 #[derive(Debug, Default)]
@@ -37,7 +37,7 @@ pub struct HostFiles<'c> {
     pub unit_states: Vec<OnHost<'c, UnitState<'c>>>,
     /// The first syntax error of each file that cannot be read.
     pub malformed: Vec<InFile<SyntaxError>>,
-    /// The templates with conditions or loops, which are not read.
+    /// The templates with conditions, loops or placeholders for statements, which are not read.
     pub templates: Vec<FileId>,
     pub(crate) guests: Vec<GuestDisks>,
 }
@@ -124,7 +124,7 @@ impl<'c> HostFiles<'c> {
                 host: host_of(source.name()),
                 it: source,
             };
-            if has_control_tags(source.content()) {
+            if has_control_tags(source.content()) || has_open_statement(kind, source.content()) {
                 files.templates.push(origin.file);
             } else if let Err(error) = files.add(kind, origin, &mut units) {
                 files.malformed.push(InFile::new(origin.file, error));
@@ -374,4 +374,14 @@ fn host_of(path: &str) -> &str {
         rest = parent;
     }
     rest
+}
+
+/// Returns whether a DRBD file has a placeholder such as `<HOSTS>` where a statement starts.
+fn has_open_statement(kind: HostFileKind, text: &str) -> bool {
+    let lines = text
+        .lines()
+        .map(|line| line.split('#').next().unwrap_or_default());
+    let mut ends = lines.map(|line| line.rsplit([';', '}']).next().unwrap_or_default().trim());
+    kind == HostFileKind::Drbd
+        && ends.any(|end| !end.contains([' ', '\t', '{']) && placeholder::is_unknown(end))
 }

@@ -32,6 +32,7 @@ use crate::input::document::{Contents, Part};
 use crate::input::draft::{Draft, DraftKind, Element, Repair, Repairs, SpannedText};
 use crate::text::Span;
 use crate::text::hash::HashSet;
+use crate::value::placeholder::is_omission;
 
 const FIRST_HEADING: &str = "Cluster Name:";
 
@@ -51,7 +52,7 @@ pub(super) fn read(parts: &[&Part], contents: &Contents, repairs: &mut Repairs) 
             Part::Crm(_) => {}
         }
     }
-    let mut states = commands::replay(&calls, contents.is_guide).into_iter();
+    let mut states = commands::replay(&calls, contents).into_iter();
     let mut drafts = Vec::new();
     if !outputs.is_empty() {
         let mut all = combine(&outputs, states.next(), contents, repairs);
@@ -82,9 +83,7 @@ fn read_dumps(outputs: &[&[SpannedText]], calls: &[&Call], contents: &Contents) 
             continue;
         }
         let calls = if dumps.is_empty() { calls } else { &[] };
-        let state = commands::replay(calls, contents.is_guide)
-            .into_iter()
-            .next();
+        let state = commands::replay(calls, contents).into_iter().next();
         let draft = combine(&[output], state, contents, &mut Repairs::default());
         if draft.kind == DraftKind::Dump {
             names.insert(name);
@@ -127,16 +126,16 @@ fn read_output(
     let lines: Vec<_> = outputs.iter().flatten().collect();
     let span = lines.first().map(|line| line.text.span());
     let is_flat = lines.len() > 3 && lines.iter().all(|line| line.indent == 0);
-    let is_cut = lines
-        .iter()
-        .any(|line| detect::is_omission(line.text.text()));
+    let is_cut = lines.iter().any(|line| is_omission(line.text.text()));
     let first = lines.first().map(|line| line.text.clone());
+    let shortened = shortened_resources(&lines);
     let sections = outputs.into_iter().flat_map(split_sections);
     let sections: Vec<_> = sections
         .map(|(heading, lines)| (heading, lex::outline::build_tree(indent_parts(lines))))
         .collect();
     let start = span.unwrap_or(Span::new(0, 0));
     let mut builder = DraftBuilder::new(start);
+    builder.shortened = shortened;
     let starts_whole = first
         .as_ref()
         .is_some_and(|line| line.text().starts_with(FIRST_HEADING));
@@ -176,6 +175,20 @@ fn read_output(
     builder
 }
 
+/// Returns the spans of the `Resource:` lines that have an omission mark among their parts.
+fn shortened_resources(lines: &[&Line]) -> Vec<Span> {
+    let (mut found, mut resource) = (Vec::new(), None::<&Line>);
+    for line in lines {
+        resource = resource.filter(|resource| line.indent > resource.indent);
+        if line.text.text().starts_with("Resource: ") {
+            resource = Some(line);
+        } else if is_omission(line.text.text()) {
+            found.extend(resource.map(|resource| resource.text.span()));
+        }
+    }
+    found
+}
+
 /// Indents the parts of a resource that a web page has moved to the margin of its `Resource:` line.
 fn indent_parts(mut lines: Vec<Line>) -> Vec<Line> {
     let mut margin = None;
@@ -200,7 +213,7 @@ fn split_sections(lines: Vec<Line>) -> Vec<(Option<SpannedText>, Vec<Line>)> {
     for line in lines {
         let text = line.text.text();
         // The list items of `pcs status` can follow a heading that `pcs config` also has.
-        if detect::is_omission(text)
+        if is_omission(text)
             || detect::is_ignorable(text)
             || text.starts_with("* ")
             || text.starts_with("+ ")

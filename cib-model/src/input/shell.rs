@@ -8,7 +8,7 @@ mod functions;
 mod jumps;
 mod loops;
 mod nesting;
-pub(super) mod prompt;
+pub(crate) mod prompt;
 mod quoting;
 mod scanner;
 mod secret_expansion;

@@ -45,9 +45,11 @@ pub(super) fn reason(call: &Call, effect: Effect, is_executed: bool) -> Option<R
             let words = || call.arguments.iter().map(SpannedText::text);
             let is_variable = words().take(4).any(values::is_open);
             let is_similar = suggestion.is_some() || has_known_subcommand;
+            // A guide explains a command after a colon: `pcs resource create: adds a resource`.
+            let is_label = words().take(3).any(|word| word.ends_with(':'));
             let is_call = is_executed
                 || words().any(|it| it.contains('='))
-                || is_similar && call.arguments.len() > 2;
+                || (is_similar && call.arguments.len() > 2 && !is_label);
             if is_variable && suggestion.is_none() {
                 Some(Reason::Variable)
             } else if call.is_in_prose {

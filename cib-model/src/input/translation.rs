@@ -35,6 +35,7 @@ use super::embedded::{EmbeddedCorosync, sibling_objects};
 use crate::cib::gap::Gap;
 use crate::cib::{Parsed, parse};
 use crate::facts::command_forms::ToolReleases;
+use crate::input::document::play::Play;
 use crate::input::{ansible, document, paste, pcs, script};
 use crate::text::{Language, SourceFile, Span, SyntaxError};
 use crate::xml::{XmlError, root};
@@ -103,7 +104,7 @@ impl Translation {
         if source.is_translated.get() == Some(&false) {
             return None;
         }
-        if source.play.is_none() && ansible::is_role_file(source) {
+        if ansible::is_role_file(source) {
             return Some(Self::of_role(source));
         }
         if pcs::is_json(source.content()) {
@@ -344,6 +345,14 @@ impl Translation {
     /// Returns a summary of the copy-and-paste damage that was repaired, with the span of the first repair.
     pub fn damage(&self) -> Option<&SyntaxError> {
         self.damage.as_ref()
+    }
+}
+
+/// Like [`Translation::of`]. With a play, `source` is its joined text.
+pub fn translate(source: &SourceFile, play: Option<&Play>) -> Option<Translation> {
+    match play {
+        Some(play) => Some(assembly::translate(source, vec![play.contents()])),
+        None => Translation::of(source),
     }
 }
 

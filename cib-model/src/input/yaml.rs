@@ -1,6 +1,7 @@
 //! Parses YAML into a tree with source spans, and resolves aliases and merge keys within limits.
 
 mod align;
+mod lenient;
 mod scalar;
 
 use std::rc::Rc;
@@ -176,23 +177,10 @@ fn parse_with(
     source: &SpannedText,
     alias_weight: fn(&Measured) -> usize,
 ) -> Result<Vec<Rc<Node>>, SyntaxError> {
-    // Ansible accepts `}}"` below the key, although YAML wants it indented.
-    parse_strictly(source, alias_weight).or_else(|error| {
-        parse_strictly(&indent_closing_lines(source), alias_weight).map_err(|_| error)
+    parse_strictly(source, alias_weight).or_else(|error| match lenient::repair(source) {
+        Some(repaired) => parse_strictly(&repaired, alias_weight).map_err(|_| error),
+        None => Err(error),
     })
-}
-
-/// Indents the lines that start with the end of an expression, quotation, list or mapping.
-fn indent_closing_lines(source: &SpannedText) -> SpannedText {
-    let (mut indented, mut at) = (SpannedText::default(), 0);
-    for line in source.text().split_inclusive('\n') {
-        if line.trim_start().starts_with(['}', ']', ')']) || matches!(line.trim(), "\"" | "'") {
-            indented.push(&SpannedText::replaced("    ", source.slice(at..at).span()));
-        }
-        indented.push(&source.slice(at..at + line.len()));
-        at += line.len();
-    }
-    indented
 }
 
 fn parse_strictly(

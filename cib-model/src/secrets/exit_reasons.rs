@@ -65,20 +65,19 @@ pub fn secret_values(source: &SourceFile) -> impl Iterator<Item = &str> {
 /// Returns a CIB whose exit reasons do not repeat these secrets, which other versions of it have.
 #[doc(hidden)]
 pub fn without_secrets(source: &SourceFile, secrets: &BTreeSet<String>) -> SourceFile {
-    let mut text = source.text().to_owned();
+    let mut ranges = Vec::new();
     for reason in attribute_values(source.text(), EXIT_REASON) {
         let message = &source.text()[reason.clone()];
-        for found in secrets.iter().flat_map(|it| occurrences(message, it)) {
-            let range = reason.start + found.start..reason.start + found.end;
-            text.replace_range(range, &"*".repeat(found.len()));
-        }
+        let found = secrets.iter().flat_map(|it| occurrences(message, it));
+        ranges.extend(found.map(|found| reason.start + found.start..reason.start + found.end));
     }
+    let text = with_masks(source.text(), ranges);
     source.with_text(text)
 }
 
 /// Masks these secrets of a CIB in a line of a log, and whatever else looks like a password.
 pub fn mask_log_message(message: &str, secrets: &BTreeSet<String>) -> String {
-    let mut ranges = Vec::from_iter(super::password_in_value(message, true));
+    let mut ranges = super::lines::named_secrets(message);
     for written in secrets
         .iter()
         .filter(|it| !it.trim_matches(['*', ' ']).is_empty())
@@ -90,11 +89,17 @@ pub fn mask_log_message(message: &str, secrets: &BTreeSet<String>) -> String {
                 .flat_map(|secret| occurrences(message, secret)),
         );
     }
-    let mut masked = message.to_owned();
-    for range in super::merge_ranges(ranges).into_iter().rev() {
-        masked.replace_range(range, "****");
+    with_masks(message, ranges)
+}
+
+/// Replaces each range with a mask of fixed length.
+fn with_masks(text: &str, ranges: Vec<Range<usize>>) -> String {
+    let (mut masked, mut copied) = (String::new(), 0);
+    for range in super::merge_ranges(ranges) {
+        masked.extend([&text[copied..range.start], "****"]);
+        copied = range.end;
     }
-    masked
+    masked + &text[copied..]
 }
 
 /// Returns the ranges of an attribute's values that are not empty.

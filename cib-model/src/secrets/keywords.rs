@@ -4,6 +4,7 @@
 use std::cell::LazyCell;
 use std::ops::Range;
 
+use super::logins;
 use crate::facts::{self, PasswordOption};
 
 pub(super) fn is_word_char(c: char) -> bool {
@@ -41,7 +42,8 @@ pub(super) fn secret_argument_start(text: &str) -> Option<usize> {
     }
     let by_name = start_after_name(text);
     let by_option = start_after_option(text);
-    by_name.into_iter().chain(by_option).min()
+    let in_login = logins::password(text).map(|password| password.start);
+    by_name.into_iter().chain(by_option).chain(in_login).min()
 }
 
 /// Returns the offset of the value after a secret name and a colon, or after a secret name and a space if that is

@@ -2,7 +2,8 @@
 
 use std::ops::Range;
 
-use super::{has_secret_word, keywords, looks_like_nvpair, merge_ranges, uri};
+use super::{has_secret_word, keywords, logins, looks_like_nvpair, merge_ranges, uri};
+use crate::facts;
 
 /// The maximum length of a line in which the text after a secret is still shown.
 const MAX_LINE_LENGTH: usize = 10_000;
@@ -37,6 +38,8 @@ pub(super) fn named_secrets(text: &str) -> Vec<Range<usize>> {
             found.push(start + at + secret.start..start + end);
             at = end;
         }
+        let printed = printed_passwords(content).into_iter();
+        found.extend(printed.map(|password| start + password.start..start + password.end));
         start += line.len();
     }
     merge_ranges(found)
@@ -62,8 +65,49 @@ fn first_secret(line: &str) -> Option<Range<usize>> {
         keywords::secret_argument_start(line),
     ];
     let start = ways.into_iter().flatten().min()?;
+    if let Some(login) = logins::password(line).filter(|password| password.start == start) {
+        return Some(login);
+    }
     let secret = leading_value(&line[start..])?;
     Some(start + secret.start..start + secret.end)
+}
+
+/// Returns the ranges of the passwords in assignments such as `password_script="echo hunter2"`.
+fn printed_passwords(line: &str) -> Vec<Range<usize>> {
+    const SUFFIX: &str = "_script";
+    let mut found = Vec::new();
+    // A line has few of these. The limit keeps a hostile one from taking quadratic time.
+    for (at, _) in line.match_indices(SUFFIX).take(100) {
+        let (before, after) = line.split_at(at + SUFFIX.len());
+        let name = before
+            .rsplit(|c| !keywords::is_word_char(c))
+            .next()
+            .unwrap_or_default();
+        let Some(value) = after
+            .trim_start()
+            .strip_prefix(['=', ':'])
+            .map(str::trim_start)
+        else {
+            continue;
+        };
+        // The quote can open before the name: `'password_script=echo hunter2'`.
+        let inner = value.strip_prefix(['"', '\'']);
+        let opening = inner.map_or(
+            before[..before.len() - name.len()].chars().next_back(),
+            |_| value.chars().next(),
+        );
+        let rest = inner.unwrap_or(value);
+        let command = match opening {
+            Some(quote @ ('"' | '\'')) => rest.split(quote).next().unwrap_or_default(),
+            // YAML needs no quotes.
+            _ if after.starts_with(':') => rest,
+            _ => continue,
+        };
+        let start = line.len() - rest.len();
+        let password = facts::password_in_script(name, command);
+        found.extend(password.map(|password| start + password.start..start + password.end));
+    }
+    found
 }
 
 /// Returns the range of the quoted or unquoted value at the start of `text`.

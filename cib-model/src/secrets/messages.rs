@@ -8,9 +8,10 @@
 use std::borrow::Cow;
 use std::cell::OnceCell;
 use std::collections::{BTreeSet, HashMap, HashSet};
-use std::ops::Bound;
+use std::ops::{Bound, Range};
 
 use super::{tag, uri};
+use crate::facts;
 use crate::text::{SourceFile, is_printable};
 
 /// The replacement for a secret.
@@ -117,8 +118,8 @@ impl<'s> Secrets<'s> {
         }
     }
 
-    /// Returns the offset and length of the secret if the quoted value at the start of `rest` is a secret or a URI with
-    /// a password. This also finds very short secrets.
+    /// Returns the offset and length of the secret if the quoted value at the start of `rest` is a secret, or a URI or
+    /// command with a password. This also finds very short secrets.
     fn match_whole_value(&self, rest: &str) -> Option<(usize, usize)> {
         let value = &rest[..rest.find('`').unwrap_or(rest.len())];
         let is_secret = |text: &str| match text.strip_suffix(ELLIPSIS) {
@@ -128,7 +129,8 @@ impl<'s> Secrets<'s> {
         if is_secret(value) && !self.is_visible(value) {
             return Some((0, value.trim_end_matches(ELLIPSIS).len()));
         }
-        let password = uri::password(value, true).filter(|it| is_secret(&value[it.clone()]))?;
+        let password = uri::password(value, true).or_else(|| facts::printed_text(value));
+        let password = password.filter(|it| is_secret(&value[it.clone()]))?;
         Some((password.start, password.len()))
     }
 
@@ -142,7 +144,9 @@ impl<'s> Secrets<'s> {
         let fits =
             parts.filter(|part| rest.starts_with(&***part) && is_separate_match(text, at, part));
         let longest = fits.max_by_key(|part| part.len());
-        if let Some(part) = longest.filter(|part| !self.is_visible(part)) {
+        if let Some(part) = longest.filter(|part| {
+            !self.is_visible(part) && !self.is_in_known_word(text, at..at + part.len())
+        }) {
             return Some((0, part.len()));
         }
         // The value may have been truncated in the middle of the secret.
@@ -166,6 +170,18 @@ impl<'s> Secrets<'s> {
             }
             known
         })
+    }
+
+    /// Returns whether a range is only a part of a visible word or of an option's name, such as `stonith-enabled`.
+    /// Masking it there would reveal the secret.
+    fn is_in_known_word(&self, text: &str, part: Range<usize>) -> bool {
+        let start = text[..part.start].trim_end_matches(is_word_char).len();
+        let end = text.len() - text[part.end..].trim_start_matches(is_word_char).len();
+        let word = &text[start..end];
+        word.len() > part.len()
+            && (self.is_visible(word)
+                || facts::cluster_option(word).is_some()
+                || facts::meta_attribute(word).is_some())
     }
 
     /// Returns whether a word appears unmasked anywhere in the files.
@@ -201,6 +217,15 @@ impl SecretIndex {
         for whole in [written, written.trim_matches(is_quote)] {
             self.insert(escape_unprintable(whole));
             self.insert(decode_and_escape(whole).into_owned());
+        }
+        // The words of a placeholder, such as `{{ fence.password }}`, only name the secret.
+        let value = written.trim_matches(is_quote);
+        if [("{{", "}}"), ("<", ">")].iter().any(|(open, close)| {
+            value.starts_with(open)
+                && value.ends_with(close)
+                && !value.contains(['=', '/', '\'', '"'])
+        }) {
+            return;
         }
         // Messages can quote single items of a list, so add each word too.
         let text = decode_and_escape(written);

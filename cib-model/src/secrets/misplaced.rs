@@ -25,9 +25,9 @@ pub(super) fn passwords(text: &str) -> Vec<Range<usize>> {
             Some(named.value.clone())
         };
         if let (Some(name), Some(value)) = (attribute("name"), attribute("value"))
-            && facts::is_password_as_command(&text[name], &text[value.clone()])
+            && let Some(password) = facts::password_in_script(&text[name], &text[value.clone()])
         {
-            found.push(value);
+            found.push(value.start + password.start..value.start + password.end);
         }
     }
     found

@@ -78,8 +78,20 @@ fn secrets(source: &SourceFile, translation: &Translation) -> Vec<Range<usize>> 
 }
 
 fn has_tag(line: &str) -> bool {
-    // `<%` starts an expression of a template.
-    line.split('<').skip(1).any(|rest| !rest.starts_with('%'))
+    line.match_indices('<')
+        .any(|(at, _)| opens_tag(&line[..at], &line[at + 1..]))
         || line.contains("/>")
         || line.contains("nvpair ")
+}
+
+/// Returns whether a `<` between these texts is neither an operator, a here-document nor a placeholder for a value.
+fn opens_tag(before: &str, after: &str) -> bool {
+    let is_value = before.trim_end_matches(['"', '\'']).ends_with('=');
+    let is_placeholder = || {
+        let inside = after.split_once(['>', '<', '=']);
+        inside.is_some_and(|(name, _)| after[name.len()..].starts_with('>'))
+    };
+    after.starts_with(|c: char| c.is_alphabetic() || "/!?_".contains(c))
+        && !before.ends_with('<')
+        && !(is_value && is_placeholder())
 }

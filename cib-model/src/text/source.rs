@@ -21,9 +21,6 @@ pub struct SourceFile {
     hidden: OnceLock<HiddenRanges>,
     /// Whether the text has crm or pcs syntax. Finding that out means reading all of it.
     pub(crate) is_translated: OnceLock<bool>,
-    /// Set if the text joins the files of an Ansible playbook or role. The type belongs to the reader, a layer above.
-    #[cfg(feature = "readers")]
-    pub(crate) play: Option<std::panic::AssertUnwindSafe<Box<dyn std::any::Any + Send + Sync>>>,
 }
 
 /// The byte ranges of a source file that must not be shown. Both lists are sorted.
@@ -67,8 +64,6 @@ impl SourceFile {
             index: OnceLock::new(),
             hidden: OnceLock::new(),
             is_translated: OnceLock::new(),
-            #[cfg(feature = "readers")]
-            play: None,
         }
     }
 

@@ -52,6 +52,47 @@ pub(crate) fn is_leftover(value: &str) -> bool {
         || (value.contains("{{") && value.contains("}}"))
 }
 
+/// Returns whether the user redacted a value before sharing the text: `xxxx`, `10.0.x.x`, `[REDACTED]`.
+pub(crate) fn is_redacted(value: &str) -> bool {
+    const MIN_LENGTH: usize = 3;
+    let is_run = |sign: u8| {
+        value.len() >= MIN_LENGTH && value.bytes().all(|it| it.eq_ignore_ascii_case(&sign))
+    };
+    is_run(b'x')
+        || is_run(b'.')
+        || is_redacted_address(value)
+        || value
+            .trim_matches(['[', ']', '*'])
+            .eq_ignore_ascii_case("redacted")
+}
+
+fn is_redacted_address(value: &str) -> bool {
+    value.matches('.').count() == 3
+        && value.contains(['x', 'X'])
+        && value
+            .chars()
+            .all(|c| c.is_ascii_digit() || ".xX".contains(c))
+}
+
+/// Returns whether a line marks omitted text: `...`, `[...]`, `<snip>`.
+pub fn is_omission(line: &str) -> bool {
+    const WORDS: [&str; 8] = [
+        "snip",
+        "snipped",
+        "cut",
+        "omitted",
+        "truncated",
+        "output omitted",
+        "output truncated",
+        "lines omitted",
+    ];
+    let word = line.trim_matches(|c: char| c.is_whitespace() || ".…[]<>()-".contains(c));
+    if word.is_empty() {
+        return line.contains(['.', '…']);
+    }
+    WORDS.iter().any(|known| known.eq_ignore_ascii_case(word))
+}
+
 /// Returns whether a text has the conditions or loops of a Jinja or ERB template.
 pub(crate) fn has_control_tags(text: &str) -> bool {
     text.contains("{%")

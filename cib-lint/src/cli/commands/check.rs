@@ -12,7 +12,7 @@ use super::fix::{self, WriteBackError};
 use crate::cli::args::{Color, FailOn, Format, LintArgs};
 use crate::cli::input::{self, Input, InputError, InputFile};
 use crate::cli::output::cluster_reports::{ClusterReports, releases_and_fencing};
-use crate::cli::output::{self, ReportData, Stream};
+use crate::cli::output::{self, ReportData, Stream, overwrite};
 use crate::cli::settings::scope::{self, ClusterJob, SettingsScope};
 use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS, baseline};
 use crate::input::{Note, multiple_cibs_note};
@@ -39,6 +39,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     if !(args.quiet && inputs.is_complete()) {
         inputs.print_notes();
     }
+    overwrite::check_read_files(&args.report.output, &inputs.paths())?;
     let coverage = Coverage::new(&inputs);
     let mut not_checked = inputs.not_checked();
     let (scopes, jobs) = scope::assign(args, inputs.clusters)?;
@@ -75,10 +76,16 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     for job in &jobs {
         let config = scopes[job.scope].linter.config();
         if is_written_as(&[Format::Html]) {
-            clusters.add(&job.files, config, &super::status::options(config), count);
+            clusters.add(
+                &job.files,
+                job.play.as_ref(),
+                config,
+                &super::status::options(config),
+                count,
+            );
         }
         if count > 1 && is_written_as(&[Format::Fancy, Format::Markdown, Format::Html]) {
-            summaries.extend(releases_and_fencing(&job.files, config));
+            summaries.extend(releases_and_fencing(&job.files, job.play.as_ref(), config));
         }
     }
     let mut checked = lint_all(&scopes, jobs);
@@ -170,6 +177,7 @@ fn prepare_sources(
     ClusterJob {
         scope: job.scope,
         files: files.collect(),
+        play: job.play,
     }
 }
 

@@ -35,14 +35,8 @@ impl Coverage {
             .clone()
             .filter(|it| matches!(it.input, Input::Found(_)));
         Self {
-            found: found
-                .flat_map(|file| file_names(&file.source))
-                .map(str::to_owned)
-                .collect(),
-            read: files
-                .flat_map(|file| file_names(&file.source))
-                .collect::<HashSet<_>>()
-                .len(),
+            found: found.flat_map(file_names).map(str::to_owned).collect(),
+            read: files.flat_map(file_names).collect::<HashSet<_>>().len(),
             unread: inputs.notes.iter().map(Note::unchecked_files).sum(),
             clusters: inputs.clusters.len(),
         }

@@ -136,6 +136,7 @@ fn read_new(path: &Path, limit: u64) -> Result<Inputs, String> {
         return read(path, limit);
     };
     let file = InputFile {
+        play: None,
         input: Input::File(path.to_owned()),
         source,
         origin: path.to_owned(),

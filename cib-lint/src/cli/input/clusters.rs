@@ -6,7 +6,6 @@ use std::path::{Path, PathBuf};
 use cib_model::cluster::FencingHistory;
 use cib_model::host::HostFileKind;
 use cib_model::input::FileKind;
-use cib_model::internal::Play;
 
 use super::archive::Archive;
 use super::exclude::Exclusions;
@@ -31,6 +30,8 @@ pub(in crate::cli) struct Inputs {
     pub(in crate::cli) agents: Vec<String>,
     /// The fencing history of the first cluster, if it comes from an archive that has one.
     pub(in crate::cli) fencing_history: Option<FencingHistory>,
+    /// The files that were read as parts of playbooks and roles.
+    pub(in crate::cli) play_paths: Vec<PathBuf>,
 }
 
 /// What a command does with its input.
@@ -55,6 +56,7 @@ enum InputItem {
     Document(InputFile),
     Archive(Archive, Discovery),
     Agent(String),
+    PlayPath(PathBuf),
     Note(Note),
 }
 
@@ -89,14 +91,10 @@ fn read_paths(
 ) -> Inputs {
     let mut parts = Vec::new();
     for path in paths {
-        let plays = if extent == Extent::All {
-            named_plays(path)
-        } else {
-            Vec::new()
-        };
-        if !plays.is_empty() {
-            parts.extend(plays.into_iter().map(InputItem::Document));
-        } else if !path.is_dir() {
+        if extent == Extent::All && add_plays(plays::read_named(path), &mut parts) {
+            continue;
+        }
+        if !path.is_dir() {
             parts.push(InputItem::from_file(path));
         } else if let Some(archive) = Archive::from_folder(path) {
             parts.push(InputItem::Archive(archive, Discovery::Named));
@@ -119,25 +117,12 @@ fn read_paths(
     group_into_clusters(parts, limit_gib, extent)
 }
 
-/// Reads a named playbook with the files in and below its folder. One that stands alone is an ordinary file.
-fn named_plays(path: &Path) -> Vec<InputFile> {
-    if !plays::is_yaml(path)
-        || !path.is_file()
-        || !super::bytes(path).is_ok_and(|bytes| {
-            ["hosts:", "import_playbook:"]
-                .iter()
-                .any(|key| String::from_utf8_lossy(&bytes).contains(key))
-        })
-    {
-        return Vec::new();
-    }
-    let top = path.parent().unwrap_or(path);
-    let mut found = plays::read(top, &search::nearby_files(top), Some(path));
-    found.retain(|file| {
-        Play::of(&file.source)
-            .is_some_and(|play| play.files.len() > 1 || file.source.text().contains("vars:"))
-    });
-    found
+/// Adds the plays, and returns whether there are any.
+fn add_plays(plays: plays::Plays, parts: &mut Vec<InputItem>) -> bool {
+    let has_plays = !plays.files.is_empty();
+    parts.extend(plays.files.into_iter().map(InputItem::Document));
+    parts.extend(plays.paths.into_iter().map(InputItem::PlayPath));
+    has_plays
 }
 
 /// Removes the files that are checked as part of a playbook or role.
@@ -145,14 +130,14 @@ fn remove_files_of_plays(parts: &mut Vec<InputItem>) {
     let mut names = HashSet::new();
     for part in &*parts {
         if let InputItem::Document(file) = part
-            && let Some(play) = Play::of(&file.source)
+            && let Some(play) = &file.play
         {
             names.extend(play.files.iter().map(|(name, _)| name.clone()));
         }
     }
     parts.retain(|part| match part {
         InputItem::File(file) | InputItem::Document(file) => {
-            Play::of(&file.source).is_some() || !names.contains(file.source.name())
+            file.play.is_some() || !names.contains(file.source.name())
         }
         InputItem::Note(note) => note
             .entry()
@@ -211,11 +196,7 @@ fn add_folder(
         paths.extend_from_slice(files);
     }
     if extent == Extent::All {
-        parts.extend(
-            plays::read(path, &paths, None)
-                .into_iter()
-                .map(InputItem::Document),
-        );
+        add_plays(plays::read(path, &paths, None), parts);
     }
     let read = |(_, files): &(PathBuf, Option<Vec<PathBuf>>)| {
         files
@@ -282,6 +263,7 @@ fn group_into_clusters(parts: Vec<InputItem>, limit_gib: u64, extent: Extent) ->
         match part {
             InputItem::Note(note) => inputs.notes.push(note),
             InputItem::Agent(name) => inputs.agents.push(name),
+            InputItem::PlayPath(path) => inputs.play_paths.push(path),
             InputItem::File(file) => inputs.add(&mut of_files, vec![file]),
             InputItem::HostFiles(files) if named_cibs == 1 => inputs.add(&mut of_files, files),
             InputItem::HostFiles(mut files) if extent == Extent::All => {
@@ -362,6 +344,15 @@ impl Inputs {
     /// Returns the entries for the record of what was not checked.
     pub(in crate::cli) fn not_checked(&self) -> Vec<NotChecked> {
         self.notes.iter().filter_map(Note::entry).cloned().collect()
+    }
+
+    /// Returns the paths of the files that were read, including those of this node.
+    pub(in crate::cli) fn paths(&self) -> Vec<&Path> {
+        let files = self.clusters.iter().flatten();
+        let paths = files.map(|file| file.input.path().unwrap_or(Path::new(file.source.name())));
+        paths
+            .chain(self.play_paths.iter().map(PathBuf::as_path))
+            .collect()
     }
 
     /// Returns the files of all clusters, for a command that expects one.
@@ -456,6 +447,7 @@ impl InputItem {
             | Self::Document(_)
             | Self::Archive(..)
             | Self::Agent(_)
+            | Self::PlayPath(_)
             | Self::Note(_) => false,
         }
     }

@@ -67,11 +67,12 @@ impl Folder {
     }
 
     fn skip(&mut self, path: &Path, reason: &str) {
+        self.note(path, &format!("{reason}; name the file to check it"));
+    }
+
+    fn note(&mut self, path: &Path, reason: &str) {
         let name = path_name(path);
-        let message = format!(
-            "not checked: `{}` {reason}; name the file to check it",
-            plain(&name)
-        );
+        let message = format!("not checked: `{}` {reason}", plain(&name));
         self.notes.push(Note::skipped(&name, message));
     }
 
@@ -122,14 +123,14 @@ pub(super) fn read(mut paths: Vec<PathBuf>, depth: Discovery) -> Folder {
                 path.file_stem()
                     .map(|name| name.to_string_lossy().into_owned()),
             ),
-            Ok(FoundFile::Program) => {
-                let name = path_name(&path);
-                let message = format!(
-                    "not checked: `{}` configures a cluster in a form that cib-lint does not read",
-                    plain(&name)
-                );
-                folder.notes.push(Note::skipped(&name, message));
-            }
+            Ok(FoundFile::Program) => folder.note(
+                &path,
+                "configures a cluster in a form that cib-lint does not read",
+            ),
+            Ok(FoundFile::Status) => folder.note(
+                &path,
+                "shows the status of a cluster as text, which cib-lint does not read",
+            ),
             Ok(FoundFile::Cluster(_) | FoundFile::Report | FoundFile::Other) => {}
             // Other programs use these names too.
             Err(InputError::InputRejection(InputRejection::UnknownKind { name }))
@@ -248,6 +249,7 @@ fn without_copies(files: Vec<(PathBuf, SourceFile)>) -> (Vec<InputFile>, Vec<Cop
 
 fn found(path: PathBuf, source: SourceFile) -> InputFile {
     InputFile {
+        play: None,
         origin: path.parent().unwrap_or(&path).to_owned(),
         input: Input::Found(path),
         source,

@@ -4,7 +4,8 @@ use std::path::Path;
 
 use cib_model::SourceFile;
 use cib_model::host::HostFileKind;
-use cib_model::input::{FileKind, SourceError, Translation};
+use cib_model::input::{FileKind, OtherFormat, SourceError, Translation};
+use cib_model::internal::is_program_source;
 use cib_model::text::Compression;
 
 use super::InputError;
@@ -31,6 +32,8 @@ pub(super) enum FoundFile {
     Document(SourceFile),
     /// A text that configures a cluster in a form that is not read, such as program source.
     Program,
+    /// The output of `pcs status` or a similar command.
+    Status,
     /// A resource agent or fence agent.
     Agent,
     /// A report of cib-lint, or another report for a build server.
@@ -59,6 +62,14 @@ impl FoundFile {
                 .any(|mark| source.text().contains(mark))
         {
             return Ok(Self::Agent);
+        }
+        if is_program_source(&source) {
+            let is_relevant = DEFINITIONS.iter().any(|it| source.text().contains(it));
+            return Ok(if is_relevant {
+                Self::Program
+            } else {
+                Self::Other
+            });
         }
         if may_be_skipped
             && (source.content().starts_with("<?php")
@@ -97,6 +108,8 @@ impl FoundFile {
             Self::Cluster(input::validate(source)?)
         } else if DEFINITIONS.iter().any(|it| source.text().contains(it)) {
             Self::Program
+        } else if OtherFormat::of(&source) == Some(OtherFormat::Status) {
+            Self::Status
         } else {
             Self::Other
         })

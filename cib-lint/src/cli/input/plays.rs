@@ -1,77 +1,75 @@
 //! Finds the Ansible playbooks and roles in a folder.
 
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use cib_model::SourceFile;
-use cib_model::input::SourceError;
-use cib_model::internal::Play;
+use cib_model::internal::{Play, hide_by_translation, translate};
 use cib_model::secrets::has_secret;
 
-use super::{Input, InputFile};
+use super::repository::{self, is_yaml};
+use super::{Input, InputFile, search};
 
-const MAX_FILE_BYTES: u64 = 1 << 20;
-
-pub(super) fn is_yaml(path: &Path) -> bool {
-    path.extension()
-        .is_some_and(|extension| extension == "yml" || extension == "yaml")
+#[derive(Default)]
+pub(super) struct Plays {
+    /// The joined text of each play.
+    pub(super) files: Vec<InputFile>,
+    /// The files that were read for them, and for the playbooks that turned out to be ordinary files.
+    pub(super) paths: BTreeSet<PathBuf>,
 }
 
-/// Reads the plays among these files below `top`, or just the playbook `only`. Links out of `top` are not followed.
-pub(super) fn read(top: &Path, paths: &[PathBuf], only: Option<&Path>) -> Vec<InputFile> {
-    let (Ok(whole), true) = (
-        Path::new(".").join(top).canonicalize(),
-        paths.iter().any(|path| is_yaml(path)),
-    ) else {
-        return Vec::new();
+/// Reads a named playbook with the files in and below its folder. One that stands alone is an ordinary file.
+pub(super) fn read_named(path: &Path) -> Plays {
+    let is_playbook = |bytes: Vec<u8>| {
+        let text = String::from_utf8_lossy(&bytes);
+        text.contains("hosts:") || text.contains("import_playbook:")
     };
-    let mut repository = BTreeMap::new();
-    for path in paths {
-        let may_be_used = is_yaml(path)
-            || path.extension().is_none_or(|extension| extension == "ini")
-            || path.to_string_lossy().contains("_vars/");
-        if !may_be_used {
-            continue;
-        }
-        let name = path.to_string_lossy();
-        let can_read = path
-            .canonicalize()
-            .is_ok_and(|file| file.starts_with(&whole))
-            && path
-                .metadata()
-                .is_ok_and(|file| file.len() <= MAX_FILE_BYTES);
-        let bytes = if can_read {
-            super::bytes(path).ok()
-        } else {
-            None
-        };
-        let source = match bytes.map(|bytes| SourceFile::from_bytes(&*name, bytes)) {
-            Some(Ok(source)) if !source.text().starts_with("#!") || is_yaml(path) => source,
-            Some(Err(SourceError::Empty)) => SourceFile::new(name, ""),
-            // Like a vault, this is no valid file of tasks or variables.
-            _ => SourceFile::new(name, "<unreadable>"),
-        };
-        repository.insert(path.clone(), source);
+    if !is_yaml(path) || !path.is_file() || !super::bytes(path).is_ok_and(is_playbook) {
+        return Plays::default();
     }
+    let top = path.parent().unwrap_or(path);
+    let mut plays = read(top, &search::nearby_files(top), Some(path));
+    plays.files.retain(|file| {
+        file.source.text().contains("vars:")
+            || file
+                .play
+                .as_ref()
+                .is_some_and(|play| play.files.len() > 1 || play.has_unread_sources())
+    });
+    plays
+}
+
+/// Reads the plays among these files below `top`, or just the playbook `only`.
+pub(super) fn read(top: &Path, paths: &[PathBuf], only: Option<&Path>) -> Plays {
+    let Some(repository) = repository::read(top, paths) else {
+        return Plays::default();
+    };
     let input = if only.is_some() {
         Input::File
     } else {
         Input::Found
     };
-    Play::find_all(&repository, only, |value| has_secret("", value))
-        .into_iter()
-        .map(|source| InputFile {
+    let mut files = Vec::new();
+    for (source, play) in Play::find_all(&repository, only, |value| has_secret("", value)) {
+        if let Some(translation) = translate(&source, Some(&play)) {
+            hide_by_translation(&source, &translation);
+        }
+        files.push(InputFile {
             input: input(source.name().into()),
             origin: source.name().into(),
             source,
-        })
-        .collect()
+            play: Some(play),
+        });
+    }
+    Plays {
+        files,
+        paths: repository.into_used_paths(),
+    }
 }
 
-/// Returns the names of the files that a source consists of.
-pub(in crate::cli) fn file_names(source: &SourceFile) -> Vec<&str> {
-    match Play::of(source) {
+/// Returns the names of the files that an input consists of.
+pub(in crate::cli) fn file_names(file: &InputFile) -> Vec<&str> {
+    match &file.play {
         Some(play) => play.files.iter().map(|(name, _)| name.as_str()).collect(),
-        None => vec![source.name()],
+        None => vec![file.source.name()],
     }
 }

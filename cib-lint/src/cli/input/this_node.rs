@@ -46,6 +46,12 @@ pub(in crate::cli) fn name() -> Option<String> {
     identity::node_name()
 }
 
+/// Returns whether a path is in one of the folders that have the files of a node.
+pub(in crate::cli) fn may_read(path: &Path) -> bool {
+    let mut folders = UNIT_FOLDERS.iter().chain(&["etc"]);
+    folders.any(|folder| path.starts_with(Path::new("/").join(folder)))
+}
+
 /// Reads the files that concern the cluster with this CIB. Nothing is read unless this machine is one of its nodes.
 pub(super) fn read(cib: &SourceFile) -> NodeFiles {
     if has_other_cib() {
@@ -181,6 +187,7 @@ impl NodeFiles {
         {
             Ok(source) if host::kind(&source).is_some() || name.ends_with("corosync.conf") => {
                 self.files.push(InputFile {
+                    play: None,
                     input: Input::Live,
                     source,
                     origin: PathBuf::from("."),

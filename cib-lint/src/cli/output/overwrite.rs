@@ -17,6 +17,24 @@ pub(in crate::cli) fn check(args: &LintArgs, settings: Option<&Path>) -> Result<
     reports.try_for_each(|(_, path)| check_file(path, named.clone(), &args.settings))
 }
 
+/// Fails if a report would overwrite one of the files that were read, wherever they are.
+pub(in crate::cli) fn check_read_files<F>(
+    reports: &[(F, PathBuf)],
+    read: &[&Path],
+) -> Result<(), OutputError> {
+    for (_, report) in reports {
+        if let Ok(file) = report.canonicalize()
+            && read
+                .iter()
+                .any(|path| path.canonicalize().is_ok_and(|path| path == file))
+        {
+            let name = plain(&report.to_string_lossy()).into_owned();
+            return Err(OutputError::OverwritesInput(name));
+        }
+    }
+    Ok(())
+}
+
 /// Fails if one report would overwrite another.
 pub(in crate::cli) fn check_distinct<F>(reports: &[(F, PathBuf)]) -> Result<(), OutputError> {
     let mut seen = BTreeSet::new();
@@ -72,7 +90,11 @@ fn is_input<'p>(
         .folders
         .iter()
         .filter_map(|it| it.canonicalize().ok());
-    is_named || file.extension().is_some_and(|it| it == "xml") && agents.any(|it| is_below(&it))
+    // `--live` reads the files of this node without naming them.
+    let is_of_node = input::this_node::may_read(&file) && input::is_relevant(report);
+    is_named
+        || is_of_node
+        || file.extension().is_some_and(|it| it == "xml") && agents.any(|it| is_below(&it))
 }
 
 #[cfg(unix)]

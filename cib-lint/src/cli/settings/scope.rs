@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use cib_model::SourceFile;
 use cib_model::input::FileKind;
+use cib_model::internal::Play;
 
 use crate::cli::args::{Format, LintArgs, SettingsArgs, Target};
 use crate::cli::input::InputFile;
@@ -30,6 +31,8 @@ pub(in crate::cli) struct SettingsScope {
 pub(in crate::cli) struct ClusterJob<F> {
     pub(in crate::cli) scope: usize,
     pub(in crate::cli) files: Vec<F>,
+    /// The play whose joined text is the only file.
+    pub(in crate::cli) play: Option<Play>,
 }
 
 /// The scopes, at least one, and the clusters in their order.
@@ -41,7 +44,7 @@ pub(in crate::cli) fn assign(
     clusters: Vec<Vec<InputFile>>,
 ) -> Result<ScopesAndJobs, Box<dyn Error>> {
     let (mut paths, mut jobs) = (Vec::new(), Vec::new());
-    for (path, files) in clusters
+    for (path, mut files) in clusters
         .into_iter()
         .flat_map(|it| group_by_settings(&args.settings, it))
     {
@@ -49,7 +52,8 @@ pub(in crate::cli) fn assign(
             paths.push(path);
             paths.len() - 1
         });
-        jobs.push(ClusterJob { scope, files });
+        let play = files.first_mut().and_then(|file| file.play.take());
+        jobs.push(ClusterJob { scope, files, play });
     }
     if paths.is_empty() {
         let first = args.paths.first();
@@ -59,11 +63,11 @@ pub(in crate::cli) fn assign(
         ));
     }
     let scopes = paths.iter().enumerate().map(|(at, path)| {
-        let files = jobs
-            .iter()
-            .filter(|job| job.scope == at)
-            .flat_map(|job| &job.files)
-            .map(|it| &it.source);
+        let files = jobs.iter().filter(|job| job.scope == at).flat_map(|job| {
+            job.files
+                .iter()
+                .map(|file| (&file.source, job.play.as_ref()))
+        });
         SettingsScope::new(args.clone(), path.as_deref(), files, jobs.len() == 1)
     });
     let scopes = scopes.collect::<Result<Vec<_>, _>>()?;
@@ -123,7 +127,7 @@ impl SettingsScope {
             settings: settings.clone(),
             ..LintArgs::default()
         };
-        Self::new(args, path, files, true)
+        Self::new(args, path, files.map(|file| (file, None)), true)
     }
 
     /// Fails if no rule is selected, for commands that report findings.
@@ -137,7 +141,7 @@ impl SettingsScope {
     fn new<'r>(
         mut args: LintArgs,
         path: Option<&Path>,
-        files: impl Iterator<Item = &'r SourceFile>,
+        files: impl Iterator<Item = (&'r SourceFile, Option<&'r Play>)>,
         is_alone: bool,
     ) -> Result<Self, Box<dyn Error>> {
         let settings = path.map(Settings::read).transpose()?;
@@ -166,7 +170,7 @@ impl SettingsScope {
 fn with_flags<'r>(
     config: Config,
     args: &LintArgs,
-    files: impl Iterator<Item = &'r SourceFile>,
+    files: impl Iterator<Item = (&'r SourceFile, Option<&'r Play>)>,
 ) -> Result<Config, Box<dyn Error>> {
     let (target, platform) = match args.target {
         None => (None, None),

@@ -11,8 +11,8 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use cib_model::SourceFile;
-use cib_model::internal::RollingUpgrade;
-use cib_model::secrets::{Secrets, masked_text};
+use cib_model::internal::{Play, RollingUpgrade};
+use cib_model::secrets::Secrets;
 use cib_rules::finding::Finding;
 use cib_rules::{Rule, Severity, reading};
 pub(crate) use core_checks::CoreResult;
@@ -28,6 +28,7 @@ use crate::report::not_checked::{Cause, NotChecked, Topic};
 use crate::report::record::{Record, State};
 use crate::report::suggestion::Suggestion;
 use crate::report::{FileReport, Report, ReportedFinding};
+use crate::text::mask::MaskedText;
 
 /// The result of a lint: the open findings, the accepted ones, and the record of what was not checked.
 #[derive(Debug, Default)]
@@ -233,7 +234,12 @@ impl Review {
 
 impl Linter {
     /// Applies the severity overrides and the allows to all findings for these sources.
-    pub(in crate::linter) fn filter(&self, mut review: Review, sources: &[SourceFile]) -> Review {
+    pub(in crate::linter) fn filter(
+        &self,
+        mut review: Review,
+        sources: &[SourceFile],
+        play: Option<&Play>,
+    ) -> Review {
         let report = &mut review.report;
         for finding in report.files.iter_mut().flat_map(|file| &mut file.findings) {
             self.override_severity(finding);
@@ -244,7 +250,7 @@ impl Linter {
                 origin.hash_values(&file.findings, source, &filter.secrets);
             }
             let before = filter.allowed.len();
-            filter.filter_file(at, source, report, self);
+            filter.filter_file(at, source, play, report, self);
             for allowed in &filter.allowed[before..] {
                 origin.records.close(&allowed.finding, State::Accepted);
             }
@@ -298,10 +304,12 @@ impl<'c> AllowFilter<'c> {
         &mut self,
         file: usize,
         source: &SourceFile,
+        play: Option<&Play>,
         report: &mut Report,
         linter: &Linter,
     ) {
-        let Directives { allows, mistakes } = Directives::parse(source, &linter.config().checks);
+        let Directives { allows, mistakes } =
+            Directives::parse(source, play, &linter.config().checks);
         let Some(report) = report.files.get_mut(file) else {
             return;
         };
@@ -350,7 +358,9 @@ impl<'c> AllowFilter<'c> {
             return Some(finding);
         };
         // A handwritten reason may contain a password, including one from the file.
-        let mut reason = masked_text(&SourceFile::new("", reason)).into_owned();
+        let mut reason = MaskedText::of(&SourceFile::new("", reason))
+            .text()
+            .to_owned();
         self.secrets.hide_in_value(&mut reason);
         self.allowed.push(Allowed {
             file,

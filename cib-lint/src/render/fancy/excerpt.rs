@@ -9,12 +9,12 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use cib_model::SourceFile;
-use cib_model::secrets::masked_text;
 use miette::{GraphicalReportHandler, GraphicalTheme, LabeledSpan, MietteDiagnostic};
 use textwrap::core::display_width;
 
 use crate::render::common::source_line::DisplayLine;
 use crate::report::{Location, ReportedFinding};
+use crate::text::mask::MaskedText;
 use crate::text::sanitize::plain;
 use crate::text::terminal::wrap_unbroken;
 
@@ -29,7 +29,7 @@ type Label = (Range<usize>, String);
 /// Draws excerpts of the sources of a report.
 pub(super) struct Excerpts<'a> {
     /// Each source, and its text with secrets masked.
-    sources: Vec<(&'a SourceFile, OnceCell<Cow<'a, str>>)>,
+    sources: Vec<(&'a SourceFile, OnceCell<MaskedText<'a>>)>,
     handler: GraphicalReportHandler,
     width: usize,
 }
@@ -61,13 +61,18 @@ impl<'a> Excerpts<'a> {
         }
         let boxes = by_file.into_iter().filter_map(|(other, places)| {
             let (source, text) = self.sources.get(other.unwrap_or(file))?;
-            Some(self.draw_box(source, text.get_or_init(|| masked_text(source)), &places))
+            Some(self.draw_box(source, text.get_or_init(|| MaskedText::of(source)), &places))
         });
         boxes.flatten().collect()
     }
 
     /// Draws the lines of these places in one source. The header names the first place.
-    fn draw_box(&self, source: &SourceFile, text: &str, places: &[&Location]) -> Vec<String> {
+    fn draw_box(
+        &self,
+        source: &SourceFile,
+        masked: &MaskedText<'_>,
+        places: &[&Location],
+    ) -> Vec<String> {
         let mut by_line: BTreeMap<u32, Vec<&Location>> = BTreeMap::new();
         for place in places {
             by_line.entry(place.start.line).or_default().push(place);
@@ -81,8 +86,8 @@ impl<'a> Excerpts<'a> {
             start.line, start.column
         )];
         for (number, places) in by_line {
-            let line = source.line_span(places[0].span.start()).range();
-            let labels = merged_labels(&line, &places);
+            let line = masked.map(source.line_span(places[0].span.start()).range());
+            let (text, labels) = (masked.text(), merged_labels(masked, &line, &places));
             // Labels that do not fit into one line each get their own.
             let each = || {
                 labels
@@ -120,10 +125,10 @@ impl<'a> Excerpts<'a> {
 }
 
 /// Returns the labels of a line. A label that continues on the next line is cut, and labels with the same range become one.
-fn merged_labels(line: &Range<usize>, places: &[&Location]) -> Vec<Label> {
+fn merged_labels(masked: &MaskedText<'_>, line: &Range<usize>, places: &[&Location]) -> Vec<Label> {
     let mut texts: BTreeMap<[usize; 2], Vec<Cow<'_, str>>> = BTreeMap::new();
     for place in places {
-        let Range { start, end } = place.span.range();
+        let Range { start, end } = masked.map(place.span.range());
         let texts = texts
             .entry([start, end].map(|it| it.clamp(line.start, line.end)))
             .or_default();

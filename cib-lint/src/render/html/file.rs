@@ -6,7 +6,7 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use cib_model::SourceFile;
-use cib_model::secrets::{is_line_withheld, masked_text};
+use cib_model::secrets::is_line_withheld;
 use cib_model::text::Position;
 use line::Line;
 use maud::{Markup, html};
@@ -15,6 +15,7 @@ use super::counts;
 use crate::render::common::problems::Problem;
 use crate::render::common::summary::Totals;
 use crate::report::{FileReport, Location, Report, ReportedFinding};
+use crate::text::mask::MaskedText;
 use crate::text::sanitize::plain;
 
 /// The number of context lines before and after a line with a finding.
@@ -32,7 +33,7 @@ struct File<'r> {
     at: usize,
     report: &'r FileReport,
     source: &'r SourceFile,
-    text: Cow<'r, str>,
+    text: MaskedText<'r>,
     last: u32,
     /// The lines that findings link to.
     targets: BTreeSet<u32>,
@@ -102,7 +103,7 @@ impl<'r> Files<'r> {
     /// Renders a section for each file, with its folded text. If the sources are large, only link targets are included.
     pub(super) fn sections(&self, problems: &[Problem<'_>]) -> Markup {
         let totals = Totals::by_file(problems, self.files.len());
-        let size: usize = self.files.iter().map(|file| file.text.len()).sum();
+        let size: usize = self.files.iter().map(|file| file.source.text().len()).sum();
         html! {
             @for file in &self.files {
                 @let is_full = size <= MAX_FULL_BYTES && !(file.report.findings.is_empty() && file.targets.is_empty());
@@ -130,7 +131,7 @@ impl<'r> File<'r> {
             at,
             report,
             source,
-            text: masked_text(source),
+            text: MaskedText::of(source),
             // A trailing newline does not start another line.
             last: (end.line - u32::from(end.column == 1)).max(1),
             targets: BTreeSet::new(),
@@ -159,7 +160,7 @@ impl<'r> File<'r> {
             file: self.at,
             number,
             text: &self.text,
-            range: self.source.line_span(start).range(),
+            range: self.text.map(self.source.line_span(start).range()),
         }
     }
 }

@@ -4,19 +4,19 @@ use std::collections::BTreeSet;
 
 use cib_model::cib::Setting;
 use cib_model::cluster::{Membership, ResolvedPrimitive};
-use cib_model::facts;
+use cib_model::facts::{self, Platform};
 use cib_model::input::{Companions, FileId, HostFiles, Translation};
 use cib_model::internal::{
-    Play, assumption, fencing_members, hides_set_order, sets_up_cluster, undecided_nodes,
+    assumption, fencing_members, hides_set_order, sets_up_cluster, status_line, undecided_nodes,
 };
-use cib_model::text::{quote_value, truncated_list};
+use cib_model::text::{prose_list, quote_value, truncated_list};
 use cib_model::value::DateTime;
-use cib_model::{Cluster, Parsed, SourceFile, Span};
+use cib_model::{Cluster, Parsed, SourceFile};
 
 use super::{Cause, NotChecked, Topic};
 
 /// The maximum number of names in a message. The rest is counted.
-const MAX_NAMES: usize = 3;
+pub(super) const MAX_NAMES: usize = 3;
 
 /// Returns an entry if there are fence devices, but no list of nodes to compare their targets with.
 pub(crate) fn nodes(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
@@ -120,13 +120,9 @@ pub(crate) fn script(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
     )
 }
 
-/// Returns an entry if a script or play only sets up a cluster, and leaves its fencing to a later step.
-pub(crate) fn bare_setup(
-    source: &SourceFile,
-    translation: &Translation,
-    parsed: &Parsed<'_>,
-) -> Option<NotChecked> {
-    (sets_up(source, translation) && parsed.cib.resources().next().is_none()).then(|| NotChecked {
+/// Returns an entry if a script or play that sets up a cluster leaves its fencing to a later step.
+pub(crate) fn bare_setup(source: &SourceFile, parsed: &Parsed<'_>) -> Option<NotChecked> {
+    parsed.cib.resources().next().is_none().then(|| NotChecked {
         help: Some("check the output of `cibadmin --query`".to_owned()),
         ..NotChecked::new(
             Cause::Excerpt,
@@ -135,10 +131,6 @@ pub(crate) fn bare_setup(
         )
         .about(Topic::Fencing)
     })
-}
-
-fn sets_up(source: &SourceFile, translation: &Translation) -> bool {
-    Play::of(source).map_or_else(|| sets_up_cluster(translation), |play| play.has_setup)
 }
 
 /// Returns an entry for several orders or colocations without any resource, in which loops and conflicts are not found.
@@ -208,19 +200,10 @@ pub(crate) fn variables(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked>
 /// Returns an entry for the calls of a script that act on the running cluster.
 pub(crate) fn operations(source: &SourceFile, translation: &Translation) -> Option<NotChecked> {
     // A new cluster has no services to disturb.
-    if sets_up(source, translation) {
+    if sets_up_cluster(translation) {
         return None;
     }
     let calls = cib_model::internal::operations(translation);
-    if let Some(play) = Play::of(source) {
-        return task_entry(
-            source,
-            play,
-            calls,
-            Topic::Operations,
-            "the effect on the running cluster of",
-        );
-    }
     let lines: BTreeSet<_> = calls
         .iter()
         .map(|span| source.position(span.start()).line)
@@ -236,51 +219,36 @@ pub(crate) fn operations(source: &SourceFile, translation: &Translation) -> Opti
     })
 }
 
-/// Returns the entries for the tasks of an Ansible play that were left out.
-pub(crate) fn tasks(source: &SourceFile) -> Vec<NotChecked> {
-    let Some(play) = Play::of(source) else {
-        return Vec::new();
-    };
-    let unfollowed = task_entry(
-        source,
-        play,
-        &play.unfollowed,
-        Topic::UnfollowedTasks,
-        "the cluster as a whole, because cib-lint cannot follow",
+/// Returns an entry if a text quotes the output of `pcs status` or a similar command.
+pub(crate) fn status_text(source: &SourceFile) -> Option<NotChecked> {
+    let message = format!(
+        "the status output around line {}",
+        status_line(source.text())?
     );
-    let idle = task_entry(
-        source,
-        play,
-        &play.idle_tasks,
-        Topic::IdleTasks,
-        "the tasks that do not run with these variables:",
-    );
-    unfollowed.into_iter().chain(idle).collect()
+    Some(NotChecked {
+        help: Some("run `cib-lint status` on the output of `cibadmin --query`".to_owned()),
+        ..NotChecked::new(Cause::Status, source.name(), message)
+    })
 }
 
-fn task_entry(
-    source: &SourceFile,
-    play: &Play,
-    tasks: &[Span],
-    topic: Topic,
-    lead: &str,
+/// Returns the entry for a CIB that was taken from a terminal session.
+pub(crate) fn session(file: &str) -> NotChecked {
+    NotChecked::new(Cause::Excerpt, file, "the terminal session around the XML")
+        .about(Topic::QuotedFile)
+}
+
+/// Returns an entry for the agents that the target of an upgrade may or may not ship.
+pub(crate) fn unlisted_agents(
+    file: &str,
+    cluster: &Cluster<'_>,
+    platform: &Platform,
 ) -> Option<NotChecked> {
-    let mut places = BTreeSet::new();
-    for task in tasks {
-        let (name, file) = play.file_at(task.start());
-        places.insert(format!(
-            "{name}:{}",
-            source.position(task.start()).line - source.position(file.start()).line + 1
-        ));
-    }
-    (!tasks.is_empty()).then(|| {
-        NotChecked::new(
-            Cause::Excerpt,
-            source.name(),
-            format!("{lead} {}", truncated_list(places.into_iter(), MAX_NAMES)),
-        )
-        .about(topic)
-    })
+    let names = cib_model::internal::unlisted_agents(cluster, platform);
+    let quoted = prose_list(names.iter().map(|name| quote_value(name)), "and");
+    let message = format!("whether {} has {quoted}", platform.title);
+    let help = "look for packages before the upgrade";
+    (!names.is_empty())
+        .then(|| entry(file, cluster, Cause::Agent, message, help).about(Topic::Upgrade))
 }
 
 /// Returns the entries for the templates and excerpts of related files, which were read from `sources`.

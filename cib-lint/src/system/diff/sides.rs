@@ -9,6 +9,8 @@ use cib_model::SourceFile;
 use cib_model::secrets::masked_text;
 use similar::{DiffOp, DiffableStr as _};
 
+use crate::text::mask::MaskedText;
+
 /// The minimum length at which a secret is recognized without its context.
 const MIN_UNIQUE_LENGTH: usize = 4;
 
@@ -58,7 +60,11 @@ pub(super) fn masked(
     let secrets = [old.secrets(&changed[0]), new.secrets(&changed[1])];
     old.hide(&changed[0], &secrets[1]);
     new.hide(&changed[1], &secrets[0]);
-    [old.shown, new.shown]
+    [old, new].map(|side| {
+        let lines = side.lines.iter().zip(&side.shown);
+        let masked = lines.map(|(line, starred)| MaskedText::new(line, starred).text().to_owned());
+        masked.collect()
+    })
 }
 
 /// Merges two masked versions of a line, masking everything that either one masks.

@@ -166,7 +166,7 @@ impl Validator<'_> {
 
     fn note_scalar(&mut self, node: &Node, name: &str) {
         if let Value::Scalar(scalar) = &node.value
-            && !scalar.is_encrypted
+            && !scalar.is_opaque
         {
             self.diagnostics.shown.push(node.span);
             self.diagnostics.values.push(NamedValue {

@@ -1,7 +1,7 @@
 //! The text of a call, and whether a release of pcs or crmsh rejects it.
 
 use super::Program;
-use crate::facts::command_forms::ToolReleases;
+use crate::facts::command_forms::{ToolReleases, rejected_by_pcs};
 use crate::input::draft::{SpannedText, values};
 use crate::text::{SyntaxError, quote_value};
 
@@ -40,6 +40,19 @@ impl CallText {
 
     pub(crate) fn contains(&self, words: &str) -> bool {
         self.text.text().contains(words)
+    }
+
+    /// Returns whether only pcs 0.9 accepts the call.
+    pub(crate) fn needs_old_pcs(&self) -> bool {
+        let mut forms = rejected_by_pcs(10, self.text.text());
+        self.program == Program::Pcs && forms.any(|form| form.removed.is_some())
+    }
+
+    /// Returns whether only pcs 0.10 and later accept the call.
+    pub(crate) fn needs_new_pcs(&self) -> bool {
+        let is_new_setup = self.contains("cluster setup") && !self.contains("--name");
+        self.program == Program::Pcs
+            && (is_new_setup || rejected_by_pcs(9, self.text.text()).next().is_some())
     }
 
     /// Returns an error for each form that these releases reject. `is_device` is `None` for an unknown resource.

@@ -433,9 +433,10 @@ fn has_only_dollars(value: &str) -> bool {
     value.contains('$') && !values::is_unknown(&value.replace('$', ""))
 }
 
-/// Returns whether a fence agent receives this value as it is. Only `{{ ip }}` shows that the dump became a template.
+/// Returns whether a fence agent receives this value as it is. `{{ ip }}` shows that the dump became a template, and
+/// `<user>` that it was redacted.
 fn is_literal_fence_value(value: &str) -> bool {
-    has_only_dollars(value) || (is_leftover(value) && !value.contains("{{"))
+    has_only_dollars(value) || (is_leftover(value) && !value.contains("{{") && !value.contains('<'))
 }
 
 /// Restores the values of a dump that were read as unknown. `words` are those of the command.

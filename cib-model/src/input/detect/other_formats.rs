@@ -187,7 +187,15 @@ fn is_status(text: &str) -> bool {
     let starts_so = content_lines(text)
         .take(5)
         .any(|line| starts_with_any(line, &STATUS_PREFIXES));
-    starts_so && content_lines(text).any(|line| line.starts_with("Current DC:"))
+    starts_so && status_line(text).is_some()
+}
+
+/// Returns the number of a line that belongs to the output of `crm_mon`, `crm status` or `pcs status`.
+pub fn status_line(text: &str) -> Option<usize> {
+    let mut lines = text
+        .lines()
+        .map(|line| line.trim().trim_start_matches("* "));
+    Some(lines.position(|line| line.starts_with("Current DC:"))? + 1)
 }
 
 fn is_pcs_commands(text: &str) -> bool {

@@ -24,7 +24,7 @@ impl Format {
     pub(in crate::input) fn of(source: &SourceFile) -> Option<Self> {
         let text = source.content();
         let named = Self::from_name(source.name());
-        if is_program(source) {
+        if is_program_source(source) {
             return None;
         }
         if text.starts_with('<') && !text.starts_with("<%") {
@@ -59,12 +59,7 @@ impl Format {
     }
 
     fn from_name(name: &str) -> Option<Self> {
-        const TEMPLATES: [&str; 9] = [
-            "j2", "jinja", "jinja2", "erb", "tpl", "tmpl", "tftpl", "template", "in",
-        ];
-        let name = name.to_ascii_lowercase();
-        let mut extensions = name.rsplit('.').take(name.matches('.').count());
-        Some(match extensions.find(|it| !TEMPLATES.contains(it))? {
+        Some(match &*extension(name)? {
             "sh" | "bash" | "ksh" | "zsh" => Self::Script,
             "yml" | "yaml" | "sls" => Self::Yaml,
             "md" | "markdown" | "mdx" => Self::Markdown,
@@ -103,20 +98,33 @@ fn is_article(text: &str) -> bool {
 }
 
 /// Returns whether a file is in a programming language, in which `primitive = ...` is an assignment.
-fn is_program(source: &SourceFile) -> bool {
-    const EXTENSIONS: &str = "c cpp go h java js php pl pm pp py rb rs ts";
-    let extension = source.name().rsplit_once('.').unwrap_or_default().1;
+pub fn is_program_source(source: &SourceFile) -> bool {
+    const EXTENSIONS: &str =
+        "c cc cpp cs go groovy h hpp java js jsx kt lua mjs php pl pm pp py rb rs scala ts tsx";
+    let extension = extension(source.name()).unwrap_or_default();
     let first = source.content().lines().next().unwrap_or_default();
     // `cluster.pm` can also be crm text, so the name alone is not enough.
     let has_code = || {
         let mut lines = source.content().lines().map(str::trim_end);
-        lines.any(|it| it.ends_with(['{', ';', ')', ':']) || it == "end")
+        lines.any(|it| it.ends_with(['{', ';', ')', ':']))
     };
-    is_listed(EXTENSIONS, extension) && has_code()
-        || shell::has_shebang(first)
-            && ["perl", "python", "ruby"]
-                .iter()
-                .any(|it| first.contains(it))
+    let has_interpreter = ["perl", "python", "ruby"]
+        .iter()
+        .any(|it| first.contains(it));
+    (is_listed(EXTENSIONS, &extension) && (extension != "pm" || has_code()))
+        || (shell::has_shebang(first) && has_interpreter)
+}
+
+/// Returns the extension of a name in lower case, without that of a template: `sh` for `setup.sh.j2`.
+fn extension(name: &str) -> Option<String> {
+    const TEMPLATES: [&str; 9] = [
+        "j2", "jinja", "jinja2", "erb", "tpl", "tmpl", "tftpl", "template", "in",
+    ];
+    let name = name.to_ascii_lowercase();
+    let mut extensions = name.rsplit('.').take(name.matches('.').count());
+    extensions
+        .find(|it| !TEMPLATES.contains(it))
+        .map(str::to_owned)
 }
 
 /// Returns whether a text starts with a YAML list of mappings, such as `- name: ...`.

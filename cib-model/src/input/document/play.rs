@@ -5,29 +5,42 @@
 //! Nothing is executed, and no file is opened here.
 
 mod cluster_tasks;
+pub(crate) mod doubt;
 mod expressions;
+mod facts;
 mod files;
+mod includes;
 mod inventory;
+mod limits;
+mod numbers;
+pub(crate) mod repository;
+mod roles;
 mod runner;
+mod settings;
 mod substitution;
 mod tasks;
+mod variable_files;
 mod variables;
 
-use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
+use std::collections::BTreeSet;
+use std::path::Path;
 
+use doubt::Doubt;
 use expressions::Expressions;
 use files::Files;
 use inventory::Inventory;
+use inventory::sources::{self, Sources};
+use repository::Repository;
 use runner::Runner;
+use settings::Settings;
 
-use super::{Block, Contents, blocks, playbook};
+use super::{Block, Contents, PlayOutline, blocks, playbook};
 use crate::input::ansible::is_role_file;
 use crate::input::draft::SpannedText;
 use crate::input::skipped::SkippedCall;
 use crate::text::{SourceFile, Span, SyntaxError};
 
-/// What is known about a source that joins the files of a playbook or role.
+/// What is known about a source that joins the files of a playbook or role. That source means nothing without it.
 #[derive(Debug, Default)]
 pub struct Play {
     /// The name and span of each file, in order. The first is the playbook, or the main file of the role.
@@ -40,53 +53,58 @@ pub struct Play {
     pub unfollowed: Vec<Span>,
     /// Whether a task creates the cluster.
     pub has_setup: bool,
+    /// The sources that were not read or are not modelled, as far as tasks for the cluster depend on them.
+    pub doubts: BTreeSet<Doubt>,
+    /// The files of variables at which Ansible stops with a syntax error.
+    pub invalid_files: BTreeSet<String>,
     /// The hosts that get a `corosync.conf`. Empty if there is no inventory.
-    pub(in crate::input) corosync_hosts: Option<Vec<SpannedText>>,
+    corosync_hosts: Option<Vec<SpannedText>>,
+    /// Whether a task for the cluster runs only if one of the `doubts` overrides a variable.
+    has_unlikely_tasks: bool,
     /// Whether other playbooks or variables can add to the configuration.
-    pub(in crate::input) is_partial: bool,
+    is_partial: bool,
     blocks: Vec<Block>,
     errors: Vec<SyntaxError>,
     skipped: Vec<SkippedCall>,
 }
 
 impl Play {
-    /// Returns `None` for an ordinary file.
-    pub fn of(source: &SourceFile) -> Option<&Self> {
-        source.play.as_ref()?.0.downcast_ref()
-    }
-
     /// Returns one source for each playbook and inventory that configure a cluster, and for each role that no playbook
     /// uses. With `only`, just for that playbook. A value for which `is_secret` is true is not filled in.
     pub fn find_all(
-        repository: &BTreeMap<PathBuf, SourceFile>,
+        repository: &Repository,
         only: Option<&Path>,
         is_secret: fn(&str) -> bool,
-    ) -> Vec<SourceFile> {
-        let playbooks = repository.iter().filter(|(path, source)| {
-            only.is_none_or(|only| only == *path) && may_be_playbook(source)
-        });
+    ) -> Vec<(SourceFile, Self)> {
         let mut found = Vec::new();
-        for (path, _) in playbooks {
-            for inventory in inventory::candidates(repository, path) {
-                found.extend(read(repository, path, inventory, is_secret));
+        for path in repository.playbooks() {
+            if only.is_some_and(|only| only != path) {
+                continue;
+            }
+            let settings = Settings::read(repository, path.parent().unwrap_or(path));
+            for inventory in sources::candidates(repository, path, &settings) {
+                found.extend(read(repository, path, &inventory, is_secret));
             }
         }
-        if only.is_none() {
-            found.extend(
-                repository
-                    .keys()
-                    .filter(|path| is_main_file(path))
-                    .filter_map(|path| read(repository, path, None, is_secret)),
-            );
+        for path in repository
+            .paths()
+            .filter(|path| only.is_none() && is_main_file(path))
+        {
+            found.extend(read(repository, path, &Sources::default(), is_secret));
         }
-        let included: Vec<_> = found
+        let included: BTreeSet<_> = found
             .iter()
-            .filter_map(Self::of)
-            .flat_map(|play| &play.files[1..])
+            .flat_map(|(_, play)| &play.files[1..])
             .map(|(name, _)| name.clone())
             .collect();
-        found.retain(|source| !included.iter().any(|name| name == source.name()));
+        found.retain(|(source, _)| !included.contains(source.name()));
         found
+    }
+
+    /// Returns whether a source of variables makes values unknown.
+    pub fn has_unread_sources(&self) -> bool {
+        let mut doubts = self.doubts.iter();
+        !self.invalid_files.is_empty() || doubts.any(|doubt| !doubt.cause.is_assumption())
     }
 
     /// Returns the name and span of the file at an offset.
@@ -97,8 +115,13 @@ impl Play {
             .saturating_sub(1)]
     }
 
-    pub(super) fn contents(&self) -> Contents {
+    pub(in crate::input) fn contents(&self) -> Contents {
         let mut contents = Contents {
+            play: Some(PlayOutline {
+                definitions: self.definitions.iter().map(|(_, span)| *span).collect(),
+                corosync_hosts: self.corosync_hosts.clone(),
+                is_followed: self.unfollowed.is_empty() && !self.is_partial,
+            }),
             is_structured: true,
             errors: self.errors.clone(),
             skipped: self.skipped.clone(),
@@ -111,37 +134,22 @@ impl Play {
     }
 }
 
-/// An inventory has the key `hosts` too, but is no list.
-fn may_be_playbook(source: &SourceFile) -> bool {
-    let text = source.content();
-    let first = text
-        .lines()
-        .map(str::trim)
-        .find(|line| !line.is_empty() && !line.starts_with('#') && !line.starts_with("---"));
-    first.is_some_and(|line| line.starts_with('-'))
-        && (text.contains(" hosts:") || text.contains("import_playbook:"))
-}
-
 fn is_main_file(path: &Path) -> bool {
     path.with_extension("").ends_with("tasks/main")
 }
 
 /// Returns `None` if the files are better checked one by one.
 fn read(
-    repository: &BTreeMap<PathBuf, SourceFile>,
+    repository: &Repository,
     path: &Path,
-    inventory: Option<&Path>,
+    inventory: &Sources<'_>,
     is_secret: fn(&str) -> bool,
-) -> Option<SourceFile> {
+) -> Option<(SourceFile, Play)> {
     let mut files = Files::new(repository);
-    files.yaml(path)?;
+    files.yaml(path).ok()?;
     let inventory = Inventory::read(&mut files, inventory);
-    let mut runner = Runner::new(
-        files,
-        inventory,
-        Expressions::new(is_secret),
-        path.parent()?,
-    );
+    let settings = Settings::read(repository, path.parent()?);
+    let mut runner = Runner::new(files, inventory, settings, Expressions::new(is_secret));
     if is_main_file(path) {
         runner.run_role_alone(path.parent()?.parent()?);
     } else {
@@ -155,24 +163,22 @@ fn read(
         ..
     } = runner;
     // The role `ha_cluster` has its own reader.
+    let mut names = files.parts.iter().map(|(name, _)| Path::new(name));
     if expressions.is_exhausted()
-        || files
-            .parts
-            .iter()
-            .any(|(name, _)| repository.get(Path::new(name)).is_some_and(is_role_file))
+        || names.any(|name| repository.source(name).is_ok_and(is_role_file))
     {
         return None;
     }
     play.blocks = playbook::task_blocks(&tasks, &mut play.errors, &mut play.skipped).0;
     play.files = files.parts;
+    play.invalid_files = files.invalid;
     play.definitions.sort_unstable();
     play.definitions.dedup();
-    let contents = play.contents();
-    if !contents.has_configuration() && play.idle_tasks.is_empty() && !play.has_setup {
+    let has_tasks = !play.idle_tasks.is_empty() || play.has_unlikely_tasks || play.has_setup;
+    if !has_tasks && !play.contents().has_configuration() {
         return None;
     }
     let mut source = SourceFile::new(path.to_string_lossy(), files.text);
-    source.play = Some(std::panic::AssertUnwindSafe(Box::new(play)));
     source.is_translated = true.into();
-    Some(source)
+    Some((source, play))
 }

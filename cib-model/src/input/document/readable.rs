@@ -14,9 +14,6 @@ use crate::text::SourceFile;
 /// Splits a file into its contents. Returns `None` if it has nothing to translate, or is better read as a whole: as XML,
 /// or as the settings of a daemon.
 pub(in crate::input) fn contents(source: &SourceFile) -> Option<Vec<Contents>> {
-    if let Some(play) = super::play::Play::of(source) {
-        return Some(vec![play.contents()]);
-    }
     let (format, text) = (Format::of(source)?, source.content());
     let other = OtherFormat::of(source);
     // A placeholder such as `<resources>` alone is not XML.
@@ -46,7 +43,12 @@ pub(in crate::input) fn contents(source: &SourceFile) -> Option<Vec<Contents>> {
         let has_files = !contents.corosync.is_empty() || !contents.xml.is_empty();
         let has_errors = !contents.errors.is_empty()
             || contents.skipped.iter().any(|skipped| {
-                skipped.reason.is_error() || matches!(skipped.reason, Reason::Form | Reason::Module)
+                // A guide can mention a tool that it does not run.
+                let is_run = skipped.reason != Reason::Ambiguous
+                    && matches!(format, Format::Script | Format::Yaml);
+                is_run
+                    || skipped.reason.is_error()
+                    || matches!(skipped.reason, Reason::Form | Reason::Module)
             });
         let sets_quorum = contents.corosync_calls.iter().any(|call| {
             let mut words = call.call.arguments.iter().map(SpannedText::text);

@@ -2,7 +2,7 @@
 
 use crate::input::draft::SpannedText;
 use crate::text::{Span, SyntaxError};
-use crate::value::placeholder::{HIDDEN, HIDDEN_TEXT};
+use crate::value::placeholder::{HIDDEN, HIDDEN_TEXT, is_redacted};
 pub(crate) use crate::value::placeholder::{
     is_unknown, placeholder_length, placeholder_or_command_length,
 };
@@ -76,28 +76,6 @@ pub(crate) fn open_word_note(span: Span) -> SyntaxError {
             .to_owned(),
         span,
     }
-}
-
-/// Returns whether the user redacted a value before sharing the text: `xxxx`, `10.0.x.x`, `[REDACTED]`.
-fn is_redacted(value: &str) -> bool {
-    const MIN_LENGTH: usize = 3;
-    let is_run = |sign: u8| {
-        value.len() >= MIN_LENGTH && value.bytes().all(|it| it.eq_ignore_ascii_case(&sign))
-    };
-    is_run(b'x')
-        || is_run(b'.')
-        || is_redacted_address(value)
-        || value
-            .trim_matches(['[', ']', '*'])
-            .eq_ignore_ascii_case("redacted")
-}
-
-fn is_redacted_address(value: &str) -> bool {
-    value.matches('.').count() == 3
-        && value.contains(['x', 'X'])
-        && value
-            .chars()
-            .all(|c| c.is_ascii_digit() || ".xX".contains(c))
 }
 
 /// Returns the value for an XML attribute. Attributes have no marker for unknown values, so a placeholder only loses

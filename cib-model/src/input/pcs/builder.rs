@@ -25,6 +25,8 @@ pub(super) struct DraftBuilder {
     is_output: bool,
     /// Whether the text is a whole output on its own, and so probably as pcs has printed it.
     pub(super) is_unedited: bool,
+    /// The spans of the first lines of the resources of which the text omits a part, in order.
+    pub(super) shortened: Vec<Span>,
     pub(super) unread: Vec<SyntaxError>,
     pub(super) ignored: Vec<SyntaxError>,
     /// The spans of the commands that were read or rejected, in order.
@@ -47,6 +49,7 @@ impl Default for DraftBuilder {
             gaps: vec![Gap::Ids, Gap::Schema],
             is_output: false,
             is_unedited: false,
+            shortened: Vec::new(),
             unread: Vec::new(),
             ignored: Vec::new(),
             commands: Vec::new(),

@@ -49,10 +49,3 @@ pub(super) fn is_ignorable(line: &str) -> bool {
     ];
     STARTS.iter().any(|start| line.starts_with(start))
 }
-
-/// Returns whether a line marks omitted text: `...`, `[...]`, `<snip>`.
-pub(super) fn is_omission(line: &str) -> bool {
-    let word =
-        line.trim_matches(|c: char| matches!(c, '.' | '…' | '[' | ']' | '<' | '>' | ' ' | '-'));
-    (word.is_empty() && !line.starts_with('-')) || matches!(word, "snip" | "cut" | "output omitted")
-}

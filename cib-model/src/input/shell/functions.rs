@@ -129,7 +129,8 @@ impl CallOrder {
 
     /// Returns the function that a command may call again, as in `retry 3 setup` or `out=$(setup)`.
     fn indirect_call(&self, command: &Command) -> Option<usize> {
-        let arguments = command.words.iter().skip(1).filter(|_| !command.is_step());
+        let is_step = command.is_step();
+        let arguments = command.words.iter().skip(1).filter(|_| !is_step);
         let substituted = command
             .substitutions
             .iter()

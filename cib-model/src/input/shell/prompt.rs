@@ -34,3 +34,8 @@ pub(in crate::input) fn length(line: &str) -> Option<usize> {
     };
     is_prompt.then_some(line.len() - typed.len())
 }
+
+/// Returns whether a line starts with a shell prompt.
+pub fn has_prompt(line: &str) -> bool {
+    length(line).is_some()
+}

@@ -198,9 +198,9 @@ fn effect(program: Program, arguments: &str) -> Effect {
 /// Classifies a call through a possible alias of crm or pcs (`$PCS`, `run_crm`), or a call of a Pacemaker tool such as
 /// `cibadmin`.
 fn effect_of_alias(name: &str, arguments: &str) -> Option<(Program, Effect)> {
-    if let Some(effect) =
-        calls::tools::effect(name.rsplit('/').next().unwrap_or_default(), arguments)
-    {
+    let tool = name.rsplit('/').next().unwrap_or_default();
+    // `$CRM_ATTRIBUTE` stands for the tool of that name.
+    if let Some(effect) = calls::tools::effect(tool.trim_matches(['$', '{', '}']), arguments) {
         return Some((Program::Pcs, effect));
     }
     let changes =

@@ -28,6 +28,9 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
     for mut contents in variants {
         secrets.extend(secret_values(&contents));
         drafts.extend(read(source, &mut contents, &mut notes));
+        notes
+            .output
+            .extend(contents.play.iter().flat_map(|play| &play.definitions));
         has_setup |= contents.setups().next().is_some();
         has_commands |= contents.has_calls || contents.is_structured;
         call_texts.append(&mut contents.call_texts);
@@ -40,12 +43,6 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
     for (_, draft) in &mut drafts {
         notes.take_notes(draft);
     }
-    notes.output.extend(
-        crate::input::Play::of(source)
-            .into_iter()
-            .flat_map(|play| &play.definitions)
-            .map(|(_, definition)| *definition),
-    );
     let mut known = HashSet::default();
     let translations = drafts
         .into_iter()

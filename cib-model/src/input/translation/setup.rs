@@ -3,10 +3,9 @@
 
 use super::unknown_ids;
 use crate::cib::gap::Gap;
-use crate::input::Play;
 use crate::input::calls::Program;
 use crate::input::corosync_setup::{CorosyncSetup, is_setup};
-use crate::input::document::Contents;
+use crate::input::document::{Contents, PlayOutline};
 use crate::input::draft::{Draft, DraftKind, Element, SpannedText, unapplied, values};
 use crate::input::skipped::Reason;
 use crate::input::store::tree;
@@ -42,7 +41,7 @@ pub(super) fn complete(
     let nodes = if has_setup {
         nodes
     } else {
-        let Some(hosts) = inventory_nodes(Play::of(source), &draft.configuration) else {
+        let Some(hosts) = inventory_nodes(contents.play.as_ref(), &draft.configuration) else {
             return;
         };
         hosts
@@ -95,7 +94,10 @@ fn apply_calls(contents: &Contents, setup: &mut CorosyncSetup) -> bool {
 }
 
 /// Returns the hosts to which a play copies `corosync.conf`. The list is empty if the nodes have other names.
-fn inventory_nodes(play: Option<&Play>, configuration: &Element) -> Option<Vec<SpannedText>> {
+fn inventory_nodes(
+    play: Option<&PlayOutline>,
+    configuration: &Element,
+) -> Option<Vec<SpannedText>> {
     let hosts = play?.corosync_hosts.as_ref()?;
     let all = tree::walk(configuration);
     let attributes = all.iter().flat_map(|element| &element.attributes);
@@ -245,8 +247,8 @@ fn add_sections(draft: &mut Draft, nodes: Vec<SpannedText>) {
 
 /// Returns whether no other file can add commands to those of the text.
 pub(super) fn is_followed(source: &SourceFile, contents: &Contents) -> bool {
-    if let Some(play) = Play::of(source) {
-        return play.unfollowed.is_empty() && !play.is_partial;
+    if let Some(play) = &contents.play {
+        return play.is_followed;
     }
     let text = source.text();
     let setup = contents.setups().next().map(|call| call.span.range().start);

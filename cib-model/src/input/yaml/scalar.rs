@@ -7,6 +7,7 @@ use saphyr_parser::{ScalarStyle, Tag};
 use super::align::align;
 use super::{EXPRESSION_START, Node, Value};
 use crate::input::draft::SpannedText;
+use crate::text::Span;
 
 #[derive(Debug)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent")]
@@ -19,7 +20,8 @@ pub(in crate::input) struct Scalar {
     pub(super) is_truthy: bool,
     /// Whether the value is a Jinja expression, or encrypted.
     pub(super) is_unknown: bool,
-    pub(in crate::input) is_encrypted: bool,
+    /// Whether the value is encrypted, or written in a form that is not read.
+    pub(in crate::input) is_opaque: bool,
     /// Whether the value is a boolean or a number.
     pub(in crate::input) is_typed: bool,
 }
@@ -31,7 +33,7 @@ impl Node {
         let scalar = Scalar {
             is_truthy: !matches!(text.text(), "" | "false" | "False" | "no"),
             is_unknown: placeholder(text.text()).is_some(),
-            is_encrypted: false,
+            is_opaque: false,
             is_typed: false,
             literal: text.clone(),
             text,
@@ -41,6 +43,20 @@ impl Node {
             value: Value::Scalar(scalar),
         }
         .into()
+    }
+
+    /// Creates a value that is not known.
+    pub(in crate::input) fn unknown(span: Span) -> std::rc::Rc<Self> {
+        let text = SpannedText::replaced("{{ unknown }}", span);
+        let value = Value::Scalar(Scalar {
+            is_truthy: true,
+            is_unknown: true,
+            is_opaque: true,
+            is_typed: false,
+            literal: text.clone(),
+            text,
+        });
+        Self { span, value }.into()
     }
 }
 
@@ -65,9 +81,12 @@ impl Scalar {
             let value = Value::Null;
             return Node { span, value };
         }
-        let is_encrypted = tag.starts_with("vault") || value.starts_with("$ANSIBLE_VAULT;");
+        let is_opaque = tag.starts_with("vault") 
+            || value.starts_with("$ANSIBLE_VAULT;")
+            // The mark of SOPS.
+            || value.starts_with("ENC[AES");
         let placeholder = match tag {
-            _ if is_encrypted => Some("{{ vault }}".to_owned()),
+            _ if is_opaque => Some("{{ vault }}".to_owned()),
             "unsafe" => None,
             _ => placeholder(value),
         };
@@ -85,7 +104,7 @@ impl Scalar {
             text,
             is_truthy,
             is_unknown,
-            is_encrypted,
+            is_opaque,
             is_typed,
         });
         Node { span, value }
@@ -93,7 +112,7 @@ impl Scalar {
 }
 
 /// Returns the text between the quotes. The range that the parser reports also includes a comment after them.
-fn unquote(written: &str) -> &str {
+pub(super) fn unquote(written: &str) -> &str {
     let mut chars = written.char_indices().peekable();
     let quote = chars.next().map(|(_, quote)| quote);
     while let Some((at, c)) = chars.next() {
@@ -142,10 +161,27 @@ fn python_text(value: &str) -> Option<String> {
         return Some(format!("{sign}{number:?}"));
     } else if let Some(hexadecimal) = digits.strip_prefix("0x") {
         u64::from_str_radix(hexadecimal, 16)
+    } else if digits.contains(':') {
+        return Some(format!("{sign}{}", sexagesimal(&digits)?));
     } else if digits.starts_with('0') {
         u64::from_str_radix(&digits, 8)
     } else {
         digits.parse()
     };
     Some(format!("{sign}{}", number.ok()?))
+}
+
+/// Parses a number in base 60: `1:30` is 90.
+fn sexagesimal(digits: &str) -> Option<u64> {
+    let (first, rest) = digits
+        .split_once(':')
+        .filter(|_| !digits.starts_with('0'))?;
+    rest.split(':')
+        .try_fold(first.parse().ok()?, |number: u64, part| {
+            let digit = part
+                .parse()
+                .ok()
+                .filter(|digit| *digit < 60 && part.len() <= 2)?;
+            number.checked_mul(60)?.checked_add(digit)
+        })
 }

@@ -42,6 +42,9 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let text = cx.cluster.parsed().source.slice(violation.span);
+        if cib_model::internal::is_omission(text) {
+            continue;
+        }
         let (severity, problem) = if text.contains("<![CDATA[") {
             (
                 Severity::Error,

@@ -28,7 +28,14 @@ impl LintResults {
         self.swap_plays();
         let preview = |files: &Range<usize>| {
             let linter = &scopes[self.scopes[files.start]].linter;
-            linter.previews(&self.review, files.start, &self.sources[files.clone()])
+            let split = self.plays.iter().find(|split| split.owner == files.start);
+            let sources = &self.sources[files.clone()];
+            linter.previews(
+                &self.review,
+                files.start,
+                sources,
+                split.map(|split| &split.play),
+            )
         };
         let previews = match &self.jobs[..] {
             [job] => vec![parallel::with_progress("previewing", || preview(job))],
@@ -55,15 +62,19 @@ pub(super) fn lint_all(
         jobs.push(ClusterJob {
             scope: 0,
             files: Vec::new(),
+            play: None,
         });
     }
-    let review =
-        |job: &ClusterJob<SourceFile>| scopes[job.scope].linter.review_before_previews(&job.files);
+    let review = |job: &ClusterJob<SourceFile>| {
+        scopes[job.scope]
+            .linter
+            .review_before_previews(&job.files, job.play.as_ref())
+    };
     let reviews = match &jobs[..] {
         [job] => vec![parallel::with_progress("checking", || review(job))],
         jobs => parallel::map(jobs, "clusters checked", review),
     };
-    let mut checked = LintResults::default();
+    let (mut checked, mut plays) = (LintResults::default(), Vec::new());
     let mut unused: Vec<Option<Vec<usize>>> = vec![None; scopes.len()];
     for (job, mut review) in jobs.into_iter().zip(reviews) {
         let own = std::mem::take(&mut review.unused);
@@ -71,8 +82,9 @@ pub(super) fn lint_all(
             Some(unused) => unused.retain(|at| own.binary_search(at).is_ok()),
             first => *first = Some(own),
         }
-        if let [source] = &job.files[..] {
-            review.locate_unchecked_tasks(source);
+        if let ([source], Some(play)) = (&job.files[..], job.play) {
+            review.locate_unchecked_tasks(source, &play);
+            plays.push((checked.sources.len(), play));
         }
         checked.review.append(review);
         let first = checked.sources.len();
@@ -82,7 +94,7 @@ pub(super) fn lint_all(
         checked.scopes.extend(job.files.iter().map(|_| job.scope));
         checked.sources.extend(job.files);
     }
-    checked.plays = checked.review.split_plays(&mut checked.sources);
+    checked.plays = checked.review.split_plays(plays, &mut checked.sources);
     for play in &checked.plays {
         let scope = checked.scopes[play.owner];
         checked

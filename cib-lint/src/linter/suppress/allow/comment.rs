@@ -1,6 +1,6 @@
 //! Parses `<!-- cib-lint: allow(RULE) REASON -->`, which accepts findings in the next element.
 
-use cib_model::input::comments_with;
+use cib_model::internal::{Play, comments_of};
 use cib_model::text::{quote_value, suggest};
 use cib_model::xml::Comment;
 use cib_model::{SourceFile, Span};
@@ -32,9 +32,9 @@ pub(crate) struct CommentAllow {
 }
 
 impl Directives {
-    pub(crate) fn parse(source: &SourceFile, checks: &[Check]) -> Self {
+    pub(crate) fn parse(source: &SourceFile, play: Option<&Play>, checks: &[Check]) -> Self {
         let mut directives = Self::default();
-        for comment in comments_with(source, PREFIX) {
+        for comment in comments_of(source, play, PREFIX) {
             // A comment may also just mention cib-lint further on.
             if comment.text.trim_start().starts_with(PREFIX) {
                 directives.read(source, &comment, checks);

@@ -22,25 +22,30 @@ pub(crate) struct SplitPlay {
     /// The index of the playbook among the sources.
     pub(crate) owner: usize,
     pub(crate) joined: SourceFile,
+    pub(crate) play: Play,
     /// The number of its other files that were appended to the sources.
     pub(crate) added_files: usize,
 }
 
 impl Review {
     /// Replaces each joined source with its playbook, and appends the other files that findings refer to.
-    pub(crate) fn split_plays(&mut self, sources: &mut Vec<SourceFile>) -> Vec<SplitPlay> {
+    /// Each play comes with the index of its source.
+    pub(crate) fn split_plays(
+        &mut self,
+        all: Vec<(usize, Play)>,
+        sources: &mut Vec<SourceFile>,
+    ) -> Vec<SplitPlay> {
         let (original_count, mut plays) = (sources.len(), Vec::new());
-        for owner in 0..original_count {
-            let Some((name, span)) = Play::of(&sources[owner]).map(|play| &play.files[0]) else {
-                continue;
-            };
+        for (owner, play) in all {
+            let (name, span) = &play.files[0];
             let (playbook, count) = (part_of(&sources[owner], name, *span), sources.len());
             let joined = std::mem::replace(&mut sources[owner], playbook);
-            self.split_play(&joined, owner, original_count, sources);
+            self.split_play(&joined, &play, owner, original_count, sources);
             let added_files = sources.len() - count;
             plays.push(SplitPlay {
                 owner,
                 joined,
+                play,
                 added_files,
             });
         }
@@ -50,13 +55,11 @@ impl Review {
     fn split_play(
         &mut self,
         joined: &SourceFile,
+        play: &Play,
         owner: usize,
         original_count: usize,
         sources: &mut Vec<SourceFile>,
     ) {
-        let Some(play) = Play::of(joined) else {
-            return;
-        };
         let mut splitter = Splitter {
             joined,
             play,
@@ -119,8 +122,7 @@ impl Review {
     }
 
     /// Gives each part that was not checked its own file and line.
-    pub(crate) fn locate_unchecked_tasks(&mut self, joined: &SourceFile) {
-        let Some(play) = Play::of(joined) else { return };
+    pub(crate) fn locate_unchecked_tasks(&mut self, joined: &SourceFile, play: &Play) {
         for entry in &mut self.not_checked {
             if let Some(position) = &mut entry.position {
                 let (name, file) = play.file_at(joined.offset(*position));

@@ -7,20 +7,21 @@ use maud::{Markup, html};
 
 use crate::render::common::source_line::{DisplayLine, is_long};
 use crate::report::ReportedFinding;
+use crate::text::mask::MaskedText;
 
 pub(super) struct Line<'f> {
     /// The index of the file in the report.
     pub(super) file: usize,
     pub(super) number: u32,
     /// The whole text of the file, with secrets masked. `range` is the line in it.
-    pub(super) text: &'f str,
+    pub(super) text: &'f MaskedText<'f>,
     pub(super) range: Range<usize>,
 }
 
 impl Line<'_> {
     /// Returns whether the line is too long to be shown in full.
     pub(super) fn is_long(&self) -> bool {
-        is_long(self.text, &self.range)
+        is_long(self.text.text(), &self.range)
     }
 
     /// Renders the line with these findings highlighted. With `is_target`, it gets an id for links.
@@ -29,7 +30,7 @@ impl Line<'_> {
         let mut marks: Vec<(Range<usize>, Severity)> = findings
             .iter()
             .map(|finding| {
-                let range = finding.primary.span.range();
+                let range = self.text.map(finding.primary.span.range());
                 // A span that continues on the next line is highlighted to the end of this one.
                 let start = range.start.clamp(line.start, line.end);
                 (start..range.end.clamp(start, line.end), finding.severity)
@@ -37,12 +38,12 @@ impl Line<'_> {
             .collect();
         marks.sort_by_key(|(range, severity)| (range.start, std::cmp::Reverse(*severity)));
         let ranges: Vec<_> = marks.iter().map(|(range, _)| range.clone()).collect();
-        let shown = DisplayLine::new(self.text, line.clone(), &ranges);
+        let shown = DisplayLine::new(self.text.text(), line.clone(), &ranges);
         let mut end = 0;
         html! {
             span id=[is_target.then(|| format!("line-{}-{}", self.file, self.number))] data-line=(self.number) {
                 @for (range, severity) in marks {
-                    @let place = shown.map_range(self.text, &range);
+                    @let place = shown.map_range(self.text.text(), &range);
                     @if place.end > end.max(place.start) {
                         // If two highlights overlap, the second starts where the first ends.
                         @let start = place.start.max(end);

@@ -1,10 +1,13 @@
-//! Checks whether the distribution of a cluster ships the agent of a fence device.
+//! Checks whether a distribution ships the agents of a cluster.
+
+use std::collections::BTreeSet;
 
 use crate::cib::Setting;
 use crate::cluster::Cluster;
 use crate::cluster::fencing::FenceDevice;
 use crate::cluster::platform::enterprise_linux_release;
-use crate::facts;
+use crate::facts::agent::catalogue::newest_package_of_agent;
+use crate::facts::{self, Platform};
 
 /// The evidence that a distribution does not ship an agent.
 #[derive(Debug, Clone, Copy)]
@@ -56,6 +59,31 @@ pub fn missing_cluster_glue<'c>(cluster: &Cluster<'c>) -> Option<MissingAgent<'c
         build,
         is_fatal,
     })
+}
+
+/// Returns the agents of a cluster of which it is not known whether a platform ships them. The lists of missing agents
+/// cover resource-agents, the fence agents and Pacemaker.
+pub fn unlisted_agents(cluster: &Cluster<'_>, platform: &Platform) -> BTreeSet<String> {
+    let has_list = facts::former_agents()
+        .iter()
+        .any(|agent| agent.is_gone_from(platform));
+    let mut names = BTreeSet::new();
+    for primitive in cluster.primitives() {
+        if primitive.agent().is_some()
+            && matches!(primitive.class(), "ocf" | "stonith")
+            && (platform.runs_cluster_glue || !primitive.is_of_cluster_glue())
+        {
+            names.insert(primitive.agent_name());
+        }
+    }
+    names.retain(|name| {
+        let is_covered = match newest_package_of_agent(name) {
+            Some(package) => has_list || package.starts_with("pacemaker"),
+            None => has_list && facts::packages_of_agent(name).any(|it| it.starts_with("fence-")),
+        };
+        !is_covered && !facts::former_agent(name).is_some_and(|agent| agent.is_gone_from(platform))
+    });
+    names
 }
 
 fn evidence<'c>(cluster: &Cluster<'c>) -> Option<Setting<'c>> {

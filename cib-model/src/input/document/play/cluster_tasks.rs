@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use super::doubt::Doubt;
 use super::runner::{Context, Runner};
 use super::substitution::Substitution;
 use super::tasks::{is_loop, module, short_name};
@@ -51,15 +52,15 @@ impl Runner<'_> {
             .chain(task.entry("loop_control"))
             .cloned()
             .collect();
-        if context.hosts.is_empty()
-            && concerns_cluster(&own)
-            && !self.tasks.iter().any(|added| added.span == task.span)
-            && !self.play.idle_tasks.contains(&task.span)
-        {
-            self.play.idle_tasks.push(task.span);
+        if context.hosts.is_empty() || context.is_unlikely {
+            if concerns_cluster(&own) {
+                self.skip_task(task, context);
+            }
+            return;
         }
         for host in &context.hosts {
             let variables = self.variables(host, context);
+            self.expressions.take_doubts();
             let mut substitution = Substitution::new(&self.expressions, &variables);
             let mut variants = Vec::new();
             while substitution.variant < substitution.variants.max(1) {
@@ -72,6 +73,7 @@ impl Runner<'_> {
             }
             let (is_exact, mut definitions) =
                 (substitution.variants == 0, substitution.definitions);
+            let doubts = self.expressions.take_doubts();
             for (index, entries) in variants.into_iter().enumerate() {
                 self.record_setup(task, &entries, context);
                 // `register` and `meta` affect the conditions of later tasks.
@@ -84,6 +86,7 @@ impl Runner<'_> {
                     if self.first_runs.differs(task, host, flat_text(&entries)) {
                         context.add_condition(host);
                     }
+                    self.add_doubts(doubts.iter().chain(&context.doubts));
                     self.play.definitions.append(&mut definitions);
                     self.play.idle_tasks.retain(|idle| *idle != task.span);
                     if !is_exact {
@@ -94,6 +97,24 @@ impl Runner<'_> {
                 self.tasks.push(with_conditions(task, entries, &context));
             }
         }
+    }
+
+    /// Records a task for the cluster that does not run, or only if a source that was not read enables it.
+    fn skip_task(&mut self, task: &Node, context: &Context) {
+        self.add_doubts(&context.doubts);
+        if !context.hosts.is_empty() {
+            self.play.unfollowed.push(task.span);
+            self.play.has_unlikely_tasks = true;
+        } else if !self.tasks.iter().any(|added| added.span == task.span)
+            && !self.play.idle_tasks.contains(&task.span)
+        {
+            self.play.idle_tasks.push(task.span);
+        }
+    }
+
+    fn add_doubts<'d>(&mut self, doubts: impl IntoIterator<Item = &'d Rc<Doubt>>) {
+        let doubts = doubts.into_iter().map(|doubt| Doubt::clone(doubt));
+        self.play.doubts.extend(doubts);
     }
 
     /// Records whether a task creates the cluster, or does something to it that cannot be seen.

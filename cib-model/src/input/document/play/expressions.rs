@@ -1,12 +1,18 @@
 //! Evaluates Jinja with minijinja. Whatever fails there, such as a fact, lookup or unknown filter, is an unknown value.
 
-use std::cell::Cell;
-use std::collections::BTreeMap;
+use std::cell::{Cell, RefCell};
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
+use minijinja::value::ValueKind;
 use minijinja::{Environment, Error, ErrorKind, UndefinedBehavior, Value};
 
+use super::doubt::Doubt;
+use super::limits::is_shallow;
+use super::numbers::{may_compare_number, number, with_numbers};
 use super::variables::{Binding, Level, Variables};
 use crate::facts::is_secret;
+use crate::input::calls::is_listed;
 use crate::input::shell::may_be_secret;
 use crate::input::yaml::{self, Node};
 
@@ -16,11 +22,19 @@ const MAX_STEPS: usize = 200_000;
 const MAX_DEPTH: usize = 16;
 const MAX_VALUE_BYTES: usize = 1 << 16;
 const FUEL: u64 = 20_000;
+/// The variables that Ansible defines, besides those that start with `ansible_`.
+const MAGIC_VARIABLES: &str = "environment inventory_dir inventory_file omit playbook_dir role_name role_names role_path vars";
 
 pub(super) struct Expressions {
     environment: Environment<'static>,
     /// The inventory variables and facts of each host.
     pub(super) hosts: BTreeMap<String, Variables>,
+    /// Set if a mapping is merged into an earlier one of the same name.
+    pub(super) merges_mappings: Option<Rc<Doubt>>,
+    /// The sources that are assumed not to override the variables up to a level.
+    pub(super) assumptions: BTreeSet<(Level, Rc<Doubt>)>,
+    /// The sources that the latest results depend on.
+    doubts: RefCell<BTreeSet<Rc<Doubt>>>,
     is_secret: fn(&str) -> bool,
     steps: Cell<usize>,
     depth: Cell<usize>,
@@ -50,6 +64,9 @@ impl Expressions {
         Self {
             environment,
             hosts: BTreeMap::new(),
+            merges_mappings: None,
+            assumptions: BTreeSet::new(),
+            doubts: RefCell::default(),
             is_secret,
             steps: Cell::new(0),
             depth: Cell::new(0),
@@ -74,22 +91,40 @@ impl Expressions {
         self.steps.get() > MAX_STEPS
     }
 
+    /// Returns the sources that the results since the last call depend on.
+    pub(super) fn take_doubts(&self) -> BTreeSet<Rc<Doubt>> {
+        self.doubts.take()
+    }
+
     /// Evaluates an expression without its braces.
     pub(super) fn evaluate(&self, code: &str, variables: &Variables) -> Option<Value> {
+        if !is_shallow(code) {
+            return None;
+        }
         let expression = self
             .environment
             .compile_expression_owned(code.to_owned())
             .ok()?;
-        let value = expression
-            .eval(self.context(expression.undeclared_variables(false), code, variables))
-            .ok()?;
+        let context = self.context(expression.undeclared_variables(false), code, variables);
+        let value = expression.eval(context.clone()).ok()?;
+        let depends_on_type = may_compare_number(code)
+            && expression.eval(with_numbers(&context)).is_ok_and(|other| {
+                other.to_string() != value.to_string() && other != with_numbers(&value)
+            });
         let is_known = !value.is_undefined() && !value.as_str().is_some_and(is_unusable);
-        is_known.then_some(value)
+        (is_known && !depends_on_type).then_some(value)
     }
 
-    pub(super) fn render(&self, text: &str, variables: &Variables) -> Result<String, Error> {
+    /// Returns the output, and the output if texts that spell numbers are numbers. Where they differ, it is unknown.
+    pub(super) fn render(&self, text: &str, variables: &Variables) -> Result<[String; 2], Error> {
+        if !is_shallow(text) {
+            return Err(ErrorKind::InvalidOperation.into());
+        }
         let template = self.environment.template_from_str(text)?;
-        template.render(self.context(template.undeclared_variables(false), text, variables))
+        let context = self.context(template.undeclared_variables(false), text, variables);
+        let output = template.render(context.clone())?;
+        let other = may_compare_number(text).then(|| template.render(with_numbers(&context)).ok());
+        Ok([output.clone(), other.flatten().unwrap_or(output)])
     }
 
     /// Evaluates YAML. A list or mapping can have unknown parts.
@@ -111,26 +146,37 @@ impl Expressions {
                     self.entry_value(entry, variables).unwrap_or_else(unknown),
                 )
             }))),
-            yaml::Value::Scalar(scalar) if scalar.is_encrypted => None,
+            yaml::Value::Scalar(scalar) if scalar.is_opaque => None,
             yaml::Value::Scalar(_) if node.is_unknown() => {
-                let text = node.literal()?.text();
-                match only_expression(text) {
-                    Some(code) => self.evaluate(code, variables),
-                    // Ansible sets `trim_blocks`.
-                    None => self
-                        .render(&text.replace("%}\n", "%}"), variables)
-                        .ok()
-                        .filter(|text| !is_unusable(text))
-                        .map(Value::from),
-                }
+                self.template(node.literal()?.text(), variables)
             }
-            yaml::Value::Scalar(scalar) => Some(match node.as_str() {
-                text if !scalar.is_typed => Value::from(text),
-                "True" | "False" => Value::from(node.is_truthy()),
-                text => text
-                    .parse::<i64>()
-                    .map_or_else(|_| Value::from(text), Value::from),
-            }),
+            yaml::Value::Scalar(scalar) => match node.as_str() {
+                text if !scalar.is_typed => Some(Value::from(text)),
+                "True" | "False" => Some(Value::from(node.is_truthy())),
+                text => number(text),
+            },
+        }
+    }
+
+    /// Evaluates a text with Jinja, and converts the result as Ansible does before release 2.19.
+    fn template(&self, text: &str, variables: &Variables) -> Option<Value> {
+        let Some(code) = only_expression(text) else {
+            // Ansible sets `trim_blocks`.
+            let [output, other] = self.render(&text.replace("%}\n", "%}"), variables).ok()?;
+            return from_output(&output).filter(|_| output == other);
+        };
+        let value = self.evaluate(code, variables)?;
+        let keeps_type = match variables.get(code.trim()) {
+            Some((_, Binding::Defined(entry))) => !entry.value.is_unknown(),
+            Some((_, Binding::Evaluated(_))) => true,
+            _ => false,
+        };
+        match value.kind() {
+            ValueKind::String if code.trim_end().ends_with("string") => Some(value),
+            ValueKind::String => from_output(value.as_str()?),
+            ValueKind::Number if !keeps_type => Some(Value::from(value.to_string())),
+            ValueKind::None if !keeps_type => None,
+            _ => Some(value),
         }
     }
 
@@ -167,18 +213,38 @@ impl Expressions {
     }
 
     fn variable(&self, name: &str, variables: &Variables) -> Option<Value> {
-        match variables.get(name) {
+        let found = variables.get(name);
+        let level = found.map_or(Level::RoleDefault, |(level, _)| level);
+        let value = match found.map(|(_, binding)| binding) {
             // An empty default asks the caller for a value.
-            Some((Level::RoleDefault, Binding::Defined(entry))) if variables.is_open => self
-                .entry_value(entry, variables)
-                .filter(|value| !value.is_none() && value.len() != Some(0)),
-            Some((_, Binding::Defined(entry))) => self.entry_value(entry, variables),
-            Some((_, Binding::Evaluated(value))) => Some(value.clone()),
-            None if !variables.is_open && !name.starts_with("ansible_") && name != "omit" => {
-                Some(Value::UNDEFINED)
+            Some(Binding::Defined(entry)) if level == Level::RoleDefault && variables.is_open => {
+                self.entry_value(entry, variables)
+                    .filter(|value| !value.is_none() && value.len() != Some(0))?
             }
-            Some((_, Binding::Unknown)) | None => None,
+            Some(Binding::Defined(entry)) => self.entry_value(entry, variables)?,
+            Some(Binding::Evaluated(value)) => value.clone(),
+            Some(Binding::Doubted(doubt)) => return self.doubt(doubt),
+            None if !variables.is_open && !is_magic(name) => Value::UNDEFINED,
+            Some(Binding::Unknown) | None => return None,
+        };
+        if let Some(doubt) = &self.merges_mappings
+            && value.kind() == ValueKind::Map
+            && variables.bindings(name).nth(1).is_some()
+        {
+            return self.doubt(doubt);
         }
+        let assumptions = self.assumptions.iter();
+        let assumptions = assumptions.filter(|(highest, _)| level <= *highest);
+        self.doubts
+            .borrow_mut()
+            .extend(assumptions.map(|(_, doubt)| Rc::clone(doubt)));
+        Some(value)
+    }
+
+    /// Records why a value is unknown.
+    fn doubt(&self, doubt: &Rc<Doubt>) -> Option<Value> {
+        self.doubts.borrow_mut().insert(Rc::clone(doubt));
+        None
     }
 
     /// Returns `hostvars`, with only the variables that the code mentions.
@@ -193,8 +259,22 @@ impl Expressions {
     }
 }
 
+fn is_magic(name: &str) -> bool {
+    name.starts_with("ansible_") || is_listed(MAGIC_VARIABLES, name)
+}
+
+/// Converts the output of a template. Ansible parses one that looks like a boolean, list or mapping.
+fn from_output(text: &str) -> Option<Value> {
+    match text.trim_end_matches('\n') {
+        "True" => Some(Value::from(true)),
+        "False" => Some(Value::from(false)),
+        _ if text.starts_with(['[', '{']) || is_unusable(text) => None,
+        _ => Some(Value::from(text)),
+    }
+}
+
 /// Returns the value that fails each expression that uses it.
-fn unknown() -> Value {
+pub(super) fn unknown() -> Value {
     Value::from(Error::from(ErrorKind::UndefinedError))
 }
 

@@ -1,94 +1,107 @@
-//! Looks up the files of a repository, and joins those that a play uses.
+//! Parses the files that a play uses, and joins their texts.
 
-use std::collections::BTreeMap;
-use std::path::{Component, Path, PathBuf};
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
+use super::doubt::{Doubt, DoubtCause};
+use super::repository::Repository;
+use super::variables::{Level, Variables};
 use crate::input::draft::SpannedText;
 use crate::input::yaml::{self, Node, Value};
-use crate::text::{SourceFile, Span};
+use crate::text::Span;
 
 pub(super) struct Files<'r> {
-    repository: &'r BTreeMap<PathBuf, SourceFile>,
-    parsed: BTreeMap<PathBuf, Option<Rc<Node>>>,
+    pub(super) repository: &'r Repository,
+    parsed: BTreeMap<PathBuf, Result<Rc<Node>, DoubtCause>>,
+    texts: BTreeMap<PathBuf, SpannedText>,
     /// The joined text, and the name and span of each file in it.
     pub(super) text: String,
     pub(super) parts: Vec<(String, Span)>,
+    /// The files of variables at which Ansible stops with a syntax error.
+    pub(super) invalid: BTreeSet<String>,
 }
 
 impl<'r> Files<'r> {
-    pub(super) fn new(repository: &'r BTreeMap<PathBuf, SourceFile>) -> Self {
+    pub(super) fn new(repository: &'r Repository) -> Self {
         Self {
             repository,
             parsed: BTreeMap::new(),
+            texts: BTreeMap::new(),
             text: String::new(),
             parts: Vec::new(),
+            invalid: BTreeSet::new(),
         }
     }
 
-    /// Returns the files in and below a folder, or the file with this path.
-    pub(super) fn below(&self, path: &Path) -> impl Iterator<Item = &'r Path> + use<'r> {
-        let path = without_parents(path);
-        self.repository
-            .range(path.clone()..)
-            .map(|(file, _)| file.as_path())
-            .take_while(move |file| file.starts_with(&path))
+    /// Returns whether a file is part of the joined text.
+    pub(super) fn has(&self, path: &Path) -> bool {
+        self.texts.contains_key(path)
     }
 
-    /// Returns the files for a name such as `group_vars/all`, which can be a folder, or lack its extension.
-    pub(super) fn named(&self, path: &Path) -> Vec<&'r Path> {
-        ["", ".yml", ".yaml", ".json"]
-            .iter()
-            .flat_map(|extension| self.below(Path::new(&format!("{}{extension}", path.display()))))
-            .collect()
-    }
-
-    /// Returns the root of a YAML file. `None` if it is missing, encrypted or invalid.
-    pub(super) fn yaml(&mut self, path: &Path) -> Option<Rc<Node>> {
+    /// Returns the root of a YAML file.
+    pub(super) fn yaml(&mut self, path: &Path) -> Result<Rc<Node>, DoubtCause> {
         if let Some(known) = self.parsed.get(path) {
             return known.clone();
         }
-        let documents = yaml::parse(&SpannedText::verbatim(
-            self.repository.get(path)?.text(),
-            self.text.len(),
-        ));
-        let empty = || {
-            Rc::new(Node {
-                span: Span::NONE,
-                value: Value::Null,
-            })
-        };
-        let root = documents
-            .ok()
-            .filter(|all| all.len() <= 1)
-            .map(|mut all| all.pop().unwrap_or_else(empty))
-            .filter(|root| root.literal().is_none());
-        if root.is_some() {
-            self.append(path);
+        let text = self.repository.source(path)?.text();
+        let root = parse(&SpannedText::verbatim(text, self.text.len()));
+        if root.is_ok() {
+            self.append(path)?;
         }
         self.parsed.insert(path.to_owned(), root.clone());
         root
     }
 
-    /// Adds a file to the joined text.
-    pub(super) fn append(&mut self, path: &Path) -> Option<SpannedText> {
-        let source = self.repository.get(path)?;
+    /// Returns the variables of a file that Ansible certainly loads.
+    pub(super) fn variables(&mut self, level: Level, path: &Path) -> Variables {
+        if self.yaml(path).err() == Some(DoubtCause::Invalid) {
+            self.invalid.insert(path.display().to_string());
+        }
+        self.read_variables(level, path)
+    }
+
+    /// Returns the variables of a file that Ansible may load. All of them are unknown.
+    pub(super) fn possible_variables(&mut self, level: Level, path: &Path) -> Variables {
+        let doubt = Doubt::new(path.display(), DoubtCause::MayApply);
+        self.read_variables(level, path).doubted(&doubt)
+    }
+
+    fn read_variables(&mut self, level: Level, path: &Path) -> Variables {
+        let mut variables = Variables::default();
+        match self.yaml(path) {
+            Ok(root) => variables.add_mappings(level, &root),
+            Err(cause) => variables.add_unread(level, Doubt::new(path.display(), cause)),
+        }
+        variables
+    }
+
+    /// Adds a file to the joined text, unless it is there already.
+    pub(super) fn append(&mut self, path: &Path) -> Result<SpannedText, DoubtCause> {
+        if let Some(known) = self.texts.get(path) {
+            return Ok(known.clone());
+        }
+        let source = self.repository.source(path)?;
         let text = SpannedText::verbatim(source.text(), self.text.len());
         self.parts.push((source.name().to_owned(), text.span()));
         self.text.extend([source.text(), "\n---\n"]);
-        Some(text)
+        self.texts.insert(path.to_owned(), text.clone());
+        Ok(text)
     }
 }
 
-/// Turns `a/b/../c` into `a/c`.
-fn without_parents(path: &Path) -> PathBuf {
-    let mut plain = PathBuf::new();
-    for component in path.components() {
-        if component == Component::ParentDir && plain.file_name().is_some() {
-            plain.pop();
-        } else {
-            plain.push(component);
-        }
+fn parse(text: &SpannedText) -> Result<Rc<Node>, DoubtCause> {
+    if text.text().starts_with("$ANSIBLE_VAULT;") {
+        return Err(DoubtCause::Encrypted);
     }
-    plain
+    match yaml::parse(text).as_deref() {
+        Ok([]) => Ok(Rc::new(Node {
+            span: Span::NONE,
+            value: Value::Null,
+        })),
+        Ok([root]) if root.literal().is_none() => Ok(Rc::clone(root)),
+        // git keeps the target of a link as a text where it cannot create links.
+        Ok([_]) => Err(DoubtCause::Unreadable),
+        _ => Err(DoubtCause::Invalid),
+    }
 }

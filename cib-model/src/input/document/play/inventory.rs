@@ -1,28 +1,34 @@
-//! Reads a static inventory in INI or YAML, with its `group_vars` and `host_vars`.
+//! The groups and hosts of a static inventory in INI or YAML.
 
-use std::collections::BTreeMap;
+mod ini;
+mod precedence;
+pub(super) mod sources;
+
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
+use std::rc::Rc;
 
-use minijinja::Value;
+use sources::Sources;
 
+use super::doubt::{Doubt, DoubtCause};
 use super::files::Files;
-use super::variables::{Binding, Level, Variables};
-use crate::input::calls::is_listed;
-use crate::input::draft::SpannedText;
-use crate::input::paste;
-use crate::input::shell::words;
-use crate::input::yaml::{self, Entry, Node};
-use crate::text::SourceFile;
+use crate::input::yaml::{Entry, Node};
 
-/// With more inventories, or more hosts in a play, the hosts count as unknown.
-const MAX_INVENTORIES: usize = 8;
+/// With more hosts in a play, the hosts count as unknown.
 const MAX_HOSTS: usize = 32;
+/// The limit for groups within groups, which can form a cycle.
+const MAX_DEPTH: usize = 32;
 
 #[derive(Default)]
 pub(super) struct Inventory {
-    folder: Option<PathBuf>,
+    /// The folders with its `group_vars` and `host_vars`.
+    folders: Vec<PathBuf>,
     groups: BTreeMap<String, Group>,
     host_variables: BTreeMap<String, Vec<Entry>>,
+    /// A part of the inventory that was not read.
+    unread: Option<Rc<Doubt>>,
+    /// The inventory that results if Ansible gets the whole folder, and one of the further files.
+    with_siblings: Option<(Box<Self>, Rc<Doubt>)>,
 }
 
 #[derive(Default)]
@@ -30,44 +36,57 @@ struct Group {
     hosts: Vec<String>,
     children: Vec<String>,
     variables: Vec<Entry>,
-}
-
-/// Returns the inventories beside a playbook or one folder up, or else one `None`.
-pub(super) fn candidates<'r>(
-    repository: &'r BTreeMap<PathBuf, SourceFile>,
-    playbook: &Path,
-) -> Vec<Option<&'r Path>> {
-    for folder in playbook.ancestors().skip(1).take(2) {
-        let is_inventory = |path: &&Path| {
-            let name = path.strip_prefix(folder).unwrap_or(path).to_string_lossy();
-            let first = name.split(['/', '.', '-', '_']).next().unwrap_or_default();
-            is_listed("hosts inventory inventories production staging", first)
-                && !name.contains("_vars/")
-                && !super::may_be_playbook(&repository[*path])
-        };
-        let found: Vec<_> = Files::new(repository)
-            .below(folder)
-            .filter(is_inventory)
-            .map(Some)
-            .collect();
-        if (1..=MAX_INVENTORIES).contains(&found.len()) {
-            return found;
-        }
-    }
-    vec![None]
+    /// The length of the longest path from a group without parents.
+    depth: usize,
 }
 
 impl Inventory {
-    pub(super) fn read(files: &mut Files<'_>, path: Option<&Path>) -> Self {
-        let mut inventory = Self::default();
-        let Some(path) = path else { return inventory };
-        inventory.folder = path.parent().map(Path::to_owned);
-        if let Some(root) = files.yaml(path) {
-            inventory.read_groups(root.entries());
-        } else if let Some(text) = files.append(path) {
-            inventory.read_ini(&text);
+    pub(super) fn read(files: &mut Files<'_>, sources: &Sources<'_>) -> Self {
+        let mut inventory = Self::from_files(files, &sources.files);
+        inventory.folders.clone_from(&sources.folders);
+        if let Some(first) = sources.siblings.first() {
+            let mut all = [&sources.files[..], &sources.siblings].concat();
+            all.sort_unstable();
+            let mut whole = Self::from_files(files, &all);
+            whole.folders.clone_from(&sources.folders);
+            inventory.unread.clone_from(&whole.unread);
+            let doubt = Doubt::new(first.display(), DoubtCause::MayApply);
+            inventory.with_siblings = Some((Box::new(whole), doubt));
         }
         inventory
+    }
+
+    fn from_files(files: &mut Files<'_>, paths: &[&Path]) -> Self {
+        let mut inventory = Self::default();
+        for path in paths {
+            if let Err(cause) = inventory.read_file(files, path) {
+                inventory.unread = Some(Doubt::new(path.display(), cause));
+            }
+        }
+        inventory.find_ungrouped_hosts();
+        inventory.compute_depths();
+        inventory
+    }
+
+    /// Returns whether the repository has no inventory for the playbook.
+    pub(super) fn is_missing(&self) -> bool {
+        self.host_variables.is_empty() && self.unread.is_none()
+    }
+
+    fn read_file(&mut self, files: &mut Files<'_>, path: &Path) -> Result<(), DoubtCause> {
+        let is_ini = path.extension().is_none_or(|extension| extension == "ini");
+        if sources::is_script(path) {
+            return Err(DoubtCause::Dynamic);
+        }
+        match files.yaml(path) {
+            Ok(root) if root.get("plugin").is_some() => Err(DoubtCause::Dynamic),
+            Ok(root) if !is_ini || !root.entries().is_empty() => {
+                self.read_groups(root.entries());
+                Ok(())
+            }
+            Err(cause) if !is_ini || cause == DoubtCause::Encrypted => Err(cause),
+            _ => ini::read(&files.append(path)?, self).ok_or(DoubtCause::Invalid),
+        }
     }
 
     fn group(&mut self, name: &str) -> &mut Group {
@@ -75,6 +94,10 @@ impl Inventory {
     }
 
     fn add_host(&mut self, group: &str, pattern: &str, variables: &[Entry]) {
+        let pattern = match pattern.rsplit_once(':') {
+            Some((host, port)) if port.parse::<u16>().is_ok() => host,
+            _ => pattern,
+        };
         for host in expand_range(pattern).unwrap_or_else(|| vec![pattern.to_owned()]) {
             self.group(group).hosts.push(host.clone());
             self.group("all").hosts.push(host.clone());
@@ -102,29 +125,29 @@ impl Inventory {
         }
     }
 
-    fn read_ini(&mut self, text: &SpannedText) {
-        let mut section = "all".to_owned();
-        for line in paste::lines(text).map(|line| line.trimmed()) {
-            if line.is_empty() || line.text().starts_with(['#', ';']) {
-                continue;
-            }
-            if let Some((heading, _)) = line
-                .text()
-                .strip_prefix('[')
-                .and_then(|rest| rest.split_once(']'))
-            {
-                heading.clone_into(&mut section);
-            } else if let Some(group) = section.strip_suffix(":vars") {
-                self.group(group).variables.extend(assignment(&line));
-            } else if let Ok([name, pairs @ ..]) = words::split(&line).as_deref() {
-                match section.strip_suffix(":children") {
-                    Some(group) => self.group(group).children.push(name.text().to_owned()),
-                    None => self.add_host(
-                        &section,
-                        name.text(),
-                        &pairs.iter().filter_map(assignment).collect::<Vec<_>>(),
-                    ),
-                }
+    fn find_ungrouped_hosts(&mut self) {
+        let grouped: BTreeSet<_> = self
+            .named_groups()
+            .flat_map(|(_, own)| &own.hosts)
+            .collect();
+        let mut hosts = self.members("all");
+        hosts.retain(|host| !grouped.contains(host));
+        self.group("ungrouped").hosts = hosts;
+    }
+
+    /// Returns the groups except `all` and `ungrouped`.
+    fn named_groups(&self) -> impl Iterator<Item = (&String, &Group)> {
+        let groups = self.groups.iter();
+        groups.filter(|(name, _)| !matches!(name.as_str(), "all" | "ungrouped"))
+    }
+
+    fn compute_depths(&mut self) {
+        let mut level: BTreeSet<_> = self.named_groups().map(|(name, _)| name.clone()).collect();
+        for depth in 0..MAX_DEPTH {
+            for name in std::mem::take(&mut level) {
+                let group = self.group(&name);
+                group.depth = depth;
+                level.extend(group.children.iter().cloned());
             }
         }
     }
@@ -153,7 +176,7 @@ impl Inventory {
             .descendants(name)
             .into_iter()
             .filter_map(|name| self.groups.get(name));
-        let mut seen = std::collections::BTreeSet::new();
+        let mut seen = BTreeSet::new();
         let host = self
             .host_variables
             .get_key_value(name)
@@ -190,132 +213,6 @@ impl Inventory {
         };
         ((1..=MAX_HOSTS).contains(&hosts.len()) && hosts.iter().all(is_name)).then_some(hosts)
     }
-
-    /// Returns the variables of a host. `folder` is that of the playbook.
-    pub(super) fn variables(&self, host: &str, folder: &Path, files: &mut Files<'_>) -> Variables {
-        let mut groups: Vec<_> = self
-            .groups
-            .keys()
-            .filter(|group| self.members(group).iter().any(|member| member == host))
-            .collect();
-        // A child overrides its parents.
-        groups.sort_by_cached_key(|group| {
-            (
-                *group != "all",
-                self.groups
-                    .keys()
-                    .filter(|parent| {
-                        *parent != "all" && self.descendants(parent).contains(&group.as_str())
-                    })
-                    .count(),
-            )
-        });
-        let mut variables = Variables::default();
-        for group in &groups {
-            variables.add(Level::Inventory, &self.groups[*group].variables);
-        }
-        for group in &groups {
-            self.add_files(
-                &format!("group_vars/{group}"),
-                folder,
-                files,
-                &mut variables,
-            );
-        }
-        variables.add(Level::Inventory, &self.host_variables[host]);
-        self.add_files(&format!("host_vars/{host}"), folder, files, &mut variables);
-        for (name, value) in [
-            ("inventory_hostname", Value::from(host)),
-            (
-                "inventory_hostname_short",
-                Value::from(host.split('.').next()),
-            ),
-            ("group_names", groups.into_iter().skip(1).collect()),
-            (
-                "groups",
-                Value::from_pairs(
-                    self.groups
-                        .keys()
-                        .map(|group| (group, Value::from_iter(self.members(group)))),
-                ),
-            ),
-        ] {
-            variables.set(Level::Special, name, Binding::Evaluated(value));
-        }
-        variables
-    }
-
-    /// Returns the variables of an unknown host of a group. What other groups or single hosts define is unknown.
-    pub(super) fn group_variables(
-        &self,
-        group: &str,
-        folder: &Path,
-        files: &mut Files<'_>,
-    ) -> Variables {
-        let mut variables = Variables::default();
-        variables.is_open = true;
-        let mut own = self.add_files("group_vars/all", folder, files, &mut variables);
-        if !group.is_empty() {
-            own.extend(self.add_files(
-                &format!("group_vars/{group}"),
-                folder,
-                files,
-                &mut variables,
-            ));
-        }
-        for path in files.below(folder.parent().unwrap_or(folder)) {
-            if path
-                .iter()
-                .any(|part| part == "group_vars" || part == "host_vars")
-                && !own.contains(&path)
-                && let Some(root) = files.yaml(path)
-            {
-                for entry in root.entries() {
-                    variables.set(Level::Inventory, entry.key.as_str(), Binding::Unknown);
-                }
-            }
-        }
-        variables
-    }
-
-    fn add_files<'r>(
-        &self,
-        name: &str,
-        folder: &Path,
-        files: &mut Files<'r>,
-        variables: &mut Variables,
-    ) -> Vec<&'r Path> {
-        let paths: Vec<_> = self
-            .folder
-            .as_deref()
-            .into_iter()
-            .chain([folder])
-            .flat_map(|folder| files.named(&folder.join(name)))
-            .collect();
-        for path in &paths {
-            variables.add_file(Level::Inventory, files.yaml(path));
-        }
-        paths
-    }
-}
-
-/// Parses `name=value`.
-pub(super) fn assignment(text: &SpannedText) -> Option<Entry> {
-    let (name, value) = text.split_once('=')?;
-    let value = value.trimmed();
-    // Ansible reads Python literals here, so `false` is a text.
-    let is_literal =
-        value.text().starts_with(['"', '\'', '[']) || is_listed("True False", value.text());
-    let parsed = if is_literal {
-        yaml::parse(&value).ok().and_then(|mut roots| roots.pop())
-    } else {
-        None
-    };
-    Some(Entry {
-        key: Node::from_text(name.trimmed()),
-        value: parsed.unwrap_or_else(|| Node::from_text(value)),
-        replaces: None,
-    })
 }
 
 /// Expands `web[01:03]`.

@@ -1,6 +1,6 @@
-//! Visits the plays of a playbook, and their roles.
+//! Visits the plays of a playbook.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
@@ -8,25 +8,40 @@ use minijinja::Value;
 
 use super::Play;
 use super::cluster_tasks::FirstRuns;
+use super::doubt::{Doubt, DoubtCause};
 use super::expressions::Expressions;
+use super::facts::Owner;
 use super::files::Files;
 use super::inventory::Inventory;
+use super::repository::Repository;
+use super::settings::Settings;
 use super::tasks::module;
 use super::variables::{Binding, Level, Variables};
-use crate::input::calls::is_listed;
 use crate::input::draft::SpannedText;
 use crate::input::yaml::Node;
 
 pub(super) struct Runner<'r> {
+    pub(super) repository: &'r Repository,
     pub(super) files: Files<'r>,
-    inventory: Inventory,
+    /// The files that are only searched, and so stay out of the joined text.
+    pub(super) scanned_files: Files<'r>,
+    pub(super) inventory: Inventory,
+    pub(super) settings: Settings,
     pub(super) expressions: Expressions,
     /// The folder of the current playbook.
     pub(super) folder: PathBuf,
+    /// The `hosts` of the current play.
+    pub(super) pattern: String,
     /// The files and roles that are being read. One that includes itself is not followed.
     open: Vec<PathBuf>,
-    /// The defaults and variables of the roles so far, which later tasks of the play see too.
+    /// The variables that each host has from the inventory, for the playbooks of each folder.
+    inventory_variables: BTreeMap<(PathBuf, String), Variables>,
+    /// What tasks have set so far, in order.
+    pub(super) facts: Vec<(Owner, Variables)>,
+    /// The defaults and variables of roles that all tasks of the play see.
     pub(super) role_variables: Variables,
+    /// The roles that the play imports before it runs.
+    pub(super) imported_roles: BTreeSet<PathBuf>,
     handlers: Vec<(Rc<Node>, Context)>,
     /// The hosts of the earlier plays, each with the name of their group.
     clusters: Vec<(Vec<String>, String)>,
@@ -43,9 +58,19 @@ pub(super) struct Runner<'r> {
 pub(super) struct Context {
     /// The hosts that run the task. An unknown host has an empty name.
     pub(super) hosts: Vec<String>,
+    /// With `run_once`, the hosts that get the facts of the first.
+    pub(super) shares_facts_with: Vec<String>,
     pub(super) variables: Variables,
+    /// The defaults and variables of the task's role, with those that it inherits.
+    pub(super) role: Variables,
+    /// The defaults and variables that a further role would inherit.
+    pub(super) outer_roles: Variables,
     /// The group of the play, followed by the conditions that could not be evaluated.
     pub(super) conditions: Vec<Rc<Node>>,
+    /// The sources that the conditions and loops depend on.
+    pub(super) doubts: BTreeSet<Rc<Doubt>>,
+    /// Whether the task runs only if one of these sources overrides a variable.
+    pub(super) is_unlikely: bool,
     /// The folders in which included files are searched, last first.
     pub(super) folders: Vec<PathBuf>,
 }
@@ -55,22 +80,50 @@ impl Context {
         self.conditions
             .push(Node::from_text(SpannedText::synthetic(name)));
     }
+
+    /// Returns whether all conditions could be evaluated.
+    pub(super) fn is_certain(&self) -> bool {
+        self.conditions.len() == 1
+    }
+
+    /// Returns the hosts that get the facts that a task sets on this one.
+    pub(super) fn receivers<'h>(&'h self, host: &'h String) -> &'h [String] {
+        if self.shares_facts_with.is_empty() {
+            std::slice::from_ref(host)
+        } else {
+            &self.shares_facts_with
+        }
+    }
 }
 
 impl<'r> Runner<'r> {
     pub(super) fn new(
         files: Files<'r>,
         inventory: Inventory,
-        expressions: Expressions,
-        folder: &Path,
+        settings: Settings,
+        mut expressions: Expressions,
     ) -> Self {
+        expressions
+            .merges_mappings
+            .clone_from(&settings.merges_mappings);
+        if inventory.is_missing() {
+            let doubt = Doubt::new("inventory", DoubtCause::NoInventory);
+            expressions.assumptions.insert((Level::Inventory, doubt));
+        }
         Self {
+            repository: files.repository,
+            scanned_files: Files::new(files.repository),
             files,
             inventory,
+            settings,
             expressions,
-            folder: folder.to_owned(),
+            folder: PathBuf::new(),
+            pattern: String::new(),
             open: Vec::new(),
+            inventory_variables: BTreeMap::new(),
+            facts: Vec::new(),
             role_variables: Variables::default(),
+            imported_roles: BTreeSet::new(),
             handlers: Vec::new(),
             clusters: Vec::new(),
             tasks: Vec::new(),
@@ -105,24 +158,23 @@ impl<'r> Runner<'r> {
 
     fn import_playbook(&mut self, path: &Path, variables: &Variables) -> Option<()> {
         self.within(path, |runner| {
-            for play in runner.files.yaml(path)?.items() {
+            for play in runner.files.yaml(path).ok()?.items() {
                 path.parent()?.clone_into(&mut runner.folder);
                 let Some(name) = module(play, "import_playbook include") else {
                     runner.run_play(play, variables);
                     continue;
                 };
-                let mut variables = variables.clone();
-                variables.add_own(Level::Play, play);
-                let other = runner
-                    .files
-                    .below(&runner.folder.join(name.as_str().trim_start_matches("./")))
-                    .next();
+                let mut own = Variables::default();
+                own.add_own(Level::Play, play);
+                own.extend(variables);
+                let other = runner.folder.join(name.as_str().trim_start_matches("./"));
+                let other = runner.repository.file(&other);
                 if play.get("when").is_some()
                     || other
-                        .and_then(|other| runner.import_playbook(other, &variables))
+                        .and_then(|other| runner.import_playbook(other, &own))
                         .is_none()
                 {
-                    runner.give_up(name);
+                    runner.give_up(name, name);
                 }
             }
             Some(())
@@ -133,7 +185,7 @@ impl<'r> Runner<'r> {
     pub(super) fn run_role_alone(&mut self, role: &Path) {
         role.parent().unwrap_or(role).clone_into(&mut self.folder);
         let context = self.start_play("");
-        self.run_role(role, "main", context);
+        self.run_role(role, "main", &Variables::default(), context);
         self.run_handlers();
         self.play.is_partial = !self.play.idle_tasks.is_empty();
     }
@@ -145,20 +197,20 @@ impl<'r> Runner<'r> {
         };
         let mut group = pattern.split('[').next().unwrap_or_default().to_owned();
         self.role_variables = Variables::default();
+        pattern.clone_into(&mut self.pattern);
+        self.expressions.hosts.clear();
         if let Some(hosts) = self.inventory.select(pattern) {
-            self.expressions.hosts.remove("");
-            for host in self
-                .inventory
-                .select("all")
-                .unwrap_or_else(|| hosts.clone())
-            {
-                self.expressions
-                    .hosts
-                    .entry(host)
-                    .or_insert_with_key(|host| {
+            for host in self.inventory.select("all").as_ref().unwrap_or(&hosts) {
+                let known = self
+                    .inventory_variables
+                    .entry((self.folder.clone(), host.clone()));
+                let variables = known
+                    .or_insert_with(|| {
                         self.inventory
                             .variables(host, &self.folder, &mut self.files)
-                    });
+                    })
+                    .clone();
+                self.add_host(host, variables);
             }
             for name in [
                 "play_hosts",
@@ -182,18 +234,22 @@ impl<'r> Runner<'r> {
             }
             context.hosts = hosts;
         } else {
-            let variables = self
-                .inventory
-                .group_variables(&group, &self.folder, &mut self.files);
-            self.expressions
-                .hosts
-                .entry(String::new())
-                .or_default()
-                .extend(&variables);
+            let variables =
+                self.inventory
+                    .variables_of_any_host(&group, &self.folder, &mut self.files);
+            self.add_host("", variables);
             context.hosts = vec![String::new()];
         }
         context.add_condition(group);
         context
+    }
+
+    fn add_host(&mut self, host: &str, mut variables: Variables) {
+        if let Some(doubt) = &self.settings.changes_inventory {
+            variables.add_unread(Level::Inventory, Rc::clone(doubt));
+        }
+        variables.extend(&self.earlier_facts(host));
+        self.expressions.hosts.insert(host.to_owned(), variables);
     }
 
     fn run_play(&mut self, play: &Node, outer: &Variables) {
@@ -215,32 +271,24 @@ impl<'r> Runner<'r> {
                 .variables
                 .set(Level::Play, name.as_str(), Binding::Unknown);
         }
-        for name in play.get("vars_files").into_iter().flat_map(Node::literals) {
-            let path = self.find_file(name, "vars", &context);
-            context
-                .variables
-                .add_file(Level::Play, path.and_then(|path| self.files.yaml(path)));
-        }
+        self.load_variable_files(play, &mut context);
         let earlier_tasks = self.tasks.len();
-        for call in play.list("roles") {
-            if let Some(role) = self.find_role(call, &context) {
-                self.load_role_variables(&role);
-            }
-        }
+        self.export_roles(play, &context);
         self.run_tasks(play.list("pre_tasks"), &context);
         self.run_listed_roles(play.list("roles"), &context);
         self.run_tasks(play.list("tasks"), &context);
         self.run_tasks(play.list("post_tasks"), &context);
-        self.handlers.extend(
-            play.list("handlers")
-                .iter()
-                .map(|task| (Rc::clone(task), context.clone())),
-        );
+        self.add_handlers(play.list("handlers"), &context);
         self.run_handlers();
         if self.tasks.len() > earlier_tasks {
             self.clusters
                 .push((context.hosts, context.conditions[0].as_str().to_owned()));
         }
+    }
+
+    pub(super) fn add_handlers(&mut self, tasks: &[Rc<Node>], context: &Context) {
+        let handlers = tasks.iter().map(|task| (Rc::clone(task), context.clone()));
+        self.handlers.extend(handlers);
     }
 
     fn run_handlers(&mut self) {
@@ -258,100 +306,17 @@ impl<'r> Runner<'r> {
         self.notified.clear();
     }
 
-    /// Runs the `roles` of a play, or the `dependencies` of a role.
-    fn run_listed_roles(&mut self, calls: &[Rc<Node>], outer: &Context) {
-        for call in calls {
-            let mut context = outer.clone();
-            let parameters: Vec<_> = call
-                .entries()
-                .iter()
-                .filter(|entry| !is_listed("role name vars when tags", entry.key.as_str()))
-                .cloned()
-                .collect();
-            context.variables.add(Level::Parameter, &parameters);
-            context.variables.add_own(Level::Task, call);
-            self.apply_conditions(call, &mut context);
-            if self
-                .find_role(call, &context)
-                .and_then(|role| self.run_role(&role, "main", context))
-                .is_none()
-            {
-                self.give_up(call);
-            }
-        }
-    }
-
-    pub(super) fn find_role(&self, call: &Node, context: &Context) -> Option<PathBuf> {
-        let name = self.fill(
-            call.get("role")
-                .or(call.get("name"))
-                .unwrap_or(call)
-                .literal()?,
-            context,
-        );
-        // A role of a collection has the name `namespace.collection.role`.
-        let name = name
-            .splitn(3, '.')
-            .nth(2)
-            .filter(|last| !last.contains('/'))
-            .unwrap_or(name.trim_start_matches("./"));
-        let folders = self
-            .folder
-            .ancestors()
-            .flat_map(|folder| [folder.join("roles"), folder.to_owned()]);
-        folders.map(|folder| folder.join(name)).find(|role| {
-            ["tasks", "meta", "defaults"]
-                .iter()
-                .any(|part| self.files.below(&role.join(part)).next().is_some())
-        })
-    }
-
-    fn load_role_variables(&mut self, role: &Path) -> Variables {
-        let mut variables = Variables::default();
-        for (name, level) in [
-            ("defaults/main", Level::RoleDefault),
-            ("vars/main", Level::Role),
-        ] {
-            for path in self.files.named(&role.join(name)) {
-                variables.add_file(level, self.files.yaml(path));
-            }
-        }
-        self.role_variables.extend(&variables);
-        variables
-    }
-
-    pub(super) fn run_role(
-        &mut self,
-        role: &Path,
-        tasks: &str,
-        mut context: Context,
-    ) -> Option<()> {
-        self.within(&role.join(tasks), |runner| {
-            context.variables.extend(&runner.load_role_variables(role));
-            context.folders.push(role.to_owned());
-            for path in runner.files.named(&role.join("meta/main")) {
-                let meta = runner.files.yaml(path)?;
-                runner.run_listed_roles(meta.list("dependencies"), &context);
-            }
-            for path in runner.files.named(&role.join("tasks").join(tasks)) {
-                runner.run_file(path, context.clone())?;
-            }
-            for path in runner.files.named(&role.join("handlers/main")) {
-                let handlers = runner.files.yaml(path)?;
-                runner.handlers.extend(
-                    handlers
-                        .items()
-                        .iter()
-                        .map(|task| (Rc::clone(task), context.clone())),
-                );
-            }
-            Some(())
-        })
-    }
-
     /// Records something that was not followed, and so can change the cluster and define variables.
-    pub(super) fn give_up(&mut self, node: &Node) {
+    pub(super) fn give_up(&mut self, node: &Node, name: &Node) {
         self.play.unfollowed.push(node.span);
+        self.assume_no_variables(name);
+    }
+
+    /// Assumes that a role or file that is not followed overrides no variable. Those of roles usually have a prefix.
+    pub(super) fn assume_no_variables(&mut self, name: &Node) {
         self.role_variables.is_open = true;
+        let name = name.literal().map_or("", SpannedText::text);
+        let doubt = Doubt::new(name, DoubtCause::NotFollowed);
+        self.expressions.assumptions.insert((Level::Fact, doubt));
     }
 }

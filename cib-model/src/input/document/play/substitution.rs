@@ -9,6 +9,7 @@ use super::expressions::{Expressions, only_expression, words};
 use super::variables::{Binding, Variables};
 use crate::input::document::template::Template;
 use crate::input::draft::SpannedText;
+use crate::input::draft::values::placeholder_length;
 use crate::input::shell::may_be_secret;
 use crate::input::yaml::{Entry, Node, Value};
 use crate::text::Span;
@@ -113,17 +114,15 @@ impl<'s> Substitution<'s> {
             return Some(text.clone());
         }
         let output = loop {
-            match self
-                .expressions
-                .render(&numbered_template(&pieces), self.variables)
-            {
-                Ok(output) => break output,
-                Err(error) => match pieces.get_mut(error.line()?.checked_sub(1)?)? {
-                    (kind @ Kind::Expression, _) if self.expressions.step() => {
-                        *kind = Kind::Literal;
-                    }
-                    _ => return None,
-                },
+            let template = numbered_template(&pieces);
+            let failed = match self.expressions.render(&template, self.variables) {
+                Ok([output, other]) if output == other => break output,
+                Ok([output, other]) => differing_piece(&output, &other)?,
+                Err(error) => error.line()?.checked_sub(1)?,
+            };
+            match pieces.get_mut(failed)? {
+                (kind @ Kind::Expression, _) if self.expressions.step() => *kind = Kind::Literal,
+                _ => return None,
             }
         };
         let mut rendered = SpannedText::default();
@@ -166,6 +165,14 @@ impl<'s> Substitution<'s> {
     }
 }
 
+/// Returns the index of the first piece that has different values in two outputs. `None` if a statement differs.
+fn differing_piece(output: &str, other: &str) -> Option<usize> {
+    let mut pairs = output.split(PIECE).zip(other.split(PIECE));
+    let (one, other) = pairs.find(|(one, other)| one != other)?;
+    let index = |piece: &str| piece.split(FIELD).next()?.parse::<usize>().ok();
+    index(one).filter(|own| index(other) == Some(*own))
+}
+
 /// Returns whether a text ends in `password=`, `-p ` or `https://user:`.
 fn follows_secret_name(before: &str) -> bool {
     let last = before.split_whitespace().next_back().unwrap_or_default();
@@ -195,7 +202,16 @@ fn split(text: &SpannedText) -> Option<Vec<(Kind, SpannedText)>> {
             &all[done..start]
         };
         pieces.push((Kind::Literal, text.slice(done..done + before.len())));
-        pieces.push((kind, text.slice(start..all.len() - after.len())));
+        let tag = text.slice(start..all.len() - after.len());
+        if kind == Kind::Expression && placeholder_length(tag.text()).is_none() {
+            // The readers would take the words of such a long expression for arguments.
+            pieces.push((
+                Kind::Literal,
+                SpannedText::replaced("{{ unknown }}", tag.span()),
+            ));
+        } else {
+            pieces.push((kind, tag));
+        }
         let rest = match kind {
             _ if code.ends_with('-') => after.trim_start(),
             Kind::Statement => after.strip_prefix('\n').unwrap_or(after),

@@ -7,14 +7,15 @@ use minijinja::Value;
 use minijinja::value::ValueKind;
 
 use super::cluster_tasks::flat_text;
+use super::doubt::Doubt;
 use super::expressions::{dictionary_items, only_expression};
-use super::inventory::assignment;
+use super::includes::included_name;
+use super::roles::role_name;
 use super::runner::{Context, Runner};
 use super::substitution::Substitution;
 use super::variables::{Binding, Level, Variables};
 use crate::input::calls::is_listed;
 use crate::input::draft::SpannedText;
-use crate::input::shell::words;
 use crate::input::yaml::{Entry, Node};
 
 const MAX_ITEMS: usize = 1000;
@@ -31,19 +32,25 @@ pub(super) fn module<'t>(task: &'t Node, names: &str) -> Option<&'t Node> {
 }
 
 pub(super) fn short_name(entry: &Entry) -> &str {
-    entry.key.as_str().trim_start_matches("ansible.builtin.")
+    let name = entry.key.as_str().trim_start_matches("ansible.builtin.");
+    name.trim_start_matches("ansible.legacy.")
 }
 
 pub(super) fn is_loop(entry: &Entry) -> bool {
     entry.key.as_str() == "loop" || entry.key.as_str().starts_with("with_")
 }
 
-impl<'r> Runner<'r> {
+impl Runner<'_> {
     pub(super) fn run_file(&mut self, path: &Path, mut context: Context) -> Option<()> {
         context.folders.push(path.parent()?.to_owned());
         self.within(path, |runner| {
-            let tasks = runner.files.yaml(path)?;
-            runner.run_tasks(tasks.items(), &context);
+            match runner.files.yaml(path) {
+                Ok(tasks) => runner.run_tasks(tasks.items(), &context),
+                Err(cause) => {
+                    runner.add_unread(&context.hosts, Doubt::new(path.display(), cause));
+                    return None;
+                }
+            }
             Some(())
         })
     }
@@ -51,17 +58,18 @@ impl<'r> Runner<'r> {
     pub(super) fn run_tasks(&mut self, tasks: &[Rc<Node>], outer: &Context) {
         for task in tasks {
             let mut context = outer.clone();
-            context.variables.add_own(
-                if module(task, "include_tasks include_role").is_some() {
-                    Level::Parameter
-                } else {
-                    Level::Task
-                },
-                task,
-            );
-            if task.given("run_once").is_some()
-                && module(task, "set_fact include_vars block").is_none()
-            {
+            let is_include = module(task, "include include_tasks include_role").is_some();
+            let level = if is_include {
+                Level::IncludeParameter
+            } else {
+                Level::Task
+            };
+            context.variables.add_own(level, task);
+            if task.given("run_once").is_some() && context.hosts.len() > 1 {
+                // The tasks of an include do not inherit the keyword.
+                if !is_include {
+                    context.shares_facts_with.clone_from(&context.hosts);
+                }
                 context.hosts.truncate(1);
             }
             match task.entries().iter().find(|entry| is_loop(entry)) {
@@ -69,9 +77,9 @@ impl<'r> Runner<'r> {
                 _ => self.run_task(task, context, None),
             }
             if let Some(name) = task.get("register") {
-                for own in self.expressions.hosts.values_mut() {
-                    own.set(Level::Fact, name.as_str(), Binding::Unknown);
-                }
+                let mut result = Variables::default();
+                result.set(Level::Fact, name.as_str(), Binding::Unknown);
+                self.add_facts(&self.all_hosts(), &result);
             }
         }
     }
@@ -94,11 +102,13 @@ impl<'r> Runner<'r> {
             context
                 .variables
                 .set(Level::Special, name, Binding::Unknown);
+            self.expressions.take_doubts();
             let items = if has_commands {
                 None
             } else {
                 self.loop_items(list, &self.variables(host, outer))
             };
+            context.doubts.append(&mut self.expressions.take_doubts());
             let Some(items) = items else {
                 let earlier_tasks = self.tasks.len();
                 if !has_commands {
@@ -167,37 +177,28 @@ impl<'r> Runner<'r> {
             self.run_tasks(task.list("always"), &context);
         } else if let Some(file) = module(task, "import_tasks include_tasks include") {
             if self.include_tasks(file, &context).is_none() && !context.hosts.is_empty() {
-                self.give_up(file);
+                self.give_up(file, file.get("file").unwrap_or(file));
             }
         } else if let Some(call) = module(task, "import_role include_role") {
-            let tasks = call.get("tasks_from").map_or("main", Node::as_str);
-            let is_static = !call.has_unknown(Some("name"))
-                && module(call, "vars_from defaults_from").is_none();
-            if !is_static
-                || self
-                    .find_role(call, &context)
-                    .and_then(|role| self.run_role(&role, tasks, context))
-                    .is_none()
-            {
-                self.give_up(call);
+            if self.include_role(task, call, context).is_none() {
+                self.give_up(call, role_name(call));
             }
-        } else if let Some(file) = module(task, "include_vars") {
-            self.include_variables(file, &context);
-        } else if let Some(facts) = module(task, "set_fact") {
-            self.set_facts(facts, &context);
-        } else {
+        } else if !self.set_variables(task, &context) {
             self.notify(task, &context);
             self.add_task(task, &context, list);
         }
     }
 
     fn include_tasks(&mut self, file: &Node, context: &Context) -> Option<()> {
-        let path = self.included_file(file, "tasks", context)?;
+        let name = included_name(file)?;
+        let Some(path) = self.find_file(name, "tasks", context) else {
+            self.doubt_included_facts(name, context);
+            return None;
+        };
         self.run_file(path, context.clone())?;
         // For `fence_{{ kind }}.yml`, the files for other kinds are idle.
-        let name = file.get("file").unwrap_or(file).literal()?.text();
-        if let Some((start, _)) = name.rsplit('/').next()?.split_once("{{") {
-            for other in self.files.below(path.parent()?) {
+        if let Some((start, _)) = name.text().rsplit('/').next()?.split_once("{{") {
+            for other in self.repository.below(path.parent()?) {
                 let is_alternative = other.file_name()?.to_string_lossy().starts_with(start)
                     && other.parent() == path.parent();
                 // Beside a playbook, other files need not be tasks.
@@ -239,17 +240,25 @@ impl<'r> Runner<'r> {
     /// Removes the hosts that skip a task, and records the conditions that are unknown.
     pub(super) fn apply_conditions(&self, task: &Node, context: &mut Context) {
         for condition in task.get("when").into_iter().flat_map(Node::literals) {
-            let mut is_known = true;
+            let (mut is_known, mut is_unlikely) = (true, true);
+            self.expressions.take_doubts();
             for host in std::mem::take(&mut context.hosts) {
-                let result = self
-                    .expressions
-                    .evaluate(condition.text(), &self.variables(&host, context));
+                let variables = self.variables(&host, context);
+                let holds = |variables: &Variables| {
+                    let result = self.expressions.evaluate(condition.text(), variables);
+                    result.map(|value| value.is_true())
+                };
+                let result = holds(&variables);
                 is_known &= result.is_some();
-                if result.is_none_or(|value| value.is_true()) {
+                if result != Some(false) {
+                    is_unlikely &=
+                        result.is_none() && holds(&variables.without_doubts()) == Some(false);
                     context.hosts.push(host);
                 }
             }
+            context.doubts.append(&mut self.expressions.take_doubts());
             if !is_known {
+                context.is_unlikely |= is_unlikely;
                 context.add_condition(condition.text());
             }
         }
@@ -271,6 +280,7 @@ impl<'r> Runner<'r> {
             .cloned()
             .unwrap_or_default();
         all.extend(&self.role_variables);
+        all.extend(&context.role);
         all.extend(&context.variables);
         all
     }
@@ -292,103 +302,5 @@ impl<'r> Runner<'r> {
         }
         .text()
         .to_owned()
-    }
-
-    pub(super) fn find_file(
-        &self,
-        name: &SpannedText,
-        subfolder: &str,
-        context: &Context,
-    ) -> Option<&'r Path> {
-        let name = self.fill(name, context);
-        // The search covers these folders anyway.
-        let name = ["{{ playbook_dir }}/", "{{ role_path }}/", "./"]
-            .iter()
-            .fold(&*name, |name, start| name.trim_start_matches(start));
-        let mut paths = context
-            .folders
-            .iter()
-            .rev()
-            .flat_map(|folder| [folder.join(subfolder).join(name), folder.join(name)]);
-        paths.find_map(|path| {
-            self.files
-                .below(&path)
-                .find(|file| file.file_name() == path.file_name())
-        })
-    }
-
-    fn included_file(
-        &self,
-        arguments: &Node,
-        subfolder: &str,
-        context: &Context,
-    ) -> Option<&'r Path> {
-        self.find_file(
-            arguments.get("file").unwrap_or(arguments).literal()?,
-            subfolder,
-            context,
-        )
-    }
-
-    fn include_variables(&mut self, file: &Node, context: &Context) {
-        let mut variables = Variables::default();
-        let path = self.included_file(file, "vars", context);
-        if let Some(name) = file.get("name") {
-            variables.set(Level::IncludedFile, name.as_str(), Binding::Unknown);
-        } else if let (Some(path), [_]) = (path, &context.conditions[..]) {
-            variables.add_file(Level::IncludedFile, self.files.yaml(path));
-        } else {
-            // For a name such as `{{ ansible_os_family }}.yml`, any file can apply.
-            let possible: Vec<_> = context
-                .folders
-                .iter()
-                .flat_map(|folder| self.files.below(&folder.join("vars")))
-                .filter(|other| path.is_none() && !other.ends_with("main.yml"))
-                .chain(path)
-                .collect();
-            variables.is_open = true;
-            for root in possible
-                .into_iter()
-                .filter_map(|path| self.files.yaml(path))
-            {
-                for entry in root.entries() {
-                    variables.set(Level::IncludedFile, entry.key.as_str(), Binding::Unknown);
-                }
-            }
-        }
-        for host in &context.hosts {
-            self.expressions
-                .hosts
-                .entry(host.clone())
-                .or_default()
-                .extend(&variables);
-        }
-    }
-
-    fn set_facts(&mut self, facts: &Node, context: &Context) {
-        let free_form = facts
-            .literal()
-            .and_then(|text| words::split(text).ok())
-            .unwrap_or_default();
-        for entry in free_form
-            .iter()
-            .filter_map(assignment)
-            .chain(facts.entries().iter().cloned())
-        {
-            for host in &context.hosts {
-                let binding = match self
-                    .expressions
-                    .entry_value(&entry, &self.variables(host, context))
-                {
-                    Some(value) if context.conditions.len() == 1 => Binding::Evaluated(value),
-                    _ => Binding::Unknown,
-                };
-                self.expressions.hosts.entry(host.clone()).or_default().set(
-                    Level::Fact,
-                    entry.key.as_str(),
-                    binding,
-                );
-            }
-        }
     }
 }

@@ -8,7 +8,8 @@ use std::ops::Range;
 use super::call::Arguments;
 use super::validation::check_arguments;
 use super::{apply_command, not_created_error, roles};
-use crate::input::calls::Call;
+use crate::input::calls::{Call, CallText, is_listed};
+use crate::input::document::Contents;
 use crate::input::draft::{SpannedText, values};
 use crate::input::pcs::builder::DraftBuilder;
 use crate::text::hash::{HashMap, HashSet};
@@ -18,10 +19,13 @@ use crate::text::{Span, SyntaxError, quote_value, suggest};
 const MAX_ALTERNATIVES: usize = 100;
 
 /// Applies the calls in order. Returns no state if there are none.
-pub(in crate::input::pcs) fn replay(calls: &[&Call], is_guide: bool) -> Vec<DraftBuilder> {
+pub(in crate::input::pcs) fn replay(calls: &[&Call], contents: &Contents) -> Vec<DraftBuilder> {
+    let needs =
+        |check: fn(&CallText) -> bool| !calls.is_empty() && contents.call_texts.iter().any(check);
     let mut replay = Replay {
-        is_guide,
-        is_for_old_pcs: calls.iter().any(|call| needs_old_pcs(call)),
+        is_guide: contents.is_guide,
+        is_for_old_pcs: needs(CallText::needs_old_pcs),
+        is_for_new_pcs: needs(CallText::needs_new_pcs),
         ..Replay::default()
     };
     for call in calls {
@@ -36,6 +40,8 @@ struct Replay {
     is_guide: bool,
     /// Whether the commands need pcs 0.9, which skips the words of a constraint that it does not understand.
     is_for_old_pcs: bool,
+    /// Whether the commands need pcs 0.10 or later.
+    is_for_new_pcs: bool,
     /// For each created resource: the state with its latest definition, and whether that call always runs.
     created: HashMap<String, (usize, bool)>,
     /// The commands that have added something since the last removal.
@@ -45,16 +51,13 @@ struct Replay {
 impl Replay {
     fn read(&mut self, call: &Call) {
         let mut arguments = Arguments::new(&call.arguments);
+        self.skip_params_keyword(&mut arguments.words);
         let open = take_open_words(&mut arguments.words);
         name_unknown_score(&mut arguments.words);
-        // The synopsis of a command, with `[options]` or `...`, defines nothing.
-        let is_synopsis =
-            |word: &&SpannedText| word.text().starts_with('[') || word.text().starts_with("...");
         let synopsis = arguments
             .words
             .iter()
-            .find(is_synopsis)
-            .filter(|_| self.is_guide);
+            .find(|word| self.is_guide && is_of_synopsis(word.text()));
         let words: Vec<_> = arguments.words.iter().map(SpannedText::text).collect();
         let is_removal = words
             .iter()
@@ -128,6 +131,25 @@ impl Replay {
         }
     }
 
+    /// Removes the keyword of crm from `resource create ID AGENT params ...`, if the text may be for a pcs that skips it.
+    fn skip_params_keyword(&mut self, words: &mut Vec<SpannedText>) {
+        let has_keyword = words.get(1).is_some_and(|verb| verb.text() == "create")
+            && words.get(4).is_some_and(|word| word.text() == "params");
+        if !has_keyword || (self.is_for_new_pcs && !self.is_for_old_pcs) {
+            return;
+        }
+        let keyword = words.remove(4);
+        if !self.is_for_old_pcs {
+            state_at(&mut self.states, 0).ignored.push(SyntaxError {
+                message:
+                    "only early releases of pcs 0.9 accept `params`: later ones reject the command"
+                        .to_owned(),
+                help: "remove `params`".to_owned(),
+                span: keyword.span(),
+            });
+        }
+    }
+
     /// Returns the first state that does not have a resource yet, or reports why the call cannot create it.
     fn state_for_new(&mut self, id: &SpannedText, call: &Call) -> Option<usize> {
         let is_certain = !call.is_optional && !self.is_guide && !values::is_unknown(id.text());
@@ -173,13 +195,15 @@ impl Replay {
     }
 }
 
-fn needs_old_pcs(call: &Call) -> bool {
-    let mut words = call.arguments.iter().map(SpannedText::text);
-    match call.subcommands()[..] {
-        ["resource", "create", ..] => words.any(|it| matches!(it, "--clone" | "--master")),
-        ["resource", verb, ..] => verb == "master",
-        _ => false,
-    }
+/// Returns whether a word shows that a command only describes a syntax: `[options]`, `...` or `resource_id`.
+fn is_of_synopsis(word: &str) -> bool {
+    let name = word.split('(').next().unwrap_or_default();
+    word.starts_with('[')
+        || word.starts_with("...")
+        || is_listed(
+            "clone_id constraint_id group_id resource_id stonith_id",
+            name,
+        )
 }
 
 /// Returns the error for a call that is valid once its third or fourth word is corrected.

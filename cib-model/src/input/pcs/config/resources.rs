@@ -62,6 +62,9 @@ pub(in crate::input::pcs) fn read(entry: &Entry, builder: &mut DraftBuilder) -> 
             }
         }
     }
+    if builder.shortened.binary_search(&entry.text.span()).is_ok() {
+        resource.mark_settings_unknown();
+    }
     Some(resource)
 }
 
