@@ -26,12 +26,11 @@ impl Linter {
         survey: &mut CibInfo,
     ) -> Diagnostics {
         let entries = &mut survey.unjudged;
-        match play {
-            Some(play) => entries.extend(plays::entries(source, play, translation)),
-            None => {
-                entries.extend(unjudged::status_text(source));
-                entries.extend(unjudged::operations(source, translation));
-            }
+        if let Some(play) = play {
+            entries.extend(plays::entries(source, play, translation));
+        } else {
+            entries.extend(unjudged::status_text(source));
+            entries.extend(unjudged::operations(source, translation));
         }
         if play.map_or(sets_up_cluster(translation), |play| play.has_setup) {
             entries.extend(unjudged::bare_setup(source, parsed));

@@ -67,27 +67,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     for note in notes.filter(|_| !args.quiet) {
         output::print_message(&note);
     }
-    let (mut clusters, mut summaries) = (ClusterReports::default(), Vec::new());
-    let count = jobs
-        .iter()
-        .flat_map(|job| project::cibs(&job.files))
-        .count();
-    let is_written_as = |formats: &[Format]| args.formats(stream).any(|it| formats.contains(&it));
-    for job in &jobs {
-        let config = scopes[job.scope].linter.config();
-        if is_written_as(&[Format::Html]) {
-            clusters.add(
-                &job.files,
-                job.play.as_ref(),
-                config,
-                &super::status::options(config),
-                count,
-            );
-        }
-        if count > 1 && is_written_as(&[Format::Fancy, Format::Markdown, Format::Html]) {
-            summaries.extend(releases_and_fencing(&job.files, job.play.as_ref(), config));
-        }
-    }
+    let (clusters, summaries) = cluster_reports(args, stream, &scopes, &jobs);
     let mut checked = lint_all(&scopes, jobs);
     for (origin, summary) in checked.review.origins.iter_mut().zip(summaries) {
         origin.release_and_fencing = summary;
@@ -129,6 +109,37 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     } else {
         EXIT_ERROR
     })
+}
+
+/// Builds the reports that accompany the findings, and the release and fencing of each file, as far as a format shows them.
+fn cluster_reports(
+    args: &LintArgs,
+    stream: Stream,
+    scopes: &[SettingsScope],
+    jobs: &[ClusterJob<SourceFile>],
+) -> (ClusterReports, Vec<Option<[String; 2]>>) {
+    let (mut clusters, mut summaries) = (ClusterReports::default(), Vec::new());
+    let count = jobs
+        .iter()
+        .flat_map(|job| project::cibs(&job.files))
+        .count();
+    let is_written_as = |formats: &[Format]| args.formats(stream).any(|it| formats.contains(&it));
+    for job in jobs {
+        let config = scopes[job.scope].linter.config();
+        if is_written_as(&[Format::Html]) {
+            clusters.add(
+                &job.files,
+                job.play.as_ref(),
+                config,
+                &super::status::options(config),
+                count,
+            );
+        }
+        if count > 1 && is_written_as(&[Format::Fancy, Format::Markdown, Format::Html]) {
+            summaries.extend(releases_and_fencing(&job.files, job.play.as_ref(), config));
+        }
+    }
+    (clusters, summaries)
 }
 
 fn describe_rolling_upgrade(answer: RollingUpgrade) -> String {

@@ -161,8 +161,11 @@ fn truths(layouts: &[Layout], release: &str) -> Vec<Values> {
     let threads = thread::available_parallelism().map_or(1, usize::from);
     thread::scope(|scope| {
         let parts = layouts.chunks(layouts.len().div_ceil(threads));
-        let of_part =
-            |part: &[Layout]| Vec::from_iter(part.iter().map(|layout| truth(layout, release)));
+        let of_part = |part: &[Layout]| {
+            part.iter()
+                .map(|layout| truth(layout, release))
+                .collect::<Vec<_>>()
+        };
         let workers: Vec<_> = parts
             .map(|part| scope.spawn(move || of_part(part)))
             .collect();

@@ -116,10 +116,10 @@ impl Runner<'_> {
                 let name = entry.key.literal().map(|name| self.fill(name, context));
                 match name.filter(|name| !name.contains('{')) {
                     Some(name) => {
-                        new.set(Level::Fact, &name, self.fact(entry, &variables, context))
+                        new.set(Level::Fact, &name, self.fact(entry, &variables, context));
                     }
                     None => {
-                        new.add_unread(Level::Fact, Doubt::new("set_fact", DoubtCause::Dynamic))
+                        new.add_unread(Level::Fact, Doubt::new("set_fact", DoubtCause::Dynamic));
                     }
                 }
             }

@@ -132,7 +132,7 @@ impl Repository {
     }
 
     /// Replaces the links in a path.
-    fn resolve(&self, path: &Path) -> PathBuf {
+    pub(super) fn resolve(&self, path: &Path) -> PathBuf {
         let mut path = without_parents(path);
         for _ in 0..MAX_LINKS {
             let target = path

@@ -77,6 +77,16 @@ impl Runner<'_> {
     ) {
         let mut context = outer.clone();
         context.folders.push(role.to_owned());
+        for path in self.repository.named(&role.join("meta/main"), OF_ROLE) {
+            self.within(path, |runner| {
+                for call in runner.scanned_files.yaml(path).ok()?.list("dependencies") {
+                    if let Some(other) = runner.find_role(call, &context) {
+                        runner.find_imports_of_role(&other, "main", &context, found);
+                    }
+                }
+                Some(())
+            });
+        }
         for path in self
             .repository
             .named(&role.join("tasks").join(tasks), OF_ROLE)

@@ -83,9 +83,10 @@ fn python_literal(value: &SpannedText) -> Option<Rc<Node>> {
         return None;
     }
     let mut unquoted = text.split(['"', '\'']).step_by(2);
-    let is_simple = !text.contains('\\')
-        && !text.contains("''")
-        && !(text.contains('"') && text.contains('\'') && !text.starts_with(['"', '\'']))
+    let has_escapes = text.contains('\\') || text.contains("''");
+    let mixes_quotes = text.contains('"') && text.contains('\'') && !text.starts_with(['"', '\'']);
+    let is_simple = !has_escapes
+        && !mixes_quotes
         && (is_enclosed || is_same_in_yaml(text))
         && (is_one_string(text) || unquoted.all(has_only_shared_words));
     let parsed = (is_simple || text == "''").then(|| yaml::parse(value).ok()?.pop());

@@ -209,8 +209,11 @@ impl Inventory {
 /// Returns the variables in the `group_vars` and `host_vars` below `top`, except for the files in `own`.
 fn possible_files(top: &Path, folder: &Path, own: &[&Path], files: &mut Files<'_>) -> Variables {
     let (repository, mut variables) = (files.repository, Variables::default());
+    let target = repository.resolve(top);
     for path in repository.below(top).filter(|path| !own.contains(path)) {
-        let mut parts = path.iter();
+        // `top` can be a link to a folder with another name.
+        let linked = top.join(path.strip_prefix(&target).unwrap_or(path));
+        let mut parts = linked.iter();
         if !parts.any(|part| part == "group_vars" || part == "host_vars") {
             continue;
         }

@@ -155,14 +155,12 @@ fn read(repository: &Repository, path: &Path) -> Inventory {
 
 /// Ansible skips a file of a folder that it cannot parse, such as a `README`.
 fn is_unrelated(inventory: &Inventory) -> bool {
-    match &inventory.unread {
-        Some(doubt) => doubt.cause == DoubtCause::Invalid,
-        None => {
-            let mut groups = inventory.groups.values();
-            inventory.host_variables.is_empty()
-                && groups.all(|group| group.variables.is_empty() && group.children.is_empty())
-        }
+    if let Some(doubt) = &inventory.unread {
+        return doubt.cause == DoubtCause::Invalid;
     }
+    let mut groups = inventory.groups.values();
+    inventory.host_variables.is_empty()
+        && groups.all(|group| group.variables.is_empty() && group.children.is_empty())
 }
 
 /// Returns whether two files fill one group with different hosts, as those of two environments do.
