@@ -60,6 +60,8 @@ pub enum Tool {
     Drbdadm,
     /// Checks shell scripts.
     Shellcheck,
+    /// `ansible-playbook` and `ansible-inventory`.
+    Ansible,
     /// The fence agents whose parameters crmsh and pcs check, detected by the presence of `fence_virsh`.
     FenceVirsh,
     /// The fence agents for guests, which are in a separate package.
@@ -122,6 +124,7 @@ impl Tool {
             Self::Pcs => "pcs",
             Self::Drbdadm => "drbdadm",
             Self::Shellcheck => "shellcheck",
+            Self::Ansible => "ansible-playbook",
             Self::FenceVirsh => "fence_virsh",
             Self::FenceXvm => "fence_xvm",
             Self::FenceVirtd => "fence_virtd",
@@ -167,6 +170,7 @@ impl Tool {
             Self::Pcs => "pcs",
             Self::Drbdadm => "drbd-utils",
             Self::Shellcheck => "shellcheck",
+            Self::Ansible => "ansible-core",
             Self::FenceVirsh => "fence-agents",
             Self::FenceXvm => "fence-virt",
             Self::FenceVirtd => "fence-virtd",

@@ -12,7 +12,7 @@ use super::fix::{self, WriteBackError};
 use crate::cli::args::{Color, FailOn, Format, LintArgs};
 use crate::cli::input::{self, Input, InputError, InputFile};
 use crate::cli::output::cluster_reports::{ClusterReports, releases_and_fencing};
-use crate::cli::output::{self, ReportData, Stream};
+use crate::cli::output::{self, ReportData, Stream, overwrite};
 use crate::cli::settings::scope::{self, ClusterJob, SettingsScope};
 use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS, baseline};
 use crate::input::{Note, multiple_cibs_note};
@@ -39,6 +39,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     if !(args.quiet && inputs.is_complete()) {
         inputs.print_notes();
     }
+    overwrite::check_read_files(&args.report.output, &inputs.paths())?;
     let coverage = Coverage::new(&inputs);
     let mut not_checked = inputs.not_checked();
     let (scopes, jobs) = scope::assign(args, inputs.clusters)?;
@@ -66,21 +67,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     for note in notes.filter(|_| !args.quiet) {
         output::print_message(&note);
     }
-    let (mut clusters, mut summaries) = (ClusterReports::default(), Vec::new());
-    let count = jobs
-        .iter()
-        .flat_map(|job| project::cibs(&job.files))
-        .count();
-    let is_written_as = |formats: &[Format]| args.formats(stream).any(|it| formats.contains(&it));
-    for job in &jobs {
-        let config = scopes[job.scope].linter.config();
-        if is_written_as(&[Format::Html]) {
-            clusters.add(&job.files, config, &super::status::options(config), count);
-        }
-        if count > 1 && is_written_as(&[Format::Fancy, Format::Markdown, Format::Html]) {
-            summaries.extend(releases_and_fencing(&job.files, config));
-        }
-    }
+    let (clusters, summaries) = cluster_reports(args, stream, &scopes, &jobs);
     let mut checked = lint_all(&scopes, jobs);
     for (origin, summary) in checked.review.origins.iter_mut().zip(summaries) {
         origin.release_and_fencing = summary;
@@ -122,6 +109,37 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     } else {
         EXIT_ERROR
     })
+}
+
+/// Builds the reports that accompany the findings, and the release and fencing of each file, as far as a format shows them.
+fn cluster_reports(
+    args: &LintArgs,
+    stream: Stream,
+    scopes: &[SettingsScope],
+    jobs: &[ClusterJob<SourceFile>],
+) -> (ClusterReports, Vec<Option<[String; 2]>>) {
+    let (mut clusters, mut summaries) = (ClusterReports::default(), Vec::new());
+    let count = jobs
+        .iter()
+        .flat_map(|job| project::cibs(&job.files))
+        .count();
+    let is_written_as = |formats: &[Format]| args.formats(stream).any(|it| formats.contains(&it));
+    for job in jobs {
+        let config = scopes[job.scope].linter.config();
+        if is_written_as(&[Format::Html]) {
+            clusters.add(
+                &job.files,
+                job.play.as_ref(),
+                config,
+                &super::status::options(config),
+                count,
+            );
+        }
+        if count > 1 && is_written_as(&[Format::Fancy, Format::Markdown, Format::Html]) {
+            summaries.extend(releases_and_fencing(&job.files, job.play.as_ref(), config));
+        }
+    }
+    (clusters, summaries)
 }
 
 fn describe_rolling_upgrade(answer: RollingUpgrade) -> String {
@@ -170,6 +188,7 @@ fn prepare_sources(
     ClusterJob {
         scope: job.scope,
         files: files.collect(),
+        play: job.play,
     }
 }
 
