@@ -80,7 +80,8 @@ for (const configuration of configurations) {
   const found = await findings.evaluateAll((cards) =>
     cards.map((card) => {
       const line = card.querySelector("footer > span").textContent.replace("line ", "");
-      return `${line} ${card.dataset.rule} ${card.querySelector("h3").textContent}`;
+      const message = card.querySelector("[data-note=cause] > span") ?? card.querySelector("h3 > span");
+      return `${line} ${card.dataset.rule} ${card.dataset.severity} ${message.textContent}`;
     }),
   );
   assert.deepEqual(found.sort(), expected.sort(), name);

@@ -85,8 +85,20 @@ enum LinkKind {
     Order,
     Together,
     Apart,
-    /// A dependency that no constraint ensures.
-    Missing,
+    /// A dependency whose start order no constraint enforces.
+    MissingOrder,
+    /// A dependency whose common node no constraint enforces.
+    MissingColocation,
+}
+
+impl LinkKind {
+    fn is_order(self) -> bool {
+        matches!(self, Self::Order | Self::MissingOrder)
+    }
+
+    fn is_missing(self) -> bool {
+        matches!(self, Self::MissingOrder | Self::MissingColocation)
+    }
 }
 
 impl Overview {

@@ -133,13 +133,19 @@ pub(super) struct LintArgs {
     /// Show every finding in full, including infos, repetitions and consequences
     #[arg(long = hints::VERBOSE, short, help_heading = REPORT)]
     pub(super) verbose: bool,
+    /// Title of the HTML report
+    #[arg(long, value_name = "TEXT", help_heading = REPORT)]
+    pub(super) title: Option<String>,
+    /// Author of the HTML report
+    #[arg(long, value_name = "TEXT", help_heading = REPORT)]
+    pub(super) author: Option<String>,
     /// Suggest commands for this tool [default: the tool that printed the configuration]
     #[arg(long, value_name = "TOOL", help_heading = REPORT)]
     pub(super) commands: Option<Tool>,
     /// Exit with 1 for findings of this severity or higher [default: warning]
     #[arg(long, value_name = "SEVERITY", help_heading = REPORT)]
     pub(super) fail_on: Option<FailOn>,
-    /// Exit with 2 if a core check or one of your own checks could not be decided
+    /// Exit with 2 if a core check or a custom check could not be decided
     ///
     /// The core checks are: fencing of every node, self-fencing, connections and URIs, votes and quorum. The last one needs
     /// corosync.conf.
@@ -150,7 +156,7 @@ pub(super) struct LintArgs {
     pub(super) baseline: Option<PathBuf>,
     /// Run only these rules, categories or areas, such as `fence-race,safety,area:fencing`
     ///
-    /// `own` means your own checks from the settings file, and `own/ID` one of them.
+    /// `own` means the custom checks from the settings file, and `own/ID` one of them.
     #[arg(long, value_name = "RULES", value_delimiter = ',', value_parser = selector, help_heading = RULES)]
     pub(super) select: Vec<RuleSelector>,
     /// Do not run these rules, categories or areas
@@ -224,6 +230,17 @@ impl LintArgs {
             return Format::Concise;
         }
         self.format.unwrap_or_else(|| default_format(stream))
+    }
+
+    /// Fails if no report would show the title or the author.
+    pub(super) fn check_title_and_author(&self) -> Result<(), &'static str> {
+        let has_html = self
+            .formats(Stream::Stdout)
+            .any(|format| format == Format::Html);
+        if (self.title.is_some() || self.author.is_some()) && !has_html {
+            return Err("--title and --author are for the HTML report: add `-o report.html`");
+        }
+        Ok(())
     }
 
     /// Returns the formats of all reports of a run.

@@ -12,7 +12,7 @@ use cib_model::SourceFile;
 
 use super::args::{Color, Format, LintArgs};
 use crate::linter::suppress::review::Review;
-use crate::render::{self, TerminalOptions, TerminalView};
+use crate::render::{self, HtmlOptions, TerminalOptions, TerminalView};
 use crate::system::atomic_write::{self, WriteError};
 use crate::text::sanitize::plain;
 
@@ -62,6 +62,8 @@ pub(super) struct ReportData {
     pub(super) sources: Vec<SourceFile>,
     /// Empty unless a format shows them.
     pub(super) clusters: cluster_reports::ClusterReports,
+    pub(super) title: Option<String>,
+    pub(super) author: Option<String>,
 }
 
 /// Writes the report to a stream.
@@ -145,7 +147,11 @@ fn write_as(
         Format::Checkstyle => render::checkstyle_review(review, out),
         Format::Markdown => render::markdown_review(review, out),
         Format::Html => {
-            let options = reported.clusters.html_options();
+            let options = HtmlOptions {
+                title: reported.title.as_deref(),
+                author: reported.author.as_deref(),
+                ..reported.clusters.html_options()
+            };
             render::html_review(review, sources, &options, out)
         }
     }

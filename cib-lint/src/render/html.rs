@@ -48,6 +48,10 @@ pub struct HtmlOptions<'r> {
     pub timeouts: &'r [Option<Timeouts>],
     /// Whether to write only the body, for a page that already has the styles and the script.
     pub is_body_only: bool,
+    /// A title for the first page, as plain text.
+    pub title: Option<&'r str>,
+    /// The author, as plain text.
+    pub author: Option<&'r str>,
 }
 
 /// Writes a page with a verdict, what to fix first, the status, fencing and drill of each cluster, and the findings, most
@@ -60,14 +64,19 @@ pub fn html_review(
 ) -> io::Result<()> {
     let clusters = overview::clusters(options);
     let problems = by_urgency(problems(&review.report, &review.origins));
-    let body = body(review, &problems, sources, options.fencing, &clusters);
+    let body = body(review, &problems, sources, options, &clusters);
     if options.is_body_only {
         return out.write_all(body.into_string().as_bytes());
     }
     let cluster = clusters.first().filter(|_| clusters.len() == 1);
     let cluster = cluster.and_then(|it| it.name);
     let verdict = overview::verdict(review, &Totals::of(&problems), &clusters);
-    let title = markup! { @if let Some(cluster) = cluster { (name(cluster)) ": " } (verdict) };
+    let title = match options.title {
+        Some(title) => markup! { (plain(title)) },
+        None => {
+            markup! { (TOOL.0) ": " @if let Some(cluster) = cluster { (name(cluster)) ": " } (verdict) }
+        }
+    };
     let body = markup! {
         a.skip href="#findings" { "Skip to the findings" }
         (body)
@@ -88,7 +97,7 @@ pub fn html_status(report: &StatusReport, out: &mut dyn Write) -> io::Result<()>
         || "status".to_owned(),
         |title| plain(&title).replace('`', ""),
     );
-    write_document(&markup! { (title) }, &body, out)
+    write_document(&markup! { (TOOL.0) ": " (title) }, &body, out)
 }
 
 fn write_document(title: &Markup, body: &Markup, out: &mut dyn Write) -> io::Result<()> {
@@ -101,7 +110,7 @@ fn write_document(title: &Markup, body: &Markup, out: &mut dyn Write) -> io::Res
                 meta name="viewport" content="width=device-width, initial-scale=1";
                 meta name="referrer" content="no-referrer";
                 meta name="generator" content={ (TOOL.0) " " (TOOL.1) };
-                title { "cib-lint: " (title) }
+                title { (title) }
                 style { (PreEscaped(STYLE)) }
             }
             body { (body) }
@@ -115,13 +124,13 @@ fn body(
     review: &Review,
     problems: &[Problem<'_>],
     sources: &[SourceFile],
-    fencing: &[Option<FencingReport>],
+    options: &HtmlOptions<'_>,
     clusters: &[ClusterView<'_>],
 ) -> Markup {
     let report = &review.report;
     let files = Files::new(report, sources);
     markup! {
-        (overview::head(review, &Totals::of(problems), clusters))
+        (overview::head(review, &Totals::of(problems), clusters, options))
         main {
             (overview::fleet(review))
             (passed::core_checks(review))
@@ -129,7 +138,7 @@ fn body(
             (overview::sections(report, clusters))
             h2 #findings { "Findings" }
             div.columns {
-                (side::sidebar(report, problems, fencing))
+                (side::sidebar(report, problems, options.fencing))
                 div {
                     @for (problem, rank) in problems.iter().zip(1..) { (card::card(problem, rank, &files)) }
                     (files.sections(problems))

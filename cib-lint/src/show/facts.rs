@@ -159,7 +159,7 @@ fn votes(project: &Project<'_>) -> Vec<String> {
     if let Some(conf) = project.companions.corosync.first() {
         parts.extend(
             conf.node_votes()
-                .map(|votes| format!("{votes} votes of nodes")),
+                .map(|votes| format!("node votes: {votes}")),
         );
         parts.extend(conf.quorum_device().map(|_| "a quorum device".to_owned()));
         let switches = [

@@ -23,7 +23,7 @@ impl Overview {
             for (from, to) in links
                 .iter()
                 .filter(|it| {
-                    it.kind == LinkKind::Missing || (it.is_mandatory && it.kind != LinkKind::Apart)
+                    it.kind.is_missing() || (it.is_mandatory && it.kind != LinkKind::Apart)
                 })
                 .map(ends)
             {

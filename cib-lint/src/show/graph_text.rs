@@ -13,7 +13,7 @@ fn texts<'u>(unit: &'u Unit, index: usize, details: &'u str) -> Vec<&'u str> {
 }
 
 fn ends(link: &Link) -> [usize; 2] {
-    if link.kind == LinkKind::Order {
+    if link.kind.is_order() {
         [link.primary, link.dependent]
     } else {
         [link.dependent, link.primary]
@@ -60,7 +60,8 @@ pub fn dot(overview: &Overview) -> String {
                 LinkKind::Order => "color=black",
                 LinkKind::Together => "color=blue3, arrowhead=dot",
                 LinkKind::Apart => "color=blue3, arrowhead=tee",
-                LinkKind::Missing => "color=red3, fontcolor=red3",
+                LinkKind::MissingOrder => "color=red3, fontcolor=red3",
+                LinkKind::MissingColocation => "color=red3, fontcolor=red3, arrowhead=dot",
             };
             let (style, label) = (
                 if link.is_mandatory { "solid" } else { "dashed" },
@@ -104,8 +105,8 @@ pub fn mermaid(overview: &Overview) -> String {
             let [from, to] = ends(link);
             let line = if link.is_mandatory { "--" } else { "-.-" };
             let head = match link.kind {
-                LinkKind::Order | LinkKind::Missing => '>',
-                LinkKind::Together => 'o',
+                LinkKind::Order | LinkKind::MissingOrder => '>',
+                LinkKind::Together | LinkKind::MissingColocation => 'o',
                 LinkKind::Apart => 'x',
             };
             lines.push(format!(

@@ -1,4 +1,4 @@
-//! Describes the orders, colocations and unensured dependencies between top-level resources.
+//! Describes the orders, colocations and missing constraints between top-level resources.
 
 use cib_model::Cluster;
 use cib_model::cluster::{ClusterResource, ColocatedPair, OrderAction, OrderKind};
@@ -6,7 +6,7 @@ use cib_model::value::{Role, Score};
 
 use super::units::Indexes;
 use super::{Link, LinkKind};
-use crate::needs::{NeedsReport, Order, Place};
+use crate::needs::{Need, NeedsReport, Order, Place};
 
 pub(super) fn of(cluster: &Cluster<'_>, indexes: &Indexes) -> Vec<Link> {
     let mut links = Vec::new();
@@ -85,31 +85,40 @@ pub(super) fn of(cluster: &Cluster<'_>, indexes: &Indexes) -> Vec<Link> {
         );
     }
     for need in NeedsReport::new(cluster).iter().flat_map(NeedsReport::gaps) {
-        let lacking = match (need.place, need.order) {
-            (Place::Ensured, _) => "the order",
-            (_, Order::Ensured) => "the same node",
-            _ => "the order or the same node",
-        };
-        if let (Some(dependent), Some(provider)) = (
+        let (Some(dependent), Some(provider)) = (
             cluster.resource(&need.resource),
             cluster.resource(&need.provider),
-        ) {
+        ) else {
+            continue;
+        };
+        for (kind, label, lacking) in missing_constraints(need) {
             let text = format!(
-                "NEEDS {}, but no constraint ensures {lacking}",
+                "NEEDS {}, but no constraint enforces {lacking}",
                 need.provider
             );
-            add(
-                [dependent, provider],
-                LinkKind::Missing,
-                false,
-                "not ensured".to_owned(),
-                text,
-            );
+            add([dependent, provider], kind, false, label.to_owned(), text);
         }
     }
     links.sort();
     links.dedup();
     links
+}
+
+/// Returns the constraints that a dependency lacks, each with the label of its arrow and what it would enforce.
+fn missing_constraints(need: &Need) -> Vec<(LinkKind, &'static str, &'static str)> {
+    let (order, colocation) = if need.promoted {
+        ("missing: promote, then start", "missing: with promoted")
+    } else {
+        ("missing order", "missing colocation")
+    };
+    let mut missing = Vec::new();
+    if need.order != Order::Ensured {
+        missing.push((LinkKind::MissingOrder, order, "the order"));
+    }
+    if need.place != Place::Ensured {
+        missing.push((LinkKind::MissingColocation, colocation, "the same node"));
+    }
+    missing
 }
 
 fn colocation(pair: &ColocatedPair<'_, '_>) -> (LinkKind, String, String) {

@@ -16,7 +16,7 @@ const LEGEND: [(&str, &str); 4] = [
     ("line", "order"),
     ("line together", "colocation"),
     ("line second", "not mandatory"),
-    ("line dead second", "not ensured"),
+    ("line dead second", "missing"),
 ];
 
 /// Returns the overview as an SVG document.
@@ -40,7 +40,7 @@ impl<'s> Side<'s> {
         let mut links: Vec<_> = stack
             .links
             .iter()
-            .filter(|it| (it.kind == LinkKind::Order) == has_orders && it.primary != it.dependent)
+            .filter(|it| it.kind.is_order() == has_orders && it.primary != it.dependent)
             .collect();
         links.sort();
         links.dedup_by_key(|it| (it.dependent, it.primary, it.is_mandatory, it.label.clone()));
@@ -102,7 +102,8 @@ impl<'s> Side<'s> {
             let (class, style, tip) = match link.kind {
                 LinkKind::Order => ("line", TextStyle::FAINT, to),
                 LinkKind::Together | LinkKind::Apart => ("line together", TextStyle::FAINT, from),
-                LinkKind::Missing => ("line dead", TextStyle::WRONG, from),
+                LinkKind::MissingOrder => ("line dead", TextStyle::WRONG, to),
+                LinkKind::MissingColocation => ("line dead", TextStyle::WRONG, from),
             };
             canvas.group(&link.text, |canvas| {
                 let dashes = if link.is_mandatory { "" } else { " second" };
@@ -172,7 +173,7 @@ fn lines(unit: &Unit, inner_links: &[&Link], width: i64) -> Vec<Vec<Text>> {
     }
     for link in inner_links {
         add(
-            if link.kind == LinkKind::Missing {
+            if link.kind.is_missing() {
                 TextStyle::WRONG
             } else {
                 TextStyle::FAINT

@@ -63,7 +63,7 @@ pub fn text(overview: &Overview, color: bool, width: usize, out: &mut dyn Write)
                     "    - ",
                     6,
                     &link.text,
-                    if link.kind == LinkKind::Missing {
+                    if link.kind.is_missing() {
                         Style::Bad
                     } else {
                         Style::Faint

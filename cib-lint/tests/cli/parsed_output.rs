@@ -194,8 +194,10 @@ fn unescape_markdown(text: &str) -> String {
 fn parse_html(report: &str) -> Vec<ParsedFinding> {
     let cards = report.split("<article class=\"finding").skip(1);
     let cards = cards.map(|card| {
-        let (_, message) = card.split_once("</b> ").unwrap();
-        let (message, _) = message.split_once("</h3>").unwrap();
+        // The finding is the heading, unless that names its consequence.
+        let cause = card.split_once("<b>cause:</b> <span>");
+        let (_, message) = cause.or_else(|| card.split_once("</b> <span>")).unwrap();
+        let (message, _) = message.split_once("</span>").unwrap();
         let message = message.replace("<code>", "").replace("</code>", "");
         assert!(!message.contains('<'), "{card}");
         let (_, line) = card.split_once("<span>line ").unwrap();

@@ -47,6 +47,25 @@ fn shows_start_order_and_unensured_dependency() {
 }
 
 #[test]
+fn draws_missing_order_as_order() {
+    let text = NFS.replace(
+        "order first Mandatory: disks:promote nfs:start",
+        "colocation with inf: nfs disks:Promoted",
+    );
+    let svg = run(&text, &["--format", "svg"]);
+    let column = |label: &str| -> u32 {
+        let pattern = Regex::new(&format!(r#" x="(\d+)"[^>]*>{label}<"#)).unwrap();
+        pattern.captures(&svg).expect(&svg)[1].parse().unwrap()
+    };
+    assert!(column("missing: promote, then start") < column("r0"));
+    assert!(column("r0") < column("with promoted"));
+    assert!(!svg.contains("missing: with"), "{svg}");
+    let mermaid = run(&text, &["--format", "mermaid"]);
+    let order_arrow = Regex::new(r"u0_\d -\.->\|\x22missing: promote").unwrap();
+    assert!(order_arrow.is_match(&mermaid), "{mermaid}");
+}
+
+#[test]
 fn shows_what_stops_with_a_resource() {
     let text = run(NFS, &["fs"]);
     assert!(

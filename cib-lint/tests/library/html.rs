@@ -62,13 +62,18 @@ fn finding_shows_its_line() {
 
 /// Runs the command, which adds the drill.
 fn command_report(cib: &str) -> String {
+    String::from_utf8(run(cib, &["--format", "html"]).stdout).unwrap()
+}
+
+fn run(cib: &str, arguments: &[&str]) -> std::process::Output {
     let folder = tempfile::tempdir().unwrap();
     std::fs::write(folder.path().join("cib.xml"), cib).unwrap();
     let output = std::process::Command::new(env!("CARGO_BIN_EXE_cib-lint"))
-        .args(["--no-config", "--format", "html", "cib.xml"])
+        .args(["--no-config", "cib.xml"])
+        .args(arguments)
         .current_dir(folder.path())
         .output();
-    String::from_utf8(output.unwrap().stdout).unwrap()
+    output.unwrap()
 }
 
 #[test]
@@ -203,7 +208,57 @@ fn shows_when_each_cib_was_last_written() {
         "<cib ",
         "<cib cib-last-written=\"Mon Jan 8 10:00:00 2018\" ",
     );
-    let report = report(&[("a.xml", &undated), ("b.xml", &dated)]);
-    assert_eq!(report.matches("was last written").count(), 1);
-    assert!(report.contains("b.xml was last written on Mon Jan 8 10:00:00 2018"));
+    let one = report(&[("b.xml", &dated)]);
+    let (head, _) = body(&one).split_once("</header>").unwrap();
+    assert!(head.contains("b.xml was last written on Mon Jan 8 10:00:00 2018"));
+    let two = report(&[("a.xml", &undated), ("b.xml", &dated)]);
+    let (fleet, _) = body(&two).split_once("</table>").unwrap();
+    assert!(
+        fleet.contains("a.xml <span class=\"place\">has no date"),
+        "{fleet}"
+    );
+    assert!(fleet.contains("b.xml <span class=\"place\">was last written on Mon Jan 8"));
+}
+
+#[test]
+fn problem_is_headed_by_its_consequence() {
+    let report = report(&[("cib.xml", include_str!("../../../docs/examples/cib.xml"))]);
+    let (_, card) = report
+        .split_once("data-rule=\"fence-target-unknown\"><h3>")
+        .unwrap();
+    let (heading, rest) = card.split_once("</h3>").unwrap();
+    assert!(
+        heading.contains("no fence device can fence the node"),
+        "{heading}"
+    );
+    let cause = "<p data-note=\"cause\"><b>cause:</b> <span>the target ";
+    assert!(rest.starts_with(cause), "{rest}");
+}
+
+#[test]
+fn title_and_author_stay_text() {
+    let arguments = [
+        "--format",
+        "html",
+        "--title",
+        "</title><b>Q1",
+        "--author",
+        "A & `B`",
+    ];
+    let output = run(&cluster(1, "\n"), &arguments);
+    let report = String::from_utf8(output.stdout).unwrap();
+    assert!(report.contains("<title>&lt;/title&gt;&lt;b&gt;Q1</title>"));
+    assert!(report.contains("<h1><span class=\"report-title\">&lt;/title&gt;&lt;b&gt;Q1</span>"));
+    assert!(report.contains("<p>Author: A &amp; `B`</p>"));
+}
+
+#[test]
+fn title_without_html_is_usage_error() {
+    let output = run(&cluster(1, "\n"), &["--title", "Q1"]);
+    assert_eq!(output.status.code(), Some(2));
+    assert!(
+        String::from_utf8(output.stderr)
+            .unwrap()
+            .contains("-o report.html")
+    );
 }

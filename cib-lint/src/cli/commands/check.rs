@@ -25,6 +25,7 @@ use crate::text::phrases::count;
 use crate::text::sanitize::plain;
 
 pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
+    args.check_title_and_author()?;
     let mut inputs = input::read_all(args);
     let mut args = args.clone();
     args.settings.agents.shipped = std::mem::take(&mut inputs.agents);
@@ -95,6 +96,8 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
         review: checked.review,
         sources: checked.sources,
         clusters,
+        title: args.title.clone(),
+        author: args.author.clone(),
     };
     if let Some(worst) = reported
         .review

@@ -68,7 +68,7 @@ impl ClusterReports {
             statuses,
             overviews,
             timeouts,
-            is_body_only: false,
+            ..HtmlOptions::default()
         }
     }
 }

@@ -15,6 +15,10 @@ pub(crate) const HEADINGS: [&str; 6] = [
     "first problem",
 ];
 
+/// The index of the file name in a row.
+#[cfg(feature = "html")]
+pub(crate) const FILE_COLUMN: usize = 1;
+
 /// Returns the rows, worst first, or none for a single cluster.
 pub(crate) fn rows(review: &Review) -> Vec<[String; 6]> {
     let is_cluster = |at: &usize| review.origins[*at].identity.label().is_some();
@@ -39,7 +43,7 @@ pub(crate) fn rows(review: &Review) -> Vec<[String; 6]> {
             .unwrap_or_else(|| ["not known"; 2].map(str::to_owned));
         let first = problems
             .first()
-            .map(|problem| problem.message().into_owned())
+            .map(|problem| problem.by_consequence().0)
             .unwrap_or_default();
         let row = [
             origin.identity.label().unwrap_or_default().to_owned(),

@@ -21,6 +21,9 @@ use crate::text::phrases::count;
 pub(crate) const MAX_LISTED: usize = 5;
 /// The maximum number of kinds of consequences that a problem describes.
 const MAX_EFFECTS: usize = 2;
+/// The labels of the notes that relate a cause and its consequences.
+pub(crate) const CAUSE: &str = "cause";
+const LEADS_TO: &str = "leads to";
 
 /// A finding, with its file.
 #[derive(Clone, Copy)]
@@ -242,6 +245,21 @@ impl<'r> Problem<'r> {
         }
     }
 
+    /// Returns a heading that names the worst consequence, and the lines that follow it, starting with the cause. If no
+    /// consequence is as severe as the problem, returns the message and its [notes](Self::notes).
+    pub(crate) fn by_consequence(&self) -> (String, Vec<(&'static str, String)>) {
+        let (message, mut notes) = (self.message().into_owned(), self.notes());
+        let is_severe = |entry: &Entry<'_>| entry.finding.severity == self.severity;
+        if self.unnamed_consequences().any(is_severe)
+            && let Some(worst) = notes.iter().position(|(label, _)| *label == LEADS_TO)
+        {
+            let (_, heading) = notes.remove(worst);
+            notes.insert(0, (CAUSE, message));
+            return (heading, notes);
+        }
+        (message, notes)
+    }
+
     /// Returns the lines that follow the message, each with its label: the affected objects, and the consequences.
     pub(crate) fn notes(&self) -> Vec<(&'static str, String)> {
         let objects = self.others.first().map(|second| {
@@ -253,7 +271,7 @@ impl<'r> Problem<'r> {
             let names: Vec<_> = first.into_iter().chain(others).collect();
             (label, truncated_list(names.into_iter(), MAX_LISTED))
         });
-        let effects = self.effects().into_iter().map(|it| ("leads to", it));
+        let effects = self.effects().into_iter().map(|it| (LEADS_TO, it));
         objects.into_iter().chain(effects).collect()
     }
 
@@ -270,17 +288,21 @@ impl<'r> Problem<'r> {
         }
     }
 
+    /// Returns the consequences, except those with which the message starts.
+    fn unnamed_consequences(&self) -> impl Iterator<Item = &Entry<'r>> {
+        let start = first_clause(&self.first.finding.message);
+        let consequences = self.consequences.iter();
+        consequences.filter(move |entry| first_clause(&entry.finding.message) != start)
+    }
+
     /// Describes the consequences: one text for each rule, the worst first.
     fn effects(&self) -> Vec<String> {
-        // A message that starts with its harm already names that consequence.
-        let start = |it: &Entry<'r>| first_clause(&it.finding.message);
-        let unnamed = self
-            .consequences
-            .iter()
-            .filter(|it| start(it) != start(&self.first));
         let rule = |it: &Self| Some(it.first.finding.rule.id);
         let effects = by_urgency(merge_by_key(
-            unnamed.copied().map(Self::new).collect(),
+            self.unnamed_consequences()
+                .copied()
+                .map(Self::new)
+                .collect(),
             2,
             rule,
             Self::merge,

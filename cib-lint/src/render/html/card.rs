@@ -14,15 +14,16 @@ pub(super) fn card(problem: &Problem<'_>, rank: usize, files: &Files<'_>) -> Mar
     let severity = problem.severity.name();
     let rule = finding.rule;
     let line = finding.primary.start.line;
+    let (heading, notes) = problem.by_consequence();
     html! {
         article.finding.(severity) id={ "finding-" (rank) } data-severity=(severity) data-rule=(rule.id) {
-            h3 { b { (severity) } " " (inline_markup(&problem.message())) }
+            h3 { b { (severity) } " " span { (inline_markup(&heading)) } }
+            @for (label, note) in notes { p data-note=(label) { b { (label) ":" } " " span { (inline_markup(&note)) } } }
             (files.excerpt(file_index, finding))
-            @for (label, note) in problem.notes() { p { b { (label) ":" } " " (inline_markup(&note)) } }
             @if let Some(text) = problem.first.advice() { p { (advice(rule, text)) } }
             @if let Some(suggestion) = problem.first.suggestion {
                 @if let Some(command) = &suggestion.command { pre { (command) } }
-                @if let Some(effect) = suggestion.effect_summary() { p { b { "this:" } " " (inline_markup(effect)) } }
+                @if let Some(effect) = suggestion.effect_summary() { p { b { "effect:" } " " (inline_markup(effect)) } }
             }
             @if !finding.primary.text.is_empty() {
                 p.place { "line " (line) ": " (inline_markup(&finding.primary.text)) }

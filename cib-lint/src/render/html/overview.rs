@@ -1,16 +1,16 @@
 //! The top of the HTML report: the verdict, what to fix first, and the status, fencing and drill of each cluster.
 
 use cib_rules::Severity;
-use foldhash::HashSet;
+use foldhash::{HashMap, HashSet};
 use maud::{Markup, html};
 
 use super::card::advice;
 use super::{HtmlOptions, counts, passed};
 use crate::drill;
 use crate::fencing::{self, Timeouts};
-use crate::linter::suppress::review::Review;
+use crate::linter::suppress::review::{Origin, Review};
 use crate::render::common::fleet;
-use crate::render::common::problems::Problem;
+use crate::render::common::problems::{CAUSE, Problem};
 use crate::render::common::summary::{Totals, profile_notes, scope, suppressed_note};
 use crate::report::{Report, hints};
 use crate::show;
@@ -88,8 +88,13 @@ pub(super) fn verdict(review: &Review, totals: &Totals, clusters: &[ClusterView<
     }
 }
 
-/// Renders the name of the cluster, the number of findings, and the verdicts.
-pub(super) fn head(review: &Review, totals: &Totals, clusters: &[ClusterView<'_>]) -> Markup {
+/// Renders the title, the name of the cluster, the number of findings, the author, the date, and the verdicts.
+pub(super) fn head(
+    review: &Review,
+    totals: &Totals,
+    clusters: &[ClusterView<'_>],
+    options: &HtmlOptions<'_>,
+) -> Markup {
     let report = &review.report;
     let only = clusters.first().filter(|_| clusters.len() == 1);
     let advice = match report.worst() {
@@ -104,6 +109,7 @@ pub(super) fn head(review: &Review, totals: &Totals, clusters: &[ClusterView<'_>
     html! {
         header.head {
             h1 {
+                @if let Some(title) = options.title { span.report-title { (plain(title)) } " " }
                 @if let Some(cluster) = only.and_then(|it| it.name) {
                     span.cluster-name { "Cluster " (name(cluster)) } " "
                 }
@@ -111,6 +117,17 @@ pub(super) fn head(review: &Review, totals: &Totals, clusters: &[ClusterView<'_>
                     (verdict(review, totals, clusters))
                 } @else {
                     (counts(totals)) " in " (scope(review))
+                }
+            }
+            div.byline {
+                @if let Some(author) = options.author { p { "Author: " (plain(author)) } }
+                // The table of several clusters has their dates.
+                @if fleet::rows(review).is_empty() {
+                    @for (file, origin) in report.files.iter().zip(&review.origins) {
+                        @if origin.last_written.is_some() || origin.identity.label().is_some() {
+                            p { (plain(&file.name)) " " (date(origin)) }
+                        }
+                    }
                 }
             }
             @if let Some(advice) = advice {
@@ -133,6 +150,14 @@ pub(super) fn head(review: &Review, totals: &Totals, clusters: &[ClusterView<'_>
     }
 }
 
+/// Returns a phrase with the date of a CIB, to follow its file name. The output of crm and pcs has no date.
+fn date(origin: &Origin) -> String {
+    match &origin.last_written {
+        Some(time) => format!("was last written on {}", name(time)),
+        None => "has no date".to_owned(),
+    }
+}
+
 /// Renders the most urgent errors and warnings, at most one for each rule and value. `problems` are sorted by urgency.
 pub(super) fn priorities(problems: &[Problem<'_>], names_files: bool) -> Markup {
     let (mut rules, mut values) = (HashSet::default(), HashSet::default());
@@ -149,10 +174,14 @@ pub(super) fn priorities(problems: &[Problem<'_>], names_files: bool) -> Markup 
                 ol {
                     @for (problem, rank) in first {
                         @let severity = problem.severity.name();
+                        @let (heading, notes) = problem.by_consequence();
                         li {
                             span class=(severity) { (severity) } " "
-                            a href={ "#finding-" (rank) } { (inline_markup(&problem.message())) }
+                            a href={ "#finding-" (rank) } { (inline_markup(&heading)) }
                             @if names_files { " (" (plain(problem.first.file_name)) ")" }
+                            @for (label, cause) in notes.iter().filter(|(label, _)| *label == CAUSE) {
+                                p { (label) ": " (inline_markup(cause)) }
+                            }
                             @if let Some(text) = problem.first.advice() {
                                 p.place { (advice(problem.first.finding.rule, text)) }
                             }
@@ -204,9 +233,11 @@ pub(super) fn sections(report: &Report, clusters: &[ClusterView<'_>]) -> Markup 
     }
 }
 
-/// Renders the table of several clusters.
+/// Renders the table of several clusters, with the date of each.
 pub(super) fn fleet(review: &Review) -> Markup {
     let rows = fleet::rows(review);
+    let names = review.report.files.iter().map(|file| &file.name);
+    let origins: HashMap<_, _> = names.zip(&review.origins).collect();
     html! {
         @if !rows.is_empty() {
             section.drill {
@@ -214,7 +245,16 @@ pub(super) fn fleet(review: &Review) -> Markup {
                 table.fleet {
                     tr { @for heading in fleet::HEADINGS { th scope="col" { (heading) } } }
                     @for row in &rows {
-                        tr { @for cell in row { td { (inline_markup(cell)) } } }
+                        tr {
+                            @for (column, cell) in row.iter().enumerate() {
+                                td {
+                                    (inline_markup(cell))
+                                    @if let Some(origin) = origins.get(cell).filter(|_| column == fleet::FILE_COLUMN) {
+                                        " " span.place { (date(origin)) }
+                                    }
+                                }
+                            }
+                        }
                     }
                 }
             }
@@ -235,7 +275,6 @@ pub(super) fn coverage(review: &Review) -> Markup {
             (passed::areas(review))
             @for note in notes.chain(suppressed_note(review)) { p.place { (inline_markup(&note)) } }
             @for entry in review.unreported() { p.place { (inline_markup(&entry.to_string())) } }
-            @for (file, origin) in report.files.iter().zip(&review.origins) { @if let Some(time) = &origin.last_written { p.place { (plain(&file.name)) " was last written on " (name(time)) } } }
             p.place { (TOOL.0) " " (TOOL.1) }
         }
     }

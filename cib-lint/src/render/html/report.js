@@ -37,6 +37,18 @@ function reveal() {
   target?.scrollIntoView();
 }
 
+// The style sheet does the same without a script, but only in browsers that know `::details-content`.
+function unfoldForPrint() {
+  const folded = all(".cluster > details:not([open]), .finding details:not([open])");
+  const unfold = (isOpen) => {
+    for (const part of folded) {
+      part.open = isOpen;
+    }
+  };
+  unfold(true);
+  addEventListener("afterprint", () => unfold(false), { once: true });
+}
+
 // Shows what works only with this script. A page that shows one report after the other calls it for each.
 function prepare() {
   for (const part of all("[data-needs-script]")) {
@@ -60,6 +72,7 @@ document.addEventListener("click", ({ target }) => {
     choose(rule);
   }
 });
+addEventListener("beforeprint", unfoldForPrint);
 addEventListener("hashchange", reveal);
 prepare();
 if (location.hash) {

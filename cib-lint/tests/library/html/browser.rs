@@ -15,6 +15,21 @@ const REFUSAL: &str = "Content Security Policy";
 
 /// Opens a page at an anchor. The resulting DOM is on stdout, and the browser's log on stderr.
 fn open(page: &str, place: &str) -> RunOutput {
+    chromium(page, place, "--dump-dom")
+}
+
+/// Prints a page, and returns the number of sheets.
+fn printed_sheets(page: &str) -> usize {
+    let folder = TempDir::new().unwrap();
+    let pdf = folder.path().join("report.pdf");
+    chromium(page, "", &format!("--print-to-pdf={}", pdf.display()));
+    let pdf = fs::read(pdf).unwrap();
+    String::from_utf8_lossy(&pdf)
+        .matches("/Type /Page\n")
+        .count()
+}
+
+fn chromium(page: &str, place: &str, action: &str) -> RunOutput {
     let folder = TempDir::new().unwrap();
     let path = folder.path().join("report.html");
     fs::write(&path, page).unwrap();
@@ -31,7 +46,7 @@ fn open(page: &str, place: &str) -> RunOutput {
             "--disable-component-update",
             "--disable-sync",
             "--enable-logging=stderr",
-            "--dump-dom",
+            action,
         ])
         .arg(format!(
             "--user-data-dir={}",
@@ -40,6 +55,20 @@ fn open(page: &str, place: &str) -> RunOutput {
         .arg(format!("file://{}#{place}", path.display()))
         .run()
         .unwrap()
+}
+
+#[test]
+#[ignore = "page: needs chromium"]
+fn folded_sections_are_printed() {
+    if !require("the printed report", &[Tool::Chromium]) {
+        return;
+    }
+    let cib = cluster(1, "\n");
+    let page = report(&[("a.xml", &cib), ("b.xml", &cib)]);
+    // A text of several sheets, in a section that starts folded.
+    let folded = "<details id=\"fencing-1\">";
+    let long = page.replace(folded, &format!("{folded}{}", "<p>line</p>".repeat(200)));
+    assert!(printed_sheets(&long) >= printed_sheets(&page) + 2);
 }
 
 #[test]
