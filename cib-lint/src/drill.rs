@@ -59,6 +59,8 @@ pub use table::{event_table, table};
 pub struct DrillReport {
     /// What the simulation has assumed because the input does not show it.
     assumed: Assumed,
+    /// Whether the input has a status section.
+    has_status: bool,
     /// The name of the cluster, if the document has it.
     pub cluster: Option<String>,
     /// The cluster nodes, in document order.

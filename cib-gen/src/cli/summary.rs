@@ -62,22 +62,30 @@ fn describe_changes(plan: &Plan, base: Option<&SourceFile>) -> String {
         device.bans.iter().filter(is_new).count()
     };
     let (kept, added): (Vec<_>, Vec<_>) = plan.devices.iter().partition(|device| device.exists);
-    let bans = pluralize(plan.devices.iter().map(new_bans).sum(), "ban");
-    let mut parts = vec![format!("adds {} and {bans}", describe_devices(&added))];
+    let bans: usize = plan.devices.iter().map(new_bans).sum();
+    let (moved, kept): (Vec<_>, Vec<_>) = kept.into_iter().partition(|device| {
+        base.as_ref()
+            .is_some_and(|base| has_new_address(base, device))
+    });
+    let mut additions = Vec::new();
+    if !added.is_empty() {
+        additions.push(describe_devices(&added));
+    }
+    if bans > 0 {
+        additions.push(pluralize(bans, "ban"));
+    }
+    let mut parts = Vec::new();
+    if !additions.is_empty() {
+        parts.push(format!("adds {}", additions.join(" and ")));
+    }
+    if !moved.is_empty() {
+        parts.push(format!(
+            "changes the address of {}",
+            describe_devices(&moved)
+        ));
+    }
     if !kept.is_empty() {
         parts.push(format!("keeps or updates {}", describe_devices(&kept)));
-    }
-    if let Some(base) = &base {
-        let moved: Vec<_> = kept
-            .into_iter()
-            .filter(|device| has_new_address(base, device))
-            .collect();
-        if !moved.is_empty() {
-            parts.push(format!(
-                "changes the address of {}",
-                describe_devices(&moved)
-            ));
-        }
     }
     let opt_ins = plan.devices.iter().map(|device| device.opt_ins.len()).sum();
     if opt_ins > 0 {
@@ -115,7 +123,7 @@ fn has_new_address(base: &Cluster<'_>, device: &Device) -> bool {
 /// Counts and lists devices, as in: 2 fence devices (`fence-a`, `fence-b`).
 fn describe_devices(devices: &[&Device]) -> String {
     let counted = pluralize(devices.len(), "fence device");
-    if devices.is_empty() || devices.len() > MAX_NAMES {
+    if devices.len() > MAX_NAMES {
         return counted;
     }
     let ids: Vec<_> = devices.iter().map(|device| device.id.as_str()).collect();
@@ -164,7 +172,7 @@ fn describe_survivor(split: &Split) -> Option<String> {
         Outcome::SecondWins | Outcome::OnlySecond => {
             format!("`{second}` survives, and fences `{first}`")
         }
-        Outcome::Either => "either node can survive".to_owned(),
+        Outcome::Either => "either side can survive".to_owned(),
         Outcome::ByPriority => "the node with the more important resources survives".to_owned(),
         Outcome::ByQuorum => "the partition that keeps quorum survives".to_owned(),
         Outcome::Nobody => "neither half fences the other".to_owned(),

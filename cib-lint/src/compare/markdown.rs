@@ -22,7 +22,7 @@ pub fn markdown(report: &DiffReport, out: &mut dyn Write) -> io::Result<()> {
         .traps
         .iter()
         .map(|it| format!("{}. Safe way: {}", it.message, it.help));
-    list("Traps", traps, out)?;
+    list("Hidden side effects", traps, out)?;
     rows::lists(report).try_for_each(|(heading, _, items)| list(heading, items.into_iter(), out))
 }
 

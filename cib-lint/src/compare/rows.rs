@@ -306,7 +306,7 @@ pub(super) fn lists(
         ("Worse than before", Style::Bad, worse),
         ("Better than before", Style::Good, better),
         (
-            "State, which is no change",
+            "Ignored, because agents write it or `diff.ignore` names it",
             Style::Strong,
             report.state.iter().map(describe_state).collect(),
         ),
@@ -375,7 +375,7 @@ pub(super) fn summary(report: &DiffReport) -> String {
         .chain([
             nodes("stop", "stopped node"),
             nodes("unfence", "unfenced node"),
-            (report.traps.len(), "trap"),
+            (report.traps.len(), "hidden side effect"),
         ]);
     let mut parts: Vec<_> = counts
         .filter(|(number, _)| *number > 0)

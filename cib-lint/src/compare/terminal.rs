@@ -31,7 +31,7 @@ pub fn text(report: &DiffReport, color: bool, width: usize, out: &mut dyn Write)
     }
     if !report.traps.is_empty() {
         page.blank_line();
-        page.line(0, "Traps:", Style::Bad);
+        page.line(0, "Hidden side effects:", Style::Bad);
     }
     for trap in &report.traps {
         page.item("  ", 4, &line(&trap.message), Style::Normal);

@@ -180,6 +180,7 @@ impl DrillReport {
             disabled: disabled.map(|it| redactor.name(it.id())).collect(),
             lacks_fencing: cluster.lacks_fencing(),
             idle_by: blocking_option(cluster).map(str::to_owned),
+            has_status: !cluster.node_statuses().is_empty(),
             running: Vec::new(),
             found: Vec::new(),
             assumed: Assumed::default(),

@@ -12,7 +12,7 @@ use crate::text::phrases::{line, name};
 pub(crate) enum Limit {
     /// An event under "Outages"
     Outage,
-    /// An event under "Outages", "Risks" or "Harm"
+    /// Also an event that is not handled correctly, or that has side effects
     Harm,
 }
 

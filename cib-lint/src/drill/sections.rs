@@ -24,6 +24,7 @@ const MAX_CONFINED: usize = 5;
 const NOW: &str = "Placement now";
 const PENDING: &str = "Placement after the pending actions";
 const COLD_START: &str = "Placement after a cold start";
+const NOW_AND_COLD_START: &str = "Placement now, and after a cold start";
 const FAILED_FOR_GOOD: &str = "a failed resource cannot start again on its node";
 
 /// The overview of all events.
@@ -105,14 +106,14 @@ impl Overview {
         let is_long = rows.iter().map(|it| it.row(Detail::Short).lines.len());
         let is_long = is_long.sum::<usize>() > MAX_LINES;
         let mut sections = current_placements(report);
-        let has_status = !sections.is_empty();
+        let shows_present = !sections.is_empty();
         for alike in rows.chunk_by(|one, other| one.severity == other.severity) {
             let severity = alike[0].severity;
             let heading = match severity {
                 Severity::Outage => "Outages",
-                Severity::Risk => "Risks",
+                Severity::Risk => "Not handled correctly",
                 Severity::Unknown => "Not known",
-                Severity::Harm => "Harm",
+                Severity::Harm => "Handled, with side effects",
                 Severity::Handled => "Handled by the cluster",
             };
             sections.push(Section {
@@ -127,8 +128,17 @@ impl Overview {
         }
         if let Some(start) = report.start() {
             let rows = placement::after(report, start, Detail::Short);
-            let at = if has_status { sections.len() } else { 0 };
-            sections.insert(at, Section::placement(COLD_START, rows));
+            let is_present = report.has_status
+                && !shows_present
+                && start.known
+                && report.is_same_placement(&report.running, &start.placement);
+            let heading = if is_present {
+                NOW_AND_COLD_START
+            } else {
+                COLD_START
+            };
+            let at = if shows_present { sections.len() } else { 0 };
+            sections.insert(at, Section::placement(heading, rows));
         }
         Self {
             title: match &report.cluster {
@@ -226,7 +236,7 @@ fn verdict(report: &DrillReport, rows: &[EventRow<'_>]) -> Line {
         }
         Some(start) if !start.apart.is_empty() => {
             return Line::new(
-                "some resources run apart from what they need after a cold start",
+                "after a cold start, some resources run on another node than a resource that they need",
                 outage,
             );
         }
@@ -246,9 +256,9 @@ fn verdict(report: &DrillReport, rows: &[EventRow<'_>]) -> Line {
     let alike: usize = alike.map(|it| it.events).sum();
     let text = match worst {
         Severity::Outage => format!("an outage in {alike} of {all}"),
-        Severity::Risk => format!("a risk in {alike} of {all}"),
+        Severity::Risk => format!("the cluster does not recover correctly in {alike} of {all}"),
         Severity::Unknown => format!("not known for {alike} of {all}"),
-        Severity::Harm => format!("no outage, but harm in {alike} of {all}"),
+        Severity::Harm => format!("no outage, but side effects in {alike} of {all}"),
         Severity::Handled => format!("no outage in {all}"),
     };
     Line::new(text, worst.style())

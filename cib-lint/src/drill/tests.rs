@@ -111,6 +111,7 @@ fn report(nodes: &str, services: &str, running: &str, events: &[(&str, &str)]) -
         }
     });
     DrillReport {
+        has_status: false,
         cluster: None,
         nodes: nodes.split_whitespace().map(str::to_owned).collect(),
         remote_nodes: Vec::new(),
@@ -499,7 +500,12 @@ fn sorts_events_by_severity() {
     report.events[3].reaction = Reaction::LeftAlone;
     assert_eq!(
         headings(&report)[1..],
-        ["Outages", "Risks", "Not known", "Handled by the cluster"]
+        [
+            "Outages",
+            "Not handled correctly",
+            "Not known",
+            "Handled by the cluster"
+        ]
     );
     assert!(table_text(&report).contains("Result: an outage in 1 of 4 events\n"));
 }
@@ -538,7 +544,7 @@ fn unfenceable_node_blocks_the_failover() {
     for event in &mut report.events[1..] {
         event.not_fenced = Some(NotFenced::Impossible);
     }
-    assert_eq!(headings(&report)[1..], ["Outages", "Risks"]);
+    assert_eq!(headings(&report)[1..], ["Outages", "Not handled correctly"]);
     assert_eq!(
         row_texts(&report)[0],
         "n1 fails: n1 CANNOT BE FENCED / Pacemaker waits until you confirm it is off / then a moves to n2"

@@ -89,7 +89,7 @@ impl Timeouts {
                     }
                 }
                 table.labelled {
-                    caption { "Failover at worst" }
+                    caption { "Longest failover time" }
                     @for (value, phase) in self.failover.phases() {
                         tr { th scope="row" { (value.map_or("unknown".to_owned(), time)) } td { (phase) } }
                     }

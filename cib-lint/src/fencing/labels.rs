@@ -66,15 +66,7 @@ pub(crate) fn summary(report: &FencingReport) -> String {
         tally.fenced,
         count(tally.nodes, noun)
     )];
-    match report
-        .nodes
-        .iter()
-        .filter_map(FencedNode::condition)
-        .count()
-    {
-        0 => {}
-        conditional => parts.push(format!("{conditional} of them on a condition")),
-    }
+    parts.extend(describe_conditions(report));
     if tally.undecided > 0 {
         parts.push(format!("{} unknown", tally.undecided));
     }
@@ -87,6 +79,27 @@ pub(crate) fn summary(report: &FencingReport) -> String {
         parts.push("other nodes unknown".to_owned());
     }
     parts.join(", ")
+}
+
+/// Counts the nodes that can be fenced only on a condition, and names it if all have the same one.
+fn describe_conditions(report: &FencingReport) -> Option<String> {
+    let conditions: Vec<_> = report
+        .nodes
+        .iter()
+        .filter_map(FencedNode::condition)
+        .collect();
+    let (first, number) = (conditions.first()?, conditions.len());
+    if conditions.iter().any(|condition| condition != first) {
+        return Some(format!(
+            "{number} of them only if their disk or cloud agent knows them"
+        ));
+    }
+    let subject = match number {
+        1 => "1 of them".to_owned(),
+        _ if number == report.tally().fenced => "each".to_owned(),
+        _ => format!("{number} of them each"),
+    };
+    Some(format!("{subject} only {}", line(first)))
 }
 
 /// Returns the [`summary`], and mentions a broken chain of timeouts.
@@ -145,7 +158,9 @@ impl FencedNode {
             Coverage::Undecided if weakness(FINDING).is_some() => {
                 "unknown: see the findings about its fencing"
             }
-            Coverage::Undecided => "unknown: the configuration does not tell",
+            Coverage::Undecided => {
+                "unknown: needs a complete CIB, with known agents and host lists"
+            }
         }
     }
 }
@@ -240,8 +255,17 @@ impl Endpoint {
     /// Formats the endpoint, such as "hypervisor 10.0.0.1".
     pub(super) fn describe(&self) -> String {
         match &self.host {
-            Some(host) => format!("{} {}", self.kind, name(host)),
-            None => self.kind.to_owned(),
+            Some(host) => format!("{} {}", self.kind_label(), name(host)),
+            None => self.kind_label().to_owned(),
+        }
+    }
+
+    /// Returns the kind as administrators call it. JSON has `board` for a BMC.
+    pub(super) fn kind_label(&self) -> &'static str {
+        if self.kind == "board" {
+            "BMC"
+        } else {
+            self.kind
         }
     }
 }
@@ -279,10 +303,10 @@ impl Split {
             Outcome::FirstWins => describe_race(first, second),
             Outcome::SecondWins => describe_race(second, first),
             Outcome::Either if first.has_random_delay() || second.has_random_delay() => {
-                format!("{one} and {two} fence each other, and a random delay decides which one wins: one of them survives, or none")
+                format!("{one} and {two} fence each other, and a random delay decides which one survives; if the delays are nearly equal, both are fenced")
             }
             Outcome::Either => {
-                format!("{one} and {two} fence each other, and no delay decides which one wins: one of them survives, or none")
+                format!("{one} and {two} fence each other at the same time: one or both are switched off")
             }
             Outcome::ByPriority => {
                 format!("{one} and {two} fence each other, and the one with the less important resources waits first (priority-fencing-delay)")
@@ -305,7 +329,7 @@ impl Split {
                  keeps quorum and neither fences the other"
                     .to_owned()
             }
-            Outcome::Undecided => "the configuration does not tell which side survives".to_owned(),
+            Outcome::Undecided => "it is not known which side survives".to_owned(),
         };
         if is_pair {
             format!("In a split, {description}.")

@@ -212,7 +212,7 @@ impl Picture<'_> {
         let (x, width) = ENDPOINTS;
         let host = endpoint.endpoint.host.as_deref().unwrap_or_default();
         let nodes = self.graph.count_nodes_using(endpoint);
-        let kind = endpoint.endpoint.kind;
+        let kind = endpoint.endpoint.kind_label();
         let nodes = labels::count(nodes, "node");
         let (class, style, role) = if endpoint.is_only_way {
             (
@@ -309,7 +309,7 @@ fn status_line(node: &FencedNode) -> (TextStyle, String) {
         (Coverage::Covered, 0) => (TextStyle::FAINT, plug_caption(node)),
         (Coverage::ByWatchdog, 0) => (TextStyle::FAINT, "by its watchdog".to_owned()),
         (Coverage::WithItsHost, _) => (TextStyle::FAINT, "with its resource".to_owned()),
-        (_, 1) if node.condition().is_some() => (TextStyle::RISK, "on a condition".to_owned()),
+        (_, 1) if node.condition().is_some() => (TextStyle::RISK, "not verified".to_owned()),
         (_, count) => (TextStyle::RISK, labels::count(count, "weak point")),
     }
 }

@@ -163,7 +163,7 @@ impl Timeouts {
             let text = format!("and {more} more: see --format json");
             row("", VALUE_WIDTH + 2, &text, Style::Normal);
         }
-        row("", 0, "Failover at worst", Style::Strong);
+        row("", 0, "Longest failover time", Style::Strong);
         for (value, phase) in self.failover.phases() {
             let value = format!("{:>VALUE_WIDTH$}", value.map_or("unknown".to_owned(), time));
             row(&value, VALUE_WIDTH + 2, phase, Style::Normal);
@@ -211,13 +211,13 @@ impl Failover {
     /// Returns the rows of the table. The total is left out if it is unknown.
     pub(super) fn phases(self) -> impl Iterator<Item = (Option<u64>, &'static str)> {
         let phases = [
-            (self.detection_ms, "to detect the loss of a node"),
-            (self.fencing_ms, "to fence it"),
-            (self.recovery_ms, "to start its resources"),
+            (self.detection_ms, "detecting the loss of a node"),
+            (self.fencing_ms, "fencing the node"),
+            (self.recovery_ms, "starting its resources"),
         ];
         phases
             .into_iter()
-            .chain(self.total_ms.map(|it| (Some(it), "in all")))
+            .chain(self.total_ms.map(|it| (Some(it), "total")))
     }
 }
 

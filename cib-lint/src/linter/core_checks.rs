@@ -128,7 +128,7 @@ fn fencing(
     if nodes.iter().take(MAX_NODES).any(has_condition) {
         return Outcome::new(
             Status::Passed,
-            "on a condition that `cib-lint fencing` shows",
+            "if the disk or cloud agent knows each node (see `cib-lint fencing`)",
         );
     }
     Outcome::PASSED

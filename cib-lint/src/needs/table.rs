@@ -7,7 +7,7 @@ use crate::text::sanitize::plain;
 use crate::text::terminal::{Page, Style};
 
 /// The width of the first column, including the space after it.
-const STATUS_WIDTH: usize = 13;
+const STATUS_WIDTH: usize = 14;
 
 /// Writes the report as a table for 80 columns. Colours only repeat information that is in the text.
 pub fn table(report: &NeedsReport, color: bool, out: &mut dyn Write) -> io::Result<()> {
@@ -38,7 +38,7 @@ pub fn table_with_width(
         "dependencies"
     };
     let summary = format!(
-        "constraints or groups ensure {} of {all} {noun}",
+        "constraints or groups enforce {} of {all} {noun}",
         all - gaps
     );
     let style = if gaps == 0 { Style::Good } else { Style::Bad };
@@ -75,9 +75,9 @@ fn add_need(page: &mut Page, need: &Need) {
         Order::Missing => Some(format!("{resource} can start before {provider}")),
     };
     let status = if need.is_met() {
-        page.paint("ensured", Style::Good)
+        page.paint("enforced", Style::Good)
     } else {
-        page.paint("NOT ENSURED", Style::Bad)
+        page.paint("NOT ENFORCED", Style::Bad)
     };
     page.row(&status, STATUS_WIDTH, &sentence, Style::Normal);
     let bullet = format!("{:STATUS_WIDTH$}- ", "");

@@ -180,7 +180,7 @@ impl<'r> TerminalView<'r> {
                 writeln!(out, "  run: {}", plain(command))?;
             }
             if let Some(effect) = effect {
-                writeln!(out, "{}", self.wrap(2, &format!("this: {effect}")))?;
+                writeln!(out, "{}", self.wrap(2, &format!("effect: {effect}")))?;
             }
         }
         if let Some(ReportedFix { title, safety, .. }) = &finding.fix {
@@ -250,7 +250,7 @@ impl<'r> TerminalView<'r> {
         }
         let findings = self.report.findings().count();
         if self.problems.iter().filter(|it| !self.is_brief(it)).count() < findings {
-            notes.push(hints::verbose(findings));
+            notes.push(hints::verbose());
         }
         notes.extend(hints::fixable(self.report));
         notes.extend(

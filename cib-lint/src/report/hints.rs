@@ -42,11 +42,8 @@ pub(crate) fn fixable(report: &Report) -> Option<String> {
 
 /// Returns a hint on how to see the findings that the terminal abbreviates.
 #[cfg(feature = "cli")]
-pub(crate) fn verbose(findings: usize) -> String {
-    match findings {
-        1 => format!("--{VERBOSE} shows the finding in full"),
-        _ => format!("--{VERBOSE} shows all {findings} findings in full"),
-    }
+pub(crate) fn verbose() -> String {
+    format!("--{VERBOSE} shows every info, repetition and consequence in full")
 }
 
 /// Returns a hint to run `cib-lint explain` for a rule.

@@ -235,13 +235,17 @@ fn obstacle<'v>(
                     .min_by_key(|part| part.score)
             {
                 let subject = if losses.len() > 1 {
-                    format!("for {} ", quote_value(loss.service))
+                    format!(" for {}", quote_value(loss.service))
                 } else {
                     String::new()
                 };
                 reasons.push((
                     part.through.is_some(),
-                    format!(": {subject}on {}, {}", quote_value(score.node), part.words),
+                    format!(
+                        ": {} is ruled out{subject} ({})",
+                        quote_value(score.node),
+                        part.words
+                    ),
                 ));
             }
         }

@@ -267,9 +267,9 @@ pub(super) fn next(
         lines.push(format!("Pacemaker has given up on {}", names(abandoned)));
     }
     match lines.first_mut() {
-        Some(first) if is_idle => first.insert_str(0, "nothing; "),
+        Some(first) if is_idle => first.insert_str(0, "no pending actions; "),
         Some(_) => {}
-        None => lines.push("nothing".to_owned()),
+        None => lines.push("no pending actions".to_owned()),
     }
     lines
 }

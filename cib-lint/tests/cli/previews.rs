@@ -75,7 +75,7 @@ fn every_format_with_a_command_has_its_effect() {
         &["--format", "text", "--verbose", "--commands", "pcs"],
     )
     .stdout;
-    let expected = "  run: pcs resource update vip cidr_netmask=24 netmask=\n  this: restarts `vip` and `db`\n";
+    let expected = "  run: pcs resource update vip cidr_netmask=24 netmask=\n  effect: restarts `vip` and `db`\n";
     assert!(terminal.contains(expected), "{terminal}");
     for format in [
         "json", "sarif", "github", "gitlab", "junit", "markdown", "html",

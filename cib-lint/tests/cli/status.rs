@@ -162,7 +162,7 @@ fn healthy_cluster_has_no_problems() {
     let result = run(&fixture("healthy"), &[]);
     assert_eq!(
         (result.code, &*result.stdout),
-        (0, "All 5 services run\n\nNext:     nothing\n")
+        (0, "All 5 services run\n\nNext:     no pending actions\n")
     );
 }
 

@@ -333,7 +333,7 @@ Placement now
   n1  nothing
   n2  a
 
-Risks
+Not handled correctly
   n1 fails          n1 is NOT FENCED: fencing is disabled
                     nothing moves
   n2 fails          n2 is NOT FENCED: fencing is disabled
@@ -415,7 +415,7 @@ fn every_table_label_is_a_valid_event() {
 
 /// Returns the labels in the first column of the event sections.
 fn labels(table: &str) -> Vec<String> {
-    let headings = ["Outages", "Risks", "Not known", "Handled"];
+    let headings = ["Outages", "Not handled correctly", "Not known", "Handled"];
     let sections = table.split("\n\n");
     let sections = sections.filter(|it| headings.iter().any(|heading| it.starts_with(heading)));
     let labels = sections

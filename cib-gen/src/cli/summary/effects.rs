@@ -23,7 +23,7 @@ pub(in crate::cli) fn lines(
     let traps = diff
         .traps
         .iter()
-        .map(|trap| ("trap", format!("{}; {}", trap.message, trap.help)));
+        .map(|trap| ("side effect", format!("{}; {}", trap.message, trap.help)));
     [("actions", actions)].into_iter().chain(traps).collect()
 }
 

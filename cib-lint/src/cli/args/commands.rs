@@ -58,12 +58,12 @@ Examples:
   cib-lint fencing --live --probe"
     )]
     Fencing(FencingArgs),
-    /// Show dependencies between resources, and whether constraints ensure them
+    /// Show dependencies between resources, and whether constraints enforce them
     #[command(
         override_usage = "cib-lint needs [OPTIONS] PATH\n       cib-lint needs [OPTIONS] --live",
         after_help = "\
 Exit status:
-  0  constraints or groups ensure all known dependencies
+  0  constraints or groups enforce all known dependencies
   1  a resource can run or start without a resource that it needs
   2  usage error, or a file cannot be read
 
@@ -166,7 +166,7 @@ pub(in crate::cli) struct ExplainArgs {
         default_value = "xml"
     )]
     pub(in crate::cli) syntax: Tool,
-    /// Read your own checks from this settings file [default: the nearest `cib-lint.toml` in or above this folder]
+    /// Read custom checks from this settings file [default: the nearest `cib-lint.toml` in or above this folder]
     #[arg(long, value_name = "FILE")]
     pub(in crate::cli) config: Option<PathBuf>,
 }
@@ -188,7 +188,7 @@ pub(in crate::cli) struct RulesArgs {
     /// List only rules that have a fix for --fix, safe or unsafe
     #[arg(long)]
     pub(in crate::cli) fixable: bool,
-    /// Read your own checks from this settings file [default: the nearest `cib-lint.toml` in or above this folder]
+    /// Read custom checks from this settings file [default: the nearest `cib-lint.toml` in or above this folder]
     #[arg(long, value_name = "FILE")]
     pub(in crate::cli) config: Option<PathBuf>,
     /// Output format

@@ -57,7 +57,7 @@ pub(in crate::cli) enum DiffFormat {
 pub(in crate::cli) enum DiffResult {
     /// Any change, apart from the state that agents write
     Change,
-    /// A running resource stops, restarts, moves or is demoted, or the change has a trap
+    /// A running resource stops, restarts, moves or is demoted, or the change has a hidden side effect
     Disruption,
     /// A service goes down or is left unmanaged, a node loses fencing, a failure has a worse outcome, or there is a new error or warning
     Regression,

@@ -21,13 +21,21 @@ pub(super) fn of_outcome(outcome: &Outcome<'_>, node: Option<&str>, detail: Deta
     let mut lines = of_effects(reactions, node, detail, true);
     let is_unnoticed = reactions.iter().any(|it| it.kind.is_unnoticed());
     let is_ignored = is_unnoticed || outcome.has(Kind::LeftAlone) || outcome.has(Kind::Unmanaged);
-    for mut change in of_effects(changes, node, detail, true) {
-        if is_unnoticed {
-            change.text.insert_str(0, "with a monitor, ");
-        } else if outcome.has(Kind::Unfenceable) {
-            change.text.insert_str(0, "then ");
+    let condition = if is_unnoticed {
+        "with a monitor, "
+    } else if outcome.has(Kind::Unfenceable) {
+        "then "
+    } else {
+        ""
+    };
+    for alike in changes.chunk_by(|one, other| one.kind == other.kind) {
+        for mut change in of_effects(alike, node, detail, true) {
+            // A cause explains another line, and is not something that happens.
+            if alike[0].kind != Kind::OutageCause {
+                change.text.insert_str(0, condition);
+            }
+            lines.push(change);
         }
-        lines.push(change);
     }
     if changes.is_empty() && outcome.doubt.is_none() && !is_ignored {
         lines.push(nothing_moves());

@@ -133,11 +133,7 @@ fn legend(graph: &Graph<'_>) -> Vec<Line> {
         (deepest > 0, "line second", "tried if the first fails"),
         (deepest > 1, "line later", "tried if both fail"),
         (is_drawn(Some(false)), "line dead", "cannot be used"),
-        (
-            is_drawn(None),
-            "line unsure",
-            "the configuration does not tell",
-        ),
+        (is_drawn(None), "line unsure", "not known"),
     ];
     let drawn = lines.into_iter().filter(|(drawn, ..)| *drawn);
     drawn

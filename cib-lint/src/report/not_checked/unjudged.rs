@@ -113,7 +113,10 @@ pub(crate) fn script(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
     let groups: Vec<_> = groups.iter().filter(|it| !it.0).map(|it| it.1).collect();
     (cluster.parsed().is_script && !cluster.resources().is_empty() && !groups.is_empty()).then(
         || {
-            let message = format!("what the file leaves to others ({})", groups.join("; "));
+            let message = format!(
+                "the rest of the cluster, which this file does not define ({})",
+                groups.join("; ")
+            );
             let help = "check the output of `cibadmin --query`";
             entry(file, cluster, Cause::Excerpt, message, help).about(Topic::Remainder)
         },

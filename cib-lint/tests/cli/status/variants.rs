@@ -106,7 +106,7 @@ fn standby_and_leftover_ban_are_risks() {
     let cib = with_constraints(&fixture("healthy"), ban);
     assert_eq!(
         report(&cib, &[])["risks"][1],
-        "if `pg2` fails, `fs-data`, `postgres` and `vip` cannot run anywhere: for `fs-data` on `pg1`, the constraint `cli-ban-db-on-pg1`"
+        "if `pg2` fails, `fs-data`, `postgres` and `vip` cannot run anywhere: `pg1` is ruled out for `fs-data` (the constraint `cli-ban-db-on-pg1`)"
     );
     assert_eq!(run(&cib, &[]).code, 0);
 }

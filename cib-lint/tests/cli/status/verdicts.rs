@@ -214,6 +214,6 @@ fn drill_knows_the_intent_of_sap_clusters() {
     assert!(
         drill(&hana, "rsc_ip_PRD_HDB00 fails")
             .stdout
-            .contains("APART")
+            .contains("RUNS ON ANOTHER NODE")
     );
 }

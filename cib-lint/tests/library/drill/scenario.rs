@@ -96,12 +96,15 @@ fn reports_address_that_ends_up_apart() {
 <primitive id="web" class="systemd" type="nginx"/>"#;
     let apart = cluster(resources, "");
     let table = stdout(&run_drill_on(&apart, &[]));
-    assert!(table.contains("vip RUNS APART from web"), "{table}");
+    assert!(
+        table.contains("vip RUNS ON ANOTHER NODE than web"),
+        "{table}"
+    );
     let json = stdout(&run_drill_on(&apart, &["--format", "json"]));
     assert!(json.contains(r#""needs": "web""#), "{json}");
     let colocation = r#"<rsc_colocation id="c" rsc="vip" with-rsc="web" score="INFINITY"/>"#;
     let together = stdout(&run_drill_on(&cluster(resources, colocation), &[]));
-    assert!(!together.contains("APART"), "{together}");
+    assert!(!together.contains("ON ANOTHER NODE"), "{together}");
 }
 
 #[test]

@@ -303,7 +303,7 @@ fn sbd_without_host_list_fences_conditionally() {
     );
     assert!(stdout.contains("a random delay decides"), "{stdout}");
     assert!(
-        stdout.ends_with("2 of 2 nodes can be fenced, 2 of them on a condition\n"),
+        stdout.ends_with("2 of 2 nodes can be fenced, each only if it runs SBD and has a slot on the disk of sbd\n"),
         "{stdout}"
     );
     // Another device makes the condition unnecessary.
@@ -311,7 +311,7 @@ fn sbd_without_host_list_fences_conditionally() {
     assert!(
         report(&both)
             .summary()
-            .ends_with("1 of them on a condition")
+            .ends_with("1 of them only if it runs SBD and has a slot on the disk of sbd")
     );
 }
 

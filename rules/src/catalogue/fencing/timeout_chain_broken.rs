@@ -131,10 +131,15 @@ fn finding(link: &TimeoutLink<'_>, location: (FileId, Span)) -> Finding {
         TimerOrigin::Assumed => " unless a drop-in changes it",
         _ => " by default",
     };
+    // The usual value is `SBD_DELAY_START=no`, not `0s`.
+    let value = if longer.timer == Timer::StartDelay && longer.value.milliseconds() == 0 {
+        "off".to_owned()
+    } else {
+        longer.value.to_string()
+    };
     let message = format!(
-        "{} is {}{origin}, but should be {bound} ({}): {}",
+        "{} is {value}{origin}, but should be {bound} ({}): {}",
         longer.name,
-        longer.value,
         link.formula(),
         link.inequality.consequence
     );

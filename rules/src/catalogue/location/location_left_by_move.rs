@@ -73,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
         let is_chosen = cluster.parsed().is_script && id.as_str().starts_with("cli-ban-");
         let message = match confined.get(&location.place.whole) {
             Some(confined) => format!(
-                "{} cannot fail over: {name}, which remains from {by}, leaves it only {}",
+                "{} cannot fail over: {name} remains from {by}, and allows it only on {}",
                 quote_value(cluster.outermost(confined.service).id()),
                 quote_value(&confined.node.name)
             ),

@@ -15,7 +15,7 @@ pub(crate) const RULE: Rule = Rule {
     since: "0.1.0",
     summary: "The name of a meta-attribute is misspelt, so Pacemaker ignores it",
     why: "Pacemaker accepts any name for a meta-attribute, because users may define their own, but \
-          uses only those that it knows. A misspelt one has no effect, and no tool reports it: the \
+          uses only those that it knows. A misspelt one has no effect, and Pacemaker does not report it: the \
           resource keeps the default. Names with underscores come from Pacemaker 0.6.",
     remedy: "Correct the name. `cib-lint --fix --unsafe-fixes` does that if the correct name is not set in the \
           same place; the corrected setting then takes effect.",

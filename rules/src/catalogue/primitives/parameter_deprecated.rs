@@ -125,7 +125,8 @@ fn finding(
         more => format!(" (and {more} more old names)"),
     };
     let subject = Subject::new("primitive", primitive.id());
-    let mut finding = Finding::new(subject, name_span(setting), what + &more);
+    let mut finding = Finding::new(subject, name_span(setting), what + &more)
+        .plural("resources have deprecated parameters");
     for (other, written) in others {
         let text = match written.replaced_by.first() {
             Some(new) => format!("now {}", quote_value(new)),
