@@ -1,4 +1,4 @@
-<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="12" num_updates="0">
+<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="12" num_updates="0" cib-last-written="Mon Dec 28 09:15:02 2026">
   <configuration>
     <crm_config>
       <cluster_property_set id="cib-bootstrap-options">

@@ -11,14 +11,17 @@ pub(crate) fn read(path: &str) -> String {
     fs::read_to_string(workspace().join(path)).unwrap()
 }
 
-/// Returns the paths of the README and of all pages outside the reference, relative to the workspace.
-pub(crate) fn guides() -> Vec<String> {
+/// The pages that other tests write.
+const GENERATED: [&str; 3] = ["options.md", "profiles.md", "rules.md"];
+
+/// Returns the paths of the README and of all pages that are not generated, relative to the workspace.
+pub(crate) fn written_pages() -> Vec<String> {
     let mut pages = vec!["README.md".to_owned()];
-    for folder in ["docs", "docs/cib-lint", "docs/cib-gen"] {
+    for folder in ["docs", "docs/cib-lint", "docs/cib-gen", "docs/reference"] {
         for entry in fs::read_dir(workspace().join(folder)).unwrap() {
             let path = entry.unwrap().path();
-            if path.extension().is_some_and(|it| it == "md") {
-                let name = path.file_name().unwrap().to_str().unwrap();
+            let name = path.file_name().unwrap().to_str().unwrap();
+            if path.extension().is_some_and(|it| it == "md") && !GENERATED.contains(&name) {
                 pages.push(format!("{folder}/{name}"));
             }
         }

@@ -5,7 +5,7 @@
 
 use cib_tests::skip::skip_unless_required;
 
-use crate::pages::{assert_up_to_date, guides, read};
+use crate::pages::{assert_up_to_date, read, written_pages};
 use crate::shell::Shell;
 
 /// Returns the page with the present output of its commands.
@@ -44,7 +44,7 @@ fn replaces_outdated_output() {
 
 #[test]
 fn samples_are_up_to_date() {
-    for path in guides() {
+    for path in written_pages() {
         let Some(mut shell) = Shell::new() else {
             return;
         };
@@ -65,12 +65,16 @@ fn samples_are_up_to_date() {
 }
 
 #[test]
-fn fencing_picture_is_up_to_date() {
+fn pictures_are_up_to_date() {
     let Some(mut shell) = Shell::new() else {
         return;
     };
-    let picture = shell.run("cib-lint fencing --format svg docs/examples/fencing.xml");
-    assert_up_to_date("docs/examples/fencing.svg", &picture);
+    for (command, example) in [("fencing", "fencing"), ("show", "needs")] {
+        let picture = shell.run(&format!(
+            "cib-lint {command} --format svg docs/examples/{example}.xml"
+        ));
+        assert_up_to_date(&format!("docs/examples/{example}.svg"), &picture);
+    }
 }
 
 #[test]

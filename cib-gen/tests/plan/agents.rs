@@ -12,7 +12,7 @@ use cib_tests::tools::{self, Tool};
 
 use crate::bases::{ON, cib, findings};
 
-const PAGE: &str = include_str!("../../../docs/cib-gen/agents.md");
+const PAGE: &str = include_str!("../../../docs/reference/cib-gen-examples.md");
 
 /// Returns the code blocks of a page that have this language.
 fn blocks<'p>(page: &'p str, language: &str) -> Vec<&'p str> {
@@ -25,7 +25,8 @@ fn blocks<'p>(page: &'p str, language: &str) -> Vec<&'p str> {
 
 #[test]
 fn documented_examples_match_generated_devices() {
-    let (specs, devices) = (blocks(PAGE, "toml"), blocks(PAGE, "xml"));
+    let (_, section) = PAGE.split_once("## The device of each agent").unwrap();
+    let (specs, devices) = (blocks(section, "toml"), blocks(section, "xml"));
     assert_eq!((specs.len(), devices.len()), (4, 4));
     for (text, device) in specs.into_iter().zip(devices) {
         let spec = Spec::from_toml(text, Encryption::Required).unwrap();

@@ -14,7 +14,7 @@ const ABSENT: &[&str] = &["drbd"];
 
 #[test]
 fn manual_lists_every_platform_and_its_release() {
-    let page = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/cib-lint/upgrades.md");
+    let page = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/reference/platforms.md");
     let page = fs::read_to_string(page).unwrap();
     let rows = facts::platforms().iter().map(|it| {
         let (name, title, release) = (it.name, it.title, it.release);

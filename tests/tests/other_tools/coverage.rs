@@ -1,4 +1,5 @@
-//! Maps each check of other tools to the cib-lint rules that cover it, and generates `docs/reference/coverage.md`.
+//! Maps each check of other tools to the cib-lint rules that cover it, and generates two pages: the totals in
+//! `docs/reference/coverage.md`, and every check in `coverage.md` beside this file.
 //!
 //! The tables in `coverage/` have one entry per check, grouped by area, with the equivalent rules or the reason why
 //! there are none. `UPDATE=1` rewrites the page.
@@ -129,17 +130,24 @@ fn every_check_has_rules_or_a_reason() {
     assert_eq!(names.len(), CHECKS);
 }
 
-fn page() -> String {
-    let tables = tables();
+fn totals_page(tables: &[(Area, Vec<Check>)]) -> String {
     let mut page = String::from(
         "# Checks of other tools\n\n\
-         This page lists the checks of `crm_verify`, of Pacemaker's daemons (in their log), crmsh, pcs and hawk, the SAP checks of\n\
-         Trento and Azure, and the Ansible role `ha_cluster`. For each check it names the rules of `cib-lint` that find the same\n\
-         problem, or the reason why there is no rule. Some of these tools check only a change or a running cluster; `cib-lint` needs\n\
-         only the files.\n\n",
+         This page counts the checks of `crm_verify`, of Pacemaker's daemons (in their log), crmsh, pcs and hawk, the SAP checks of\n\
+         Trento and Azure, and the Ansible role `ha_cluster`. A check is covered if a rule of `cib-lint` finds the same\n\
+         problem. Some of these tools check only a change or a running cluster; `cib-lint` needs only the files. The repository has\n\
+         [every check with its rules](../../tests/tests/other_tools/coverage.md), or the reason why it has none.\n\n",
     );
-    write_summary(&tables, &mut page);
-    for (area, checks) in &tables {
+    write_summary(tables, &mut page);
+    page
+}
+
+fn checks_page(tables: &[(Area, Vec<Check>)]) -> String {
+    let mut page = String::from(
+        "# Checks of other tools, by area\n\n\
+         This page is generated from the files in `coverage/`. The manual has the [totals](../../../docs/reference/coverage.md).\n",
+    );
+    for (area, checks) in tables {
         write!(
             page,
             "\n## {area}\n\n| check | tool | cib-lint |\n|---|---|---|\n"
@@ -196,7 +204,7 @@ fn write_summary(tables: &[(Area, Vec<Check>)], page: &mut String) {
             .iter()
             .filter(|check| !check.rules.is_empty())
             .count();
-        let _ = write!(page, "| [{area}](#{area}) | {} | {covered} |", checks.len());
+        let _ = write!(page, "| {area} | {} | {covered} |", checks.len());
         for reason in Reason::ALL {
             let count = checks
                 .iter()
@@ -210,7 +218,7 @@ fn write_summary(tables: &[(Area, Vec<Check>)], page: &mut String) {
 
 /// Formats the table cell with a check's rules, or the reason why it has none.
 fn coverage_cell(check: &Check) -> String {
-    let link = |id: &String| format!("[`{id}`](rules/{id}.md)");
+    let link = |id: &String| format!("[`{id}`](../../../docs/reference/rules/{id}.md)");
     let rules: Vec<_> = check.rules.iter().map(link).collect();
     let reason = check.reason.map(|reason| format!("*{}*", reason.label()));
     let what = reason.unwrap_or_else(|| rules.join(", "));
@@ -221,15 +229,17 @@ fn coverage_cell(check: &Check) -> String {
 }
 
 #[test]
-fn coverage_page_is_up_to_date() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/reference/coverage.md");
-    let page = page();
-    if env::var_os("UPDATE").is_some() {
-        fs::write(&path, &page).unwrap();
+fn coverage_pages_are_up_to_date() {
+    let tables = tables();
+    for (name, page) in [
+        ("../docs/reference/coverage.md", totals_page(&tables)),
+        ("tests/other_tools/coverage.md", checks_page(&tables)),
+    ] {
+        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(name);
+        if env::var_os("UPDATE").is_some() {
+            fs::write(&path, &page).unwrap();
+        }
+        let written = fs::read_to_string(&path).unwrap_or_default();
+        assert!(written == page, "{name} is out of date: run with UPDATE=1");
     }
-    let written = fs::read_to_string(&path).unwrap_or_default();
-    assert!(
-        written == page,
-        "docs/reference/coverage.md is out of date: run with UPDATE=1"
-    );
 }

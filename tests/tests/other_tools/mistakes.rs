@@ -388,18 +388,19 @@ fn render_page(results: &str) -> String {
     let missed = |tool: usize| verdicts.values().filter(|it| it[tool] == "no").count();
     let mut page = format!(
         "# Comparison with crm_verify, crmsh and pcs\n\n\
-         The table lists the fencing and quorum rules that need only the CIB, and whether these tools of Debian 12 report the same\n\
-         mistake: `crm_verify -V` ({verify}), `crm configure verify` ({crmsh}) and `pcs cluster verify` ({pcs}). The inputs are\n\
+         This page compares the fencing and quorum rules that need only the CIB with these tools of Debian 12:\n\
+         `crm_verify -V` ({verify}), `crm configure verify` ({crmsh}) and `pcs cluster verify` ({pcs}). The inputs are\n\
          cib-lint's own examples of each rule. A tool reports an example if it rejects it for any reason, or prints a message\n\
          about the wrong value or its element. [Checks of other tools](coverage.md) compares in the opposite direction.\n\n\
-         Of {} rules, crm_verify reports no example of {}, crmsh of {} and pcs of {}.\n\n\
+         Of {} rules, crm_verify reports no example of {}, crmsh of {} and pcs of {}. The table has the rules whose examples at least\n\
+         one tool reports. The repository has the [result for each example](../../tests/tests/other_tools/mistakes.md).\n\n\
          | rule | crm_verify | crmsh | pcs |\n| --- | --- | --- | --- |\n",
         verdicts.len(),
         missed(0),
         missed(1),
         missed(2)
     );
-    for (rule, cells) in &verdicts {
+    for (rule, cells) in verdicts.iter().filter(|(_, cells)| **cells != ["no"; 3]) {
         let cells = cells.join(" | ");
         writeln!(page, "| [{rule}](rules/{rule}.md) | {cells} |").unwrap();
     }

@@ -110,7 +110,7 @@ fn safe_fix_does_not_change_agent_behavior() {
     assert!(count >= 3, "{count}");
 }
 
-/// Follows the procedure in `docs/cib-lint/fixes.md`.
+/// `docs/cib-lint/fixes.md` warns that a fixed copy cannot replace the CIB once the status has changed. A patch still applies.
 #[test]
 #[ignore = "offline: needs cibadmin and crm_diff"]
 fn fix_applies_as_patch_to_changed_cluster() {
