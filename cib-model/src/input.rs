@@ -9,6 +9,16 @@
 //!   the rules that need all of it stay silent.
 //! - A reader lists the lines that it has read. Every other call of crm or pcs that could change the configuration is reported.
 //!
+//! | module | job |
+//! |---|---|
+//! | `document` | splits guides, playbooks and templates into blocks, and records their conditions |
+//! | `document/play` | joins the files of a playbook, and fills in its variables unless it has a `doubt` about them |
+//! | `shell` | reads commands in the order in which they run |
+//! | `calls` | finds the cluster tools behind their wrappers, for the lint and `diff` alike |
+//! | `crmsh`, `pcs`, `ansible` | apply the commands or the role to one `store`, and quorum settings to one `corosync_setup` |
+//! | `translation` | decides what each result may lack |
+//! | `script`, `paste` | for `diff`: apply a script to a CIB in steps, refuse its hazards, and repair pasted text |
+//!
 //! [`Companions`] contains the related files of a cluster: `corosync.conf` and the libvirt files. [`HostFiles`] contains
 //! those of its nodes.
 //!

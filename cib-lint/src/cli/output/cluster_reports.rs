@@ -70,7 +70,7 @@ impl ClusterReports {
             statuses,
             overviews,
             timeouts,
-            is_body_only: false,
+            ..HtmlOptions::default()
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::cibadmin::{add_setting, xml_lines};
 use super::edits::{Difference, Edit, changed_settings, has_other_attributes};
 use super::pcs::is_device;
-use crate::change::crm::quote_word;
+use crate::change::crm::{quote_word, set_operation_option};
 use crate::change::definition::crm::definition;
 use crate::change::definition::members;
 use crate::change::definition::words::Tool::Crm;
@@ -209,12 +209,10 @@ fn operation_command(owner: Element<'_>, pair: ElementPair<'_>) -> Option<String
         .filter(|op| op.attribute("name") == Some(action))
         .count()
         == 1;
-    match &new_attributes(pair)?[..] {
-        [(name, value)] if is_unique && !resource.contains('.') => Some(format!(
-            "crm $force configure set {} {}",
-            quote_word(&format!("{resource}.{action}.{name}"))?,
-            quote_word(value)?
-        )),
+    match &pair.new_attributes()?[..] {
+        [(name, value)] if is_unique => set_operation_option([resource, action, name], value)
+            .map(|arguments| format!("crm $force {arguments}"))
+            .or_else(|| cibadmin(pair)),
         _ => cibadmin(pair),
     }
 }
@@ -223,27 +221,7 @@ fn cibadmin(pair: ElementPair<'_>) -> Option<String> {
     let old = pair.before?;
     match pair.after {
         Some(new) if !new.attributes().all(|(_, value)| survives_quoting(value)) => None,
-        Some(_) => cibadmin_modify(old.tag(), old.id()?, &new_attributes(pair)?),
+        Some(_) => cibadmin_modify(old.tag(), old.id()?, &pair.new_attributes()?),
         None => cibadmin_delete(old.tag(), old.id()?),
     }
-}
-
-/// Returns the attributes that are added or changed, or `None` if anything else differs.
-fn new_attributes(pair: ElementPair<'_>) -> Option<Vec<(&str, String)>> {
-    let (old, new) = pair.before.zip(pair.after)?;
-    if pair.changed_children().next().is_some()
-        || old
-            .attributes()
-            .any(|(name, _)| new.attribute(name).is_none())
-    {
-        return None;
-    }
-    let changed = new
-        .attributes()
-        .filter(|(name, value)| old.attribute(name) != Some(value));
-    Some(
-        changed
-            .map(|(name, value)| (name, value.to_owned()))
-            .collect(),
-    )
 }
