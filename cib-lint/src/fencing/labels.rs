@@ -388,7 +388,7 @@ mod tests {
             description(Outcome::FirstWins),
             "In a split, n1 and n2 fence each other, and n1 wins: n2 waits 10s to 12500ms first, n1 does not wait."
         );
-        assert!(description(Outcome::Either).contains("a random delay decides which one wins"));
+        assert!(description(Outcome::Either).contains("a random delay decides which one survives"));
         let fixed = || half(&["n1"], Some((5_000, 5_000)));
         assert!(
             split(fixed(), fixed(), Outcome::Either).contains("no delay decides which one wins")

@@ -172,6 +172,8 @@ impl Fixed {
         if open.is_empty() {
             return None;
         }
+        // Corrections come first: they can change what has to be added, as a corrected `promotable` does for monitors.
+        open.sort_by_key(Candidate::only_adds);
         let (parsed, files) = (parse(&self.source).ok()?, RelatedFiles::read(related));
         let cluster = linter
             .config
@@ -208,6 +210,12 @@ struct Candidate<'r> {
 }
 
 impl Candidate<'_> {
+    /// Returns whether the fix only adds elements. Adding the first child replaces the `/>` of its parent.
+    fn only_adds(&self) -> bool {
+        let mut edits = self.fix.edits.iter();
+        edits.all(|edit| edit.text.starts_with('>') || edit.span.is_empty())
+    }
+
     fn attempt(&self) -> Attempt {
         Attempt {
             rule: self.finding.rule,

@@ -87,6 +87,8 @@ fn masks_only_the_password_of_a_login() {
         "ALTER USER a IDENTIFIED BY @; failed",
         "alter role a with password '@' failed",
         "mysql --password=@ failed",
+        "-u svc:@ https://example.org/ failed",
+        "curl --user svc:@ failed",
     ] {
         let [written, masked] = ["Kq81zzp", "****"].map(|password| line.replace('@', password));
         assert_eq!(mask_log_message(&written, &BTreeSet::new()), masked);
@@ -98,6 +100,7 @@ fn masks_only_the_password_of_a_login() {
     for line in [
         "cannot connect to host/path",
         "sqlplus / as sysdba",
+        "podman run -u www:www failed",
         "a disk identified by its label",
     ] {
         assert_eq!(mask_log_message(line, &BTreeSet::new()), line);
@@ -165,7 +168,7 @@ fn no_message_of_the_manual_loses_a_word() {
                     .unwrap()
                     .map(|entry| entry.unwrap().path()),
             );
-        } else {
+        } else if path.extension().is_none_or(|extension| extension != "png") {
             count += assert_no_lost_word(&SourceFile::new(
                 path.to_string_lossy(),
                 fs::read_to_string(&path).unwrap(),

@@ -1,4 +1,4 @@
-//! Finds the passwords in logins to databases: `sqlplus scott/hunter2@db`, `IDENTIFIED BY 'hunter2'`.
+//! Finds the passwords in logins: `sqlplus scott/hunter2@db`, `IDENTIFIED BY 'hunter2'`, `curl -u scott:hunter2`.
 
 use std::ops::Range;
 
@@ -10,7 +10,33 @@ const MAX_ARGUMENTS: usize = 4;
 /// Returns the range of the first such password in a text.
 pub(super) fn password(text: &str) -> Option<Range<usize>> {
     let found = after_connector(text).into_iter().chain(after_phrase(text));
-    found.min_by_key(|range| range.start)
+    found
+        .chain(after_user_option(text))
+        .min_by_key(|range| range.start)
+}
+
+/// Without a URL, `-u a:b` is more likely a user and a group.
+fn after_user_option(text: &str) -> Option<Range<usize>> {
+    if !text.contains("://") && !text.contains("curl") {
+        return None;
+    }
+    let options = ["-u ", "-U ", "--user ", "--user=", "--proxy-user "].into_iter();
+    let logins = options
+        .flat_map(|option| text.match_indices(option))
+        .filter_map(|(at, option)| {
+            if text[..at].ends_with(|c: char| c.is_alphanumeric() || c == '-') {
+                return None;
+            }
+            let login = text[at + option.len()..].trim_start_matches([' ', '\'', '"']);
+            let (user, password) = login
+                .split([' ', '\'', '"', '\n'])
+                .next()?
+                .split_once(':')?;
+            let start = text.len() - login.len() + user.len() + 1;
+            (!password.is_empty() && !password.starts_with("//"))
+                .then(|| start..start + password.len())
+        });
+    logins.min_by_key(|range| range.start)
 }
 
 fn after_connector(text: &str) -> Option<Range<usize>> {

@@ -70,6 +70,15 @@ fn takes_the_value_that_ansible_takes() {
             ("env/lab/all", "[web]\nn1 fencing=no\n"),
         ],
         &[
+            ("ansible.cfg", "[defaults]\ninventory = sites/live/hosts\n"),
+            ("sites/live/hosts", "[web]\nn1\n"),
+            ("sites/test/hosts", "[web]\nt1 fencing=no\n"),
+        ],
+        &[
+            ("environments/lab/hosts", "[web]\nt1\n"),
+            ("environments/lab/group_vars/web.yml", OFF),
+        ],
+        &[
             (TASKS, &by_system),
             ("roles/ha/tasks/Debian.yml", "[]\n"),
             ("roles/ha/vars/Debian.yml", OFF),

@@ -97,6 +97,9 @@ fn is_article(text: &str) -> bool {
         && lines.any(|it| it.contains("crm configure ") || it.contains("pcs "))
 }
 
+/// The programs whose input is program source. A version may follow the name.
+pub(super) const INTERPRETERS: [&str; 3] = ["perl", "python", "ruby"];
+
 /// Returns whether a file is in a programming language, in which `primitive = ...` is an assignment.
 pub fn is_program_source(source: &SourceFile) -> bool {
     const EXTENSIONS: &str =
@@ -108,9 +111,7 @@ pub fn is_program_source(source: &SourceFile) -> bool {
         let mut lines = source.content().lines().map(str::trim_end);
         lines.any(|it| it.ends_with(['{', ';', ')', ':']))
     };
-    let has_interpreter = ["perl", "python", "ruby"]
-        .iter()
-        .any(|it| first.contains(it));
+    let has_interpreter = INTERPRETERS.iter().any(|it| first.contains(it));
     (is_listed(EXTENSIONS, &extension) && (extension != "pm" || has_code()))
         || (shell::has_shebang(first) && has_interpreter)
 }

@@ -4,6 +4,7 @@ use super::{Reader, is_prose};
 use crate::input::calls::{self, Call, CallText, Effect, Program, Target, Wrappers, tools};
 use crate::input::corosync_setup::concerns_corosync;
 use crate::input::crmsh::{self, CrmText, Trust};
+use crate::input::document::format::INTERPRETERS;
 use crate::input::document::{BlockKind, Condition, CorosyncCall, Invocation, Part};
 use crate::input::draft::{Repair, SpannedText};
 use crate::input::paste;
@@ -322,6 +323,7 @@ impl Reader<'_> {
     /// Reads the text that a command other than a call passes on: a here-document, a file that it writes, or a variable.
     fn read_data(&mut self, mut command: Command, is_optional: bool) {
         let name = command.name().to_owned();
+        let is_interpreter = INTERPRETERS.iter().any(|it| name.starts_with(it));
         let is_shown = name == "cat" && command.output.is_none();
         let is_shell = command
             .words
@@ -337,6 +339,7 @@ impl Reader<'_> {
             let kind = match text.text() {
                 // `: <<END` comments out several lines.
                 _ if name == ":" => return self.handled.push(text.span()),
+                _ if is_interpreter => return,
                 script if is_shell || shell::has_shebang(script) => BlockKind::Script,
                 _ if is_shown => BlockKind::Prose,
                 _ => BlockKind::Data,

@@ -38,7 +38,8 @@ pub(in crate::input::document::play) fn candidates<'r>(
                 .strip_prefix(folder)
                 .ok()
                 .and_then(|inner| inner.iter().next());
-            first.is_some_and(|name| has_inventory_name(&name.to_string_lossy()))
+            let is_named = first.is_some_and(|name| has_inventory_name(&name.to_string_lossy()));
+            (is_named || is_of_environment(repository, path, folder, &default))
                 && may_be_inventory(repository, path)
                 && !default.files.contains(path)
         };
@@ -52,12 +53,38 @@ pub(in crate::input::document::play) fn candidates<'r>(
         }
     }
     if found.len() > MAX_INVENTORIES {
-        found.clear();
+        // An empty inventory gives a note, also beside that of `ansible.cfg`.
+        found = vec![Sources::default()];
     }
     if found.is_empty() || !default.files.is_empty() {
         found.insert(0, default);
     }
     found
+}
+
+/// Returns whether a file such as `environments/staging/hosts` is an inventory, whatever its folders are called: it has
+/// variable files beside it, or its folder lies beside that of the configured inventory.
+fn is_of_environment(
+    repository: &Repository,
+    path: &Path,
+    top: &Path,
+    default: &Sources<'_>,
+) -> bool {
+    let (Some(name), Some(folder)) = (path.file_name(), path.parent()) else {
+        return false;
+    };
+    if !has_inventory_name(&name.to_string_lossy()) || repository.is_of_other_playbook(path, top) {
+        return false;
+    }
+    let has_variables = ["group_vars", "host_vars"]
+        .iter()
+        .any(|name| repository.below(&folder.join(name)).next().is_some());
+    let mut configured = default.folders.iter();
+    let is_beside_default = configured.any(|own| own != top && own.parent() == folder.parent());
+    let is_of_test = path
+        .iter()
+        .any(|part| is_listed("roles molecule tests", &part.to_string_lossy()));
+    (has_variables || is_beside_default) && !is_of_test
 }
 
 /// Returns the files below a folder that are, or lie in a folder that is, named like an inventory.
