@@ -81,7 +81,7 @@ fn work_is_linear_in_hosts_of_migrating_guests() {
             "agent = \"fence_virsh\"\n{}",
             hypervisors.collect::<String>()
         );
-        let counted = instructions::count(Path::new(CIB_GEN), &["-"], specification);
+        let counted = instructions::count(Path::new(CIB_GEN), ["-"], specification);
         counted.expect("valgrind runs").total
     });
     assert!((few * 2..few * 5).contains(&many), "{few} and {many}");
