@@ -391,7 +391,7 @@ mod tests {
         assert!(description(Outcome::Either).contains("a random delay decides which one survives"));
         let fixed = || half(&["n1"], Some((5_000, 5_000)));
         assert!(
-            split(fixed(), fixed(), Outcome::Either).contains("no delay decides which one wins")
+            split(fixed(), fixed(), Outcome::Either).contains("one or both are switched off")
         );
         assert_eq!(
             description(Outcome::OnlySecond),

@@ -7,7 +7,7 @@ use cib_model::Cluster;
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cib::{Attr, Setting};
 use cib_model::cluster::{GivenParameter, ResolvedPrimitive};
-use cib_model::facts::{self, Agent};
+use cib_model::facts::{self, Agent, MetaKind};
 use cib_model::internal::newest_package_of_agent;
 use foldhash::HashSet;
 
@@ -180,7 +180,7 @@ fn check(cx: &mut Context<'_>) {
         if !is_shared && finding.fix.is_none() && !is_needed() && unknown.is_explained() {
             let changes = remove_or_move_changes(first.id(), &given.setting);
             // A meta-attribute among the parameters has one right place. Removing another name is a decision.
-            let is_evident = changes.len() > 1 && !suspends(given.setting.name);
+            let is_evident = changes.len() > 1 && !suspends(name);
             for change in changes {
                 finding = finding.fix_if(is_evident, change);
             }
@@ -298,11 +298,16 @@ fn translate(
 /// Returns the changes that remove the parameter, or move it to the meta-attributes if it is one.
 fn remove_or_move_changes(primitive: &str, setting: &Setting<'_>) -> Vec<Change> {
     let (name, id) = (setting.name, primitive.to_owned());
-    if facts::is_option_of_operations(name) || facts::former_meta_attribute(name).is_some() {
+    let meta = facts::meta_attribute(name);
+    // A meta-attribute of clones would have no effect on the primitive either.
+    if facts::is_option_of_operations(name)
+        || facts::former_meta_attribute(name).is_some()
+        || meta.is_some_and(|it| !it.kinds.contains(&MetaKind::Primitive))
+    {
         return Vec::new();
     }
     let mut changes = vec![Change::unset(ChangeTarget::Parameters(id.clone()), name)];
-    if facts::meta_attribute(name).is_some() {
+    if meta.is_some() {
         let value = setting.value.as_str();
         changes.push(Change::set(ChangeTarget::MetaAttributes(id), name, value));
     }
@@ -340,8 +345,13 @@ fn describe_agents(users: &[&ResolvedPrimitive<'_>]) -> String {
 
 /// Returns the help for a misplaced or misspelt name. `it` is the quoted name.
 fn correction_help(name: &str, quoted: &str, meant: Option<&str>, is_set: bool) -> Option<String> {
-    if facts::meta_attribute(name).is_some() {
-        return Some(format!("move {quoted} to the meta-attributes"));
+    if let Some(meta) = facts::meta_attribute(name) {
+        let owner = match meta.kinds {
+            kinds if kinds.contains(&MetaKind::Primitive) => "",
+            [MetaKind::Group] => " of the group",
+            _ => " of the clone, if there is one",
+        };
+        return Some(format!("move {quoted} to the meta-attributes{owner}"));
     }
     if let Some(new) = facts::former_meta_attribute(name) {
         return Some(format!(
