@@ -317,8 +317,8 @@ impl<'c> Cluster<'c> {
         let named = self.cib.validate_with.as_ref();
         let schema = named.and_then(|name| facts::schema(name.as_str()));
         self.known_version.is_some_and(|version| version >= release)
-            || self.known_version.is_none()
-                && schema.is_some_and(|schema| schema.release >= release)
+            || (self.known_version.is_none()
+                && schema.is_some_and(|schema| schema.release >= release))
     }
 
     /// Returns the parsed document that this cluster was built from.

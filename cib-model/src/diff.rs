@@ -176,7 +176,8 @@ impl Diff {
         let has_status = !old_cluster.node_statuses().is_empty();
         diff.add_assumptions([old, new], &operations, has_status);
         let has_attributes = steps.last().is_some_and(|it| it.has_attributes);
-        let is_stepwise = steps.len() > 1 || !operations.is_empty() || has_attributes && has_status;
+        let is_stepwise =
+            steps.len() > 1 || !operations.is_empty() || (has_attributes && has_status);
         if diff.changes.is_empty() && !comparison.is_reordered && !is_stepwise {
             return Ok(diff);
         }

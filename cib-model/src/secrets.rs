@@ -409,8 +409,8 @@ impl<'t> Search<'t> {
             return;
         }
         let has_value = words.contains('=');
-        if looks_like_nvpair(words) && (has_value || has_secret_word(words))
-            || has_value && has_secret_as_value(words)
+        if (looks_like_nvpair(words) && (has_value || has_secret_word(words)))
+            || (has_value && has_secret_as_value(words))
         {
             self.found.push(chunk);
             return;
@@ -447,7 +447,7 @@ impl NameCheck {
         // `attribute` but no value.
         let has_value = tag.attributes.iter().any(|it| it.is_named(text, "value"));
         let is_name = |attribute: &&Attribute| {
-            attribute.is_named(text, "name") || has_value && attribute.is_named(text, "attribute")
+            attribute.is_named(text, "name") || (has_value && attribute.is_named(text, "attribute"))
         };
         let mut names = tag.attributes.iter().filter(is_name);
         Self {
@@ -459,7 +459,7 @@ impl NameCheck {
 
     /// Returns whether the value is a secret, or may be one because its name is unknown.
     fn may_be_secret(&self, tag: &str) -> bool {
-        self.secret || !self.known && (self.is_fragment || looks_like_nvpair(tag))
+        self.secret || (!self.known && (self.is_fragment || looks_like_nvpair(tag)))
     }
 }
 

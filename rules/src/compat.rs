@@ -134,8 +134,8 @@ impl Context<'_> {
     /// context has none. Only rules of the catalogue guarantee this.
     pub fn is_idle(&self, rule: &Rule) -> bool {
         let lacks_something = |example: &Example| {
-            !example.files.is_empty() && self.companions.is_empty()
-                || !example.profiles.is_empty() && self.profiles.is_empty()
+            (!example.files.is_empty() && self.companions.is_empty())
+                || (!example.profiles.is_empty() && self.profiles.is_empty())
         };
         rule.bad.iter().all(lacks_something)
             && find(rule.id).is_some_and(|own| std::ptr::eq(own, rule))

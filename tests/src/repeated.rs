@@ -32,7 +32,7 @@ pub fn cib(text: &str, times: usize, nodes: Nodes) -> Option<String> {
     let document = Document::parse(text).ok()?;
     let sections = document.descendants().filter(|node| {
         let tag = node.tag_name().name();
-        SECTIONS.contains(&tag) || nodes == Nodes::Own && NODE_SECTIONS.contains(&tag)
+        SECTIONS.contains(&tag) || (nodes == Nodes::Own && NODE_SECTIONS.contains(&tag))
     });
     let sections: Vec<_> = sections.collect();
     let elements = sections.iter().flat_map(Node::descendants);

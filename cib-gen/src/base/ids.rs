@@ -120,7 +120,7 @@ pub(crate) fn name_of_device_id(id: &str) -> Option<&str> {
 /// Whether `rest` is empty or a numeric suffix added by [`Ids::take`].
 fn is_numeric_suffix(rest: &str) -> bool {
     let digits = rest.strip_prefix('-').unwrap_or_default();
-    rest.is_empty() || !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit())
+    rest.is_empty() || (!digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit()))
 }
 
 /// Replaces every character that an XML `NCName` does not allow with `_`.

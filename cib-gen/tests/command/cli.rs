@@ -140,7 +140,7 @@ fn escapes_control_characters_on_stderr() {
         (&["--base", "-", "--uri", URI, "a", "b"], &device),
     ] {
         let ran = cib_gen(args, base);
-        let obeyed = |c: char| c.is_control() && c != '\n' || c == '\u{202e}';
+        let obeyed = |c: char| (c.is_control() && c != '\n') || c == '\u{202e}';
         assert!(
             !ran.stderr.is_empty() && !ran.stderr.contains(obeyed),
             "{ran:?}"

@@ -57,7 +57,7 @@ pub(super) fn change_lines(report: &DiffReport) -> Vec<ChangeLine> {
     for (index, change) in report.changes.iter().enumerate() {
         let is_whole = matches!(change.change, ChangeKind::Added | ChangeKind::Removed);
         let has_summary = !change.summary.is_empty()
-            && (is_whole || change.properties.is_empty() && change.old_id.is_none());
+            && (is_whole || (change.properties.is_empty() && change.old_id.is_none()));
         let text = match &change.old_id {
             Some(old_id) => format!(
                 "{} {} -> {} (renamed)",

@@ -146,7 +146,7 @@ impl Gate<'_> {
             effects.extend(possible.first().copied().flatten());
         }
         let is_open =
-            possible.iter().any(Option::is_some) || possible.is_empty() && !is_known(subject);
+            possible.iter().any(Option::is_some) || (possible.is_empty() && !is_known(subject));
         if let Some(doubt) = outcome.doubt.filter(|_| effects.is_empty() && is_open) {
             self.verdict
                 .undecided

@@ -163,7 +163,7 @@ impl<'w> Query<'w> {
             kind,
             place: place.map(|it| it.as_str()),
             is_unclear: !rest.iter().all(is_meant)
-                || kind.is_none() && rest.len() > skip + place.map_or(0, |_| 2),
+                || (kind.is_none() && rest.len() > skip + place.map_or(0, |_| 2)),
         })
     }
 }
@@ -311,7 +311,7 @@ fn resource_events<'v>(
     let found = events.iter().filter(|event| match event {
         Event::ResourceFails { resource, node, .. } => {
             let mut members = service.resources.iter();
-            let is_meant = *resource == name || !is_one && members.any(|it| it == resource);
+            let is_meant = *resource == name || (!is_one && members.any(|it| it == resource));
             is_meant && place.is_none_or(|place| place == report.machine(node))
         }
         _ => false,

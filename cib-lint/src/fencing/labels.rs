@@ -390,9 +390,7 @@ mod tests {
         );
         assert!(description(Outcome::Either).contains("a random delay decides which one survives"));
         let fixed = || half(&["n1"], Some((5_000, 5_000)));
-        assert!(
-            split(fixed(), fixed(), Outcome::Either).contains("one or both are switched off")
-        );
+        assert!(split(fixed(), fixed(), Outcome::Either).contains("one or both are switched off"));
         assert_eq!(
             description(Outcome::OnlySecond),
             "In a split, only n2 can fence: n1 is fenced."

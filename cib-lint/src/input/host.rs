@@ -67,10 +67,10 @@ pub(crate) fn is_usual_path(path: &str) -> bool {
         "system.conf" => folder == "systemd",
         _ => {
             extension == "res"
-                || extension == "conf" && folder == "drbd.d"
-                || name.starts_with("sbd") && name.contains("dump")
-                || is_unit(name) && has_units
-                || extension == "conf" && folder.strip_suffix(".d").is_some_and(is_unit)
+                || (extension == "conf" && folder == "drbd.d")
+                || (name.starts_with("sbd") && name.contains("dump"))
+                || (is_unit(name) && has_units)
+                || (extension == "conf" && folder.strip_suffix(".d").is_some_and(is_unit))
         }
     }
 }

@@ -39,7 +39,7 @@ pub(crate) fn is_named_like_configuration(path: &Path) -> bool {
     let name = name(path);
     let mut words = words(&name).into_iter().rev();
     let is_conf = words.find(|word| !BACKUP_WORDS.contains(word)) == Some("conf");
-    is_named_like_cib(path) || name.starts_with("corosync") && is_conf && !is_sidecar(path)
+    is_named_like_cib(path) || (name.starts_with("corosync") && is_conf && !is_sidecar(path))
 }
 
 /// Returns whether an editor, an operating system or a checksum tool has created the file for another one.
@@ -49,7 +49,7 @@ pub(crate) fn is_sidecar(path: &Path) -> bool {
     ["._", ".#", ".~lock."]
         .iter()
         .any(|it| name.starts_with(it))
-        || words(&name).last().is_some_and(|it| SIDECARS.contains(it)) && name.contains('.')
+        || (words(&name).last().is_some_and(|it| SIDECARS.contains(it)) && name.contains('.'))
 }
 
 /// Returns whether a file has the name of an archive, such as `report.tar.zst`.
@@ -71,7 +71,7 @@ pub(crate) fn is_unsupported_archive(name: &str) -> bool {
 /// Returns whether the name suggests a cluster file. Use it when the content cannot be read.
 #[cfg(feature = "cli")]
 pub(crate) fn may_be_configuration(path: &Path) -> bool {
-    is_named_like_configuration(path) || words(&name(path)).contains(&"xml") && !is_sidecar(path)
+    is_named_like_configuration(path) || (words(&name(path)).contains(&"xml") && !is_sidecar(path))
 }
 
 /// Returns whether a file is named like a CIB.
@@ -109,7 +109,7 @@ pub(crate) fn is_backup(path: &Path) -> bool {
             .is_some_and(|(number, _)| is_digits(number))
     });
     let is_rotated = name.rsplit('.').next().is_some_and(is_digits);
-    words.any(|word| BACKUP_WORDS.contains(&word) || is_digits(word) && is_date(word))
+    words.any(|word| BACKUP_WORDS.contains(&word) || (is_digits(word) && is_date(word)))
         || name.ends_with(['~', '#'])
         || is_numbered
         || is_rotated

@@ -36,7 +36,7 @@ fn is_json(head: &str) -> bool {
     let compact: String = head.split_whitespace().collect();
     compact.contains(&format!("{{\"name\":\"{}\",", TOOL.0))
         || compact.starts_with("{\"schema\":1,\"events\":")
-        || compact.starts_with("[{\"description\":") && compact.contains("\"check_name\":")
+        || (compact.starts_with("[{\"description\":") && compact.contains("\"check_name\":"))
 }
 
 /// Recognizes the formats `markdown`, `github`, `fancy` and `concise` by their first line.
@@ -58,7 +58,7 @@ fn is_text(head: &str) -> bool {
     };
     let is_github = |level: &str| line.starts_with(&format!("::{level} file="));
     line.starts_with("### cib-lint: ")
-        || is_rule(line) && head.contains("╭─[")
+        || (is_rule(line) && head.contains("╭─["))
         || head
             .lines()
             .take(2)

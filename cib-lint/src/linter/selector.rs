@@ -68,7 +68,7 @@ impl RuleSelector {
     /// Returns whether the selector matches the rule.
     pub fn covers(self, rule: &Rule) -> bool {
         match self {
-            Self::Rule(chosen) => chosen.covers(rule) || chosen.id == OWN && is_own_id(rule.id),
+            Self::Rule(chosen) => chosen.covers(rule) || (chosen.id == OWN && is_own_id(rule.id)),
             // The category and area of a team's own check are only labels for reports.
             _ if is_own_id(rule.id) => false,
             Self::Category(category) => category == rule.category,

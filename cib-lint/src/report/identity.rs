@@ -39,7 +39,7 @@ impl Identity {
         let names = self.name.as_ref().zip(other.name.as_ref());
         let have_nodes = !self.nodes.is_empty() && !other.nodes.is_empty();
         names.is_some_and(|(one, other)| one != other)
-            || have_nodes && self.nodes.is_disjoint(&other.nodes)
+            || (have_nodes && self.nodes.is_disjoint(&other.nodes))
     }
 
     #[cfg(feature = "archives")]

@@ -106,7 +106,7 @@ impl<'v> Investigator<'_, 'v> {
         let needs_promotion = self.is_promotable(service) && !snapshot.is_promoted(service);
         let lost = service.instances.iter().find_map(|instance| {
             let is_needed =
-                !snapshot.runs(service) || needs_promotion && instance.role == Role::Promoted;
+                !snapshot.runs(service) || (needs_promotion && instance.role == Role::Promoted);
             snapshot
                 .lost_node_of(instance)
                 .filter(|_| is_needed)

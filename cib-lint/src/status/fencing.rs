@@ -126,7 +126,7 @@ fn device_fault<'s>(snapshot: &'s Snapshot<'s>, name: &str) -> Option<DeviceFaul
             .filter(|it| it.is_usable() != Some(false))
             .partition(|it| has_failed(snapshot, it, node));
         // A level needs all its devices. Without levels, one is enough.
-        if broken.is_empty() || step.level.is_none() && !intact.is_empty() {
+        if broken.is_empty() || (step.level.is_none() && !intact.is_empty()) {
             return None;
         }
         failed.extend(broken.iter().map(|it| it.name));

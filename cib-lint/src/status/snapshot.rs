@@ -395,7 +395,7 @@ pub(super) fn execution_date(cluster: &Cluster<'_>) -> Option<i64> {
 fn services<'v>(cluster: &'v Cluster<'v>) -> Vec<Service<'v>> {
     let resources = cluster.resources().iter().filter(|resource| {
         cluster.resolved(resource).is_some()
-            || resource.kind() == "bundle" && cluster.first_primitive(resource).is_none()
+            || (resource.kind() == "bundle" && cluster.first_primitive(resource).is_none())
     });
     let services = resources.map(|resource| Service {
         resource,

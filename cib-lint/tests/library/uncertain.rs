@@ -135,7 +135,7 @@ fn rules(name: &str, text: &str) -> Vec<&'static str> {
 /// Returns whether the mistake is reported. In text that is only printed or saved, `$(...)` is reported as not checked.
 fn is_reported(name: &str, text: &str, rule: &str) -> bool {
     let found = rules(name, text);
-    found.contains(&rule) || text.contains("$(") && found.contains(&"command-not-checked")
+    found.contains(&rule) || (text.contains("$(") && found.contains(&"command-not-checked"))
 }
 
 /// Replaces `OFF` and `ON` with commands that disable and enable fencing.

@@ -150,7 +150,7 @@ impl TimeoutLink<'_> {
     }
 
     fn is_enough(&self, value: Duration) -> bool {
-        value > self.needed || value == self.needed && !self.inequality.is_strict
+        value > self.needed || (value == self.needed && !self.inequality.is_strict)
     }
 
     /// Describes the required value: "at least 144s".

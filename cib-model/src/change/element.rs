@@ -161,7 +161,7 @@ impl<'t> Element<'t> {
 
 fn have_the_same_attributes(own: &RawNode<'_>, other: &RawNode<'_>) -> bool {
     let (own, other) = (&own.attributes, &other.attributes);
-    own == other || own.len() == other.len() && own.iter().all(|one| other.contains(one))
+    own == other || (own.len() == other.len() && own.iter().all(|one| other.contains(one)))
 }
 
 impl fmt::Display for Element<'_> {

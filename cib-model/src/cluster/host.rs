@@ -89,7 +89,7 @@ impl<'c> Cluster<'c> {
         let has_disk =
             !hosts.sbd_headers.is_empty() || hosts.sbd.iter().any(|it| !it.devices().is_empty());
         let runs = read::<Boolean>(self.option("have-watchdog"));
-        let is_likely = has_disk || !self.knows_options() && !hosts.sbd.is_empty();
+        let is_likely = has_disk || (!self.knows_options() && !hosts.sbd.is_empty());
         runs.unwrap_or(is_likely)
             || self.sets_watchdog_timeout()
             || self.sbd_fence_devices().next().is_some()

@@ -106,7 +106,7 @@ fn check_extra_parts(text: &str) -> Option<Defect> {
 
 /// Returns whether the text after a host may be a second host, rather than a prefix length or the path of a URL.
 fn may_hide_host(suffix: &str, is_url: bool) -> bool {
-    suffix.contains('.') || !is_url && suffix.contains(char::is_alphabetic)
+    suffix.contains('.') || (!is_url && suffix.contains(char::is_alphabetic))
 }
 
 /// Splits `host:22` and `[2001:db8::1]:22`. The end of a bare IPv6 address is not a port.

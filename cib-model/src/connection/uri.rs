@@ -175,7 +175,7 @@ fn check_enum_value(fact: &UriParameterFact, parameter: &UriParameter<'_>) -> Op
             _ => word,
         };
         let mut values = fact.values.iter();
-        values.any(|known| *known == word || fact.any_case && known.eq_ignore_ascii_case(word))
+        values.any(|known| *known == word || (fact.any_case && known.eq_ignore_ascii_case(word)))
     };
     let is_valid = match fact.kind {
         UriValueType::Words => value.split(',').all(is_known),
@@ -206,7 +206,8 @@ fn check_file(
     let is_key = fact.kind == UriValueType::PrivateKey;
     // The ssh command expands `~` in the key, and the hypervisor's shell in the socket.
     let transport = uri.transport_name().to_ascii_lowercase();
-    let expands_home = is_key && transport == "ssh" || fact.name == "socket" && transport != "unix";
+    let expands_home =
+        (is_key && transport == "ssh") || (fact.name == "socket" && transport != "unix");
     let check = |path: &str| {
         let is_expanded = expands_home && path.starts_with('~');
         let relative = file::check_path(path).filter(|_| !is_expanded);

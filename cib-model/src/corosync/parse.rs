@@ -55,7 +55,7 @@ pub(crate) fn recognises(text: &str) -> bool {
         }
         let rest = line[name.len()..].trim_start_matches([' ', '\t', ':']);
         // A brace on the next line is a syntax error, but the file is still a corosync.conf.
-        if rest.starts_with('{') || rest.is_empty() && lines.next() == Some("{") {
+        if rest.starts_with('{') || (rest.is_empty() && lines.next() == Some("{")) {
             return true;
         }
     }

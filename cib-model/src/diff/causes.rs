@@ -157,7 +157,7 @@ impl<'d, 'c> Explainer<'d, 'c> {
                     self.select(own(), |change, property| {
                         let is_definition = property.property == PropertyKind::Definition
                             && property.name != "description";
-                        change.object == ObjectKind::Bundle && is_definition
+                        (change.object == ObjectKind::Bundle && is_definition)
                             || property.name.starts_with("remote-")
                     })
                 };

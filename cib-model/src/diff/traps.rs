@@ -138,7 +138,7 @@ fn of_fenced_node(node: &str, new: &Cluster<'_>, changes: &[Change]) -> Option<T
 fn leaves_no_device(change: &Change, old: &Cluster<'_>) -> bool {
     let is_device = || primitive(old, &change.id).is_some_and(|it| it.class() == "stonith");
     change.touches(&["stonith-enabled", "fencing-enabled"])
-        || change.kind == ChangeKind::Removed && is_device()
+        || (change.kind == ChangeKind::Removed && is_device())
 }
 
 /// Returns the trap for a resource that is disabled while Pacemaker does not manage it.

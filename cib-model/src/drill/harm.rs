@@ -79,8 +79,8 @@ impl<'v> Judge<'_, 'v, '_> {
             })
         };
         let is_down = after.is_empty() && !self.model.units[unit].is_replica;
-        let is_start_relevant = is_down && reaction.recovery == Recovery::Restart
-            || fails_over && options.failure_timeout.is_some();
+        let is_start_relevant = (is_down && reaction.recovery == Recovery::Restart)
+            || (fails_over && options.failure_timeout.is_some());
         let stays = fails_over && self.is_service(resource) && stays();
         let start = is_start_relevant.then_some(Event::StartFailsOnce {
             resource,
@@ -237,7 +237,7 @@ impl<'v> Judge<'_, 'v, '_> {
             let is_emptied = failure.is_some_and(|(.., it)| it.recovery == Recovery::Standby);
             let is_lost = |node: NodeId| {
                 self.after.log.fenced.contains_key(&node)
-                    || !is_emptied && !self.after.state.is_up(node)
+                    || (!is_emptied && !self.after.state.is_up(node))
             };
             let on_lost_nodes = initial
                 .running

@@ -168,7 +168,7 @@ impl ClusterState {
         };
         let container = model.units[unit].container;
         self.failed
-            .retain(|&(failed, at)| at != node || failed != unit && Some(failed) != container);
+            .retain(|&(failed, at)| at != node || (failed != unit && Some(failed) != container));
         self.stopped.retain(|it| *it != (unit, node));
         if self.is_online(node) {
             self.nodes[node] = model.nodes[node].online_state();
@@ -291,7 +291,7 @@ impl ClusterState {
         let nodes = instances
             .iter()
             .map(|it| self.node_of(model, *it).map(position));
-        if nodes.is_sorted_by(|one, next| next.is_none() || one.is_some() && one < next) {
+        if nodes.is_sorted_by(|one, next| next.is_none() || (one.is_some() && one < next)) {
             return;
         }
         let mut found: BTreeMap<usize, Vec<Option<Running>>> = BTreeMap::new();

@@ -224,7 +224,7 @@ impl Actions<'_, '_> {
                 NoQuorumPolicy::Demote => (role >= InstanceRole::Unpromoted, false),
                 _ => (false, false),
             };
-            if !starts || self.promotes[leaf] && !promotes {
+            if !starts || (self.promotes[leaf] && !promotes) {
                 self.blockers.insert(leaf, Blocker::Quorum);
             }
             self.starts[leaf] = starts;
@@ -281,10 +281,10 @@ impl Actions<'_, '_> {
                     .is_some_and(|it| it.condition == Condition::Blocked)
                 && self.model.is_group_member(colocation.primary);
             let blocked = follows_blocked_member
-                || is_for_all
+                || (is_for_all
                     && (self.is_blocked(colocation.primary)
-                        || self.is_unassigned_clone(colocation.primary))
-                || is_promoted && self.is_promotion_blocked(colocation.primary);
+                        || self.is_unassigned_clone(colocation.primary)))
+                || (is_promoted && self.is_promotion_blocked(colocation.primary));
             if colocation.score != Score::INFINITY || !colocation.blocks_dependent {
                 continue;
             }

@@ -196,7 +196,8 @@ impl Agent {
         let distance = move |entry: &AgentAction| {
             let own = entry.parsed_role();
             let is_of_role = role.is_some() && own == role;
-            let is_of_any = entry.role.is_none() || role.is_none() && own == Some(Role::Unpromoted);
+            let is_of_any =
+                entry.role.is_none() || (role.is_none() && own == Some(Role::Unpromoted));
             let is_as_deep = entry.depth.as_deref().unwrap_or("0") == depth;
             (!is_of_role, !is_of_any, !is_as_deep)
         };

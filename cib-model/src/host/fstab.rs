@@ -60,5 +60,5 @@ pub(super) fn recognises(name: &str, first: Word<'_>) -> bool {
     let numbers: Vec<_> = first.text.split_whitespace().skip(4).take(3).collect();
     let has_numbers = numbers.len() == 2 && numbers.iter().all(|it| it.parse::<u8>().is_ok());
     let is_current = name.contains("mtab") || name.contains("mounts");
-    has_directory && (name.contains("fstab") || has_numbers && !is_current)
+    has_directory && (name.contains("fstab") || (has_numbers && !is_current))
 }

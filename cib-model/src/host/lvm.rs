@@ -140,7 +140,7 @@ impl LvmSetting<'_> {
             };
             let accepts = value.text.starts_with('a');
             // A pattern for the links in `/dev/disk` may reject the device under another name.
-            if regex.is_match(path) || !accepts && value.text.contains("disk/") {
+            if regex.is_match(path) || (!accepts && value.text.contains("disk/")) {
                 return accepts;
             }
         }

@@ -208,5 +208,5 @@ fn path_in_comment(line: &str) -> Option<&str> {
 pub(super) fn recognises(source: &SourceFile, first: Word<'_>) -> bool {
     let name = source.name();
     let is_named = || is_named_like_unit(name) || name.ends_with("service.conf");
-    SECTIONS.contains(&first.text) || Assignment::parse(first).is_some() && is_named()
+    SECTIONS.contains(&first.text) || (Assignment::parse(first).is_some() && is_named())
 }

@@ -126,7 +126,7 @@ pub(super) fn command(line: &str) -> Option<&str> {
     let is_bracketed = prompt.starts_with('[') && prompt.ends_with(']') && prompt.contains('@');
     let has_folder = prompt.contains(":~") || prompt.contains(":/");
     let is_prompt =
-        prompt.is_empty() || is_bracketed || has_folder && !prompt.contains([' ', '\t', '=']);
+        prompt.is_empty() || is_bracketed || (has_folder && !prompt.contains([' ', '\t', '=']));
     (is_prompt && (rest.is_empty() || rest.starts_with(' '))).then(|| rest.trim())
 }
 

@@ -149,7 +149,7 @@ fn build_cib(
     }
     // Without its levels, it is not known whether a node can be fenced.
     let has_unknown_levels = scope.is_partial("stonith_levels")
-        || scope.get("stonith_levels").is_some() && resources::gap(scope).is_some();
+        || (scope.get("stonith_levels").is_some() && resources::gap(scope).is_some());
     if !nodes.are_complete || has_unknown_levels {
         draft.gaps.push(Gap::Nodes);
     }

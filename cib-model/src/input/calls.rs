@@ -169,7 +169,7 @@ pub(crate) fn find_target(words: &[SpannedText], is_executed: bool) -> Option<Ta
         } else {
             matches!(word.text(), "echo" | "printf")
         };
-        if !is_executed && !is_wrapped || is_printer || is_listed(CONSUMERS, base_name(word)) {
+        if (!is_executed && !is_wrapped) || is_printer || is_listed(CONSUMERS, base_name(word)) {
             break;
         }
     }
@@ -192,7 +192,7 @@ pub(crate) fn is_introduction(text: &str) -> bool {
         word.is_empty()
             || is_wrapper(word)
             || is_listed(KEYWORDS, word)
-            || written.contains(':') && is_listed(KEYS, key)
+            || (written.contains(':') && is_listed(KEYS, key))
             || word.starts_with("crm(")
     })
 }
@@ -209,7 +209,7 @@ pub(crate) fn unknown_wrapper(before: &[SpannedText]) -> Option<String> {
         .iter()
         .find(|it| shell::assigned_name(it.text()).is_none());
     let name = base_name(first?).to_ascii_lowercase();
-    let always_runs = is_wrapper(&name) && name != "xargs"
+    let always_runs = (is_wrapper(&name) && name != "xargs")
         || ["sudo", "retry", "trap"].iter().any(|it| name.contains(it));
     (!always_runs).then_some(name)
 }
@@ -232,9 +232,9 @@ fn program_of(word: &SpannedText, arguments: &[SpannedText], is_first: bool) -> 
     }
     // A function such as `run_pcs` passes its arguments on.
     let mut parts = word.text().split(['_', '-']);
-    let is_alias =
-        values::is_unknown(word.text()) || is_first && parts.any(|it| matches!(it, "pcs" | "crm"));
-    if !is_alias || arguments.first()?.text().starts_with(['$', '-']) && !is_first {
+    let is_alias = values::is_unknown(word.text())
+        || (is_first && parts.any(|it| matches!(it, "pcs" | "crm")));
+    if !is_alias || (arguments.first()?.text().starts_with(['$', '-']) && !is_first) {
         return None;
     }
     let has_program = arguments

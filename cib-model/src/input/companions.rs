@@ -65,7 +65,7 @@ impl<'c> Companions<'c> {
     pub fn link_address(&self, node: &str, host: &str) -> Option<(FileId, Span)> {
         let ip = host.parse::<IpAddr>().ok();
         let is_host = |address: &str| {
-            address.eq_ignore_ascii_case(host) || ip.is_some() && address.parse().ok() == ip
+            address.eq_ignore_ascii_case(host) || (ip.is_some() && address.parse().ok() == ip)
         };
         self.corosync.iter().find_map(|conf| {
             let mut members = conf.members().into_iter();

@@ -64,7 +64,8 @@ pub(super) enum Trust {
 
 /// Returns whether a line is a sentence rather than a command.
 fn is_prose(text: &str) -> bool {
-    let ends_so = text.ends_with(['.', ',', '?', '!']) || text.ends_with(':') && text.contains(' ');
+    let ends_so =
+        text.ends_with(['.', ',', '?', '!']) || (text.ends_with(':') && text.contains(' '));
     ends_so && !has_crm_syntax(text)
 }
 
@@ -77,8 +78,8 @@ fn has_crm_syntax(text: &str) -> bool {
                 .iter()
                 .any(|it| word.starts_with(it));
             is_agent
-                || word.strip_suffix(':').is_some_and(is_score)
-                    && (!text.ends_with(word) || word.ends_with("inf:"))
+                || (word.strip_suffix(':').is_some_and(is_score)
+                    && (!text.ends_with(word) || word.ends_with("inf:")))
         })
 }
 

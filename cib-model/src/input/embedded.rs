@@ -56,12 +56,12 @@ fn is_literal(line: &str) -> bool {
     const NAMES: &str =
         "bindnetaddr cluster_name host logfile mcastaddr mcastport memberaddr name nodeid";
     let (key, value) = line.split_once(':').unwrap_or_default();
-    let is_name = is_listed(NAMES, key) || key.starts_with("ring") && key.ends_with("_addr");
+    let is_name = is_listed(NAMES, key) || (key.starts_with("ring") && key.ends_with("_addr"));
     let has = |signs: &[&str]| signs.iter().any(|it| line.contains(it));
     line.starts_with('#')
-        || !has(&["{%", "...", "…", "\n"])
-            && (is_name && values::is_unknown(value)
-                || !values::is_unknown(line) && has(&[":", "{", "}"]) && !has(&["<", "&"]))
+        || (!has(&["{%", "...", "…", "\n"])
+            && ((is_name && values::is_unknown(value))
+                || (!values::is_unknown(line) && has(&[":", "{", "}"]) && !has(&["<", "&"]))))
 }
 
 /// Returns the configuration that a fragment of XML defines, or notes why it is not checked.
@@ -84,7 +84,7 @@ pub(super) fn cib_fragment(xml: &SpannedText, notes: &mut Draft) -> Option<Draft
         is_omission(line) || line.trim().starts_with(['.', '…', '[']) || line.contains(" ...")
     };
     let is_literal = !values::is_unknown(&text.replace('<', "")) && !text.lines().any(is_shortened);
-    if !is_literal || section.is_none() && inner.is_none() || Document::parse(&wrapped).is_err() {
+    if !is_literal || (section.is_none() && inner.is_none()) || Document::parse(&wrapped).is_err() {
         notes.ignored.push(SyntaxError {
             message: "this XML is incomplete or has placeholders: it is not checked".to_owned(),
             help: "check the output of `cibadmin --query`".to_owned(),

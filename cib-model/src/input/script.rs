@@ -349,7 +349,7 @@ fn is_placeholder(word: &SpannedText) -> bool {
         |text: &str| values::is_unknown(text) || text.contains("$@") || text.contains("$*");
     match word.split_once('=') {
         Some((name, value)) => {
-            is_unknown(name.text()) && !CRM_KEYWORDS.contains(&name.text())
+            (is_unknown(name.text()) && !CRM_KEYWORDS.contains(&name.text()))
                 || is_unknown(value.text())
                 || value.text().starts_with("****")
                 || values::nvpair_value(&value).text() != value.text()

@@ -165,7 +165,9 @@ impl Command {
             Some("crm" | "pcs" | "]" | "]]")
         );
         matches!(self.name(), "cd" | "cp" | "echo" | "printf" | "sleep")
-            || has(&["crm", "pcs"]) && has_arguments && !has(&["config", "list", "show", "status"])
+            || (has(&["crm", "pcs"])
+                && has_arguments
+                && !has(&["config", "list", "show", "status"]))
     }
 }
 

@@ -148,7 +148,7 @@ pub fn is_readable_uuid(text: &str) -> bool {
     let mut digits = 0;
     let between_bytes = text.bytes().all(|byte| {
         digits += usize::from(byte.is_ascii_hexdigit());
-        byte.is_ascii_hexdigit() || byte == b'-' && digits % 2 == 0
+        byte.is_ascii_hexdigit() || (byte == b'-' && digits % 2 == 0)
     });
     between_bytes && digits == 32 && !text.ends_with('-')
 }

@@ -244,12 +244,12 @@ impl<'a> LibvirtUri<'a> {
 
     /// Returns whether the URI connects to the local machine, through the default socket or a loopback address.
     pub fn is_local(&self) -> bool {
-        self.is_socket() && self.local_socket().is_none()
-            || !self.is_command()
+        (self.is_socket() && self.local_socket().is_none())
+            || (!self.is_command()
                 && self
                     .host
                     .as_ref()
-                    .is_some_and(|host| is_loopback(host.text))
+                    .is_some_and(|host| is_loopback(host.text)))
     }
 
     /// Returns the `socket` parameter of a URI with the transport `unix`. A container can have its host's socket there.
@@ -304,7 +304,7 @@ impl<'a> LibvirtUri<'a> {
         self.known_driver().filter(|driver| {
             let accepts = driver.paths.contains(&path)
                 || driver.late_paths.contains(&path)
-                || driver.session.contains(&path) && has("socket")
+                || (driver.session.contains(&path) && has("socket"))
                 || has("name");
             driver.hypervisor && !driver.paths.is_empty() && !accepts
         })
@@ -368,7 +368,7 @@ fn check_characters(text: &str) -> Result<(), UriError> {
         }
         if !c.is_ascii_graphic()
             || matches!(c, '"' | '<' | '>' | '\\' | '^' | '`' | '{' | '|' | '}')
-            || c == '#' && fragment
+            || (c == '#' && fragment)
         {
             return Err(error(UriErrorKind::Character, range));
         }

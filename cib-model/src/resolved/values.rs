@@ -191,7 +191,7 @@ impl<'c> Values<'c> {
             });
             let results: Vec<_> = results.collect();
             let applies = rules.is_empty() || results.contains(&Some(true));
-            if setting.is_unset() || !applies && !results.contains(&None) {
+            if setting.is_unset() || (!applies && !results.contains(&None)) {
                 continue;
             }
             let mut value = Value::new(
@@ -200,7 +200,7 @@ impl<'c> Values<'c> {
                 origin,
                 setting.value.visible_span(),
             );
-            if value.is_known && setting.is_hidden() || placeholder::is_masked(&value.text) {
+            if (value.is_known && setting.is_hidden()) || placeholder::is_masked(&value.text) {
                 (value.text, value.is_known) = (HIDDEN.into(), false);
             }
             value.rule = (!applies).then(|| cluster.describe_rules(rules));

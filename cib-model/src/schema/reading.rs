@@ -183,7 +183,7 @@ fn fits(content: &Content, children: &[Child<'_, '_>]) -> bool {
             return false;
         };
         let is_again = seen >> at & 1 == 1;
-        if is_again && !particle.repeats || content.ordered && at < last {
+        if (is_again && !particle.repeats) || (content.ordered && at < last) {
             return false;
         }
         seen |= 1 << at;

@@ -25,7 +25,7 @@ pub(super) fn secrets(kind: HostFileKind, text: &str) -> Vec<Range<usize>> {
             let is_comment = content.trim_start().starts_with('#');
             continues = match kind {
                 HostFileKind::Drbd => !content[at..].contains(';') && (continues || !is_comment),
-                _ => content.ends_with('\\') || continues && is_comment,
+                _ => content.ends_with('\\') || (continues && is_comment),
             };
         }
         start += line.len();

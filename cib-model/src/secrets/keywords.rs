@@ -155,7 +155,7 @@ fn password_start_in_login(text: &str, start: usize, sign: &str) -> Option<usize
     let (user, password) = login.split_once(sign)?;
     // `--user 1000:1000` for a container is a user and group id, not a login.
     let is_number = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
-    if password.is_empty() || is_number(user) && is_number(password) {
+    if password.is_empty() || (is_number(user) && is_number(password)) {
         return None;
     }
     // Include the opening quote, so that the caller can find the end of the password.

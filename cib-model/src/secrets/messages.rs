@@ -276,7 +276,7 @@ fn is_separate_match(text: &str, at: usize, secret: &str) -> bool {
     let is_letter = |c: char| c.is_alphanumeric() || c == '_';
     let before = text[..at].chars().next_back();
     let after = text[at + secret.len()..].chars().next();
-    !is_plain || !before.is_some_and(is_letter) && !after.is_some_and(is_letter)
+    !is_plain || (!before.is_some_and(is_letter) && !after.is_some_and(is_letter))
 }
 
 /// Decodes an attribute value as an XML parser does, and escapes unprintable characters as messages do.

@@ -26,7 +26,7 @@ pub(super) fn skip_harmless_tag<'t>(
         let element = scanner.read_name()?;
         let has_name = scanner.read_attributes(cache)?;
         // An nvpair without a name could contain any value, including a secret.
-        if scanner.may_be_pair && !has_name || cache.is_secret(element) {
+        if (scanner.may_be_pair && !has_name) || cache.is_secret(element) {
             return None;
         }
     }
@@ -91,7 +91,7 @@ impl<'t> Scanner<'t> {
             let value = self.read_value(cache)?;
             let is_name = name.eq_ignore_ascii_case("name");
             let names = is_name || name.eq_ignore_ascii_case("attribute");
-            if cache.is_secret(name) || names && cache.is_encoded_secret_name(value) {
+            if cache.is_secret(name) || (names && cache.is_encoded_secret_name(value)) {
                 return None;
             }
             has_name |= is_name;

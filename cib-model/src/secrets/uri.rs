@@ -123,7 +123,7 @@ pub(super) fn passwords_in_words(text: &str, offset: usize, found: &mut Vec<Rang
     let mut last = b' ';
     let is_sign = |byte: u8| {
         let before = std::mem::replace(&mut last, byte);
-        matches!(byte, b'@' | b'&') || byte == b'/' && before == b'/'
+        matches!(byte, b'@' | b'&') || (byte == b'/' && before == b'/')
     };
     if !text.bytes().any(is_sign) {
         return;
@@ -183,7 +183,7 @@ fn last_at_sign(value: &str) -> Option<usize> {
 /// Returns whether the text after a colon is a port number that ends the authority.
 fn is_port(text: &str, closed: bool) -> bool {
     let rest = text.trim_start_matches(|c: char| c.is_ascii_digit());
-    let is_over = rest.starts_with(['/', '?', '#', ',', ' ']) || rest.is_empty() && closed;
+    let is_over = rest.starts_with(['/', '?', '#', ',', ' ']) || (rest.is_empty() && closed);
     is_over && (rest.len() < text.len() || closed)
 }
 

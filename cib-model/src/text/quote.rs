@@ -41,8 +41,8 @@ pub fn quote_value(value: &str) -> String {
 pub fn is_printable(c: char) -> bool {
     // Fast path for printable ASCII.
     matches!(c, ' '..='~')
-        || !c.is_control()
-            && !matches!(c, '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{feff}')
+        || (!c.is_control()
+            && !matches!(c, '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{feff}'))
 }
 
 /// Returns whether all characters of a text are [printable](is_printable).

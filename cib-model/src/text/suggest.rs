@@ -62,7 +62,7 @@ fn are_siblings(one: &str, other: &str) -> bool {
     let words = |name| str::split(name, |c: char| !c.is_alphabetic());
     let stem = |word| str::strip_suffix(word, |_| true);
     let have_same_stems = words(one).map(stem).eq(words(other).map(stem));
-    !numbers(one).eq(numbers(other)) || have_same_stems && !words(one).eq(words(other))
+    !numbers(one).eq(numbers(other)) || (have_same_stems && !words(one).eq(words(other)))
 }
 
 /// Returns the maximum edit distance that counts as a typo for a word of this length.

@@ -31,7 +31,7 @@ pub(crate) fn is_unknown(value: &str) -> bool {
         || has_enclosed_name(value, '{', '}')
         || has_enclosed_name(value, '@', '@')
         // `[a-z]` is a regular expression, and `[fd00::1]` an address.
-        || has_enclosed_name(value, '[', ']') && !value.contains(['-', '^', '*', '+'])
+        || (has_enclosed_name(value, '[', ']') && !value.contains(['-', '^', '*', '+']))
         || has_variable(value)
         || has_percent_placeholder(value)
         || has_angle_bracket_placeholder(value)

@@ -131,7 +131,7 @@ pub(crate) fn with_host_from_path(text: &str, uri: &LibvirtUri<'_>) -> Option<St
     let path = uri.path.text.trim_start_matches('/');
     let (host, rest) = path.split_at(path.find('/').unwrap_or(path.len()));
     let is_host = host.contains(['.', '@'])
-        || uri.lacks_host() && !rest.is_empty() && !is_default_path(host) && host != "session";
+        || (uri.lacks_host() && !rest.is_empty() && !is_default_path(host) && host != "session");
     if uri.host.is_some() || !is_host || !is_default_path(rest) {
         return None;
     }

@@ -16,9 +16,9 @@ pub(crate) const KNOWN_AGENTS_SINCE: Version = Version::new(2, 0, 0);
 pub(crate) fn has_own_rule(primitive: &ResolvedPrimitive<'_>, name: &str) -> bool {
     let agent = primitive.agent().map_or("", Attr::as_str);
     facts::is_meta_attribute_alone(name)
-        || primitive.class() == "stonith"
+        || (primitive.class() == "stonith"
             && (facts::looks_like_fence_parameter(name)
-                || facts::ignored_fence_parameter(name, agent).is_some())
+                || facts::ignored_fence_parameter(name, agent).is_some()))
 }
 
 /// Returns the unknown and the missing required parameter, if the primitive has exactly one of each. The first is then

@@ -424,7 +424,7 @@ fn corosync_quorum_matches_quorum_rules() {
     assert_eq!(found, expected);
     for (text, nodes, end) in &cases {
         let finds_refusal = has_finding("quorum-settings-refused", text, *nodes)
-            || has_finding("quorum-provider-missing", text, *nodes) && !text.is_empty();
+            || (has_finding("quorum-provider-missing", text, *nodes) && !text.is_empty());
         assert_eq!(finds_refusal, *end == FAILED, "{text}");
     }
 }

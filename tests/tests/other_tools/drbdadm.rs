@@ -131,7 +131,7 @@ fn refuses_only_what_drbd_refuses() {
             found += usize::from(error.is_some());
         } else if let Some(error) = error {
             // For DRBD 8.4, only drbdsetup checks most values. A host without a connection is valid, but useless.
-            let fails_later = !by_9 && error.contains("is not a valid value")
+            let fails_later = (!by_9 && error.contains("is not a valid value"))
                 || error.contains("does not replicate");
             println!("drbdadm accepts: {error}");
             wrong.extend((!fails_later).then(|| format!("{error}\n{text}")));

@@ -92,7 +92,7 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
             (Layout::Guest, _) => device.only_target().is_some_and(|only| only.is(self.name)),
             (Layout::Hypervisor, [target]) if device.only_target().is_some() => {
                 device.target(&target.node).is_some()
-                    || self.is_named_for_host(device) && !self.fences_other_guests(device)
+                    || (self.is_named_for_host(device) && !self.fences_other_guests(device))
             }
             (Layout::Hypervisor, _) if self.is_named_for_host(device) => {
                 self.shares_target(device) || !self.fences_other_guests(device)

@@ -38,7 +38,7 @@ pub(crate) fn stale_levels<'c>(
             return !device.has_target(node);
         }
         let is_stale = stale.iter().any(|device| device.id() == name);
-        is_stale || name == WATCHDOG && !(spec.has_watchdog() && is_for(node))
+        is_stale || (name == WATCHDOG && !(spec.has_watchdog() && is_for(node)))
     };
     let (mut gone, mut left): (Vec<_>, Vec<_>) = cluster.cib.fencing_levels().partition(|level| {
         let node = topology::level_target_or_empty(level);

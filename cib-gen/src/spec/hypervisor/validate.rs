@@ -168,7 +168,7 @@ impl Hypervisor {
     /// Whether `virsh` without a URI might use the wrong driver. It tries QEMU first, and the session domains for users
     /// other than root.
     pub(crate) fn needs_default_uri(&self) -> bool {
-        !self.has_driver("qemu") || self.user() != "root" && !self.uses_sudo()
+        !self.has_driver("qemu") || (self.user() != "root" && !self.uses_sudo())
     }
 
     /// Whether `fence_virsh` cannot select the driver: sudo clears the environment, or custom `ssh_options` omit the URI.

@@ -186,7 +186,7 @@ impl Case<'_> {
                     .iter()
                     .any(|guest| guest.node.eq_ignore_ascii_case(node.as_str()))
             });
-            let is_own = |id: &str| own(id) || is_on_guest && id.starts_with("fence-host-");
+            let is_own = |id: &str| own(id) || (is_on_guest && id.starts_with("fence-host-"));
             if !location
                 .rsc
                 .as_ref()

@@ -70,7 +70,7 @@ impl Coverage {
         let entries = entries
             .filter(|it| matches!(it.cause, Cause::Syntax | Cause::Command | Cause::Partial));
         let has_passed = entries.clone().any(|it| it.cause == Cause::Partial);
-        if self.found.is_empty() || self.clusters < 2 && !has_passed {
+        if self.found.is_empty() || (self.clusters < 2 && !has_passed) {
             return None;
         }
         let partial: BTreeSet<_> = entries.map(|it| &it.file).collect();

@@ -89,7 +89,7 @@ impl<'f> Candidate<'f> {
         }
         // The damaged input of the scheduler can be the one that shows the failure.
         let is_damaged = self.parsed.is_none() && names::is_scheduler_input(self.path);
-        self.is_backup && !is_damaged && !self.belongs_to_other_cluster(original)
+        (self.is_backup && !is_damaged && !self.belongs_to_other_cluster(original))
             || self.has_same_configuration(original)
     }
 

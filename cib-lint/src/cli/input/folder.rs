@@ -190,7 +190,7 @@ fn is_archive(path: &Path) -> bool {
     let is_zipped = path
         .extension()
         .is_some_and(|it| ZIPPED.iter().any(|zipped| it == *zipped));
-    names::is_archive(path) || !is_zipped && Archive::from_file(path).is_some()
+    names::is_archive(path) || (!is_zipped && Archive::from_file(path).is_some())
 }
 
 /// Returns whether a file that a search has found belongs to a cluster. Repositories have source code that quotes a CIB, and other

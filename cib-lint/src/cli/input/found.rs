@@ -159,15 +159,15 @@ fn is_encoding_error(reason: SourceError) -> bool {
 fn belongs_to_cluster(path: &Path, start: String, reason: SourceError) -> bool {
     let is_damaged = matches!(reason, SourceError::Damaged(_));
     let is_unread = matches!(reason, SourceError::UnreadCompression { .. });
-    if is_unread || is_damaged && start.is_empty() {
+    if is_unread || (is_damaged && start.is_empty()) {
         return names::may_be_configuration(path);
     }
     let start = SourceFile::new("", start);
     let is_cluster_file = || {
         content::contains_configuration(path, start.text())
             || FileKind::of(&start).is_some()
-            || host::kind(&start).is_some_and(|it| !it.is_generic())
-                && host::is_installed(path, &start)
+            || (host::kind(&start).is_some_and(|it| !it.is_generic())
+                && host::is_installed(path, &start))
     };
     (is_damaged || is_encoding_error(reason)) && is_cluster_file()
 }

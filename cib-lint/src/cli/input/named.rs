@@ -101,7 +101,7 @@ fn split_by_nodes(files: Vec<InputFile>) -> Vec<Vec<InputFile>> {
 fn nodes(conf: &CorosyncConf<'_>) -> BTreeSet<String> {
     let names = conf.entries().iter().filter(|entry| {
         entry.key.ends_with("_addr")
-            || entry.key == "name" && conf.section_of(entry).is_some_and(|it| it.name == "node")
+            || (entry.key == "name" && conf.section_of(entry).is_some_and(|it| it.name == "node"))
     });
     let mut names: BTreeSet<_> = names.map(|it| it.value.to_owned()).collect();
     if names.is_empty() {

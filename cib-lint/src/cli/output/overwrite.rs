@@ -80,8 +80,8 @@ fn is_input<'p>(
         _ if path == Path::new("-") => is_standard_input(&file),
         Ok(path) => {
             path == file
-                || is_below(&path)
-                    && (input::is_relevant(report) || input::logs::is_log_file(report))
+                || (is_below(&path)
+                    && (input::is_relevant(report) || input::logs::is_log_file(report)))
         }
         Err(_) => false,
     });
@@ -94,7 +94,7 @@ fn is_input<'p>(
     let is_of_node = input::this_node::may_read(&file) && input::is_relevant(report);
     is_named
         || is_of_node
-        || file.extension().is_some_and(|it| it == "xml") && agents.any(|it| is_below(&it))
+        || (file.extension().is_some_and(|it| it == "xml") && agents.any(|it| is_below(&it)))
 }
 
 #[cfg(unix)]

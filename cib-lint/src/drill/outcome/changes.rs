@@ -199,8 +199,8 @@ impl<'r> Context<'r> {
         };
         let is_lost = matches!(event.event, EventKind::NodeFails | EventKind::NodeStandby)
             || event.reaction == Reaction::Standby
-            || event.lost_remote.is_none()
-                && (!event.fenced_by.is_empty() || event.not_fenced.is_some());
+            || (event.lost_remote.is_none()
+                && (!event.fenced_by.is_empty() || event.not_fenced.is_some()));
         let ran_here = self.ran_on(part, here);
         changes.extend(self.on_nodes(Kind::Stops, only_in(before, after, is_lost)));
         changes.extend(self.on_nodes(Kind::Starts, only_in(after, before, ran_here)));
@@ -219,7 +219,7 @@ impl<'r> Context<'r> {
     ) -> Vec<Change<'r>> {
         let mut nodes = result.restarted_nodes(resource);
         nodes.retain(|node| !part.is_newly_promoted(node));
-        if nodes.is_empty() || !part.service.is_clone && part.before != part.after {
+        if nodes.is_empty() || (!part.service.is_clone && part.before != part.after) {
             return Vec::new();
         }
         let restarts = result.restarts.iter();

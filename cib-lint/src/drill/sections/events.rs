@@ -60,8 +60,8 @@ pub(in crate::drill) fn informative(report: &DrillReport) -> Vec<&PlayedEvent> {
         EventKind::ResourceKeepsFailing | EventKind::StartFailsOnce => {
             let mut results = event.outcomes().iter();
             report.start().is_none()
-                || report.failing_service(event).is_some()
-                    && results.any(|it| !it.known || !harms::of_variant(report, it).is_empty())
+                || (report.failing_service(event).is_some()
+                    && results.any(|it| !it.known || !harms::of_variant(report, it).is_empty()))
         }
     });
     events.collect()

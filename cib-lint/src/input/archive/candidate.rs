@@ -93,7 +93,7 @@ impl<'t> Candidate<'t> {
             content,
             is_from_node: text.is_part
                 || text.role == Role::LiveCib
-                || has_usual_name && is_node_folder,
+                || (has_usual_name && is_node_folder),
             is_from_controller: is_marked(&marks.controller),
         }
     }

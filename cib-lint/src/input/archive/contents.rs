@@ -113,7 +113,7 @@ impl Contents {
             .read_to_end(&mut bytes)?;
         // Other programs use the same names for large binary files, such as `*.res`.
         let is_binary = role == Role::Host && size > limits::HOST_FILE as u64 && bytes.contains(&0);
-        if is_binary || role == Role::Xml && !content::starts_as_cib(&bytes) {
+        if is_binary || (role == Role::Xml && !content::starts_as_cib(&bytes)) {
             return Ok(());
         }
         if !budget.reserve(size.saturating_add((path.len() + size_of::<Member>()) as u64)) {

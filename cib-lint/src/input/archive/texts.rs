@@ -209,7 +209,7 @@ fn has_expected_content(file: &DecodedFile) -> bool {
     let (path, source) = (Path::new(&file.path), &file.source);
     match file.role {
         Role::Host => {
-            host::is_installed(path, source) || file.is_part && host::kind(source).is_some()
+            host::is_installed(path, source) || (file.is_part && host::kind(source).is_some())
         }
         Role::Corosync => FileKind::of(source) == Some(FileKind::Corosync),
         Role::CrmOrPcs => is_cib(source),

@@ -85,7 +85,7 @@ impl Condition {
             return Ok(self.optional);
         }
         if !self.tests_text()
-            || text == STORED_SECRET && self.expectation.one_of.iter().any(|it| it == text)
+            || (text == STORED_SECRET && self.expectation.one_of.iter().any(|it| it == text))
         {
             return Ok(true);
         }
@@ -170,7 +170,7 @@ impl Condition {
                 let is_corosync_number =
                     reading.file != FileId::Cib && value.kind == ValueType::Number;
                 let is_secret = !self.secrets.is_empty()
-                    || !is_corosync_number && has_secret(value.name, &value.text);
+                    || (!is_corosync_number && has_secret(value.name, &value.text));
                 let text = quote_value(if is_secret { "****" } else { &value.text });
                 let text = if value.is_unlimited() {
                     text + " (never)"

@@ -23,7 +23,7 @@ impl RuleSelection<'_> {
         rules.retain(|rule| {
             let is_named = self.select.iter().any(|choice| choice.names_directly(rule));
             let is_wanted = |choices: &[RuleSelector]| choices.is_empty() || covers(choices, rule);
-            let is_ignored = covers(self.ignore, rule) && !is_named || covers(self.never, rule);
+            let is_ignored = (covers(self.ignore, rule) && !is_named) || covers(self.never, rule);
             is_wanted(self.categories) && is_wanted(self.select) && !is_ignored
         });
         // Status rules run only on request: a saved status is stale, and is not part of a change under review.

@@ -170,8 +170,8 @@ fn fit(
             let left = room.saturating_sub(middle + MARGIN);
             let lines = wrap_unbroken(words.split(' '), left);
             fits &= words.is_empty()
-                || left >= display_width(words).min(MIN_LABEL_WIDTH)
-                    && lines.iter().all(|it| display_width(it) <= left);
+                || (left >= display_width(words).min(MIN_LABEL_WIDTH)
+                    && lines.iter().all(|it| display_width(it) <= left));
             (range, lines.join("\n"))
         });
         let labels = labels.collect();

@@ -92,7 +92,7 @@ pub(super) fn settings(table: Entry<'_>) -> Result<Vec<(Setting, Entry<'_>)>, Mi
                     .collect();
                 while let Some((path, entry)) = open.pop() {
                     let is_section = facts::corosync_section(&path).is_some()
-                        || entry.is_table() && !is_condition(entry) && !is_key(&path);
+                        || (entry.is_table() && !is_condition(entry) && !is_key(&path));
                     if is_section {
                         open.extend(
                             entry

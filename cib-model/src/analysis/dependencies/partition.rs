@@ -183,7 +183,7 @@ impl<'v, 'c> Partition<'v, 'c> {
 fn is_on_one_node<'c>(cluster: &Cluster<'c>, side: &Colocated<'_, 'c>) -> bool {
     let top = cluster.outermost(side.resource);
     !is_collective(&top)
-        || side.role == Some(Role::Promoted) && cluster.several_promoted(&top).is_none()
+        || (side.role == Some(Role::Promoted) && cluster.several_promoted(&top).is_none())
 }
 
 /// Returns the root of an element in a disjoint-set forest, and halves the path to it.

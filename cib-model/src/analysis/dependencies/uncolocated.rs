@@ -92,7 +92,7 @@ pub fn uncolocated<'v, 'c>(
         } = missing.partners;
         // A rule on an attribute of the agent is the usual way to place the address of a replica.
         let is_unclear = unclear.contains_key(&top(dependent))
-            || is_promoted && placed_by_rule.contains(&top(dependent));
+            || (is_promoted && placed_by_rule.contains(&top(dependent)));
         !is_unclear
             && !are_pinned_to_same_node(cluster, dependent, provider)
             && known.insert((top(dependent), top(provider)))

@@ -225,7 +225,7 @@ fn unordered_in<'v, 'c>(
             ResourceKind::Address => {
                 let may_listen = dependent.primitive.class() != "ocf";
                 (
-                    binds || may_listen && colocation.is_some() && is_only_user,
+                    binds || (may_listen && colocation.is_some() && is_only_user),
                     binds,
                 )
             }
@@ -270,7 +270,8 @@ fn providers_for<'v, 'c>(
     let neighbours = set.neighbours.iter().map(|it| &partition.sets[*it]);
     // A clone does not use the storage or address of a single service that follows it.
     let shared = neighbours.filter(|neighbour| {
-        neighbour.is_clone || kind == ResourceKind::Address && !neighbour.has(ResourceKind::Service)
+        neighbour.is_clone
+            || (kind == ResourceKind::Address && !neighbour.has(ResourceKind::Service))
     });
     shared
         .flat_map(|it| it.of(kind))

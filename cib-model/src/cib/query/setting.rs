@@ -33,7 +33,7 @@ impl<'c> Setting<'c> {
     pub(crate) fn is_unset(&self) -> bool {
         let value = self.value.as_str();
         value.eq_ignore_ascii_case("#default")
-            || value == "default" && facts::takes_default(self.name)
+            || (value == "default" && facts::takes_default(self.name))
     }
 
     /// Returns whether the real value is unavailable: masked in a report (`****`) or stored by `cibsecret` (`lrm://`).

@@ -111,10 +111,10 @@ impl<'c> Cluster<'c> {
             // A resource that bans exclude everywhere also passes the test with all constraints.
             unplaceable[at] = self.is_excluded_everywhere(primitive, ExcludeBy::All)
                 && (self.is_excluded_everywhere(primitive, ExcludeBy::Bans)
-                    || resource.is_outside_group(self)
+                    || (resource.is_outside_group(self)
                         && !pulled
                             .get_or_insert_with(|| self.pulled_by_colocations())
-                            .contains(&self.outermost(resource).at));
+                            .contains(&self.outermost(resource).at)));
         }
         self.collapse_to_top_level(&unplaceable)
     }

@@ -169,7 +169,7 @@ fn is_portable_regex(expression: &str) -> bool {
     let mut after_backslash = false;
     let mut in_brackets = false;
     for c in expression.chars() {
-        if after_backslash && c.is_alphanumeric() || in_brackets && c == '\\' {
+        if (after_backslash && c.is_alphanumeric()) || (in_brackets && c == '\\') {
             return false;
         }
         match c {

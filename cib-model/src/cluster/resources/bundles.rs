@@ -55,7 +55,7 @@ fn replicas(bundle: &Bundle<'_>) -> Option<Vec<Replica>> {
     let (runtime, _) = runtimes
         .into_iter()
         .find(|(_, element)| element.is_some())?;
-    if bundle.replicas() > MAX_REPLICAS || bundle.primitive.is_some() && !bundle.is_reached() {
+    if bundle.replicas() > MAX_REPLICAS || (bundle.primitive.is_some() && !bundle.is_reached()) {
         return None;
     }
     let network = bundle.network.as_ref();

@@ -139,8 +139,8 @@ impl<'c> Cluster<'c> {
         let top = self.outermost(resource);
         let is_bundled = matches!(top.element, ResourceElement::Bundle(_));
         // The clone of a resource in an excerpt may be elsewhere.
-        if is_bundled && demand != Demand::Promotable
-            || !top.is_clone() && self.parsed.may_lack_resources()
+        if (is_bundled && demand != Demand::Promotable)
+            || (!top.is_clone() && self.parsed.may_lack_resources())
         {
             return None;
         }

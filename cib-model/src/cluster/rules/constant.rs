@@ -303,21 +303,21 @@ impl<'c> AttributeFacts<'c> {
 
 /// Returns whether no number lies between the two bounds.
 fn is_empty_interval(from: f64, until: f64, with_ends: bool) -> bool {
-    from > until || from >= until && !with_ends
+    from > until || (from >= until && !with_ends)
 }
 
 /// Returns whether a value satisfies a lower bound. A non-numeric value is assumed to.
 fn satisfies_lower_bound(value: &str, from: f64, closed: bool) -> bool {
     value
         .parse::<f64>()
-        .map_or(true, |value| value > from || closed && value >= from)
+        .map_or(true, |value| value > from || (closed && value >= from))
 }
 
 /// Returns whether a value satisfies an upper bound. A non-numeric value is assumed to.
 fn satisfies_upper_bound(value: &str, until: f64, closed: bool) -> bool {
     value
         .parse::<f64>()
-        .map_or(true, |value| value < until || closed && value <= until)
+        .map_or(true, |value| value < until || (closed && value <= until))
 }
 
 type ConditionPair<'c> = (&'c Condition<'c>, &'c Condition<'c>);

@@ -59,7 +59,7 @@ impl<'c> Cluster<'c> {
             // A remote or guest node that is no longer configured exists until its connection stops.
             let is_removed =
                 history.node.is_configured == Some(false) && !connected.contains(history.node.name);
-            if is_removed || is_offline && !is_fenced {
+            if is_removed || (is_offline && !is_fenced) {
                 continue;
             }
             let mut replay = history.replay(Some(now.epoch_seconds()));

@@ -48,13 +48,14 @@ impl<'c> Replay<'c> {
         });
         let mut results = on_target.iter().filter(|operation| {
             changes_state(operation)
-                || operation.task() == "monitor" && operation.reported() == Some(exit::NOT_RUNNING)
+                || (operation.task() == "monitor"
+                    && operation.reported() == Some(exit::NOT_RUNNING))
         });
         let target_moved_on = results.any(|result| match migrate_from {
             Some(migrate_from) => result.call() > migrate_from.call(),
             None => {
                 result.is_pending()
-                    || migrate_to.time().is_some() && result.time() > migrate_to.time()
+                    || (migrate_to.time().is_some() && result.time() > migrate_to.time())
             }
         });
         let target_may_run = is_target_online && !target_moved_on;

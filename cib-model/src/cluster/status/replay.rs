@@ -201,7 +201,7 @@ impl<'c> History<'_, 'c> {
         }
         // The restart of a container also stops what runs in it.
         let is_ignored =
-            reaction == OnFail::Ignore || reaction == OnFail::RestartContainer && task == "stop";
+            reaction == OnFail::Ignore || (reaction == OnFail::RestartContainer && task == "stop");
         let failure = Failure { operation, task };
         if is_masked_probe {
             replay.find_stopped();
@@ -286,7 +286,7 @@ impl<'c> History<'_, 'c> {
         let blocks = on_fail.is_some_and(|it| it.as_str() == "block");
         if failed.execution() == execution::NO_AGENT
             || Some(failed.exit_status()) == failed.expected()
-            || blocks && self.last_counted.is_some()
+            || (blocks && self.last_counted.is_some())
         {
             return None;
         }

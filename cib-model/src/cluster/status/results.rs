@@ -152,7 +152,7 @@ impl LrmOperation<'_> {
                 // A probe may find anything, except that an instance has lost its promotion.
                 let is_accepted = self.expected().is_none_or(|expected| {
                     expected == code
-                        || self.is_probe() && (code, expected) != (exit::SUCCESS, exit::PROMOTED)
+                        || (self.is_probe() && (code, expected) != (exit::SUCCESS, exit::PROMOTED))
                 });
                 (!is_accepted).then_some(FailureBan::Nowhere)
             }

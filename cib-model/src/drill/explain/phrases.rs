@@ -150,7 +150,7 @@ impl<'v> ReasonFormatter<'_, 'v> {
             );
         }
         let is_cloned = self.model.clone_of(reason.unit).is_some();
-        let is_asked = unit.id == self.resource || is_cloned && reason.colocations.is_empty();
+        let is_asked = unit.id == self.resource || (is_cloned && reason.colocations.is_empty());
         // All members of a group run on the same node, so stickiness need not name a member.
         let is_alike = is_asked || matches!(reason.cause, Cause::Stickiness);
         let group = unit

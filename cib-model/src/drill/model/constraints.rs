@@ -238,7 +238,7 @@ fn add_colocations<'v, 'c>(
         let is_clone = model.is_clone(*primary);
         // Pacemaker ignores a colocation with an impossible role, unless the primary is a clone: then any instance
         // matches.
-        if lacks_role(model, *dependent, pair.dependent.role) || is_any && !is_clone {
+        if lacks_role(model, *dependent, pair.dependent.role) || (is_any && !is_clone) {
             continue;
         }
         let attribute = colocation.node_attribute.as_ref();

@@ -194,7 +194,7 @@ impl<'v, 'c> RuleEvaluator<'v, 'c> {
         let value = self.cluster.node_attribute(node, name);
         if value.is_none()
             && (self.is_promotion_score(name)
-                || self.transient.is_empty() && self.cluster.is_replication_attribute(name))
+                || (self.transient.is_empty() && self.cluster.is_replication_attribute(name)))
         {
             let reason = format!("a rule asks for `{name}`, which an agent sets while it runs");
             return Err(NotKnown::new(reason));

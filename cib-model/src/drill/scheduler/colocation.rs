@@ -15,7 +15,7 @@ impl Scheduler<'_, '_> {
         self.assign(colocation.primary, None);
         // These colocations are dropped if they leave the dependent without a node.
         let is_dispensable = colocation.dependent_role == Some(Role::Promoted)
-            || colocation.score < Score::ZERO && !colocation.is_mandatory();
+            || (colocation.score < Score::ZERO && !colocation.is_mandatory());
         let before = is_dispensable.then(|| self.scores[unit].clone());
         self.apply_colocation(unit, colocation.primary, colocation);
         if let Some(before) = before.filter(|_| !self.has_allowed_node(&self.scores[unit])) {
@@ -57,7 +57,7 @@ impl Scheduler<'_, '_> {
 
     fn apply_to_scores(&mut self, unit: UnitId, primary: UnitId, colocation: &ModelColocation<'_>) {
         let place = self.nodes[primary];
-        if place.is_none() && colocation.score < Score::ZERO
+        if (place.is_none() && colocation.score < Score::ZERO)
             || !self.roles_apply(primary, colocation)
         {
             return;

@@ -46,7 +46,7 @@ impl<'p> Scheduler<'p, '_> {
                 let score = model.colocations[**at].score;
                 self.has_spare_nodes[parent]
                     || score < Score::ZERO
-                    || side == Side::Dependent && score == Score::INFINITY
+                    || (side == Side::Dependent && score == Score::INFINITY)
             };
             for _ in 0..self.attempts[unit] {
                 for at in model

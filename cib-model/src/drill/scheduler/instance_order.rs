@@ -116,7 +116,7 @@ fn merge_sort<T: Copy>(items: &mut [T], stays_first: &impl Fn(&T, &T) -> bool) {
     merge_sort(&mut right, stays_first);
     let (mut left, mut right) = (&left[..], &right[..]);
     for item in items {
-        let takes_left = right.is_empty() || !left.is_empty() && stays_first(&left[0], &right[0]);
+        let takes_left = right.is_empty() || (!left.is_empty() && stays_first(&left[0], &right[0]));
         let side = if takes_left { &mut left } else { &mut right };
         (*item, *side) = (side[0], &side[1..]);
     }

@@ -129,7 +129,8 @@ impl ClusterState {
         model.top.iter().any(|&top| {
             let is_collective = model.units[top].is_managed && !model.children(top).is_empty();
             let mut leaves = model.leaves(top).iter();
-            !model.starts_disabled && is_collective || leaves.any(|it| self.is_managed(model, *it))
+            (!model.starts_disabled && is_collective)
+                || leaves.any(|it| self.is_managed(model, *it))
         })
     }
 

@@ -27,7 +27,7 @@ pub(super) fn nodes_to_fence(
         };
         let is_cut_off =
             state.running[connection].is_some_and(|it| state.to_fence.contains_key(&it.node));
-        if state.unconfirmed.contains(&at) || is_cut_off && state.is_busy(at) {
+        if state.unconfirmed.contains(&at) || (is_cut_off && state.is_busy(at)) {
             fenced.entry(at).or_insert(FencingCause::ConnectionLost);
         }
     }

@@ -32,8 +32,8 @@ impl Actions<'_, '_> {
             self.model.units[leaf].recovery.multiple_active == MultipleActive::StopUnexpected;
         let has_failed = running.condition.is_failed()
             || running.condition == Condition::Restarting
-            || self.fenced.contains_key(&running.node) && self.nodes[leaf] == Some(running.node)
-            || state.is_duplicated(leaf) && !keeps_one
+            || (self.fenced.contains_key(&running.node) && self.nodes[leaf] == Some(running.node))
+            || (state.is_duplicated(leaf) && !keeps_one)
             || state
                 .migration_target(leaf)
                 .is_some_and(|it| self.nodes[leaf] != Some(it));
@@ -71,7 +71,7 @@ impl Actions<'_, '_> {
                 self.own_restart(leaf) == Some(RestartReason::Failed) || state.is_duplicated(leaf);
             let is_live =
                 self.model.units[leaf].allow_migrate && node.is_some_and(|it| state.is_online(it));
-            self.starts[leaf] && (node != self.nodes[leaf] && !is_live || is_broken)
+            self.starts[leaf] && ((node != self.nodes[leaf] && !is_live) || is_broken)
         };
         let is_newly_promoted = |leaf: UnitId| {
             let role = state.running[leaf]
@@ -154,8 +154,8 @@ impl Actions<'_, '_> {
                                 && !(migrates && *action == OrderAction::Promote)
                                 && (is_new(*candidate) || is_again(*candidate))
                                 && (!is_near_only
-                                    || self.nodes[*candidate] == self.nodes[leaf]
-                                        && !is_demoted(*candidate))
+                                    || (self.nodes[*candidate] == self.nodes[leaf]
+                                        && !is_demoted(*candidate)))
                                 && self.ordering_applies(order, *unit, *candidate, leaf)
                         })
                     });

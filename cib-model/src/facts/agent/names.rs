@@ -120,7 +120,7 @@ impl Agent {
             let both = outline.zip(WordSummary::of(known));
             both.is_some_and(|(name, known)| name.is_far_from(known))
         };
-        if own().all(is_far) && of_cluster().all(|(_, end)| is_far(end))
+        if (own().all(is_far) && of_cluster().all(|(_, end)| is_far(end)))
             || facts::meta_attribute(name).is_some()
             || facts::is_option_of_operations(name)
         {

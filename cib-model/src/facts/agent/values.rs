@@ -61,7 +61,7 @@ impl Agent {
             ParameterValueError::Word => parameter.otherwise.is_none(),
             ParameterValueError::Boolean(_) => false,
         };
-        parameter.refuses || is_checked && self.kind().starts_with("fence_")
+        parameter.refuses || (is_checked && self.kind().starts_with("fence_"))
     }
 
     fn type_error(&self, parameter: &AgentParameter, value: &str) -> Option<ParameterValueError> {
@@ -81,7 +81,7 @@ impl Agent {
                 // The fence-agents library compares values in upper case (`_get_opts_with_invalid_choices`; tested).
                 let is_fence_agent = self.kind().starts_with("fence_");
                 let is = |word: &str| {
-                    word == value || is_fence_agent && word.eq_ignore_ascii_case(value)
+                    word == value || (is_fence_agent && word.eq_ignore_ascii_case(value))
                 };
                 (!words.iter().any(|word| is(word))).then_some(ParameterValueError::Word)
             }

@@ -39,7 +39,7 @@ impl SpecialAttribute {
 pub fn special_attribute(name: &str) -> Option<&'static SpecialAttribute> {
     SPECIAL_ATTRIBUTES
         .iter()
-        .find(|known| name == known.name || known.is_prefix && name.starts_with(known.name))
+        .find(|known| name == known.name || (known.is_prefix && name.starts_with(known.name)))
 }
 
 /// Returns whether an `ocf:pacemaker` agent reports node health.

@@ -128,6 +128,6 @@ fn lists_all_nodes(scope: &Scope, members: &[Member<'_>]) -> bool {
     let hosts = pattern.flat_map(|it| it.as_str().split([' ', ',', ':']));
     let hosts: HashSet<_> = hosts.filter(|it| !it.is_empty()).collect();
     let all_have = |key| members.iter().all(|it| it.get(key).is_some());
-    !names.is_empty() && names == hosts
-        || names.len() > 1 && (all_have("corosync_addresses") || all_have("sbd_devices"))
+    (!names.is_empty() && names == hosts)
+        || (names.len() > 1 && (all_have("corosync_addresses") || all_have("sbd_devices")))
 }

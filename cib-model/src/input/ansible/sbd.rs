@@ -36,7 +36,7 @@ pub(super) fn write(scope: &Scope, nodes: &Nodes<'_>) -> Option<SpannedText> {
         None => {}
     }
     let is_known = scope.is_complete()
-        || scope.get("sbd_options").is_some() && !scope.is_partial("sbd_options");
+        || (scope.get("sbd_options").is_some() && !scope.is_partial("sbd_options"));
     let options = OPTIONS.map(|(name, variable, default)| {
         let default = if is_known { default } else { HIDDEN };
         (

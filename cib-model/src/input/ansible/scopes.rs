@@ -251,7 +251,7 @@ impl Finder<'_> {
             let with_settings = own.hosts.iter().filter(|it| it.settings.is_some()).count();
             own.has_all_hosts = !hosts.is_empty()
                 && children.is_empty()
-                && (with_settings == hosts.len() || with_settings == 0 && name != "all")
+                && (with_settings == hosts.len() || (with_settings == 0 && name != "all"))
                 && hosts.iter().all(|it| !it.key.as_str().contains('['));
             let names = own.hosts.iter().map(|it| it.name.span);
             self.diagnostics.shown.extend(names);

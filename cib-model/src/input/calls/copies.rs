@@ -30,9 +30,9 @@ pub(crate) fn changed_copy(words: &[SpannedText], at: usize, program: Program) -
 pub(crate) fn pushed_copies(words: &[SpannedText]) -> impl Iterator<Item = String> {
     let has = |names| words.iter().any(|it| is_listed(names, base_name(it)));
     let is_push = has("cib-push")
-        || has("cib") && has("commit push")
-        || has("cibadmin") && has("-R --replace")
-        || has("crm_shadow") && has("-C --commit");
+        || (has("cib") && has("commit push"))
+        || (has("cibadmin") && has("-R --replace"))
+        || (has("crm_shadow") && has("-C --commit"));
     let is_push = is_push && !is_printer(base_name(&words[0]));
     words
         .iter()

@@ -27,7 +27,7 @@ pub(crate) fn is_definition(line: &str) -> bool {
     match prompts::parse_prompt(line) {
         Some(PromptInput::Configuring(start)) => {
             let command = &line[start..];
-            LineKind::classify(command) == LineKind::Defining && line.contains("crm(")
+            (LineKind::classify(command) == LineKind::Defining && line.contains("crm("))
                 || is_unambiguous_command(command)
                 || is_container(command)
         }
@@ -73,7 +73,7 @@ fn is_unambiguous_command(line: &str) -> bool {
     match command {
         // `order id Mandatory: a b`
         "colocation" | "order" => {
-            is_score(third) && fourth.is_some() || third == "\\" && line.contains('\\')
+            (is_score(third) && fourth.is_some()) || (third == "\\" && line.contains('\\'))
         }
         // `location id web 100: node1`
         "location" => fourth.is_some_and(|it| is_score(it) || matches!(it, "rule" | "\\")),
@@ -81,18 +81,18 @@ fn is_unambiguous_command(line: &str) -> bool {
         "group" | "clone" | "ms" => matches!(fourth, Some("meta" | "\\")) && !is_sentence(line),
         // `primitive id IPaddr2`, or `primitive id apache params ...`
         "primitive" | "rsc_template" => {
-            is_agent(third) && !is_sentence(id)
+            (is_agent(third) && !is_sentence(id))
                 || fourth.is_some_and(|it| PRIMITIVE_KEYWORDS.contains(&it))
         }
         // `property id: name=value`, or `property name=value`
         "property" | "rsc_defaults" | "op_defaults" => {
             let is_set = id.ends_with(':') || id.starts_with("$id=") || id == "\\";
-            is_set && (third == "\\" || third.contains('=')) || id.contains('=')
+            (is_set && (third == "\\" || third.contains('='))) || id.contains('=')
         }
         // `node 1: node1`
         "node" => {
             id.starts_with("$id=")
-                || id.ends_with(':') && id.starts_with(|c: char| c.is_ascii_digit())
+                || (id.ends_with(':') && id.starts_with(|c: char| c.is_ascii_digit()))
         }
         _ => false,
     }
@@ -130,5 +130,5 @@ fn is_agent(word: &str) -> bool {
     let has_capital = || word.chars().skip(1).any(|c| c.is_ascii_uppercase());
     class.is_some_and(|class| CLASSES.contains(&class))
         || word.starts_with('@')
-        || has_capital() && word.chars().all(|c| c.is_ascii_alphanumeric())
+        || (has_capital() && word.chars().all(|c| c.is_ascii_alphanumeric()))
 }

@@ -123,7 +123,7 @@ impl Reader<'_> {
                         .get(at + 1)
                         .is_none_or(|it| error.span < it.span())
             });
-            self.read_command(command, is_in_prose || is_cut && !text.may_be_truncated);
+            self.read_command(command, is_in_prose || (is_cut && !text.may_be_truncated));
         }
         let errors = if is_in_prose {
             &mut self.draft.ignored
@@ -416,7 +416,7 @@ fn take_open_words(words: &mut Vec<SpannedText>) -> Option<Span> {
     words.retain(|word| {
         let text = word.text();
         at += 1;
-        in_rule = text == "rule" || in_rule && !text.contains('=');
+        in_rule = text == "rule" || (in_rule && !text.contains('='));
         let is_open = at > first_setting
             && !in_rule
             && values::is_open(text)

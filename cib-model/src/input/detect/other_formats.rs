@@ -156,7 +156,7 @@ fn is_diff(text: &str) -> bool {
     let is_old = |line: &str| line.starts_with("--- ");
     text.starts_with("diff --git ")
         || text.starts_with("diff -")
-        || lines.any(is_old) && lines.next().is_some_and(|line| line.starts_with("+++ "))
+        || (lines.any(is_old) && lines.next().is_some_and(|line| line.starts_with("+++ ")))
 }
 
 /// Returns the trimmed lines of a text, except empty lines, comments, prompts and log messages.

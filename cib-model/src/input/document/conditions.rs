@@ -181,7 +181,7 @@ impl Part {
     fn replaces(&self) -> bool {
         let replaces = |words: &[&str]| {
             let has = |list| words.iter().any(|it| is_listed(list, it));
-            has("delete remove") || has(REPLACING) && !has(ADDING)
+            has("delete remove") || (has(REPLACING) && !has(ADDING))
         };
         match self {
             Self::Call(call) => replaces(&call.subcommands()),
@@ -197,7 +197,7 @@ impl Part {
         let words = self.texts().flat_map(str::split_whitespace);
         let names = words.filter_map(|it| it.split('=').next());
         let is_keyword = |word: &str| {
-            word != "erase" && is_listed(REPLACING, word)
+            (word != "erase" && is_listed(REPLACING, word))
                 || is_listed("configure resource stonith node \\", word)
         };
         names.filter(|it| !is_keyword(it)).collect()

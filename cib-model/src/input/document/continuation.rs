@@ -34,7 +34,7 @@ pub(super) fn join_arguments(
     // Guides and mail wrap long commands. If the author used no backslash at all, none is missing.
     let is_wrapped = !own.contains("\\\n")
         && (matches!(kind, BlockKind::Code | BlockKind::Prose)
-            || kind == BlockKind::Plain && program == Program::Crm);
+            || (kind == BlockKind::Plain && program == Program::Crm));
     let mut following = Vec::new();
     while line.end < text.len() && following.is_empty() {
         let next = &text[line.end..line_end(text, line.end)];
@@ -91,20 +91,20 @@ fn is_arguments(line: &str, is_indented: bool, kind: BlockKind) -> bool {
         // `out=$(pcs ...)` and `step="pcs ..."` are assignments that can contain a call.
         let is_open = first.contains("$(")
             || first.contains("=`")
-            || first.contains("=\"") && !line.trim_end().ends_with('\\') && !first.ends_with('"');
+            || (first.contains("=\"") && !line.trim_end().ends_with('\\') && !first.ends_with('"'));
         return is_name
             && (is_ours
-                || is_indented && (is_text || is_lower_case)
-                || is_text && is_lower_case && !is_open);
+                || (is_indented && (is_text || is_lower_case))
+                || (is_text && is_lower_case && !is_open));
     }
     let is_agent = ["ocf:", "stonith:", "systemd:", "lsb:"]
         .iter()
         .any(|it| first.starts_with(it));
     is_agent
-        || matches!(
+        || (matches!(
             first,
             "op" | "meta" | "params" | "operations" | "promotable" | "clone"
-        ) && (line.contains('=') || matches!(second, "" | "\\"))
+        ) && (line.contains('=') || matches!(second, "" | "\\")))
         || matches!(
             first,
             "--group" | "--clone" | "--master" | "--disabled" | "--force"

@@ -44,7 +44,7 @@ pub(super) fn read(mut lines: Vec<SpannedText>, kind: BlockKind, contents: &mut 
             _ => Trust::Mixed,
         };
         let may_be_wrapped =
-            kind == BlockKind::Plain || kind == BlockKind::Code && paste::fits_terminal(&lines);
+            kind == BlockKind::Plain || (kind == BlockKind::Code && paste::fits_terminal(&lines));
         contents.parts.push(Part::Crm(CrmText {
             lines,
             trust,
@@ -54,8 +54,8 @@ pub(super) fn read(mut lines: Vec<SpannedText>, kind: BlockKind, contents: &mut 
     } else if kind != BlockKind::Prose && is_xml(first) {
         contents.xml.push(paste::join_lines(&lines).trimmed());
     } else if texts().any(pcs::is_output_line)
-        || kind != BlockKind::Prose
-            && (first == "Resources:" && !contents.is_structured || pcs::is_level(first, second))
+        || (kind != BlockKind::Prose
+            && ((first == "Resources:" && !contents.is_structured) || pcs::is_level(first, second)))
     {
         contents.parts.push(Part::PcsOutput(lines));
     }
@@ -80,7 +80,8 @@ fn is_xml(line: &str) -> bool {
                 | "constraints"
                 | "crm_config"
                 | "fencing-topology"
-        ) || line.contains(" id=")
-            && (tag.starts_with("rsc_") || ["primitive", "group", "clone", "master"].contains(&tag))
+        ) || (line.contains(" id=")
+            && (tag.starts_with("rsc_")
+                || ["primitive", "group", "clone", "master"].contains(&tag)))
     })
 }

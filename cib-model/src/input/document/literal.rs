@@ -26,8 +26,8 @@ pub(super) fn restructured_text_blocks(text: &SpannedText) -> Vec<Block> {
         while let Some((next, _)) = lines.next_if(|(_, next)| {
             let is_option = least.is_none() && next.trim_start().starts_with(':');
             next.trim().is_empty()
-                || indent(next) > indent(line)
-                    && (is_option || indent(next) >= *least.get_or_insert(indent(next)))
+                || (indent(next) > indent(line)
+                    && (is_option || indent(next) >= *least.get_or_insert(indent(next))))
         }) {
             end = next.end;
         }
@@ -49,7 +49,7 @@ pub(super) fn asciidoc_blocks(text: &SpannedText) -> Vec<Block> {
         previous = line;
         let delimiter = match line {
             _ if line.starts_with("```") => "```",
-            _ if is_rule(b'.') || is_rule(b'/') || is_rule(b'-') && !is_heading => line,
+            _ if is_rule(b'.') || is_rule(b'/') || (is_rule(b'-') && !is_heading) => line,
             _ => continue,
         };
         // Old versions of AsciiDoc accept a closing line of another length.

@@ -23,7 +23,7 @@ pub(in crate::input) fn contents(source: &SourceFile) -> Option<Vec<Contents>> {
             && ["</", "/>", "<cib"].iter().any(|it| text.contains(it))
     };
     let is_host_file = || !format.is_guide() && HostFileKind::of(source).is_some();
-    if other == Some(OtherFormat::Diff) || is_host_file() || format == Format::Plain && is_xml() {
+    if other == Some(OtherFormat::Diff) || is_host_file() || (format == Format::Plain && is_xml()) {
         return None;
     }
     let variants = split(source, format);
@@ -60,12 +60,14 @@ pub(in crate::input) fn contents(source: &SourceFile) -> Option<Vec<Contents>> {
                 .role_variables
                 .iter()
                 .any(ansible::configures_cluster)
-            || has_files
+            || (has_files
                 && !has_cib
-                && (is_template || contents.is_structured || contents.is_guide && !is_corosync_conf)
-            || format == Format::Script && contents.has_calls
-            || format == Format::Yaml && !contents.call_texts.is_empty()
-            || has_errors && contents.is_structured && !has_cib
+                && (is_template
+                    || contents.is_structured
+                    || (contents.is_guide && !is_corosync_conf)))
+            || (format == Format::Script && contents.has_calls)
+            || (format == Format::Yaml && !contents.call_texts.is_empty())
+            || (has_errors && contents.is_structured && !has_cib)
     };
     (other == Some(OtherFormat::PcsCommands) || variants.iter().any(is_readable))
         .then_some(variants)

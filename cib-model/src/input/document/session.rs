@@ -45,8 +45,8 @@ pub(super) fn is_call(line: &str) -> bool {
         .next()
         .unwrap_or_default()
         .trim_start_matches(['*', '`']);
-    Program::from_name(first).is_some() && (line.contains('=') || !is_sentence(line))
-        || matches!(first, "cat" | "tee") && line.contains("<<")
+    (Program::from_name(first).is_some() && (line.contains('=') || !is_sentence(line)))
+        || (matches!(first, "cat" | "tee") && line.contains("<<"))
 }
 
 /// Returns whether `#` is a root prompt in a block. It starts a comment if most calls have no `#`, or if the block is a
@@ -104,5 +104,5 @@ pub(super) fn may_be_shell(line: &str, kind: BlockKind, order: &CallOrder) -> bo
         || calls::is_listed(KEYWORDS, first)
         || line.split([' ', ';']).any(|it| order.has_function(it))
         // These also start the lines of wrapped sentences.
-        || matches!(first, "then" | "do") && (first == line || matches!(kind, BlockKind::Code | BlockKind::Data))
+        || (matches!(first, "then" | "do") && (first == line || matches!(kind, BlockKind::Code | BlockKind::Data)))
 }

@@ -58,7 +58,7 @@ pub(crate) fn is_open(word: &str) -> bool {
     let name = word.split('=').next().unwrap_or_default();
     is_unknown(name)
         || ["$@", "$*", "...", "…"].iter().any(|it| name.contains(it))
-        || name.starts_with('[') && name.len() > 1
+        || (name.starts_with('[') && name.len() > 1)
 }
 
 /// Returns whether an agent is a placeholder that matters. Services have no parameters, so their names do not.

@@ -9,7 +9,7 @@ const ESCAPE: char = '\u{1b}';
 /// Returns a line as a terminal displays it: without colors, window titles and backspaced characters.
 pub(super) fn strip_controls(line: &SpannedText) -> SpannedText {
     let text = line.text();
-    let is_plain = |c: char| c == '\t' || !c.is_control() && c != '\u{feff}';
+    let is_plain = |c: char| c == '\t' || (!c.is_control() && c != '\u{feff}');
     if text.chars().all(is_plain) && !text.contains(['[', '^']) {
         return line.clone();
     }
@@ -21,7 +21,9 @@ pub(super) fn strip_controls(line: &SpannedText) -> SpannedText {
         let end = at + c.len_utf8();
         let skipped = match c {
             ESCAPE => escape_length(&text[at..]),
-            '^' if text[at..] == *"^M" || has_carets && text[at..].starts_with("^M") => "^M".len(),
+            '^' if text[at..] == *"^M" || (has_carets && text[at..].starts_with("^M")) => {
+                "^M".len()
+            }
             '^' | '[' | '(' => garbled_escape_length(&text[at..]).unwrap_or_default(),
             // At the right edge of the terminal, a shell writes a space and a carriage return to wrap the line.
             ' ' if text[end..].starts_with('\r') => " \r".len(),

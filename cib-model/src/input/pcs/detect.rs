@@ -10,13 +10,13 @@ pub(super) fn is_config_output<'t>(mut lines: impl Iterator<Item = &'t str>) -> 
         return false;
     };
     let is_parent = PARENT_LABELS.iter().any(|start| first.starts_with(start));
-    is_heading(first) || is_resource(first) || is_parent && lines.any(is_resource)
+    is_heading(first) || is_resource(first) || (is_parent && lines.any(is_resource))
 }
 
 /// Returns whether a line in mixed text is a heading or resource line of `pcs config`.
 pub(crate) fn is_output_line(line: &str) -> bool {
     let line = line.trim_matches(is_blank);
-    is_heading(line) && line != "Resources:" || is_resource(line)
+    (is_heading(line) && line != "Resources:") || is_resource(line)
 }
 
 /// Returns whether two lines start the output of `pcs stonith level`.

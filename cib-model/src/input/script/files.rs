@@ -57,7 +57,7 @@ impl Files {
                 .as_ref()
                 .is_some_and(|it| it.text() == file.text())
         };
-        if is_edited(to) || self.is_current(from) && !is_edited(from) {
+        if is_edited(to) || (self.is_current(from) && !is_edited(from)) {
             return self.save(to);
         }
         self.overwrite(to)

@@ -62,7 +62,7 @@ impl Run<'_> {
                 "remove the command, or name another node",
             );
         }
-        let leaves = command.node.is_none() || command.is_forced && !command.is_ban && !is_there;
+        let leaves = command.node.is_none() || (command.is_forced && !command.is_ban && !is_there);
         if leaves && places.is_none() {
             return refuse(
                 span,

@@ -117,7 +117,7 @@ impl Jumps {
             _ => return None,
         };
         let failed = previous.filter(|it| it.separator == Separator::Or);
-        let is_error = command.has_error_status() || failed.is_some() && argument == Some("$?");
+        let is_error = command.has_error_status() || (failed.is_some() && argument == Some("$?"));
         let is_fatal = is_error && is_conditional && self.scopes[target].is_error_fatal;
         let is_unexpected = failed.is_some_and(Command::is_step) && argument != Some("0");
         (!is_fatal && !is_unexpected).then_some(target)

@@ -140,7 +140,7 @@ impl Nesting {
         for (at, word) in words.iter().enumerate() {
             let next = words.get(at + 1).map_or("", SpannedText::text);
             let is_function =
-                matches!(next, "()" | "(){") || at > 0 && words[at - 1].text() == "function";
+                matches!(next, "()" | "(){") || (at > 0 && words[at - 1].text() == "function");
             let start = word.span().start();
             match word.text() {
                 "for" | "select" => {
@@ -184,7 +184,7 @@ impl Nesting {
                 "then" | "else" | "elif" => self.start_branch(start),
                 "!" | "function" | "()" => {}
                 text if is_function
-                    || text.ends_with("()") && !text.contains('=')
+                    || (text.ends_with("()") && !text.contains('='))
                     || text.ends_with("(){") =>
                 {
                     let name = word.slice(0..text.trim_end_matches(['(', ')', '{']).len());

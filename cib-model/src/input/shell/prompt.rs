@@ -25,12 +25,12 @@ pub(in crate::input) fn length(line: &str) -> Option<usize> {
         .iter()
         .any(|it| typed.trim_start().starts_with(it));
     let is_prompt = if before.is_empty() {
-        sign == '$' && (is_apart || calls_tool) || sign == '%' && calls_tool
+        (sign == '$' && (is_apart || calls_tool)) || (sign == '%' && calls_tool)
     } else if before.contains(' ') {
         before.starts_with(['[', '(']) && before.ends_with([']', '~']) && (is_apart || calls_tool)
     } else {
         let is_host = before.contains('@') || before.contains(":~") || before.ends_with(']');
-        is_host && is_apart || calls_tool
+        (is_host && is_apart) || calls_tool
     };
     is_prompt.then_some(line.len() - typed.len())
 }

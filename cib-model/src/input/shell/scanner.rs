@@ -446,9 +446,9 @@ fn is_broken_continuation(text: &str) -> bool {
 fn is_redirection(text: &str) -> bool {
     let operator = text.strip_prefix(|c: char| c.is_ascii_digit() || c == '&');
     operator.is_some_and(|it| it.starts_with('>'))
-        || text.starts_with(['<', '>'])
+        || (text.starts_with(['<', '>'])
             && values::placeholder_length(text).is_none()
-            && quoting::angle_placeholder_length(text).is_none()
+            && quoting::angle_placeholder_length(text).is_none())
 }
 
 fn is_set_bracket(text: &str, command: &Command, open_sets: usize) -> bool {

@@ -31,7 +31,7 @@ pub(in crate::input) fn find_mentions(
         let is_alias = ["pcs", "crm", "cibadmin", "}}"]
             .iter()
             .any(|it| name.contains(it))
-            || name.len() > 1 && name.starts_with('$');
+            || (name.len() > 1 && name.starts_with('$'));
         if !is_alias || word.start < done {
             continue;
         }
@@ -90,14 +90,14 @@ fn reason(before: &str, arguments: &str, effect: Effect, is_guide: bool) -> Opti
     let is_permission = before.contains("Cmnd_Alias") || before.contains("NOPASSWD:");
     let is_example = is_quoted || is_printed || is_sentence(preceding);
     let is_call = has_values
-        || arguments.split_whitespace().nth(2).is_some()
+        || (arguments.split_whitespace().nth(2).is_some()
             && !is_sentence(arguments)
-            && (is_quoted || !is_printed && !is_sentence(preceding));
+            && (is_quoted || (!is_printed && !is_sentence(preceding))));
     let is_description = ["name:", "msg:"]
         .iter()
         .any(|it| before.trim_start_matches([' ', '-']).starts_with(it));
     let reason = match effect {
-        _ if !is_call || is_permission || is_description && !before.contains("lookup(") => {
+        _ if !is_call || is_permission || (is_description && !before.contains("lookup(")) => {
             return None;
         }
         Effect::Changes => Reason::Form,

@@ -74,7 +74,7 @@ fn read_ascii_quoted(reader: &mut Reader<'_>, quote: char) -> Option<()> {
             && !value.trim_end().ends_with('=')
             && continues_tag(after)
     } else {
-        is_apart || continues_tag(after) && !value.trim_end().ends_with('=')
+        is_apart || (continues_tag(after) && !value.trim_end().ends_with('='))
     };
     if is_complete_value {
         escape(reader.text, open.end..open.end + length, &mut reader.found);

@@ -74,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
             let Some(most) = found.map(|(most, _)| most).or(default) else {
                 continue;
             };
-            if number <= most || most == 0 || name.starts_with("promoted") && !is_promotable {
+            if number <= most || most == 0 || (name.starts_with("promoted") && !is_promotable) {
                 continue;
             }
             let message = format!(

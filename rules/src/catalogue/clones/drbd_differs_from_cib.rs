@@ -111,7 +111,7 @@ fn hosts<'c>(
         let extends = node
             .strip_prefix(host)
             .is_some_and(|rest| !rest.starts_with(|c: char| c.is_ascii_digit()));
-        is_same_host(host, node) || extends && !bans
+        is_same_host(host, node) || (extends && !bans)
     };
     // A cluster can have more nodes than DRBD has hosts, and the other way round. Only both together are a mismatch.
     let host = hosts

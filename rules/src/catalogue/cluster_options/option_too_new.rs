@@ -125,7 +125,7 @@ fn is_in_effect(cluster: &Cluster<'_>, option: &ClusterOption, value: &str) -> b
     let read = |text| option.read(text, cluster.version);
     let current = cluster.option(option.name).map(|set| set.value.as_str());
     let current = current.or(option.default_in(cluster.version));
-    current == Some(value) || read(value).is_some() && read(value) == current.and_then(read)
+    current == Some(value) || (read(value).is_some() && read(value) == current.and_then(read))
 }
 
 /// Returns whether a cluster may support an option although its release is too old: Pacemaker wrote the option itself,

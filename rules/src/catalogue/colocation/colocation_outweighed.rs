@@ -137,7 +137,7 @@ fn follower_stickiness<'c>(cluster: &Cluster<'c>, of: &ClusterResource<'c>) -> O
     let has = |kind| cluster.first_of_kind(of, kind).is_some();
     if of.is_clone()
         || has(ResourceKind::Service)
-        || !has(ResourceKind::Address) && !has(ResourceKind::Mount)
+        || (!has(ResourceKind::Address) && !has(ResourceKind::Mount))
     {
         return None;
     }

@@ -96,8 +96,8 @@ fn finding(
     let (one, with) = (&colocation.rsc_role, &colocation.with_rsc_role);
     let score = colocation.score.as_ref().and_then(|score| score.get().ok());
     let kills = score.is_some_and(Score::is_ban)
-        && (is(one, Role::Promoted) && is(with, Role::Unpromoted)
-            || is(one, Role::Unpromoted) && is(with, Role::Promoted));
+        && ((is(one, Role::Promoted) && is(with, Role::Unpromoted))
+            || (is(one, Role::Unpromoted) && is(with, Role::Promoted)));
     let then = if kills {
         "the scheduler crashes"
     } else if name == other {

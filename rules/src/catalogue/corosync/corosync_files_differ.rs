@@ -98,7 +98,7 @@ fn shared_settings<'a, 'c>(conf: &'a ConfFile<'c>) -> BTreeMap<(String, usize), 
         let top = section.path.split('.').next().unwrap_or_default();
         // These settings are specific to one node.
         let is_own = matches!(entry.key, "bindnetaddr" | "ringnumber")
-            || top == "totem" && entry.key == "nodeid";
+            || (top == "totem" && entry.key == "nodeid");
         if !SHARED_SECTIONS.contains(&top) || is_own {
             continue;
         }

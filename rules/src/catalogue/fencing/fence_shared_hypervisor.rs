@@ -93,7 +93,7 @@ fn check(cx: &mut Context<'_>) {
     }
     hosts.retain(|host| !host.dependents.is_empty());
     let dependents: usize = hosts.iter().map(|host| host.dependents.len()).sum();
-    let is_alone = has_one_vote(cx) || cluster.nodes().is_none() && dependents < 2;
+    let is_alone = has_one_vote(cx) || (cluster.nodes().is_none() && dependents < 2);
     if hosts.is_empty() || is_alone || cx.malformed_lists().next().is_some() {
         return;
     }

@@ -108,5 +108,5 @@ fn must_run_once(primitive: &ResolvedPrimitive<'_>, is_own_setting: bool) -> boo
     let is_cloned = primitive
         .container
         .is_some_and(|it| !matches!(it, Resource::Group(_)));
-    !is_cloned && (SINGLE_INSTANCE.contains(&agent) || is_service && !is_own_setting)
+    !is_cloned && (SINGLE_INSTANCE.contains(&agent) || (is_service && !is_own_setting))
 }

@@ -84,7 +84,7 @@ fn severity_and_who_gets_access(
     is_used: bool,
 ) -> (Severity, &'static str) {
     let listens = conf.flag("listen_tcp") == Some(true);
-    if is_used || listens && !listens_on_loopback_only(conf) {
+    if is_used || (listens && !listens_on_loopback_only(conf)) {
         (Severity::Error, "anyone who reaches the port")
     } else if listens {
         (Severity::Warning, "every user of this host")

@@ -76,7 +76,7 @@ fn check(cx: &mut Context<'_>) {
         let is_one_of_many = |device: &StepDevice<'_, '_>| {
             tried.replace(tried.get() + 1) > MAX_DEVICE_CHECKS
                 && (device.connection == Connection::Refused
-                    || device.stops_nothing() && !device.is_heuristic())
+                    || (device.stops_nothing() && !device.is_heuristic()))
         };
         let Some(fencing) = &cluster.unfenceable_unless(node, cx.companions, is_one_of_many) else {
             continue;

@@ -73,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
         // DLM does not start without fencing even on a single node, unless a parameter allows it.
         let is_safe = alone
             && (kind != SharedStorage::LockManager || starts_without_fencing(cluster, primitive));
-        if is_safe || has_dlm && kind == SharedStorage::FileSystem {
+        if is_safe || (has_dlm && kind == SharedStorage::FileSystem) {
             continue;
         }
         let id = quote_value(primitive.id());

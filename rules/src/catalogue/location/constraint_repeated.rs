@@ -112,7 +112,7 @@ fn finding(
     let (one, other) = (one?.get().ok()?, other?.get().ok()?);
     let sum = one.plus(other);
     // INFINITY and -INFINITY contradict each other: another rule reports them.
-    if one == Score::INFINITY && other.is_ban() || one.is_ban() && other == Score::INFINITY {
+    if (one == Score::INFINITY && other.is_ban()) || (one.is_ban() && other == Score::INFINITY) {
         return None;
     }
     let then = if sum == one {

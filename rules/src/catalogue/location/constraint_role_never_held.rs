@@ -99,7 +99,7 @@ fn check_ticket(cx: &mut Context<'_>, ticket: &Ticket<'_>) {
     let policy = ticket.loss_policy.as_ref();
     let is = |word| policy.is_some_and(|policy| policy.as_str().eq_ignore_ascii_case(word));
     // Without fencing, Pacemaker only stops the resource, and another rule reports that.
-    if is("stop") || is("fence") && cx.cluster.fencing_enabled() == Some(false) {
+    if is("stop") || (is("fence") && cx.cluster.fencing_enabled() == Some(false)) {
         return;
     }
     let alone = ticket.rsc.as_ref().zip(ticket.rsc_role.as_ref());

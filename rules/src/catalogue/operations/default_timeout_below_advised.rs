@@ -176,7 +176,7 @@ fn actions_needing_more_time(
     for (action, happens) in actions {
         let mut written = operations.iter().filter(|it| it.action() == action);
         let says = |operation| cluster.operation_value(operation, "timeout").is_some();
-        if !happens || written.clone().next().is_some() && written.all(|it| says(it)) {
+        if !happens || (written.clone().next().is_some() && written.all(|it| says(it))) {
             continue;
         }
         let advised = agent.advised_timeout(action, None, None);

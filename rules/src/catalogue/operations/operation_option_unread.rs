@@ -127,7 +127,7 @@ fn check_agent_parameter(
     // If the agent is unknown, report only `_` written for `-`: any other name may be a real parameter.
     let is_hyphen = word.replace('_', "-") == meant;
     let mut readings = users.map(|(primitive, _)| primitive.reads(word));
-    if !readings.all(|reads| reads == Some(false) || is_hyphen && reads.is_none()) {
+    if !readings.all(|reads| reads == Some(false) || (is_hyphen && reads.is_none())) {
         return None;
     }
     let message = format!(

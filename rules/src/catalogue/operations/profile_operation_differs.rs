@@ -132,7 +132,7 @@ fn should_skip(operation: &Operation<'_>, field: Option<OperationField>) -> bool
         .as_ref()
         .is_some_and(|name| name.as_str() == "monitor");
     let said_elsewhere = field.is_some() && !operation.meta_attributes.is_empty();
-    is_monitor && is_probe || said_elsewhere
+    (is_monitor && is_probe) || said_elsewhere
 }
 
 /// Returns the effective timeout or interval of an operation, and the span to report it at.

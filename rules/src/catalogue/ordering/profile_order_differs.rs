@@ -156,6 +156,6 @@ fn is_optional_stop(order: &Order<'_>) -> bool {
         .is_some_and(|score| score.as_str() == "0");
     is_start
         && is(&order.then_action, "stop")
-        && (is(&order.kind, "Optional") || order.kind.is_none() && zero)
+        && (is(&order.kind, "Optional") || (order.kind.is_none() && zero))
         && symmetrical == Some(Ok(false))
 }

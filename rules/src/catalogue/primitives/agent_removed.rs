@@ -75,7 +75,7 @@ fn finding(upgrade: Upgrade, primitive: &ResolvedPrimitive<'_>) -> Option<Findin
     let former = facts::former_agent(&name);
     let gone = |platform: &&Platform| {
         former.is_some_and(|it| it.is_gone_from(platform))
-            || primitive.is_of_cluster_glue() && !platform.runs_cluster_glue
+            || (primitive.is_of_cluster_glue() && !platform.runs_cluster_glue)
     };
     let reaches = |release: Option<Version>| release.filter(|it| upgrade.reaches(*it));
     let removed = reaches(former.and_then(|it| it.removed));

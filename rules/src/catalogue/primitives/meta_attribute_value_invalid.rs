@@ -223,7 +223,7 @@ fn check_keyword(
 ) -> Option<InvalidValue> {
     // Another rule covers `requires`.
     let otherwise = known.otherwise(meta.kind)?;
-    let is = |name: &str| name == value || known.any_case && name.eq_ignore_ascii_case(value);
+    let is = |name: &str| name == value || (known.any_case && name.eq_ignore_ascii_case(value));
     let all = known.values.iter();
     let known_since = all
         .clone()

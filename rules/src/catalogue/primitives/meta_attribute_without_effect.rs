@@ -287,8 +287,8 @@ fn check_resource_kind<'c>(
     let container = resource.and_then(|resource| cluster.container_of(resource));
     let is_bundled = meta.kind == MetaKind::Bundle || container.is_some_and(is_bundle);
     // A bundle clones its primitive, and that clone inherits the bundle's meta-attributes.
-    if is_bundled && known.kinds.contains(&MetaKind::Clone)
-        || known.kinds == [MetaKind::FenceDevice] && is_fence_device(cluster, meta)
+    if (is_bundled && known.kinds.contains(&MetaKind::Clone))
+        || (known.kinds == [MetaKind::FenceDevice] && is_fence_device(cluster, meta))
     {
         return None;
     }

@@ -97,7 +97,7 @@ fn check_setting(
         };
         let owner = parent.filter(|it| cluster.own_meta_of(it, name).is_some());
         // With `target-role=Stopped` as the default, every resource is started explicitly.
-        if owner.is_none() && name == "target-role"
+        if (owner.is_none() && name == "target-role")
             || !reported.insert(std::ptr::from_ref(inner.pair))
         {
             continue;

@@ -119,7 +119,7 @@ fn check(cx: &mut Context<'_>) {
         let name = given.setting.name;
         let is_shared = given.to.len() > 1;
         if name.is_empty()
-            || is_shared && !given.to.iter().all(|to| is_unknown_parameter(to, name))
+            || (is_shared && !given.to.iter().all(|to| is_unknown_parameter(to, name)))
             || cx.is_parameter_in_rules(name)
         {
             continue;

@@ -51,7 +51,7 @@ fn check(cx: &mut Context<'_>) {
     let Some((first, others)) = pretending.split_first() else {
         return;
     };
-    if pretending.len() > real || others.is_empty() && is_used_for_election(cx.cluster, first) {
+    if pretending.len() > real || (others.is_empty() && is_used_for_election(cx.cluster, first)) {
         return;
     }
     let (id, agent) = (quote_value(first.id()), quote_value(&first.agent_name()));

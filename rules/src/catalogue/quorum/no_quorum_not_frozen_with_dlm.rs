@@ -78,7 +78,8 @@ fn check(cx: &mut Context<'_>) {
         .no_quorum_policy_at(cx.now)
         .is_some_and(|(policy, _)| policy == NoQuorumPolicy::Stop);
     // Other policies are reported by another rule, or may be right.
-    if policy.is_some() && !stops || cluster.has_invalid_or_misspelled_option("no-quorum-policy") {
+    if (policy.is_some() && !stops) || cluster.has_invalid_or_misspelled_option("no-quorum-policy")
+    {
         return;
     }
     // Without fencing, no node is fenced and DLM does not start. Another rule reports that.

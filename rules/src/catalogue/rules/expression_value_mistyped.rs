@@ -80,7 +80,7 @@ fn type_mismatch(expression: &Expression<'_>, text: &str) -> Option<(&'static st
     let operation = expression.operation.as_ref()?.as_str();
     let kind = expression.kind.as_ref().map(Attr::as_str);
     let ordered = matches!(operation, "lt" | "lte" | "gt" | "gte");
-    if text.is_empty() || !ordered && (kind.is_none() || !matches!(operation, "eq" | "ne")) {
+    if text.is_empty() || (!ordered && (kind.is_none() || !matches!(operation, "eq" | "ne"))) {
         return None;
     }
     let digits = text.trim_ascii_start();

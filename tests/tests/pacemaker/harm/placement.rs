@@ -125,7 +125,7 @@ fn ineffective_constraints_do_not_change_placement() {
     ];
     for (rule, effective) in rules {
         for (title, text) in bad_examples(rule) {
-            let has_effect = *rule == "location-node-unknown" && except.contains(&title)
+            let has_effect = (*rule == "location-node-unknown" && except.contains(&title))
                 || title.starts_with("What is between");
             if !has_effect {
                 assert_eq!(

@@ -60,7 +60,7 @@ fn our_failures(cib: &str, compares_bans: bool) -> Failures {
             || failures.iter().any(|it| {
                 let is_standby = it.reaction == Some(OnFail::Standby) && !it.is_expired;
                 it.ban == FailureBan::Everywhere
-                    || it.node == *node && (it.ban == FailureBan::Node || is_standby)
+                    || (it.node == *node && (it.ban == FailureBan::Node || is_standby))
             })
     });
     Failures {

@@ -21,7 +21,7 @@ const NODE_MARKERS: [&str; 2] = ["RUNNING", "STOPPED"];
 pub(super) fn is_unpacked(folder: &Path) -> bool {
     contains_any(folder, &ARCHIVE_MARKERS)
         || contains_any(folder, &NODE_MARKERS)
-        || contains_any(folder, &REPORT_MARKERS) && has_node_folders(folder)
+        || (contains_any(folder, &REPORT_MARKERS) && has_node_folders(folder))
 }
 
 /// Returns whether a folder contains per-node folders. The user may have copied them next to a configuration.

@@ -39,7 +39,7 @@ impl<'c> SettingsIndex<'c> {
         let all = exact.into_iter().chain(patterns).flatten();
         let covering = all.filter(|(_, allow)| {
             allow.covers(rule, subject)
-                || allow.rule.covers(rule) && allow.subject.as_str() == &*subject.id
+                || (allow.rule.covers(rule) && allow.subject.as_str() == &*subject.id)
         });
         covering.map(|(at, _)| *at).collect()
     }

@@ -66,7 +66,7 @@ impl<'c> Cluster<'c> {
         let targets = device.known_targets();
         // For a target without levels, the device is used alone.
         let alone = targets.is_empty() || !targets.iter().all(has_levels);
-        if own.any(|other| other != together) || together && alone {
+        if own.any(|other| other != together) || (together && alone) {
             return None;
         }
         self.requested_action(Some(device), together)

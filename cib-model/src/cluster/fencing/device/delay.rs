@@ -49,7 +49,7 @@ pub fn base_delay_is_read(text: &str, version: Version) -> bool {
 
 /// Returns whether the fencer parses a `pcmk_delay_base` as a single delay rather than a map.
 pub(in crate::cluster::fencing) fn is_single_delay(text: &str, version: Version) -> bool {
-    !base_delay_may_be_map(version) || version >= EXACT_NAMES_SINCE && !text.contains(':')
+    !base_delay_may_be_map(version) || (version >= EXACT_NAMES_SINCE && !text.contains(':'))
 }
 
 /// Returns the delay for nodes that a map does not list: its first entry, if that is a plain duration.

@@ -130,7 +130,7 @@ fn parameters<'c>(
         let Some(value) = value_on(cluster, alternatives, node)? else {
             continue;
         };
-        let is_plain = |it: char| it == ' ' || it.is_ascii_graphic() && !matches!(it, '\'' | '>');
+        let is_plain = |it: char| it == ' ' || (it.is_ascii_graphic() && !matches!(it, '\'' | '>'));
         if is_masked(value) || value == "#default" || !value.chars().all(is_plain) {
             return None;
         }

@@ -337,7 +337,7 @@ impl<'r, 'v, 'c> Reader<'r, 'v, 'c> {
         {
             let awaits_fencing = model.units[unit].recovery.requires == Requirement::Fencing;
             if awaits_fencing
-                || self.state.is_online(first.node) && self.state.is_online(running.node)
+                || (self.state.is_online(first.node) && self.state.is_online(running.node))
             {
                 self.add_duplicate(unit, running);
                 return;
@@ -387,7 +387,7 @@ impl<'r, 'v, 'c> Reader<'r, 'v, 'c> {
         };
         let target = self.model.node_index(name).filter(|node| {
             self.state.is_online(*node)
-                || !self.state.is_lost(*node) && self.state.to_fence.contains_key(node)
+                || (!self.state.is_lost(*node) && self.state.to_fence.contains_key(node))
         });
         let on_target = self
             .histories

@@ -193,7 +193,7 @@ fn take_top_level(store: &mut Store, id: &SpannedText, parent: &str) -> Outcome<
             "take the resource out of its parent first",
         );
     }
-    let fits = tag == "primitive" || tag == "group" && matches!(parent, "clone" | "master");
+    let fits = tag == "primitive" || (tag == "group" && matches!(parent, "clone" | "master"));
     let taken = fits.then(|| store.take_top_level(id.text())).flatten();
     taken.map_or_else(|| missing("primitive", id), Ok)
 }

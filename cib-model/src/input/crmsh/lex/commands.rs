@@ -107,7 +107,7 @@ impl LineJoiner<'_> {
                     ..
                 }
             );
-            if !(line.is_prompted || is_open && line.is_joined) {
+            if !(line.is_prompted || (is_open && line.is_joined)) {
                 self.end_command();
                 self.last = PreviousLine::Nothing;
             }
@@ -157,12 +157,12 @@ impl LineJoiner<'_> {
         let is_member = open.text().starts_with("bundle") && is_indented;
         let goes_on = is_quoted
             || is_member
-            || is_xml && text.starts_with('<')
+            || (is_xml && text.starts_with('<'))
             || LineKind::classify(text) == LineKind::Continuing;
         // crm and users break lines before keywords, but mail programs break them anywhere.
         let is_wrapped = is_long && !is_indented && begins_with_pair(text);
         let is_lost = !self.has_backslashes || self.is_crm_output || is_wrapped;
-        let is_joined = is_quoted || goes_on && is_lost;
+        let is_joined = is_quoted || (goes_on && is_lost);
         if is_joined {
             self.repairs.note(Repair::Joined, line.text.span());
             // Replace the line break with a space.
@@ -223,7 +223,7 @@ impl LineJoiner<'_> {
                     || is_input
                     || is_like_definition)
         });
-        if suggestion.is_some() || is_input && has_crm_syntax(text) {
+        if suggestion.is_some() || (is_input && has_crm_syntax(text)) {
             self.commands.unread.push(SyntaxError {
                 message: format!("crm has no command {}", quote_value(word)),
                 help: suggestion.map_or_else(

@@ -79,7 +79,7 @@ fn starts_new_line(line: &str, has_backslashes: bool) -> bool {
         || prompts::parse_prompt(text).is_some()
         || line.starts_with("  ")
         || line.starts_with('\t')
-        || start == LineKind::Continuing && !has_backslashes
+        || (start == LineKind::Continuing && !has_backslashes)
 }
 
 impl Line {

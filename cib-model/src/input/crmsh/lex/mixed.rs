@@ -15,12 +15,12 @@ pub(super) fn remove_other_text(lines: &mut [Line], trust: Trust, repairs: &mut 
         let mut texts = paragraph.iter().map(|line| line.text.text());
         let first = texts.find(|it| !it.is_empty()).unwrap_or_default();
         let is_crm = paragraph.iter().any(is_definition)
-            || trust == Trust::Mixed
-                && (detect::starts_with_keyword(first) || is_misspelled(first));
+            || (trust == Trust::Mixed
+                && (detect::starts_with_keyword(first) || is_misspelled(first)));
         let mut is_continued = false;
         for line in paragraph {
             let text = line.text.text();
-            if !text.is_empty() && (!is_crm || !is_continued && is_other_text(line)) {
+            if !text.is_empty() && (!is_crm || (!is_continued && is_other_text(line))) {
                 repairs.note(Repair::Skipped, line.text.span());
                 (line.text, line.is_joined) = (SpannedText::default(), false);
             }
@@ -31,8 +31,8 @@ pub(super) fn remove_other_text(lines: &mut [Line], trust: Trust, repairs: &mut 
 
 fn is_definition(line: &Line) -> bool {
     let text = line.text.text();
-    line.is_prompted && !text.is_empty()
-        || line.is_joined && LineKind::classify(text) == LineKind::Defining
+    (line.is_prompted && !text.is_empty())
+        || (line.is_joined && LineKind::classify(text) == LineKind::Defining)
         || detect::is_definition(text)
 }
 

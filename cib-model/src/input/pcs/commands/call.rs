@@ -20,7 +20,7 @@ impl Arguments {
             // resource ...`.
             let is_option = text.starts_with("--")
                 || text == "-f"
-                || call.words.is_empty() && text.starts_with(['$', '{']);
+                || (call.words.is_empty() && text.starts_with(['$', '{']));
             let has_pairs = || {
                 words
                     .as_slice()

@@ -186,7 +186,7 @@ fn add_default_operations(primitive: &mut Element, agent: &str, only_monitor: bo
         let is_monitor = action.name == "monitor";
         let is_operation = !matches!(&*action.name, "meta-data" | "validate-all" | "status");
         let is_given = given.iter().any(|name| *name == action.name);
-        if is_given || !is_operation || only_monitor && !is_monitor {
+        if is_given || !is_operation || (only_monitor && !is_monitor) {
             continue;
         }
         has_monitor |= is_monitor;

@@ -162,7 +162,7 @@ impl Replay {
             .created
             .get(id.text())
             .is_some_and(|(_, is_certain)| *is_certain);
-        if index > 0 && is_certain && was_certain || index > MAX_ALTERNATIVES {
+        if (index > 0 && is_certain && was_certain) || index > MAX_ALTERNATIVES {
             state_at(&mut self.states, 0).unread.push(SyntaxError {
                 message: format!(
                     "pcs rejects this command: an earlier one creates {}, too",
@@ -295,7 +295,7 @@ fn take_open_words(words: &mut Vec<SpannedText>) -> Option<Span> {
         span = span.or(is_open.then(|| word.span()));
         // The placeholder can be `clone`, which changes the owner of the meta-attributes after it.
         is_unowned =
-            span.is_some() && word.text() == "meta" || is_unowned && word.text().contains('=');
+            (span.is_some() && word.text() == "meta") || (is_unowned && word.text().contains('='));
         !is_open && !is_unowned
     });
     span

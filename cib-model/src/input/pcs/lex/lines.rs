@@ -52,7 +52,7 @@ fn starts_new_line(line: &str) -> bool {
     match line.len() - text.len() {
         0 => {
             detect::is_ignorable(text)
-                || text.starts_with(|c: char| c.is_ascii_uppercase()) && text.contains(':')
+                || (text.starts_with(|c: char| c.is_ascii_uppercase()) && text.contains(':'))
         }
         1 => !first.starts_with('(') && !first.contains('='),
         _ => true,

@@ -61,7 +61,7 @@ struct Recorder {
 impl Recorder {
     fn record(&mut self, (task, seconds, expected): (&str, u64, i64), (status, code): (i64, i64)) {
         let (interval, time) = (seconds * 1000, self.time);
-        let has_failed = status > 0 || status == 0 && code != expected && code < 190;
+        let has_failed = status > 0 || (status == 0 && code != expected && code < 190);
         let mut ids = Vec::from_iter(has_failed.then(|| "r_last_failure_0".to_owned()));
         match interval {
             0 => ids.push("r_last_0".to_owned()),
