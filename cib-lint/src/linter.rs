@@ -2,6 +2,15 @@
 //!
 //! [`Linter::review`] has the steps: the rules with the causes of their findings, the allows, and the previews of what
 //! remains. [`loading`] parses one source, and [`running`] calls the rules.
+//!
+//! | module | contents |
+//! |---|---|
+//! | `project` | loads a cluster for the other reports |
+//! | `checks` | a team's own checks |
+//! | `trial` | applies edits to a copy, and defines what counts as harm |
+//! | `causes`, `revealed` | the findings that follow from others, and those that a broken device hides |
+//! | `preview`, `fix` | judge each suggestion; apply fixes |
+//! | `suppress` | allows and baselines |
 
 mod alternatives;
 mod causes;

@@ -4,6 +4,14 @@
 //! such command, or if the command would change something else. It also writes the command for an [`Action`] on a running
 //! cluster.
 //!
+//! | module | contents |
+//! |---|---|
+//! | `commands`, `action` | the command for a change, and for an action on a running cluster |
+//! | `apply`, `edited` | the XML edits of a change, and the changes of such edits |
+//! | `impact` | the usual effect of a change on services |
+//! | `definition` | an element in the syntax of crm or pcs |
+//! | `difference`, `script`, `patch` | the differences between two configurations, as commands or as a patch |
+//!
 //! ```
 //! use cib_model::change::{Change, ChangeTarget, Commands};
 //! use cib_model::text::Language;

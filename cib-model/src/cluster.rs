@@ -28,6 +28,16 @@
 //! 5. The [`FencingVerdict`], and each [`Weakness`] that could still prevent fencing.
 //!
 //! [`Cluster::split`] then computes which partition survives.
+//!
+//! Each of these decisions is made in one place:
+//!
+//! | decision | module |
+//! |---|---|
+//! | whether Pacemaker manages a resource | `resources/management` |
+//! | whether a rule applies | `rules` |
+//! | which machine a device switches for a node | `fencing/device/machines` |
+//! | the nodes of a document that lists none | `fencing/named_nodes` |
+//! | the state after the recorded operations | `status/replay` |
 
 mod constraints;
 pub(crate) mod effective;

@@ -146,13 +146,17 @@ fn cluster_reports(
 }
 
 fn describe_rolling_upgrade(answer: RollingUpgrade) -> String {
+    const POSSIBLE: &str =
+        "Pacemaker and corosync allow a rolling upgrade; check that your vendor supports it";
+    const UNKNOWN: &str = "whether a rolling upgrade is possible is not known; \
+        name the present distribution with --platform";
     let reason = match answer {
-RollingUpgrade::Possible => return "Pacemaker and corosync allow a rolling upgrade; check that your vendor supports it".to_owned(),
-RollingUpgrade::Unknown => return "whether a rolling upgrade is possible is not known; name the present distribution with --platform".to_owned(),
-RollingUpgrade::OtherCorosync => "corosync 2 and 3 cannot form one cluster".to_owned(),
-RollingUpgrade::Downgrade => "the target is older than the present release".to_owned(),
-RollingUpgrade::NeedsPacemaker(oldest) => format!("it needs at least Pacemaker {oldest}"),
-};
+        RollingUpgrade::Possible => return POSSIBLE.to_owned(),
+        RollingUpgrade::Unknown => return UNKNOWN.to_owned(),
+        RollingUpgrade::OtherCorosync => "corosync 2 and 3 cannot form one cluster".to_owned(),
+        RollingUpgrade::Downgrade => "the target is older than the present release".to_owned(),
+        RollingUpgrade::NeedsPacemaker(oldest) => format!("it needs at least Pacemaker {oldest}"),
+    };
     format!(
         "a rolling upgrade is not possible, because {reason}: stop the cluster on all nodes first"
     )

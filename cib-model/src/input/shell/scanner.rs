@@ -90,10 +90,15 @@ impl<'t> Scanner<'t> {
     /// Returns an error if the loops were too long to be unrolled completely.
     pub(in crate::input) fn limit_error(&self) -> Option<SyntaxError> {
         self.loops.is_exhausted().then(|| SyntaxError {
-message: format!("the loops expand to more than {MAX_REPEATED_KIB} KiB: the remaining items are not checked"),
-help: "run the script on a test cluster, then check the output of `cibadmin --query`".to_owned(),
-span: self.span(0..0),
-})
+            message: format!(
+                "the loops expand to more than {MAX_REPEATED_KIB} KiB: \
+                 the remaining items are not checked"
+            ),
+            help: "run the script on a test cluster, \
+                   then check the output of `cibadmin --query`"
+                .to_owned(),
+            span: self.span(0..0),
+        })
     }
 
     /// Reads the line that starts at this offset.
