@@ -408,7 +408,7 @@ fn describe_result(report: &DiffReport) -> String {
     }
     let changes = match report.changes.len() {
         0 if !report.state.is_empty() => "No changes, but overwriting the state causes".to_owned(),
-        0 if report.has_effect() => "No lasting change".to_owned(),
+        0 if report.has_effect() => "No lasting change to the configuration".to_owned(),
         changes => count(changes, "change"),
     };
     let mut sentences = vec![format!("{changes}: {}", parts.join(", "))];

@@ -204,6 +204,17 @@ fn diff_follows_constants_and_literal_loops() {
                 0,
                 "node n2 x: (not set) -> \"1\" y:",
             ),
+            (
+                "for n in n{1..2}; do pcs node standby $n; done",
+                1,
+                "vip runs nowhere",
+            ),
+            (
+                "for a in x{a,b} y{09..10}; do pcs node attribute n1 $a=1; done",
+                0,
+                "xb: (not set) -> \"1\" y09: (not set) -> \"1\" y10:",
+            ),
+            ("for n in n{1..$1}; do pcs node standby n1; done", 2, "loop"),
             ("for n in n1 $1; do pcs node standby n1; done", 2, "loop"),
             ("N=n1\nread N\npcs node standby $N", 2, "variable"),
             (

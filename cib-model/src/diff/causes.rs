@@ -12,7 +12,7 @@ use relations::Relations;
 use super::{ActionKind, Change, ChangeKind, ObjectKind, PropertyChange, PropertyKind};
 use crate::cluster::Cluster;
 use crate::drill::steps::{PlannedAction, Trigger};
-use crate::text::hash::HashMap;
+use crate::text::hash::{HashMap, HashSet};
 
 /// The settings that start or stop resources regardless of scores.
 const SWITCHES: [&str; 7] = [
@@ -255,12 +255,19 @@ impl<'d, 'c> Explainer<'d, 'c> {
         let mut unmoved: Vec<_> = unmoved
             .filter_map(|it| Some((it, self.placement_cause(it)?)))
             .collect();
+        // A resource without an action explains only what no other one does.
+        let acting: HashSet<_> = actions.iter().map(|it| it.resource).collect();
+        let mut idle = VecDeque::new();
         loop {
-            while let Some(resource) = queue.pop_front() {
+            while let Some(resource) = queue.pop_front().or_else(|| idle.pop_front()) {
                 for (neighbor, reason) in self.relations.neighbors(resource) {
                     if !placed.contains_key(neighbor) {
                         placed.insert(neighbor, placed[resource].spread(resource, reason.clone()));
-                        queue.push_back(neighbor);
+                        if acting.contains(neighbor) {
+                            queue.push_back(neighbor);
+                        } else {
+                            idle.push_back(neighbor);
+                        }
                     }
                 }
             }

@@ -135,6 +135,12 @@ fn lists_the_commands_that_do_not_run() {
 }
 
 #[test]
+fn reset_of_a_bmc_stops_no_node() {
+    let [.., notes] = prediction("§\nipmitool -H a mc reset cold");
+    assert_eq!(notes, ["`ipmitool` is not followed"]);
+}
+
+#[test]
 fn refuses_what_can_hide_a_command_or_stop_a_node() {
     for (body, program) in [
         ("./other", "other"),

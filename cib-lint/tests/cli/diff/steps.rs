@@ -36,7 +36,7 @@ fn commands_that_cancel_out_still_act() {
     for part in [
         "Line 1:\n",
         "move     fs from pg1 to pg2",
-        "No lasting change: ",
+        "No lasting change to the configuration: ",
     ] {
         assert!(result.stdout.contains(part), "{part}\n{}", result.stdout);
     }
@@ -185,4 +185,19 @@ fn each_folder_has_its_own_corosync_configuration() {
         assert!(result.stdout.contains(part), "{part}\n{}", result.stdout);
     }
     assert_eq!(sandbox.run(&["diff", "old", "old"]).stdout, "No changes.\n");
+}
+
+#[test]
+fn reason_names_a_resource_that_acts() {
+    let old = edited("group db fs postgres", "group db fs postgres app web");
+    let old = format!(
+        "{old}primitive app systemd:app\nprimitive web systemd:web\nprimitive lock systemd:lock\n\
+         colocation db-with-lock inf: db lock\n"
+    );
+    let report = report(&old, "crm resource stop fs\n");
+    let reasons = fields(&report["actions"], &["resource", "reason"]);
+    assert!(
+        reasons.contains(&"web is in the group db with app".to_owned()),
+        "{reasons:?}"
+    );
 }

@@ -162,7 +162,11 @@ fn of_program(words: &[&str]) -> Option<Hazard> {
     let mut power_tools = POWER_TOOLS.iter();
     let mut targets = arguments.iter().filter_map(|word| word.strip_prefix("of="));
     let extension = name.rsplit_once('.').map_or("", |(_, extension)| extension);
-    if power_tools.any(|(names, options)| is_listed(names, name) && has(options))
+    // `ipmitool mc reset` and `bmc reset` restart only the management controller.
+    let resets_controller =
+        name == "ipmitool" && matches!(arguments, [.., "mc" | "bmc", "reset", _]);
+    if (!resets_controller
+        && power_tools.any(|(names, options)| is_listed(names, name) && has(options)))
         || targets.any(is_node_file)
     {
         Some(Hazard::Power)

@@ -35,6 +35,7 @@ pub(super) fn literal_items(words: &[SpannedText]) -> Option<(String, Vec<Spanne
     let [keyword, variable, is_in, items @ ..] = head(words)? else {
         return None;
     };
+    let items: Vec<_> = items.iter().flat_map(expand_braces).collect();
     let is_plain = |item: &SpannedText| {
         is_literal(item.text()) && !item.text().contains(['*', '?', '[', '{', '<'])
     };
@@ -42,7 +43,35 @@ pub(super) fn literal_items(words: &[SpannedText]) -> Option<(String, Vec<Spanne
         && is_in.text() == "in"
         && !items.is_empty()
         && items.iter().all(is_plain))
-    .then(|| (variable.text().to_owned(), items.to_vec()))
+    .then(|| (variable.text().to_owned(), items))
+}
+
+/// Expands the first braces of a word such as `node{1..3}`, `node{01..12}` or `db-{a,b}`.
+fn expand_braces(word: &SpannedText) -> Vec<SpannedText> {
+    let parts = word.text().split_once('{').and_then(|(prefix, rest)| {
+        let (inner, suffix) = rest.split_once('}')?;
+        Some((prefix, alternatives(inner)?, suffix))
+    });
+    let Some((prefix, alternatives, suffix)) = parts else {
+        return vec![word.clone()];
+    };
+    let item = |middle| SpannedText::replaced(format!("{prefix}{middle}{suffix}"), word.span());
+    alternatives.iter().map(item).collect()
+}
+
+fn alternatives(inner: &str) -> Option<Vec<String>> {
+    let Some((first, last)) = inner.split_once("..") else {
+        let items = inner.split(',').map(str::to_owned);
+        return inner.contains(',').then(|| items.collect());
+    };
+    let is_padded = |number: &str| number.len() > 1 && number.starts_with('0');
+    let width = if is_padded(first) || is_padded(last) {
+        first.len().max(last.len())
+    } else {
+        0
+    };
+    let numbers = first.parse::<u8>().ok()?..=last.parse().ok()?;
+    (!numbers.is_empty()).then(|| numbers.map(|number| format!("{number:0width$}")).collect())
 }
 
 impl Loops {
