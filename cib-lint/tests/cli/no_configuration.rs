@@ -67,6 +67,22 @@ fn omission_mark_makes_an_excerpt() {
 }
 
 #[test]
+fn comment_can_mark_an_omission_in_a_guide() {
+    for (comment, is_checked) in [("parameters omitted", false), ("the address", true)] {
+        let guide = format!(
+            "# Guide\n\n```xml\n<primitive id='vip' class='ocf' provider='heartbeat' type='IPaddr2'>\n\
+             <!-- {comment} -->\n</primitive>\n```\n"
+        );
+        let ran = lint("README.md", &guide, &[]);
+        assert_eq!(
+            ran.stdout.contains("parameter-missing"),
+            is_checked,
+            "{ran:?}"
+        );
+    }
+}
+
+#[test]
 fn redaction_is_an_unknown_value() {
     let crm = "node 1: n1\nprimitive f stonith:fence_ipmilan params ip=<ip> username=<user> op monitor interval=60s\n\
         property cib-bootstrap-options: dc-version=2.1.5 cluster-infrastructure=corosync\n";

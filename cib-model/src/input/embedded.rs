@@ -81,7 +81,10 @@ pub(super) fn cib_fragment(xml: &SpannedText, notes: &mut Draft) -> Option<Draft
     let content = xml.slice(inner.clone().unwrap_or(0..text.len()));
     let wrapped = SourceFile::new("", format!("<a>{}</a>", content.text()));
     let is_shortened = |line: &str| {
-        is_omission(line) || line.trim().starts_with(['.', '…', '[']) || line.contains(" ...")
+        is_omission(line)
+            || line.trim().starts_with(['.', '…', '['])
+            || line.contains(" ...")
+            || has_omission_comment(line)
     };
     let is_literal = !values::is_unknown(&text.replace('<', "")) && !text.lines().any(is_shortened);
     if !is_literal || (section.is_none() && inner.is_none()) || Document::parse(&wrapped).is_err() {
@@ -103,6 +106,15 @@ pub(super) fn cib_fragment(xml: &SpannedText, notes: &mut Draft) -> Option<Draft
         _ => draft.configuration.push_xml(content),
     }
     Some(draft)
+}
+
+/// Returns whether a line has a comment such as `<!-- parameters omitted -->`.
+fn has_omission_comment(line: &str) -> bool {
+    let comment = line
+        .split_once("<!--")
+        .and_then(|it| it.1.split_once("-->"));
+    let last_word = comment.and_then(|(text, _)| text.split_whitespace().next_back());
+    last_word.is_some_and(is_omission)
 }
 
 /// Returns the configuration of a text that consists of several objects without a common root, such as two constraints.
