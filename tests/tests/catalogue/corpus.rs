@@ -11,6 +11,15 @@ use cib_lint::{Config, Linter, Safety};
 use cib_model::{Cib, SourceFile, Version, parse};
 use cib_tests::corpus::{self, CorpusFile};
 
+/// The fixes that the verification rightly holds back.
+const REFUSED_FIXES: [&str; 3] = [
+    // The cluster has no quorum at present, so its services would stop.
+    "bug-5025-2.xml no-quorum-ignored-in-larger-cluster",
+    "bug-5025-3.xml no-quorum-ignored-in-larger-cluster",
+    // The stop has already failed, so the resource would be blocked at once.
+    "rec-rsc-3.xml failure-ignored",
+];
+
 fn files(what: &str) -> Vec<(SourceFile, CorpusFile)> {
     let files = corpus::files(what).unwrap().unwrap_or_default();
     let read = |file: CorpusFile| {
@@ -75,15 +84,14 @@ fn fixes_never_damage_real_configurations() {
     config.target = Some(Version::new(3, 0, 0));
     let linter = Linter::new(config);
     let mut applied = 0;
-    for (source, _) in files("fixes of real configurations") {
-        let fixed = linter.fix(&source, Safety::Unsafe);
-        assert!(
-            fixed.refused.is_empty(),
-            "{}: {:?}",
-            source.name(),
-            fixed.refused
-        );
-        let (before, after) = (parse(&source).unwrap(), parse(&fixed.source).unwrap());
+    let mut refused = Vec::new();
+    let files = files("fixes of real configurations");
+    for (source, file) in &files {
+        let fixed = linter.fix(source, Safety::Unsafe);
+        let name = file.path.file_name().unwrap().display();
+        let rules = fixed.refused.iter().map(|(attempt, _)| attempt.rule.id);
+        refused.extend(rules.map(|rule| format!("{name} {rule}")));
+        let (before, after) = (parse(source).unwrap(), parse(&fixed.source).unwrap());
         let version =
             |cib: &Cib<'_>| format!("{:?}", [&cib.admin_epoch, &cib.epoch, &cib.num_updates]);
         assert_eq!(
@@ -100,6 +108,7 @@ fn fixes_never_damage_real_configurations() {
         applied += fixed.applied.len();
     }
     println!("{applied} fixes applied");
+    assert!(files.is_empty() || refused == REFUSED_FIXES, "{refused:#?}");
 }
 
 /// The model's `Debug` output has each value with its span. Unless the source uses escapes, that span must contain

@@ -17,7 +17,7 @@ const MISTAKES: [(&str, &str); 5] = [
     ),
     (
         "fence-action-stops-nothing",
-        "crm_resource --resource fence-b --set-parameter pcmk_reboot_action --parameter-value monitor",
+        "pcs stonith update fence-b pcmk_reboot_action=monitor --force",
     ),
     (
         "parameter-unknown",
