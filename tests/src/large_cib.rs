@@ -280,3 +280,31 @@ impl CibBuilder {
         )
     }
 }
+
+/// Returns a cluster of two nodes without a status. Its resources form chains of a group of two and a primitive, which
+/// an order and a colocation join.
+pub fn chains(resources: usize) -> String {
+    let primitive = |id: String| {
+        format!(
+            r#"<primitive id="{id}" class="ocf" provider="pacemaker" type="Dummy">
+<instance_attributes id="{id}-p"><nvpair id="{id}-f" name="fake" value="{id}"/></instance_attributes>
+<operations><op id="{id}-m" name="monitor" interval="10s"/></operations></primitive>"#
+        )
+    };
+    let (mut definitions, mut constraints) = (Vec::new(), Vec::new());
+    for at in 0..resources / 3 {
+        let [a, b, c] = ["a", "b", "c"].map(|name| primitive(format!("{name}{at}")));
+        definitions.push(format!(r#"<group id="g{at}">{a}{b}</group>{c}"#));
+        constraints.push(format!(
+            r#"<rsc_order id="o{at}" first="g{at}" then="c{at}"/>
+<rsc_colocation id="w{at}" rsc="c{at}" with-rsc="g{at}" score="INFINITY"/>"#
+        ));
+    }
+    let (definitions, constraints) = (definitions.concat(), constraints.concat());
+    format!(
+        r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration><crm_config/>
+<nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes>
+<resources><primitive id="fence" class="stonith" type="fence_xvm"/>{definitions}</resources>
+<constraints>{constraints}</constraints></configuration><status/></cib>"#
+    )
+}

@@ -124,7 +124,9 @@ impl StatusReport {
         let events = steps.iter().flat_map(|step| &step.events);
         let listed =
             events.filter(|event| event.certainty != Certainty::Planned && filter.accepts(event));
-        self.history = Some(listed.cloned().collect());
+        let mut history = Vec::with_capacity(listed.clone().count());
+        history.extend(listed.cloned());
+        self.history = Some(history);
         self.timeline.lanes.retain(|(id, _)| filter.has(id));
         let detail = if self.is_verbose {
             Detail::Every

@@ -208,7 +208,7 @@ fn strict_fails_on_undecided_own_check() {
 fn rule_that_gives_up_says_so() {
     let mut text = format!("{HEALTHY}primitive web systemd:web op monitor interval=10s\n");
     text.push_str("order stop-first Mandatory: vip:stop web:stop symmetrical=false\n");
-    for number in 0..300 {
+    for number in 0..1000 {
         writeln!(
             text,
             "primitive r{number} systemd:r{number} op monitor interval=10s"

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use cib_tests::extreme::Extreme;
 use cib_tests::instructions::{self, Instructions};
-use cib_tests::large_cib::Shape;
+use cib_tests::large_cib::{self, Shape};
 use cib_tests::repeated::{self, Nodes};
 use cib_tests::skip::require;
 use cib_tests::tools::Tool;
@@ -198,6 +198,29 @@ fn output_formats_are_not_quadratic() {
         let wrong = superlinear_functions(&format!("{arguments:?}"), &few, &many);
         assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     }
+}
+
+#[test]
+#[ignore = "growth: needs valgrind"]
+fn plans_and_overview_are_not_quadratic() {
+    if !require("how the work for plans and `show` grows", &[Tool::Valgrind]) {
+        return;
+    }
+    let sandbox = Sandbox::new(&[("old.xml", large_cib::chains(0).as_bytes())]);
+    let old = sandbox.path("old.xml");
+    let plan = |format| vec!["diff", "--format", format, old.to_str().unwrap(), "-"];
+    let all = [
+        plan("pcs"),
+        plan("crm"),
+        vec!["show", "-"],
+        vec!["show", "--format", "svg", "-"],
+    ];
+    let wrong = all.map(|arguments| {
+        let [few, many] = count_at_both_sizes(&arguments, 120, large_cib::chains);
+        superlinear_functions(&format!("{arguments:?}"), &few, &many)
+    });
+    let wrong = wrong.concat();
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 #[test]

@@ -111,15 +111,34 @@ pub(crate) struct Comparison {
 }
 
 pub(crate) fn compare(old: &Cluster<'_>, new: &Cluster<'_>) -> Comparison {
+    let all = [old, new].map(|cluster| objects::collect(cluster, &Renames::default()));
+    compare_objects([old, new], [&all[0], &all[1]])
+}
+
+/// Compares each configuration of a series with the one before, and collects its objects only once.
+#[derive(Default)]
+pub(super) struct Series {
+    latest: Option<Vec<Object>>,
+}
+
+impl Series {
+    /// `old` must be the `new` of the call before.
+    pub(super) fn compare(&mut self, old: &Cluster<'_>, new: &Cluster<'_>) -> Comparison {
+        let collect = |cluster: &Cluster<'_>| objects::collect(cluster, &Renames::default());
+        let old_objects = self.latest.take().unwrap_or_else(|| collect(old));
+        let new_objects = self.latest.insert(collect(new));
+        compare_objects([old, new], [&old_objects, new_objects])
+    }
+}
+
+fn compare_objects([old, new]: [&Cluster<'_>; 2], all: [&[Object]; 2]) -> Comparison {
     let is_compared = comparable(old, new);
-    let collect = |cluster: &Cluster<'_>, renames: &Renames| {
-        let mut objects = objects::collect(cluster, renames);
-        objects.retain(&is_compared);
-        objects
-    };
-    let new_objects = collect(new, &Renames::default());
+    let [mut old_objects, new_objects] = all.map(|objects| {
+        let compared = objects.iter().filter(|it| is_compared(it));
+        compared.collect::<Vec<_>>()
+    });
     let mut renames = Renames::default();
-    let mut old_objects = collect(old, &renames);
+    let mut with_new_ids;
     // Inner resources come first: a renamed group is recognised by the new ids of its members.
     for kind in [
         ObjectKind::Primitive,
@@ -131,7 +150,8 @@ pub(crate) fn compare(old: &Cluster<'_>, new: &Cluster<'_>) -> Comparison {
         let found = find_renames(&old_objects, &new_objects, |it| it == kind);
         if !found.is_empty() {
             renames.extend(found);
-            old_objects = collect(old, &renames);
+            with_new_ids = objects::collect(old, &renames);
+            old_objects = with_new_ids.iter().filter(|it| is_compared(it)).collect();
         }
     }
     renames.extend(find_renames(&old_objects, &new_objects, |kind| {
@@ -146,7 +166,7 @@ pub(crate) fn compare(old: &Cluster<'_>, new: &Cluster<'_>) -> Comparison {
     };
     let mut unmatched: HashMap<_, _> = old_objects
         .iter()
-        .map(|it| ((it.kind, new_id(it)), it))
+        .map(|it| ((it.kind, new_id(it)), *it))
         .collect();
     let mut comparison = Comparison {
         unprinted: [Unprinted::new(old, new), Unprinted::new(new, old)],
@@ -225,8 +245,12 @@ fn order<'c>(cluster: &Cluster<'c>, other: &Cluster<'_>) -> Vec<&'c str> {
 }
 
 /// Pairs removed with added objects that have the same definition and parameters, where there is only one candidate each.
-fn find_renames(old: &[Object], new: &[Object], is_wanted: impl Fn(ObjectKind) -> bool) -> Renames {
-    let only_in = |objects: &[Object], others: &[Object]| {
+fn find_renames(
+    old: &[&Object],
+    new: &[&Object],
+    is_wanted: impl Fn(ObjectKind) -> bool,
+) -> Renames {
+    let only_in = |objects: &[&Object], others: &[&Object]| {
         let ids: HashSet<_> = others.iter().map(|it| (it.kind, &it.id)).collect();
         let mut by_signature: HashMap<String, Vec<String>> = HashMap::default();
         for object in objects

@@ -27,6 +27,7 @@ pub fn apply_script(
     let environment = Environment {
         tools: tool_releases(&first),
         local_node: options.local_node.as_deref(),
+        is_plan: false,
     };
     Translation::applied_with(script, old, environment, &|steps, id| {
         let end = replay(&first, steps, options, &mut |_, _, _| {}).ok()?;
@@ -151,6 +152,7 @@ pub(super) fn simulate(
     }
     let mut all = Effects::none(old);
     let mut tracker = OutageTracker::default();
+    let mut series = changes::Series::default();
     let end = replay(
         old,
         steps,
@@ -169,7 +171,7 @@ pub(super) fn simulate(
                 let outages = outages::find(&judgements, cluster, total, &all.stopped);
                 tracker.update(step.span, cluster, outages);
             }
-            let own = changes::compare(previous, cluster).changes;
+            let own = series.compare(previous, cluster).changes;
             let effects = Effects::new(reconfiguration, [previous, cluster], &own);
             let earlier = all.actions.len();
             all.actions

@@ -22,6 +22,7 @@ mod steps;
 mod tests;
 mod unfollowed;
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 use conditions::InitialJumps;
@@ -66,6 +67,9 @@ pub(super) struct Applied {
 pub(crate) struct Environment<'e> {
     pub(crate) tools: Option<ToolReleases>,
     pub(crate) local_node: Option<&'e str>,
+    /// Whether the commands are those of a plan, whose result only counts if none is refused. They then change one
+    /// store in place, and are checked together, which takes linear time.
+    pub(crate) is_plan: bool,
 }
 
 /// Applies a script. Returns `None` if the text is not a script.
@@ -88,6 +92,10 @@ pub(super) fn apply(
         configuration: configuration
             .clone()
             .unwrap_or_else(|| Element::new("configuration", Span::NONE)),
+        batch: configuration
+            .clone()
+            .filter(|_| environment.is_plan)
+            .map(Store::of),
         root,
         status: Element::new("status", Span::NONE),
         environment,
@@ -116,6 +124,10 @@ pub(super) fn apply(
     } else {
         run.unread = errors;
         run.invoke_all(&statements);
+    }
+    if let Some(store) = run.batch.take() {
+        let outcome = run.accept(store, Span::new(0, 0));
+        run.report(outcome);
     }
     run.unread.extend(run.files.finish().err());
     run.commit(statements.last().map_or(Span::NONE, |it| it.span));
@@ -184,6 +196,8 @@ struct Run<'l> {
     /// The `<cib>` element without its children, if the base has one.
     root: Option<Element>,
     configuration: Element,
+    /// For a plan, the configuration after the commands so far.
+    batch: Option<Store>,
     /// The configuration of the cluster, if [`is_changed`](Self::is_changed).
     committed: Element,
     /// The changes to the status so far.
@@ -269,8 +283,9 @@ impl Run<'_> {
             return programs::run(&invocation, self);
         };
         if let (Some(tools), None) = (self.environment.tools, &invocation.rewritten_tool) {
-            let is_device =
-                |id: &str| Some(self.store().resource(id)?.text("class") == Some("stonith"));
+            let is_device = |id: &str| {
+                Some(self.store().to_mut().resource(id)?.text("class") == Some("stonith"))
+            };
             CallText::new(program, invocation.arguments())
                 .rejected_by(tools, is_device)
                 .pop()
@@ -285,9 +300,12 @@ impl Run<'_> {
         }
     }
 
-    /// Returns a copy of the configuration, in which objects can be looked up.
-    fn store(&self) -> Store {
-        Store::of(self.configuration.clone())
+    /// Returns the configuration, in which objects can be looked up.
+    fn store(&self) -> Cow<'_, Store> {
+        match &self.batch {
+            Some(store) => Cow::Borrowed(store),
+            None => Cow::Owned(Store::of(self.configuration.clone())),
+        }
     }
 
     /// Applies the edit of the command that has these words, or leaves the configuration unchanged.
@@ -297,11 +315,19 @@ impl Run<'_> {
         edit: impl FnOnce(&mut Store) -> Outcome,
     ) -> Outcome {
         self.check_certain(words)?;
-        let mut store = self.store();
+        if let Some(store) = &mut self.batch {
+            return edit(store);
+        }
+        let mut store = self.store().into_owned();
         edit(&mut store)?;
+        self.accept(store, refusal::command_span(words))
+    }
+
+    /// Makes a store the configuration, if it is consistent.
+    fn accept(&mut self, store: Store, span: Span) -> Outcome {
         let mut new = store.into_configuration(Span::NONE);
         writer::assign_ids(&mut new);
-        integrity::check(&self.configuration, &new, refusal::command_span(words))?;
+        integrity::check(&self.configuration, &new, span)?;
         let old = std::mem::replace(&mut self.configuration, new);
         if !std::mem::replace(&mut self.is_changed, true) {
             self.committed = old;

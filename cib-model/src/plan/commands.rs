@@ -10,7 +10,7 @@ use crate::change::script::edits::{Difference, PHASES};
 use crate::change::script::{crm_edits, pcs_edits};
 use crate::cib::Parsed;
 use crate::diff::changes::compare;
-use crate::input::Translation;
+use crate::input::{Environment, Translation};
 use crate::text::{SourceFile, crm_word, shell_word};
 use crate::value::placeholder::is_unknown;
 
@@ -109,7 +109,12 @@ fn replay(commands: &[String], base: &Parsed<'_>, goal: &Tree) -> Option<Tree> {
     ] {
         script = script.replace(variable, value);
     }
-    let result = Translation::applied(&SourceFile::new("plan.sh", script), base)?;
+    let environment = Environment {
+        is_plan: true,
+        ..Environment::default()
+    };
+    let script = SourceFile::new("plan.sh", script);
+    let result = Translation::applied_with(&script, base, environment, &|_, _| None)?;
     if !result.unread().is_empty() {
         return None;
     }

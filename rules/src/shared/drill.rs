@@ -10,7 +10,7 @@ use cib_model::{Cluster, facts};
 use crate::context::Context;
 
 /// The largest product of nodes and primitives for which rules simulate failures by default.
-const MAX_NODE_PRIMITIVE_PAIRS: usize = 600;
+const MAX_NODE_PRIMITIVE_PAIRS: usize = 2_000;
 
 /// Returns whether the cluster has too many nodes and primitives to simulate failures in this run.
 pub(crate) fn is_too_large(cx: &Context<'_>) -> bool {

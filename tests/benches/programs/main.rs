@@ -267,5 +267,21 @@ fn compare(folders: &[&OsString]) -> Outcome<()> {
     let path = file("guests.toml", &specification)?;
     table.row("1000 guests, cib-gen", "cib-gen", &[], &path);
     table.row("  checklist", "cib-gen", &["checklist"], &path);
+    add_migration_rows(&table, &path)
+}
+
+/// Adds rows for 320 guests that can run on each of 8, and of 80, hosts.
+fn add_migration_rows(table: &Table, path: &Path) -> Outcome<()> {
+    let guests: Vec<_> = (0..320).map(|at| format!("\"n{at}\"")).collect();
+    let guests = guests.join(",");
+    for hosts in [8, 80] {
+        let hypervisors = (0..hosts).map(|at| {
+            let uri = format!("qemu+ssh://root@host{at}/system?keyfile=/key");
+            format!("[[hypervisor]]\nuri = \"{uri}\"\nmigrating = [{guests}]\n")
+        });
+        let hypervisors: String = hypervisors.collect();
+        fs::write(path, format!("agent = \"fence_virsh\"\n{hypervisors}"))?;
+        table.row(&format!("migrating, {hosts} hosts"), "cib-gen", &[], path);
+    }
     Ok(())
 }

@@ -5,6 +5,7 @@ use std::fs;
 use std::io::Write as _;
 use std::path::Path;
 
+use cib_tests::large_cib;
 use cib_tests::run::Invocation;
 
 use super::{LINT, Outcome, Table};
@@ -41,6 +42,13 @@ pub(super) fn add_rows(table: &Table, folder: &Path) -> Outcome<()> {
             .collect();
         fs::write(&script, commands.join("\n"))?;
         table.row("  diff of a script", "cib-lint", &diff, &script);
+
+        fs::write(&old, large_cib::chains(0))?;
+        fs::write(&new, large_cib::chains(600 / part))?;
+        for format in ["pcs", "crm"] {
+            let plan = [&diff[..], &["--format", format]].concat();
+            table.row(&format!("  {format} plan"), "cib-lint", &plan, &new);
+        }
     }
     Ok(())
 }

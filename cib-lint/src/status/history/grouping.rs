@@ -118,6 +118,9 @@ pub(super) fn group(steps: Vec<Step>) -> Vec<Group> {
                 .last()
                 .is_some_and(|last| last.continues_with(&event, &step));
             if owner.is_none() && !continues {
+                if let Some(last) = groups.last_mut() {
+                    last.events.shrink_to_fit();
+                }
                 groups.push(Group {
                     file: step.file,
                     follows_gap,

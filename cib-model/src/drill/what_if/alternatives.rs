@@ -75,6 +75,39 @@ impl<'v> Drill<'v, '_> {
                 .all(|it| cache.ignores_promotion_scores(it))
     }
 
+    /// Returns whether an unpromoted instance fails, has no other node to go to, and nothing else changes. The others keep
+    /// their rank, so promotion scores that leave the initial placement unchanged cannot change the result.
+    fn loses_only_a_replica(
+        &self,
+        model: &Model<'v>,
+        event: &Event<'v>,
+        initial_state: &ClusterState,
+        usual: &Settled<'v>,
+    ) -> bool {
+        let Some((failing, running)) = self.failing_instance(event) else {
+            return false;
+        };
+        let id = model.units[failing].id;
+        let all = |state: &ClusterState| -> Vec<_> {
+            let units = state.running.iter().zip(model.units.iter());
+            units
+                .filter_map(|(it, unit)| Some((unit.id, (*it)?)))
+                .collect()
+        };
+        let mut expected = all(initial_state);
+        let is_everywhere = model.nodes.ids().all(|node| {
+            let mut instances = model.instances_of(id).iter();
+            instances.any(|it| initial_state.running[*it].is_some_and(|it| it.node == node))
+        });
+        expected.retain(|it| *it != (id, running));
+        running.role == InstanceRole::Unpromoted
+            && is_everywhere
+            && !model.units[failing].is_unique
+            && usual.state.nodes == initial_state.nodes
+            && all(&usual.state) == expected
+            && usual.log.restarted(model, &usual.state).is_empty()
+    }
+
     /// Returns the sets of promotion scores that could change the result of an event.
     fn agent_scores_to_try(
         &self,
@@ -91,7 +124,9 @@ impl<'v> Drill<'v, '_> {
             (Event::Now, _) | (_, Err(_)) => return Vec::new(),
             (_, Ok(initial_state)) => initial_state,
         };
-        if self.spares_promotable_clones(model, event, initial_state, usual) {
+        if self.spares_promotable_clones(model, event, initial_state, usual)
+            || self.loses_only_a_replica(model, event, initial_state, usual)
+        {
             return Vec::new();
         }
         // When a node returns, the promotion happened earlier, at its failure, so it is not in the log.

@@ -73,7 +73,7 @@ impl Run<'_> {
         let exists = match (invocation.name(), words.get(1..).unwrap_or_default()) {
             (_, [.., id]) if id.contains(['$', '*', ':']) || id.starts_with('-') => None,
             ("pcs", [kind @ ("resource" | "stonith"), "config" | "status", id]) => {
-                let mut store = self.store();
+                let mut store = self.store().into_owned();
                 let is_device = store
                     .resource(id)
                     .map(|it| it.text("class") == Some("stonith"));
@@ -84,7 +84,7 @@ impl Run<'_> {
                 }
             }
             ("crm", ["configure", "show", id]) if !matches!(*id, "xml" | "changed") => {
-                let mut store = self.store();
+                let mut store = self.store().into_owned();
                 let is_node = store.check_node(&invocation.words[3]).is_ok();
                 (!is_node).then(|| store.object(id).is_some())
             }

@@ -31,7 +31,7 @@ pub(super) fn is_promotable(store: &Store, id: &SpannedText) -> Outcome<bool> {
 
 impl Run<'_> {
     pub(super) fn move_resource(&mut self, words: &[SpannedText], command: &Move) -> Outcome {
-        let (store, span) = (self.store(), command_span(words));
+        let (store, span) = (self.store().into_owned(), command_span(words));
         self.check_certain(words)?;
         let is_promotable = is_promotable(&store, &command.resource)?;
         command

@@ -143,7 +143,15 @@ fn change(mut call: Arguments, words: &[&str], span: Span, run: &mut Run<'_>) ->
         ["node" | "cluster", _] if !call.has("--all") => call.words.extend(run.host.clone()),
         _ => run.assumptions.extend(call.has("--safe").then_some(SAFE)),
     }
-    run.change(&checked, |store| edit(store, &call, words, span))
+    let is_plan = run.environment.is_plan;
+    run.change(&checked, |store| {
+        let old = (!is_plan).then(|| store.clone());
+        let must_change = edit(store, &call, words, span)?;
+        // A plan compares its result with the goal instead.
+        old.map_or(Ok(()), |old| {
+            check_result(must_change.then_some(old), store, span)
+        })
+    })
 }
 
 /// Runs a command that needs the running cluster, and leaves its configuration as it was.
@@ -233,7 +241,8 @@ fn full_agent_name(agent: &SpannedText) -> Outcome<SpannedText> {
     }
 }
 
-fn edit(store: &mut Store, call: &Arguments, words: &[&str], span: Span) -> Outcome {
+/// Applies a command. Returns whether pcs fails if the command changes nothing.
+fn edit(store: &mut Store, call: &Arguments, words: &[&str], span: Span) -> Outcome<bool> {
     if let ["resource" | "stonith", "op", "delete" | "remove", id] = *words {
         let has_operation =
             |it: &&Element| tree::section(it, "operations").any(|it| it.effective_id() == id);
@@ -244,15 +253,19 @@ fn edit(store: &mut Store, call: &Arguments, words: &[&str], span: Span) -> Outc
         let owner = owner.map(|it| it.effective_id().to_owned());
         let owner = owner.and_then(|it| store.resource(&it));
         let operation = owner.and_then(|it| tree::take(it, &|it| it.effective_id() == id));
-        return operation.map_or_else(|| missing("operation", &call.words[3]), |_| Ok(()));
+        return operation.map_or_else(|| missing("operation", &call.words[3]), |_| Ok(true));
     }
     let must_change = preconditions::check(store, call, words, span)?;
-    let old = store.clone().into_sections();
     if !apply_to(store, call)? {
         return unsupported(span);
     }
+    Ok(must_change)
+}
+
+/// Refuses a result that equals `must_differ_from`, or that has a rule which the reader did not understand.
+fn check_result(must_differ_from: Option<Store>, store: &Store, span: Span) -> Outcome {
     let new = store.clone().into_sections();
-    if must_change && new == old {
+    if must_differ_from.is_some_and(|old| old.into_sections() == new) {
         let problem =
             "pcs refuses it, because it does not fit the configuration or is already done";
         return refuse(
