@@ -107,6 +107,8 @@ pub struct StatusOptions {
     pub until: Option<DateTime>,
     /// Whether the text of a history lists every event.
     pub is_verbose: bool,
+    /// Whether [`StatusReport::history`] gets a copy of all events. Only JSON shows it.
+    pub(crate) lists_events: bool,
 }
 
 impl StatusOptions {
@@ -122,6 +124,7 @@ impl StatusOptions {
             since: None,
             until: None,
             is_verbose: false,
+            lists_events: true,
         }
     }
 }

@@ -108,7 +108,13 @@ impl StatusReport {
                 report.leave_open(&unrecorded.events);
             }
             report.timeline = Timeline::new(&steps);
-            report.add_incidents(steps, &series, &logs, &Filter::new(cluster, options));
+            let filter = Filter::new(cluster, options);
+            report.history = Some(if options.lists_events {
+                listed_events(&steps, &filter)
+            } else {
+                Vec::new()
+            });
+            report.add_incidents(steps, &series, &logs, &filter);
             Ok(report)
         });
         report.map_err(StatusError::NoHistory)?
@@ -121,12 +127,6 @@ impl StatusReport {
         logs: &Logs,
         filter: &Filter<'_>,
     ) {
-        let events = steps.iter().flat_map(|step| &step.events);
-        let listed =
-            events.filter(|event| event.certainty != Certainty::Planned && filter.accepts(event));
-        let mut history = Vec::with_capacity(listed.clone().count());
-        history.extend(listed.cloned());
-        self.history = Some(history);
         self.timeline.lanes.retain(|(id, _)| filter.has(id));
         let detail = if self.is_verbose {
             Detail::Every
@@ -183,6 +183,13 @@ impl StatusReport {
         self.next.messages.clear();
         self.risks.clear();
     }
+}
+
+fn listed_events(steps: &[Step], filter: &Filter<'_>) -> Vec<Event> {
+    let events = steps.iter().flat_map(|step| &step.events);
+    let listed =
+        events.filter(|event| event.certainty != Certainty::Planned && filter.accepts(event));
+    listed.cloned().collect()
 }
 
 /// Returns whether an incident began before an outage, and concerns its service or a whole node.

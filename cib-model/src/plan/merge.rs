@@ -60,8 +60,23 @@ impl Source {
         {
             self.copy_levels(tree.section("fencing-topology"));
         }
+        let mut by_id: HashMap<_, Vec<_>> = HashMap::default();
+        for section in &self.0.children {
+            for element in section.descendants() {
+                let key = (&*section.tag, element.id());
+                by_id.entry(key).or_default().push(element);
+            }
+        }
         for change in changes {
-            self.apply(&mut tree, change);
+            let Some(tag) = section_of(change.object) else {
+                continue;
+            };
+            let is_wanted = |it: &&Tree| is_object(it, change.object, &change.id);
+            let same_id = by_id.get(&(tag, &*change.id)).into_iter().flatten();
+            // Nodes, ACLs and options are not known by their id.
+            let all = self.0.children_named(tag).flat_map(Tree::descendants);
+            let wanted = same_id.copied().chain(all).find(is_wanted);
+            self.apply(tree.section(tag), change, wanted);
         }
         tree.make_ids_unique();
         tree
@@ -116,18 +131,10 @@ impl Source {
         }
     }
 
-    fn apply(&self, tree: &mut Tree, change: &Change) {
-        let Some(tag) = section_of(change.object) else {
-            return;
-        };
+    /// Applies a change to its section. `wanted` is the object in this source.
+    fn apply(&self, section: &mut Tree, change: &Change, wanted: Option<&Tree>) {
         let is_whole = matches!(change.kind, ChangeKind::Added | ChangeKind::Removed);
         let is_object = |element: &Tree| is_object(element, change.object, &change.id);
-        let wanted = self
-            .0
-            .children_named(tag)
-            .flat_map(Tree::descendants)
-            .find(|it| is_object(it));
-        let section = tree.section(tag);
         let is_redefined = change
             .properties
             .iter()
@@ -142,11 +149,13 @@ impl Source {
                     ..new.clone()
                 });
             let end = section.children.len();
-            let range = section
-                .children
-                .iter()
-                .position(is_object)
-                .map_or(end..end, |at| at..at + 1);
+            let is_new = change.kind == ChangeKind::Added && change.object.is_constraint();
+            let range = if is_new {
+                end..end
+            } else {
+                let known = section.children.iter().position(is_object);
+                known.map_or(end..end, |at| at..at + 1)
+            };
             section.children.splice(range, new);
         } else if !is_whole && let Some(owner) = section.find_mut(&is_object) {
             self.update(owner, wanted.unwrap_or(&Tree::default()), change);

@@ -102,7 +102,7 @@ fn diagnose(
             until: args.until.map(|time| time.resolve(defaults.now)),
             is_verbose: args.verbose,
             fencing_history,
-
+            lists_events: args.format == StatusFormat::Json,
             ..defaults
         }
     };

@@ -109,10 +109,11 @@ pub(super) fn explain(comparison: &Comparison<'_>) -> Option<&'static str> {
 }
 
 /// The rules that count votes, simulate, or report a name that is no node.
-const NEED_ALL_NODES: [&str; 3] = [
+const NEED_ALL_NODES: [&str; 4] = [
     "fence-shared-hypervisor",
     "fencing-level-unknown-target",
     "healthy-node-fenced",
+    "quorum-depends-on-one-hypervisor",
 ];
 
 fn loses_only(comparison: &Comparison<'_>, rules: &[&str]) -> bool {
