@@ -30,6 +30,11 @@ pub fn with_files_of<'c>(mut cluster: Cluster<'c>, other: &Cluster<'_>) -> Clust
 }
 
 impl Cluster<'_> {
+    /// Returns whether `wait_for_all` is in effect. `None` without `corosync.conf`.
+    pub(crate) fn waits_for_all(&self) -> Option<bool> {
+        Some(self.node_files.votes.as_ref()?.waits_for_all)
+    }
+
     /// Returns whether the `online` members keep quorum without the `lost` hosts, which may be members or run the quorum
     /// device. `None` unless `corosync.conf` has all members.
     pub(crate) fn keeps_quorum(&self, online: &[&str], lost: &[&str]) -> Option<bool> {

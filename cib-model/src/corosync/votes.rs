@@ -18,6 +18,8 @@ pub(crate) struct Votes {
     tie_breaker: Option<u64>,
     /// Whether `last_man_standing` lowers the expected votes after nodes have left.
     shrinks: bool,
+    /// Whether a cluster that starts has no quorum until all nodes are online.
+    pub(crate) waits_for_all: bool,
 }
 
 #[derive(Debug, Clone)]
@@ -70,6 +72,7 @@ impl<'c> CorosyncConf<'c> {
             split: self.even_split()?,
             tie_breaker: self.tie_breaker_id(),
             shrinks: self.is_on("quorum.last_man_standing"),
+            waits_for_all: self.waits_for_all(),
         })
     }
 

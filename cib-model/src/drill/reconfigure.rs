@@ -119,8 +119,8 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
                     "the cluster has no quorum, and may get it when a node starts",
                 ));
             }
-            Some(Operation::Start(names)) => nodes::start(names, model, &mut state)?,
-            Some(Operation::Fence(name)) => nodes::fence(name, model, &mut state)?,
+            Some(Operation::Start(names)) => nodes::start(names, new, model, &mut state)?,
+            Some(Operation::Fence(name)) => nodes::fence(name, new, model, &mut state)?,
             Some(Operation::SetTicket) => history::apply_lost_tickets(model, new, &mut state),
             Some(Operation::Confirm) => {
                 return Err(NotKnown::new(

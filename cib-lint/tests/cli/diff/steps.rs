@@ -3,6 +3,9 @@
 use super::{OLD, actions, edited, fields, report, run};
 use crate::sandbox::Sandbox;
 
+const TWO_NODE: &str = "totem {\n version: 2\n cluster_name: c\n}\nquorum {\n provider: corosync_votequorum\n two_node: 1\n}\n\
+    nodelist {\n node {\n name: pg1\n nodeid: 1\n ring0_addr: 10.0.1.1\n }\n node {\n name: pg2\n nodeid: 2\n ring0_addr: 10.0.1.2\n }\n}\n";
+
 /// Returns each action as `LINE VERB RESOURCE`.
 fn steps(old: &str, script: &str) -> Vec<String> {
     let report = report(old, script);
@@ -167,8 +170,7 @@ fn intended_stop_is_neither_worse_nor_better() {
 
 #[test]
 fn each_folder_has_its_own_corosync_configuration() {
-    let corosync = "totem {\n version: 2\n cluster_name: c\n}\nquorum {\n provider: corosync_votequorum\n two_node: 1\n}\n\
-        nodelist {\n node {\n name: pg1\n nodeid: 1\n ring0_addr: 10.0.1.1\n }\n node {\n name: pg2\n nodeid: 2\n ring0_addr: 10.0.1.2\n }\n}\n";
+    let corosync = TWO_NODE;
     let cib = include_bytes!("../../status/healthy.xml");
     let sandbox = Sandbox::new(&[
         ("old/cib.xml", cib),
@@ -189,7 +191,9 @@ fn each_folder_has_its_own_corosync_configuration() {
 
 #[test]
 fn reason_names_a_resource_that_acts() {
-    let old = edited("group db fs postgres", "group db fs postgres app web");
+    let old = edited("group db fs postgres", "group db fs postgres app web")
+        .replace("colocation vip-with-db inf: vip db\n", "")
+        .replace("order db-then-vip Mandatory: db vip\n", "");
     let old = format!(
         "{old}primitive app systemd:app\nprimitive web systemd:web\nprimitive lock systemd:lock\n\
          colocation db-with-lock inf: db lock\n"
@@ -200,4 +204,37 @@ fn reason_names_a_resource_that_acts() {
         reasons.contains(&"web is in the group db with app".to_owned()),
         "{reasons:?}"
     );
+}
+
+#[test]
+fn stopping_and_starting_nodes_counts_the_votes() {
+    const STOP: &str = "pcs cluster stop pg2\n";
+    const HALF: &str = "pcs cluster stop --all\npcs cluster start pg1\n";
+    const WHOLE: &str = "pcs cluster stop --all\npcs cluster start --all\n";
+    for (quorum, script, problem) in [
+        ("two_node: 1", STOP, None),
+        ("", STOP, Some("lose quorum")),
+        ("", "pcs stonith fence pg2\n", Some("lose quorum")),
+        ("auto_tie_breaker: 1", STOP, None),
+        ("two_node: 1", HALF, Some("wait_for_all")),
+        ("two_node: 1\n wait_for_all: 0", HALF, None),
+        ("", HALF, Some("lose quorum")),
+        ("two_node: 1", WHOLE, None),
+    ] {
+        let corosync = TWO_NODE.replace("two_node: 1", quorum);
+        let sandbox = Sandbox::new(&[
+            ("old/cib.xml", include_bytes!("../../status/healthy.xml")),
+            ("old/corosync.conf", corosync.as_bytes()),
+            ("change.sh", script.as_bytes()),
+        ]);
+        let result = sandbox.run(&["diff", "--format", "json", "old", "change.sh"]);
+        let report: serde_json::Value = serde_json::from_str(&result.stdout).unwrap();
+        assert_eq!(report["known"], problem.is_none(), "{quorum}: {report:#}");
+        if let Some(problem) = problem {
+            assert!(
+                result.code != 0 && result.stdout.contains(problem),
+                "{result:?}"
+            );
+        }
+    }
 }

@@ -1,6 +1,6 @@
 //! Changes the state of nodes while a configuration is replaced.
 
-use crate::cluster::{Cluster, UncleanReason};
+use crate::cluster::{Cluster, NoQuorumPolicy, UncleanReason};
 use crate::drill::index::NodeId;
 use crate::drill::model::Model;
 use crate::drill::outcome::NotKnown;
@@ -10,9 +10,11 @@ use crate::drill::state::{ClusterState, FencingCause, NodeState};
 /// Brings nodes online. Without a name, it is the only one that is offline.
 pub(super) fn start<'v>(
     names: &[String],
+    cluster: &Cluster<'_>,
     model: &Model<'v>,
     state: &mut ClusterState,
 ) -> Result<(), NotKnown<'v>> {
+    let was_down = online(model, state).is_empty();
     let is_named =
         |node: &NodeId| names.is_empty() || names.iter().any(|it| it == model.nodes[*node].name);
     let offline: Vec<_> = members(model)
@@ -28,7 +30,15 @@ pub(super) fn start<'v>(
         state.nodes[node] = model.nodes[node].online_state();
         state.forget_node(model, node);
     }
-    check_quorum(model, state)
+    let all: Vec<_> = members(model).map(|it| model.nodes[it].name).collect();
+    // Two nodes usually have `two_node`, which implies `wait_for_all`.
+    let waits = cluster.waits_for_all().unwrap_or(all.len() == 2);
+    if was_down && waits && online(model, state) != all && !ignores_quorum(cluster, model) {
+        return Err(NotKnown::new(
+            "with `wait_for_all`, which `two_node` implies, nothing starts until all nodes are online",
+        ));
+    }
+    check_quorum(&all, cluster, model, state)
 }
 
 /// Takes nodes offline, after the cluster has had the chance to empty them.
@@ -43,6 +53,7 @@ pub(super) fn stop<'v>(
             "`shutdown-lock` ties resources to the node that stops",
         ));
     }
+    let before = online(model, state);
     for name in names {
         let node = failing_node(model, name)?;
         if state.is_busy(node) {
@@ -52,11 +63,12 @@ pub(super) fn stop<'v>(
         }
         state.nodes[node] = NodeState::Down;
     }
-    check_quorum(model, state)
+    check_quorum(&before, cluster, model, state)
 }
 
 pub(super) fn fence<'v>(
     name: &str,
+    cluster: &Cluster<'_>,
     model: &Model<'v>,
     state: &mut ClusterState,
 ) -> Result<(), NotKnown<'v>> {
@@ -66,9 +78,10 @@ pub(super) fn fence<'v>(
             "a node is fenced although fencing is disabled",
         ));
     }
+    let before = online(model, state);
     state.fence(model, node, FencingCause::Unclean(UncleanReason::Gone));
     state.fence_broken_guests(model);
-    check_quorum(model, state)
+    check_quorum(&before, cluster, model, state)
 }
 
 /// Ends the standby of the nodes whose transient attribute a script has replaced or deleted.
@@ -121,16 +134,37 @@ fn members(model: &Model<'_>) -> impl Iterator<Item = NodeId> {
         .filter(|it| model.nodes[*it].connection.is_none())
 }
 
-/// Fails if the online nodes may lack quorum. One of two nodes is taken to have it, as with `two_node`.
-fn check_quorum<'v>(model: &Model<'v>, state: &ClusterState) -> Result<(), NotKnown<'v>> {
-    let (all, online) = (
-        members(model).count(),
-        members(model).filter(|it| state.is_online(*it)).count(),
-    );
-    if all > 2 && online > 0 && 2 * online <= all {
-        return Err(NotKnown::new(format!(
-            "only {online} of {all} nodes are online afterwards, and may lack quorum"
-        )));
-    }
-    Ok(())
+fn online<'v>(model: &Model<'v>, state: &ClusterState) -> Vec<&'v str> {
+    let online = members(model).filter(|it| state.is_online(*it));
+    online.map(|it| model.nodes[it].name).collect()
+}
+
+fn ignores_quorum(cluster: &Cluster<'_>, model: &Model<'_>) -> bool {
+    let policy = cluster.no_quorum_policy_at(model.now);
+    policy.is_some_and(|(policy, _)| policy == NoQuorumPolicy::Ignore)
+}
+
+/// Fails if the online nodes may lack quorum, which the nodes `before` had. Without `corosync.conf`, one of two nodes
+/// is taken to have it, as with `two_node`.
+fn check_quorum<'v>(
+    before: &[&str],
+    cluster: &Cluster<'_>,
+    model: &Model<'v>,
+    state: &ClusterState,
+) -> Result<(), NotKnown<'v>> {
+    let after = online(model, state);
+    let mut lost = before.to_vec();
+    lost.retain(|name| !after.contains(name));
+    let (all, online) = (members(model).count(), after.len());
+    let problem = match cluster.keeps_quorum(before, &lost) {
+        _ if online == 0 => return Ok(()),
+        Some(false) if !ignores_quorum(cluster, model) => {
+            "lose quorum: `no-quorum-policy` applies to all services"
+        }
+        None if all > 2 && 2 * online <= all => "may lack quorum",
+        _ => return Ok(()),
+    };
+    Err(NotKnown::new(format!(
+        "only {online} of {all} nodes are online afterwards, and {problem}"
+    )))
 }
