@@ -250,7 +250,7 @@ impl fmt::Display for FixRejection {
             Self::MoreFindings(rule) => {
                 return write!(
                     f,
-                    "`{rule}` would report another problem; correct both by hand"
+                    "`{rule}` would then report a problem too; correct both by hand"
                 );
             }
             Self::NoEffect => "the problem would remain",

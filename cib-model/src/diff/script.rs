@@ -211,7 +211,7 @@ pub(super) fn assumption(operation: &Operation, has_status: bool) -> Option<&'st
             Some("a node that the script fences stays offline until the script starts it")
         }
         Operation::Start(_) => Some(
-            "a node that starts has no active resources, and gets the same attributes as before",
+            "a node that starts is assumed to run no resources, and to get its earlier attributes",
         ),
         _ => None,
     }

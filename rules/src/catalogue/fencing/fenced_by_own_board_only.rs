@@ -66,8 +66,8 @@ fn check(cx: &mut Context<'_>) {
     };
     let also = match others.len() {
         0 => String::new(),
-        1 => ", like one other node".to_owned(),
-        count => format!(", like {count} other nodes"),
+        1 => ", and so can one other node".to_owned(),
+        count => format!(", and so can {count} other nodes"),
     };
     let message = format!(
         "the node {} can be fenced only through its own BMC{also}: without power, the \

@@ -13,6 +13,11 @@ pub(super) const ALL: &[Known] = &[
         ],
     },
     Known {
+        reason: "the tools refuse the CIB before any change, as not conforming to its schema",
+        release: "2.0",
+        cases: &["duration-with-end: An end and a duration"],
+    },
+    Known {
         reason: "the tools refuse the CIB: its schema is too new, or its agent is not installed",
         release: "2.",
         cases: &[
