@@ -87,6 +87,10 @@ use crate::report::not_checked::NotChecked;
 /// The settings of a status report.
 #[derive(Debug, Clone)]
 #[non_exhaustive]
+#[expect(
+    clippy::struct_excessive_bools,
+    reason = "the settings are independent"
+)]
 pub struct StatusOptions {
     /// The time for `failure-timeout` and date rules, unless the CIB is a scheduler input, which records its own.
     pub now: DateTime,

@@ -5,10 +5,8 @@ use std::ffi::OsStr;
 use std::path::Path;
 use std::sync::{Mutex, PoisonError};
 
+use crate::optimized::optimized;
 use crate::run::{Invocation, RunError};
-
-/// The environment variable that names a folder with optimized builds of the programs, which valgrind runs much faster.
-pub const OPTIMIZED: &str = "CIB_OPTIMIZED";
 
 /// The instruction counts of one program run.
 #[derive(Debug)]
@@ -19,8 +17,7 @@ pub struct Instructions {
     pub by_function: BTreeMap<String, u64>,
 }
 
-/// Runs a program under valgrind's callgrind, and returns its instruction counts. If [`OPTIMIZED`] is set, runs
-/// the program of the same name in that folder.
+/// Runs a program under valgrind's callgrind, and returns its instruction counts. Prefers its [`optimized`] build.
 ///
 /// # Errors
 ///
@@ -30,10 +27,7 @@ pub fn count(
     arguments: impl IntoIterator<Item = impl AsRef<OsStr>>,
     stdin: impl Into<Vec<u8>>,
 ) -> Result<Instructions, RunError> {
-    let program = match (std::env::var_os(OPTIMIZED), program.file_name()) {
-        (Some(folder), Some(name)) => Path::new(&folder).join(name),
-        _ => program.to_owned(),
-    };
+    let program = optimized(program);
     let folder = tempfile::tempdir().map_err(valgrind_error)?;
     let counts = folder.path().join("counts");
     // Use one CPU: cached work is charged to the first caller, which would be random with several threads.

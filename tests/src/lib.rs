@@ -60,6 +60,7 @@ pub mod extreme;
 pub mod instructions;
 pub mod large_cib;
 pub mod libvirt_host;
+pub mod optimized;
 pub mod release;
 pub mod repeated;
 pub mod run;

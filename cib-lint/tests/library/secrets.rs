@@ -19,6 +19,7 @@ use std::process::Command;
 use cib_lint::{Config, Linter};
 use cib_model::text::Language;
 use cib_model::{SourceFile, Version, facts};
+use cib_tests::optimized::optimized;
 use cib_tests::sample_size::one_in;
 use marked::{SECRET, assert_hidden, names};
 use tempfile::TempDir;
@@ -161,7 +162,7 @@ fn linter_with_all_rules(commands: Language) -> Linter {
 
 #[track_caller]
 fn assert_run_hides_secret(title: &str, arguments: &[&str], folder: &Path) {
-    let output = Command::new(env!("CARGO_BIN_EXE_cib-lint"))
+    let output = Command::new(optimized(Path::new(env!("CARGO_BIN_EXE_cib-lint"))))
         .args(arguments)
         .arg(folder)
         .env("NO_COLOR", "1")
