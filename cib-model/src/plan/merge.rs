@@ -96,22 +96,21 @@ impl Source {
             .filter(|it| it.is_resource())
             .map(|it| (it.id(), it))
             .collect();
-        let mut new: Vec<_> = self
-            .objects("resources")
-            .filter(|it| it.is_resource())
-            .map(|it| arranged(it, &old))
-            .collect();
+        let wanted = || self.objects("resources").filter(|it| it.is_resource());
+        let positions: HashMap<_, _> = wanted().map(Tree::id).zip(0..).collect();
+        let mut new: Vec<_> = wanted().map(|it| Some(arranged(it, &old))).collect();
         section.children.retain_mut(|child| {
             if !child.is_resource() {
                 return true;
             }
-            let Some(at) = new.iter().position(|it| it.id() == child.id()) else {
+            let position: Option<&usize> = positions.get(child.id());
+            let Some(kept) = position.and_then(|at| new[*at].take()) else {
                 return false;
             };
-            *child = new.remove(at);
+            *child = kept;
             true
         });
-        section.children.append(&mut new);
+        section.children.extend(new.into_iter().flatten());
     }
 
     fn copy_levels(&self, section: &mut Tree) {

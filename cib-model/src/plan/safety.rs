@@ -40,6 +40,9 @@ pub(super) fn resources_to_stop(old: &Cluster<'_>, diff: &Diff) -> Vec<String> {
     for change in &diff.changes {
         let is_renamed = change.old_id.is_some()
             && matches!(change.object, ObjectKind::Primitive | ObjectKind::Bundle);
+        if !is_deletion(change) && !is_renamed {
+            continue;
+        }
         let id = change.old_id.as_ref().unwrap_or(&change.id);
         let primitive = old.resource(id).and_then(|it| old.resolved(it));
         let needs_no_order =
@@ -48,7 +51,7 @@ pub(super) fn resources_to_stop(old: &Cluster<'_>, diff: &Diff) -> Vec<String> {
             all.iter()
                 .any(|it| it.resource == *id && it.kind == ActionKind::Stop)
         });
-        if (is_deletion(change) || is_renamed) && stops && !needs_no_order {
+        if stops && !needs_no_order {
             ids.push(id.clone());
         }
     }
