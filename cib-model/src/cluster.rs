@@ -251,6 +251,14 @@ impl<'c> Cluster<'c> {
         Self::with_layout(parsed, version, agents, || Layout::of(&parsed.cib))
     }
 
+    /// Interprets a changed configuration of this cluster, for the same release. An assumed release stays assumed.
+    #[cfg(feature = "simulation")]
+    pub(crate) fn changed_to<'n>(&self, parsed: &'n Parsed<'n>, agents: &[Agent]) -> Cluster<'n> {
+        let mut changed = Cluster::with_agents(parsed, Some(self.version), agents);
+        changed.known_version = self.known_version;
+        changed
+    }
+
     /// Like [`Cluster::with_agents`], but lets another thread compute the document's [`Layout`]. `layout` is called as
     /// late as possible.
     pub fn with_layout(

@@ -151,8 +151,7 @@ impl Diff {
     ) -> Result<Self, Fragment> {
         let mut old_cluster = Cluster::with_agents(old, options.pacemaker, &options.agents);
         old_cluster.node_files = options.node_files[0].clone();
-        let version = Some(old_cluster.version);
-        let new_cluster = Cluster::with_agents(new, version, &options.agents);
+        let new_cluster = old_cluster.changed_to(new, &options.agents);
         let mut comparison = changes::compare(&old_cluster, &new_cluster);
         // A script changes state on purpose.
         if !new.is_script {
@@ -182,7 +181,7 @@ impl Diff {
             return Ok(diff);
         }
         let applied = sections::apply(old, new);
-        let mut applied = Cluster::with_agents(&applied, version, &options.agents);
+        let mut applied = old_cluster.changed_to(&applied, &options.agents);
         applied.node_files = options.node_files[1].clone();
         let at_once = Reconfiguration::start(&old_cluster, options.now)
             .and_then(|mut it| it.apply(&applied, None).map(|()| it));

@@ -259,7 +259,7 @@ impl Planner<'_> {
     }
 
     fn cluster<'c>(&self, parsed: &'c Parsed<'c>) -> Cluster<'c> {
-        Cluster::with_agents(parsed, Some(self.old.version), &self.options.diff.agents)
+        self.old.changed_to(parsed, &self.options.diff.agents)
     }
 
     fn schema(&self) -> Option<&'static Schema> {

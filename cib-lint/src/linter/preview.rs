@@ -8,8 +8,7 @@ mod previewer;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use cib_model::diff::{Diff, DiffOptions, Outage};
-use cib_model::drill::{Drill, Event};
+use cib_model::diff::{Diff, DiffOptions};
 use cib_model::input::FileKind;
 use cib_model::internal::{Play, translate};
 use cib_model::secrets::Secrets;
@@ -222,26 +221,7 @@ impl Linter {
         options.agents.clone_from(&self.config.agents);
         options.skips_failures = true;
         options.use_files_of(old, old);
-        let mut diff = Diff::new(old.parsed(), new.parsed(), &options).ok()?;
-        if let Ok(effects) = &mut diff.effects {
-            self.remove_pending_stops(old, &mut effects.outages);
-        }
+        let diff = Diff::new(old.parsed(), new.parsed(), &options).ok()?;
         Some(Effect::of(&diff, [old, new]))
-    }
-
-    /// Removes the outages of services that the cluster is about to stop anyway.
-    fn remove_pending_stops(&self, cluster: &Cluster<'_>, outages: &mut Vec<Outage>) {
-        if outages.is_empty() {
-            return;
-        }
-        let drill = match self.config.now {
-            Some(now) => Drill::at(cluster, now, 0),
-            None => Drill::new(cluster),
-        };
-        if let Ok(unchanged) = drill.placement_after(&Event::Now) {
-            let stopped = unchanged.instances.iter().filter(|it| it.node.is_none());
-            let stopped: HashSet<_> = stopped.map(|it| it.resource).collect();
-            outages.retain(|outage| !stopped.contains(outage.resource.as_str()));
-        }
     }
 }

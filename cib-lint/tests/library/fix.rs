@@ -519,13 +519,17 @@ fn unsafe_fix_takes_no_service_down() {
 }
 
 #[test]
-fn pending_stop_does_not_block_a_fix() {
+fn both_copies_read_the_status_as_the_same_release() {
+    // Without `crm_feature_set`, a scheduler before 3.0 ignores this counter.
     let text = r#"<cib have-quorum="1"><configuration>
 <crm_config><cluster_property_set id="o"><nvpair id="f" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
 <nodes><node id="1" uname="alpha"/></nodes>
 <resources><primitive id="web" class="systemd" type="nginx"/></resources>
-<constraints><rsc_location id="a" rsc="web" node="alpha" score="-INFINITY"/></constraints></configuration>
+<constraints/></configuration>
 <status><node_state id="1" uname="alpha" in_ccm="true" crmd="online" join="member" expected="member">
+<transient_attributes id="1"><instance_attributes id="s">
+<nvpair id="s-f" name="fail-count-web#start_0" value="INFINITY"/>
+</instance_attributes></transient_attributes>
 <lrm id="1"><lrm_resources><lrm_resource id="web" class="systemd" type="nginx">
 <lrm_rsc_op id="web_last_0" operation="start" call-id="1" rc-code="0" op-status="0" interval="0" transition-key="1:0:0:x"/>
 </lrm_resource></lrm_resources></lrm></node_state></status></cib>"#;

@@ -90,7 +90,7 @@ pub(super) fn interpret<'a>(
             (
                 *number,
                 with_files_of(
-                    Cluster::with_agents(cib, Some(old.version), &options.agents),
+                    old.changed_to(cib, &options.agents),
                     old,
                 ),
             )

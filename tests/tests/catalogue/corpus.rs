@@ -12,22 +12,12 @@ use cib_model::{Cib, SourceFile, Version, parse};
 use cib_tests::corpus::{self, CorpusFile};
 
 /// The files in which the verification holds a fix back, because it predicts an outage or a worse finding.
-const WITH_REFUSED_FIXES: [&str; 12] = [
+const WITH_REFUSED_FIXES: [&str; 3] = [
     // The cluster has no quorum at present, so removing `no-quorum-policy=ignore` would stop its services.
     "bug-5025-2.xml",
     "bug-5025-3.xml",
     // A stop has already failed, so `on-fail=block` would block the resource at once.
     "rec-rsc-3.xml",
-    // False alarms: without `crm_feature_set`, which every real cluster has, only the changed copy reads the fail counts.
-    "coloc-group.xml",
-    "coloc-list.xml",
-    "group13.xml",
-    "order-mandatory.xml",
-    "order-optional-keyword.xml",
-    "order-optional.xml",
-    "order-wrong-kind.xml",
-    "rec-rsc-0.xml",
-    "simple4.xml",
 ];
 
 fn files(what: &str) -> Vec<(SourceFile, CorpusFile)> {
