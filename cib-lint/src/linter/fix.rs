@@ -172,7 +172,7 @@ impl Fixed {
         if open.is_empty() {
             return None;
         }
-        // Corrections come first: they can change what has to be added, as a corrected `promotable` does for monitors.
+        // All corrections come before any addition: they can change what has to be added, as `promotable` does for monitors.
         open.sort_by_key(Candidate::only_adds);
         let (parsed, files) = (parse(&self.source).ok()?, RelatedFiles::read(related));
         let cluster = linter
@@ -187,7 +187,10 @@ impl Fixed {
         // Each round can be harmless while their sum is not.
         let undisturbed = (least == Safety::Safe).then_some((unfixed, related));
         while !open.is_empty() {
-            let (taken, later) = partition_disjoint(open);
+            let (mut taken, mut later) = partition_disjoint(open);
+            if later.iter().any(|it| !it.only_adds()) {
+                later.extend(taken.extract_if(.., |it| it.only_adds()));
+            }
             let mut verifier = FixVerifier::new(original, undisturbed);
             verifier.bisect(&taken);
             self.refused.append(&mut verifier.refused);

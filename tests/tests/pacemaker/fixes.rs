@@ -348,11 +348,7 @@ fn unmovable_meta_attribute_does_not_block_others() {
         ),
     ] {
         let source = clone_with_misplaced_meta(agent, metas);
-        let mut config = Config::default();
-        config
-            .rules
-            .retain(|rule| rule.id == "meta-attribute-without-effect");
-        let fixed = Linter::new(config).fix(&source, Safety::Unsafe);
+        let fixed = Linter::default().fix(&source, Safety::Unsafe);
         let parsed = parse(&fixed.source).unwrap();
         let on = |id: &str| {
             let held = parsed.cib.scoped_metas();
