@@ -62,6 +62,19 @@ fn applies_unsafe_fixes_on_request() {
 }
 
 #[test]
+fn rejected_fix_is_not_recommended_again() {
+    let text = r#"<resources><primitive id="web" class="systemd" type="nginx">
+<meta_attributes id="m"><nvpair id="m-r" name="target_role" value="Stopped"/></meta_attributes>
+</primitive></resources>"#;
+    let sandbox = sandbox_with_cib(text);
+    let before = sandbox.run(&["--statistics", "cib.xml"]);
+    assert!(before.stdout.contains("can be fixed"), "{before:?}");
+    let after = sandbox.run(&["--fix", "--unsafe-fixes", "--statistics", "cib.xml"]);
+    assert!(after.stderr.contains("not fixed"), "{after:?}");
+    assert!(!after.stdout.contains("can be fixed"), "{after:?}");
+}
+
+#[test]
 fn fixes_no_op_device_despite_new_fence_race() {
     let text = r#"<cib><configuration>
 <crm_config><cluster_property_set id="o">

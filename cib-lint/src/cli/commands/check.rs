@@ -8,7 +8,7 @@ pub(in crate::cli) use results::LintResults;
 use results::lint_all;
 
 use super::coverage::Coverage;
-use super::fix::{self, WriteBackError};
+use super::fix::{self, HeldBack, WriteBackError};
 use crate::cli::args::{Color, FailOn, Format, LintArgs};
 use crate::cli::input::{self, Input, InputError, InputFile};
 use crate::cli::output::cluster_reports::{ClusterReports, releases_and_fencing};
@@ -16,6 +16,7 @@ use crate::cli::output::{self, ReportData, Stream, overwrite};
 use crate::cli::settings::scope::{self, ClusterJob, SettingsScope};
 use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS, baseline};
 use crate::input::{Note, multiple_cibs_note};
+use crate::linter::fix::Fixed;
 use crate::linter::project;
 use crate::linter::suppress::review::Review;
 use crate::render;
@@ -60,9 +61,9 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     } else {
         Stream::Stdout
     };
-    let jobs = jobs.into_iter();
+    let (jobs, mut held_back) = (jobs.into_iter(), HeldBack::default());
     let jobs: Vec<_> = jobs
-        .map(|job| prepare_sources(job, &scopes, stream, &mut not_checked))
+        .map(|job| prepare_sources(job, &scopes, stream, &mut not_checked, &mut held_back))
         .collect();
     let notes = jobs.iter().filter_map(|job| multiple_cibs_note(&job.files));
     for note in notes.filter(|_| !args.quiet) {
@@ -77,6 +78,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     baseline::apply_all(&scopes, &mut checked)?;
     coverage.pass_partial_files(&scopes, &mut checked);
     checked.add_previews(&scopes);
+    held_back.mark_as_manual(&mut checked.review.report);
     let status = exit_status(&scopes, &checked, args.report.exit_zero);
     let undecided = undecided_if_strict(&scopes, &checked);
     let reported = ReportData {
@@ -168,6 +170,7 @@ fn prepare_sources(
     scopes: &[SettingsScope],
     stream: Stream,
     not_checked: &mut Vec<NotChecked>,
+    held_back: &mut HeldBack,
 ) -> ClusterJob<SourceFile> {
     let scope = &scopes[job.scope];
     let related: Vec<_> = job
@@ -190,7 +193,9 @@ fn prepare_sources(
                 output::print_message(error);
                 not_checked.push(NotChecked::new(Cause::Input, read.source.name(), error));
             });
-            fixed.ok()
+            let fixed = fixed.ok()?;
+            held_back.add(&fixed);
+            Some(fixed.source)
         });
     ClusterJob {
         scope: job.scope,
@@ -204,7 +209,7 @@ fn fix_file(
     related: &[SourceFile],
     scope: &SettingsScope,
     stream: Stream,
-) -> Result<SourceFile, WriteBackError> {
+) -> Result<Fixed, WriteBackError> {
     fix::ensure_fixable(read)?;
     let fixed = scope
         .linter
@@ -223,7 +228,7 @@ fn fix_file(
         }
     }
     fix::print_rejected(&fixed);
-    Ok(fixed.source)
+    Ok(fixed)
 }
 
 /// Computes the exit status. Input that could not be read never passes. A syntax error is also a finding, so it gives 1

@@ -6,6 +6,7 @@ use cib_model::SourceFile;
 use cib_model::input::{EncodingError, FileKind, OtherFormat, Translation};
 use cib_model::text::shell_word;
 use cib_rules::Safety;
+use foldhash::HashSet;
 
 use crate::cli::args::Color;
 use crate::cli::input::{Input, InputFile};
@@ -13,6 +14,7 @@ use crate::cli::output::{self, OutputError, Stream};
 use crate::cli::settings::scope::{ClusterJob, SettingsScope};
 use crate::cli::{EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS};
 use crate::linter::fix::{Attempt, FixRejection, Fixed};
+use crate::report::Report;
 use crate::report::effect::Effect;
 use crate::report::hints::{DIFF, FIX, UNSAFE_FIXES};
 use crate::report::not_checked::lines;
@@ -130,6 +132,38 @@ pub(in crate::cli) fn write_back(read: &InputFile, fixed: &Fixed) -> Result<(), 
             Ok(output::print(Stream::Stdout, |out| out.write_all(&new))?)
         }
         Input::File(_) | Input::Found(_) | Input::Live | Input::Part(_) => Ok(()),
+    }
+}
+
+/// The fixes that no flag would apply, as the file, the rule, the line and the title.
+#[derive(Default)]
+pub(in crate::cli) struct HeldBack(HashSet<(String, &'static str, u32, String)>);
+
+impl HeldBack {
+    pub(in crate::cli) fn add(&mut self, fixed: &Fixed) {
+        for (attempt, reason) in &fixed.refused {
+            if *reason != FixRejection::Disruptive {
+                let (file, title) = (fixed.source.name().to_owned(), attempt.title.clone());
+                self.0.insert((file, attempt.rule.id, attempt.line, title));
+            }
+        }
+    }
+
+    /// Keeps the report from recommending the command that has just rejected these fixes.
+    pub(in crate::cli) fn mark_as_manual(&self, report: &mut Report) {
+        if self.0.is_empty() {
+            return;
+        }
+        for file in &mut report.files {
+            for finding in &mut file.findings {
+                let (rule, line) = (finding.rule.id, finding.primary.start.line);
+                if let Some(fix) = &mut finding.fix
+                    && self.0.contains(&(file.name.clone(), rule, line, fix.title.clone()))
+                {
+                    fix.safety = Safety::Manual;
+                }
+            }
+        }
     }
 }
 
