@@ -117,13 +117,13 @@ pub(crate) fn compare(old: &Cluster<'_>, new: &Cluster<'_>) -> Comparison {
 
 /// Compares each configuration of a series with the one before, and collects its objects only once.
 #[derive(Default)]
-pub(super) struct Series {
+pub(crate) struct Series {
     latest: Option<Vec<Object>>,
 }
 
 impl Series {
     /// `old` must be the `new` of the call before.
-    pub(super) fn compare(&mut self, old: &Cluster<'_>, new: &Cluster<'_>) -> Comparison {
+    pub(crate) fn compare(&mut self, old: &Cluster<'_>, new: &Cluster<'_>) -> Comparison {
         let collect = |cluster: &Cluster<'_>| objects::collect(cluster, &Renames::default());
         let old_objects = self.latest.take().unwrap_or_else(|| collect(old));
         let new_objects = self.latest.insert(collect(new));

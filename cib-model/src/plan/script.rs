@@ -6,7 +6,7 @@ use super::{PlanError, Planner, read};
 use crate::change::definition::words::Tool;
 use crate::change::script::pcs::RELEASE_WORDS;
 use crate::cluster::node_files::with_files_of;
-use crate::diff::changes::compare;
+use crate::diff::changes::Series;
 use crate::diff::{Effects, checksum, sections};
 use crate::drill::InstanceRole;
 use crate::drill::reconfigure::Reconfiguration;
@@ -51,12 +51,13 @@ impl Planner<'_> {
         let mut lines = self.preamble(tool, steps, notes);
         lines.push(format!("\nbegin {}", sums.join(" ")));
         let mut simulation = Reconfiguration::start(self.old, self.options.diff.now);
+        let mut series = Series::default();
         let (mut previous, mut announced) = (self.old, BTreeSet::new());
         for (number, (step, cluster)) in (1..).zip(steps.iter().zip(&clusters)) {
             simulation = simulation.and_then(|mut it| it.apply(cluster, None).map(|()| it));
             let effects = match &simulation {
                 Ok(it) => {
-                    let changes = compare(previous, cluster).changes;
+                    let changes = series.compare(previous, cluster).changes;
                     let effects = Effects::new(it, [previous, cluster], &changes);
                     announced.extend(effects.actions.iter().map(|it| it.resource.clone()));
                     describe(effects)

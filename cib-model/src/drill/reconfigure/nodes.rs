@@ -5,6 +5,7 @@ use crate::drill::index::NodeId;
 use crate::drill::model::Model;
 use crate::drill::outcome::NotKnown;
 use crate::drill::simulator::events::failing_node;
+use crate::drill::simulator::quorum::{members, no_quorum_policy, online_members};
 use crate::drill::state::{ClusterState, FencingCause, NodeState};
 
 /// Brings nodes online. Without a name, it is the only one that is offline.
@@ -14,7 +15,7 @@ pub(super) fn start<'v>(
     model: &Model<'v>,
     state: &mut ClusterState,
 ) -> Result<(), NotKnown<'v>> {
-    let was_down = online(model, state).is_empty();
+    let was_down = online_members(model, state).is_empty();
     let is_named =
         |node: &NodeId| names.is_empty() || names.iter().any(|it| it == model.nodes[*node].name);
     let offline: Vec<_> = members(model)
@@ -33,7 +34,7 @@ pub(super) fn start<'v>(
     let all: Vec<_> = members(model).map(|it| model.nodes[it].name).collect();
     // Two nodes usually have `two_node`, which implies `wait_for_all`.
     let waits = cluster.waits_for_all().unwrap_or(all.len() == 2);
-    if was_down && waits && online(model, state) != all && !ignores_quorum(cluster, model) {
+    if was_down && waits && online_members(model, state) != all && !ignores_quorum(cluster, model) {
         return Err(NotKnown::new(
             "with `wait_for_all`, which `two_node` implies, nothing starts until all nodes are online",
         ));
@@ -53,7 +54,7 @@ pub(super) fn stop<'v>(
             "`shutdown-lock` ties resources to the node that stops",
         ));
     }
-    let before = online(model, state);
+    let before = online_members(model, state);
     for name in names {
         let node = failing_node(model, name)?;
         if state.is_busy(node) {
@@ -78,7 +79,7 @@ pub(super) fn fence<'v>(
             "a node is fenced although fencing is disabled",
         ));
     }
-    let before = online(model, state);
+    let before = online_members(model, state);
     state.fence(model, node, FencingCause::Unclean(UncleanReason::Gone));
     state.fence_broken_guests(model);
     check_quorum(&before, cluster, model, state)
@@ -127,21 +128,8 @@ pub(super) fn unseen_remotes<'v>(
         .collect()
 }
 
-fn members(model: &Model<'_>) -> impl Iterator<Item = NodeId> {
-    model
-        .nodes
-        .ids()
-        .filter(|it| model.nodes[*it].connection.is_none())
-}
-
-fn online<'v>(model: &Model<'v>, state: &ClusterState) -> Vec<&'v str> {
-    let online = members(model).filter(|it| state.is_online(*it));
-    online.map(|it| model.nodes[it].name).collect()
-}
-
 fn ignores_quorum(cluster: &Cluster<'_>, model: &Model<'_>) -> bool {
-    let policy = cluster.no_quorum_policy_at(model.now);
-    policy.is_some_and(|(policy, _)| policy == NoQuorumPolicy::Ignore)
+    no_quorum_policy(cluster, model) == NoQuorumPolicy::Ignore
 }
 
 /// Fails if the online nodes may lack quorum, which the nodes `before` had. Without `corosync.conf`, one of two nodes
@@ -152,7 +140,7 @@ fn check_quorum<'v>(
     model: &Model<'v>,
     state: &ClusterState,
 ) -> Result<(), NotKnown<'v>> {
-    let after = online(model, state);
+    let after = online_members(model, state);
     let mut lost = before.to_vec();
     lost.retain(|name| !after.contains(name));
     let (all, online) = (members(model).count(), after.len());

@@ -1,7 +1,8 @@
 //! Decides whether the nodes that survive a failure keep quorum.
 
 use super::Drill;
-use crate::cluster::NoQuorumPolicy;
+use crate::cluster::{Cluster, NoQuorumPolicy};
+use crate::drill::index::NodeId;
 use crate::drill::model::Model;
 use crate::drill::outcome::NotKnown;
 use crate::drill::state::ClusterState;
@@ -16,15 +17,10 @@ pub fn acts_without(drill: &Drill<'_, '_>, lost: &[&str]) -> Option<bool> {
     if state.no_quorum.is_some() {
         return Some(false);
     }
-    if drill.no_quorum_policy(model) == NoQuorumPolicy::Ignore {
+    if no_quorum_policy(drill.cluster, model) == NoQuorumPolicy::Ignore {
         return Some(true);
     }
-    let online = model
-        .nodes
-        .indexed()
-        .filter(|(at, node)| node.connection.is_none() && state.is_online(*at));
-    let online: Vec<_> = online.map(|(_, node)| node.name).collect();
-    drill.cluster.keeps_quorum(&online, lost)
+    drill.cluster.keeps_quorum(&online_members(model, state), lost)
 }
 
 impl<'v> Drill<'v, '_> {
@@ -35,7 +31,7 @@ impl<'v> Drill<'v, '_> {
         state: &mut ClusterState,
     ) -> Result<(), NotKnown<'v>> {
         if state.no_quorum.is_none() {
-            let policy = self.no_quorum_policy(model);
+            let policy = no_quorum_policy(self.cluster, model);
             if policy == NoQuorumPolicy::Fence {
                 return Err(NotKnown::new(
                     "the remaining nodes lose quorum, and fence themselves",
@@ -46,10 +42,20 @@ impl<'v> Drill<'v, '_> {
         state.block_unfenceable(model);
         Ok(())
     }
+}
 
-    fn no_quorum_policy(&self, model: &Model<'v>) -> NoQuorumPolicy {
-        self.cluster
-            .no_quorum_policy_at(model.now)
-            .map_or(NoQuorumPolicy::Stop, |(policy, _)| policy)
-    }
+pub(in crate::drill) fn no_quorum_policy(cluster: &Cluster<'_>, model: &Model<'_>) -> NoQuorumPolicy {
+    let policy = cluster.no_quorum_policy_at(model.now);
+    policy.map_or(NoQuorumPolicy::Stop, |(policy, _)| policy)
+}
+
+/// Returns the nodes that run corosync.
+pub(in crate::drill) fn members(model: &Model<'_>) -> impl Iterator<Item = NodeId> {
+    let nodes = model.nodes.ids();
+    nodes.filter(|node| model.nodes[*node].connection.is_none())
+}
+
+pub(in crate::drill) fn online_members<'v>(model: &Model<'v>, state: &ClusterState) -> Vec<&'v str> {
+    let online = members(model).filter(|node| state.is_online(*node));
+    online.map(|node| model.nodes[node].name).collect()
 }

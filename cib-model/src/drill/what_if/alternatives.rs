@@ -8,7 +8,7 @@ use crate::drill::model::{Model, UnitKind};
 use crate::drill::outcome::{Alternative, Event, InstanceRole, NotKnown};
 use crate::drill::scheduler::trace::selection::TracedResources;
 use crate::drill::simulator::Drill;
-use crate::drill::state::ClusterState;
+use crate::drill::state::{ClusterState, Running};
 use crate::drill::transition::Settled;
 
 /// The maximum number of nodes to try as promotion candidates.
@@ -52,13 +52,10 @@ impl<'v> Drill<'v, '_> {
     fn spares_promotable_clones(
         &self,
         model: &Model<'v>,
-        event: &Event<'v>,
+        failing: UnitId,
         initial_state: &ClusterState,
         usual: &Settled<'v>,
     ) -> bool {
-        let Some((failing, _)) = self.failing_instance(event) else {
-            return false;
-        };
         let cache = self.assignment_cache(model);
         let restarted = usual.log.restarted(model, &usual.state);
         let restarted = restarted
@@ -75,18 +72,49 @@ impl<'v> Drill<'v, '_> {
                 .all(|it| cache.ignores_promotion_scores(it))
     }
 
-    /// Returns whether an unpromoted instance fails, has no other node to go to, and nothing else changes. The others keep
-    /// their rank, so promotion scores that leave the initial placement unchanged cannot change the result.
-    fn loses_only_a_replica(
+    /// Returns the sets of promotion scores that could change the result of an event.
+    fn agent_scores_to_try(
         &self,
         model: &Model<'v>,
         event: &Event<'v>,
+        usual: &Settled<'v>,
+    ) -> Vec<AgentScores> {
+        let mut elected = usual.log.promoted(model, &usual.state);
+        let initial_state = match (event, self.initial_state()) {
+            (Event::Start, _) => {
+                let nodes = promotion_candidates(model, &usual.state, &elected);
+                return nodes.map(AgentScores::favoring_only).collect();
+            }
+            (Event::Now, _) | (_, Err(_)) => return Vec::new(),
+            (_, Ok(initial_state)) => initial_state,
+        };
+        if let Some((failing, running)) = self.failing_instance(event)
+            && (self.spares_promotable_clones(model, failing, initial_state, usual)
+            || loses_only_a_replica(model, (failing, running), initial_state, usual))
+        {
+            return Vec::new();
+        }
+        // When a node returns, the promotion happened earlier, at its failure, so it is not in the log.
+        elected.extend(promoted(model, &usual.state).difference(&promoted(model, initial_state)));
+        let nodes = promotion_candidates(model, &usual.state, &elected);
+        let favoring =
+            nodes.filter_map(|node| self.scores_with_successor(model, initial_state, node));
+        let without_successor = self
+            .scores_without_successor(model, initial_state)
+            .iter()
+            .copied();
+        without_successor.chain(favoring).collect()
+    }
+}
+
+    /// Returns whether an unpromoted instance fails, has no other node to go to, and nothing else changes. The others keep
+    /// their rank, so promotion scores that leave the initial placement unchanged cannot change the result.
+    fn loses_only_a_replica<'v>(
+        model: &Model<'v>,
+        (failing, running): (UnitId, Running),
         initial_state: &ClusterState,
         usual: &Settled<'v>,
     ) -> bool {
-        let Some((failing, running)) = self.failing_instance(event) else {
-            return false;
-        };
         let id = model.units[failing].id;
         let all = |state: &ClusterState| -> Vec<_> {
             let units = state.running.iter().zip(model.units.iter());
@@ -107,40 +135,6 @@ impl<'v> Drill<'v, '_> {
             && all(&usual.state) == expected
             && usual.log.restarted(model, &usual.state).is_empty()
     }
-
-    /// Returns the sets of promotion scores that could change the result of an event.
-    fn agent_scores_to_try(
-        &self,
-        model: &Model<'v>,
-        event: &Event<'v>,
-        usual: &Settled<'v>,
-    ) -> Vec<AgentScores> {
-        let mut elected = usual.log.promoted(model, &usual.state);
-        let initial_state = match (event, self.initial_state()) {
-            (Event::Start, _) => {
-                let nodes = promotion_candidates(model, &usual.state, &elected);
-                return nodes.map(AgentScores::favoring_only).collect();
-            }
-            (Event::Now, _) | (_, Err(_)) => return Vec::new(),
-            (_, Ok(initial_state)) => initial_state,
-        };
-        if self.spares_promotable_clones(model, event, initial_state, usual)
-            || self.loses_only_a_replica(model, event, initial_state, usual)
-        {
-            return Vec::new();
-        }
-        // When a node returns, the promotion happened earlier, at its failure, so it is not in the log.
-        elected.extend(promoted(model, &usual.state).difference(&promoted(model, initial_state)));
-        let nodes = promotion_candidates(model, &usual.state, &elected);
-        let favoring =
-            nodes.filter_map(|node| self.scores_with_successor(model, initial_state, node));
-        let without_successor = self
-            .scores_without_successor(model, initial_state)
-            .iter()
-            .copied();
-        without_successor.chain(favoring).collect()
-    }
-}
 
 /// Returns the nodes with an unpromoted instance of one of the `elected` primitives, up to the node limit.
 fn promotion_candidates(
