@@ -188,7 +188,7 @@ pub struct Cluster<'c> {
     pub(crate) known_version: Option<Version>,
     parsed: &'c Parsed<'c>,
     // Caches that only fixes need, but many fixes may query. They own their strings, so that no cell has a lifetime.
-    ids: OnceLock<BTreeSet<String>>,
+    ids: OnceLock<HashSet<String>>,
     referred_ids: OnceLock<BTreeSet<String>>,
     configured_ids: OnceLock<BTreeSet<String>>,
     // The names of the transient attributes of all nodes.
@@ -399,7 +399,7 @@ impl<'c> Cluster<'c> {
 
     /// Returns an id that the document does not use yet: `wanted`, with a numeric suffix if necessary.
     pub fn free_id(&self, wanted: &str) -> String {
-        let taken = self.ids.get_or_init(|| self.parsed.ids());
+        let taken = self.ids.get_or_init(|| self.parsed.id_values().collect());
         let numbered = (1..).map(|number| format!("{wanted}-{number}"));
         let mut candidates = std::iter::once(wanted.to_owned()).chain(numbered);
         let free = candidates.find(|id| !taken.contains(id));

@@ -214,10 +214,15 @@ impl Parsed<'_> {
     /// # Ok::<(), cib_model::XmlError>(())
     /// ```
     pub fn ids(&self) -> BTreeSet<String> {
+        self.id_values().collect()
+    }
+
+    /// Iterates over the values of all `id` attributes, in document order.
+    pub(crate) fn id_values(&self) -> impl Iterator<Item = String> {
         let nodes = self.document.root().walk().map(|(_, node)| node);
         let attributes = nodes.flat_map(Node::attributes);
         let ids = attributes.filter(|attribute| attribute.name == "id");
-        ids.map(|id| id.value.into_owned()).collect()
+        ids.map(|id| id.value.into_owned())
     }
 
     /// Returns the `<configuration>` section, if any, as untyped elements in document order.
