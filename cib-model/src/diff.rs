@@ -173,7 +173,7 @@ impl Diff {
             .filter_map(|it| it.operation.as_ref())
             .collect();
         let has_status = !old_cluster.node_statuses().is_empty();
-        diff.add_assumptions([old, new], &operations, has_status);
+        diff.add_assumptions(&old_cluster, new, &operations);
         let has_attributes = steps.last().is_some_and(|it| it.has_attributes);
         let is_stepwise =
             steps.len() > 1 || !operations.is_empty() || (has_attributes && has_status);
@@ -254,10 +254,11 @@ impl Diff {
 
     fn add_assumptions(
         &mut self,
-        [old, new]: [&Parsed<'_>; 2],
+        cluster: &Cluster<'_>,
+        new: &Parsed<'_>,
         operations: &[&Operation],
-        has_status: bool,
     ) {
+        let (old, has_status) = (cluster.parsed(), !cluster.node_statuses().is_empty());
         if !self.changes.is_empty()
             && new
                 .cib
@@ -275,6 +276,8 @@ impl Diff {
                 .iter()
                 .filter_map(|operation| script::assumption(operation, has_status)),
         );
+        self.assumptions
+            .extend(script::quorum_assumption(cluster, operations));
         self.assumptions.sort_unstable();
         self.assumptions.dedup();
     }

@@ -30,6 +30,11 @@ pub fn with_files_of<'c>(mut cluster: Cluster<'c>, other: &Cluster<'_>) -> Clust
 }
 
 impl Cluster<'_> {
+    /// Returns whether `corosync.conf` was given.
+    pub(crate) fn knows_votes(&self) -> bool {
+        self.node_files.votes.is_some()
+    }
+
     /// Returns whether `wait_for_all` is in effect. `None` without `corosync.conf`.
     pub(crate) fn waits_for_all(&self) -> Option<bool> {
         Some(self.node_files.votes.as_ref()?.waits_for_all)

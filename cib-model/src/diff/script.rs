@@ -89,10 +89,7 @@ pub(super) fn interpret<'a>(
         .map(|(number, cib)| {
             (
                 *number,
-                with_files_of(
-                    old.changed_to(cib, &options.agents),
-                    old,
-                ),
+                with_files_of(old.changed_to(cib, &options.agents), old),
             )
         })
         .collect()
@@ -215,6 +212,19 @@ pub(super) fn assumption(operation: &Operation, has_status: bool) -> Option<&'st
         ),
         _ => None,
     }
+}
+
+/// Returns what the prediction assumes about the votes, if the script takes one of two nodes away.
+pub(super) fn quorum_assumption(
+    cluster: &Cluster<'_>,
+    operations: &[&Operation],
+) -> Option<&'static str> {
+    let loses_node =
+        |operation: &&Operation| matches!(operation, Operation::Stop(_) | Operation::Fence(_));
+    let is_pair = cluster.members().is_some_and(|members| members.len() == 2);
+    (is_pair && !cluster.knows_votes() && operations.iter().any(loses_node)).then_some(
+        "assumed: one node alone has quorum, as with `two_node`; to check that, give a folder with the CIB and corosync.conf as the old configuration",
+    )
 }
 
 /// Finds a change of one step among those of the whole script. Returns `None` if a later step reverts it.
