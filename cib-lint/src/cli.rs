@@ -39,6 +39,8 @@ const EXIT_FINDINGS: u8 = 1;
 /// Exit status: wrong usage, or an input or output error.
 const EXIT_ERROR: u8 = 2;
 
+const PROBE_NEEDS_NODE: &str = "--probe asks the fence devices of a running cluster: run it on a node, with --live and no file";
+
 /// The exit status of a command, or the error that ends it with [`EXIT_ERROR`].
 type CommandResult<T = u8> = Result<T, Box<dyn std::error::Error>>;
 
@@ -62,16 +64,22 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
             "{message}; `cib-lint --help` lists the commands"
         ));
     }
-    let is_plugin = arguments
-        .iter()
-        .any(|it| it == "nagios" || it == "--format=nagios");
+    let has = |word: &str| arguments.iter().any(|argument| argument == word);
+    let is_plugin = has("nagios") || has("--format=nagios");
     let code = match crate::system::manual::short_help::parse(&arguments, &args::COMMON) {
         Ok(args) => dispatch(args),
-        Err(error) => match print_usage_error(&error) {
+        Err(error) => {
+            let code = print_usage_error(&error);
+            if code == EXIT_ERROR && has("--probe") && !has("--live") {
+                output::print_message(&PROBE_NEEDS_NODE);
+            }
             // To Nagios, the usual exit status means an outage.
-            EXIT_ERROR if is_plugin => Verdict::Unknown as u8,
-            code => code,
-        },
+            if code == EXIT_ERROR && is_plugin {
+                Verdict::Unknown as u8
+            } else {
+                code
+            }
+        }
     };
     code.into()
 }

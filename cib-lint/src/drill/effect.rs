@@ -230,7 +230,7 @@ impl Kind {
             Self::HealthyFenced if who.is_empty() => format!("the healthy node is fenced{cause}"),
             Self::HealthyFenced => format!("{who} {is} healthy, but fenced{cause}"),
             Self::Interrupted => format!("{who} {is} healthy, but interrupted{cause}"),
-            Self::MovesAgain => format!("{who} {is} interrupted again{cause}"),
+            Self::MovesAgain => format!("{who} {is} down during a second move{cause}"),
             Self::NeverMoves => format!("it restarts on the same node forever{cause}"),
             Self::NeedsCleanup => format!("it needs a manual cleanup{cause}"),
         }

@@ -284,11 +284,12 @@ impl Half {
         self.delay.is_some_and(|delay| delay.min_ms < delay.max_ms)
     }
 
+    /// Describes how long the requests of this half wait.
     fn describe_delay(&self) -> String {
         match self.delay.map(Delay::describe) {
-            Some(Some(wait)) => format!("waits {wait}"),
-            Some(None) => "does not wait".to_owned(),
-            None => "waits for a time that a rule sets".to_owned(),
+            Some(Some(wait)) => format!("after {wait}"),
+            Some(None) => "at once".to_owned(),
+            None => "after a time that a rule sets".to_owned(),
         }
     }
 }
@@ -347,9 +348,9 @@ impl Split {
 fn describe_race(winner: &Half, loser: &Half) -> String {
     let (wins, dies) = (winner.name(), loser.name());
     format!(
-        "{wins} and {dies} fence each other, and {wins} wins: {dies} {} first, {wins} {}",
-        loser.describe_delay(),
-        winner.describe_delay()
+        "{wins} wins: it fences {dies} {}, and would itself be fenced only {}",
+        winner.describe_delay(),
+        loser.describe_delay()
     )
 }
 
@@ -386,7 +387,7 @@ mod tests {
         };
         assert_eq!(
             description(Outcome::FirstWins),
-            "In a split, n1 and n2 fence each other, and n1 wins: n2 waits 10s to 12500ms first, n1 does not wait."
+            "In a split, n1 wins: it fences n2 at once, and would itself be fenced only after 10s to 12500ms."
         );
         assert!(description(Outcome::Either).contains("a random delay decides which one survives"));
         let fixed = || half(&["n1"], Some((5_000, 5_000)));

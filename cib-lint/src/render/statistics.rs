@@ -4,6 +4,8 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
+use cib_rules::Safety;
+
 use super::common::summary::{Totals, suppressed_note};
 use crate::linter::suppress::review::Review;
 use crate::report::{Report, hints};
@@ -33,7 +35,8 @@ pub(crate) fn statistics(report: &Report, out: &mut dyn Write) -> io::Result<()>
         let key = (Reverse(finding.severity), finding.rule.id);
         let (all, fixable) = counts.entry(key).or_default();
         *all += 1;
-        *fixable += usize::from(finding.fix.is_some());
+        let fix = finding.fix.as_ref();
+        *fixable += usize::from(fix.is_some_and(|fix| fix.safety != Safety::Manual));
     }
     if counts.is_empty() {
         return Ok(());

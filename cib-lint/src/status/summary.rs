@@ -131,6 +131,11 @@ pub(super) fn of_cluster(
         (0, _) => "The cluster has no services".to_owned(),
         (1, []) => "The only service runs".to_owned(),
         (_, []) => format!("All {all} run"),
+        _ if unknown == total => format!(
+            "It is not known whether {} {}",
+            verb(total, "the service", "the services"),
+            verb(total, "runs", "run")
+        ),
         _ => format!(
             "{running} of {all} {} ({})",
             verb(if total == 1 { 1 } else { running }, "runs", "run"),

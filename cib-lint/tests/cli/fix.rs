@@ -63,15 +63,32 @@ fn applies_unsafe_fixes_on_request() {
 
 #[test]
 fn rejected_fix_is_not_recommended_again() {
-    let text = r#"<resources><primitive id="web" class="systemd" type="nginx">
-<meta_attributes id="m"><nvpair id="m-r" name="target_role" value="Stopped"/></meta_attributes>
-</primitive></resources>"#;
+    // Without quorum, removing the policy would stop the service.
+    let text = r#"<cib have-quorum="0"><configuration><crm_config><cluster_property_set id="o">
+<nvpair id="q" name="no-quorum-policy" value="ignore"/>
+</cluster_property_set></crm_config>
+<nodes><node id="1" uname="n1"/><node id="2" uname="n2"/><node id="3" uname="n3"/></nodes>
+<resources><primitive id="f" class="stonith" type="fence_xvm"/>
+<primitive id="web" class="systemd" type="nginx"/></resources><constraints/></configuration>
+<status><node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member">
+<lrm id="1"><lrm_resources><lrm_resource id="web" class="systemd" type="nginx">
+<lrm_rsc_op id="web_last_0" operation="start" call-id="1" rc-code="0" op-status="0" interval="0" transition-key="1:0:0:x"/>
+</lrm_resource></lrm_resources></lrm></node_state></status></cib>"#;
     let sandbox = sandbox_with_cib(text);
     let before = sandbox.run(&["--statistics", "cib.xml"]);
     assert!(before.stdout.contains("can be fixed"), "{before:?}");
     let after = sandbox.run(&["--fix", "--unsafe-fixes", "--statistics", "cib.xml"]);
     assert!(after.stderr.contains("not fixed"), "{after:?}");
     assert!(!after.stdout.contains("can be fixed"), "{after:?}");
+    let mut rows = after
+        .stdout
+        .lines()
+        .skip(1)
+        .take_while(|row| !row.is_empty());
+    assert!(
+        rows.all(|row| row.split_whitespace().nth(1) == Some("0")),
+        "{after:?}"
+    );
 }
 
 #[test]

@@ -24,6 +24,7 @@ mod unfollowed;
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
 
 use conditions::InitialJumps;
 use files::Files;
@@ -82,7 +83,7 @@ pub(super) fn apply(
     let all = script_text(script)?;
     let (statements, errors) = document::invocations(&all);
     let first = statements.iter().find_map(Invocation::program);
-    let crm_level = if is_shell(&all, &statements) {
+    let crm_level = if is_shell(script.name(), &all, &statements) {
         None
     } else {
         Some(crm::level_of_file(&all)?)
@@ -153,7 +154,8 @@ pub(super) fn apply(
 
 /// Returns whether a file is a shell script, as opposed to a configuration or a file of crm commands.
 pub(super) fn is_shell_script(script: &SourceFile) -> bool {
-    script_text(script).is_some_and(|text| is_shell(&text, &document::invocations(&text).0))
+    script_text(script)
+        .is_some_and(|text| is_shell(script.name(), &text, &document::invocations(&text).0))
 }
 
 /// Returns the text without its byte order mark, or `None` for XML and for related files such as `corosync.conf`.
@@ -169,7 +171,7 @@ fn script_text(script: &SourceFile) -> Option<SpannedText> {
     ))))
 }
 
-fn is_shell(text: &SpannedText, invocations: &[Invocation]) -> bool {
+fn is_shell(name: &str, text: &SpannedText, invocations: &[Invocation]) -> bool {
     if shell::has_shebang(text.text()) {
         return true;
     }
@@ -188,7 +190,8 @@ fn is_shell(text: &SpannedText, invocations: &[Invocation]) -> bool {
         has_tool |= crmsh::subcommand_effect(line) != Effect::Changes
             && (mentions_program(line) || invocation.name() == "systemctl");
     }
-    has_tool
+    let has_extension = Path::new(name).extension().is_some_and(|it| it == "sh");
+    has_tool || (has_extension && !invocations.is_empty() && crm::level_of_file(text).is_none())
 }
 
 /// The state of a script between two commands.

@@ -158,7 +158,9 @@ impl HeldBack {
             for finding in &mut file.findings {
                 let (rule, line) = (finding.rule.id, finding.primary.start.line);
                 if let Some(fix) = &mut finding.fix
-                    && self.0.contains(&(file.name.clone(), rule, line, fix.title.clone()))
+                    && self
+                        .0
+                        .contains(&(file.name.clone(), rule, line, fix.title.clone()))
                 {
                     fix.safety = Safety::Manual;
                 }

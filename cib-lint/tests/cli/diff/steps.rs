@@ -1,7 +1,7 @@
 //! Scripts whose steps differ from their result, and folders with related files.
 
 use super::{OLD, actions, edited, fields, report, run};
-use crate::sandbox::Sandbox;
+use crate::sandbox::{RunResult, Sandbox};
 
 const TWO_NODE: &str = "totem {\n version: 2\n cluster_name: c\n}\nquorum {\n provider: corosync_votequorum\n two_node: 1\n}\n\
     nodelist {\n node {\n name: pg1\n nodeid: 1\n ring0_addr: 10.0.1.1\n }\n node {\n name: pg2\n nodeid: 2\n ring0_addr: 10.0.1.2\n }\n}\n";
@@ -230,6 +230,7 @@ fn stopping_and_starting_nodes_counts_the_votes() {
         let result = sandbox.run(&["diff", "--format", "json", "old", "change.sh"]);
         let report: serde_json::Value = serde_json::from_str(&result.stdout).unwrap();
         assert_eq!(report["known"], problem.is_none(), "{quorum}: {report:#}");
+        assert!(!result.stdout.contains("alone has quorum"), "{result:?}");
         if let Some(problem) = problem {
             assert!(
                 result.code != 0 && result.stdout.contains(problem),
@@ -237,4 +238,45 @@ fn stopping_and_starting_nodes_counts_the_votes() {
             );
         }
     }
+}
+
+/// Compares a running cluster of two nodes with a script.
+fn diff_of_healthy(name: &str, script: &str) -> RunResult {
+    let cib = include_bytes!("../../status/healthy.xml");
+    Sandbox::new(&[("cib.xml", cib), (name, script.as_bytes())]).run(&["diff", "cib.xml", name])
+}
+
+#[test]
+fn assumed_two_node_is_stated() {
+    let states = |script| {
+        diff_of_healthy("change.sh", script)
+            .stdout
+            .contains("`two_node`")
+    };
+    assert!(states("pcs cluster stop pg2\n"));
+    assert!(!states("pcs node standby pg2\n"));
+}
+
+#[test]
+fn extension_marks_a_script_without_cluster_commands() {
+    let script = diff_of_healthy("change.sh", "ssh pg1 reboot\n");
+    assert!(
+        script.code == 2 && script.stderr.contains("may stop a node"),
+        "{script:?}"
+    );
+    let text = diff_of_healthy("notes.txt", "ssh pg1 reboot\n");
+    assert!(
+        text.code == 2 && text.stderr.contains("is not a file that"),
+        "{text:?}"
+    );
+}
+
+#[test]
+fn misspelled_node_gets_a_suggestion_instead_of_an_allow_comment() {
+    let result = diff_of_healthy("change.sh", "pcs node standby pg22\n");
+    assert!(
+        result.code == 2 && result.stderr.contains("did you mean `pg2`?"),
+        "{result:?}"
+    );
+    assert!(!result.stderr.contains("allow("), "{result:?}");
 }

@@ -270,7 +270,12 @@ fn runs_no_agent_for_a_file_or_without_the_flag() {
             &["--probe", "--live", "cib.xml"],
             &["--probe"],
         ] {
-            assert_eq!(node.run(&[&[command], args].concat()).code, 2, "{args:?}");
+            let result = node.run(&[&[command], args].concat());
+            assert_eq!(result.code, 2, "{args:?}");
+            assert_eq!(
+                result.stderr.contains("run it on a node"),
+                !args.contains(&"--live")
+            );
         }
         let mut of_file = node.command(&[command, "--live", "--probe"]);
         assert_eq!(

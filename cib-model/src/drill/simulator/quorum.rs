@@ -20,7 +20,9 @@ pub fn acts_without(drill: &Drill<'_, '_>, lost: &[&str]) -> Option<bool> {
     if no_quorum_policy(drill.cluster, model) == NoQuorumPolicy::Ignore {
         return Some(true);
     }
-    drill.cluster.keeps_quorum(&online_members(model, state), lost)
+    drill
+        .cluster
+        .keeps_quorum(&online_members(model, state), lost)
 }
 
 impl<'v> Drill<'v, '_> {
@@ -44,7 +46,10 @@ impl<'v> Drill<'v, '_> {
     }
 }
 
-pub(in crate::drill) fn no_quorum_policy(cluster: &Cluster<'_>, model: &Model<'_>) -> NoQuorumPolicy {
+pub(in crate::drill) fn no_quorum_policy(
+    cluster: &Cluster<'_>,
+    model: &Model<'_>,
+) -> NoQuorumPolicy {
     let policy = cluster.no_quorum_policy_at(model.now);
     policy.map_or(NoQuorumPolicy::Stop, |(policy, _)| policy)
 }
@@ -55,7 +60,10 @@ pub(in crate::drill) fn members(model: &Model<'_>) -> impl Iterator<Item = NodeI
     nodes.filter(|node| model.nodes[*node].connection.is_none())
 }
 
-pub(in crate::drill) fn online_members<'v>(model: &Model<'v>, state: &ClusterState) -> Vec<&'v str> {
+pub(in crate::drill) fn online_members<'v>(
+    model: &Model<'v>,
+    state: &ClusterState,
+) -> Vec<&'v str> {
     let online = members(model).filter(|node| state.is_online(*node));
     online.map(|node| model.nodes[node].name).collect()
 }

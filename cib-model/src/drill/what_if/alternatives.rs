@@ -90,7 +90,7 @@ impl<'v> Drill<'v, '_> {
         };
         if let Some((failing, running)) = self.failing_instance(event)
             && (self.spares_promotable_clones(model, failing, initial_state, usual)
-            || loses_only_a_replica(model, (failing, running), initial_state, usual))
+                || loses_only_a_replica(model, (failing, running), initial_state, usual))
         {
             return Vec::new();
         }
@@ -107,34 +107,34 @@ impl<'v> Drill<'v, '_> {
     }
 }
 
-    /// Returns whether an unpromoted instance fails, has no other node to go to, and nothing else changes. The others keep
-    /// their rank, so promotion scores that leave the initial placement unchanged cannot change the result.
-    fn loses_only_a_replica<'v>(
-        model: &Model<'v>,
-        (failing, running): (UnitId, Running),
-        initial_state: &ClusterState,
-        usual: &Settled<'v>,
-    ) -> bool {
-        let id = model.units[failing].id;
-        let all = |state: &ClusterState| -> Vec<_> {
-            let units = state.running.iter().zip(model.units.iter());
-            units
-                .filter_map(|(it, unit)| Some((unit.id, (*it)?)))
-                .collect()
-        };
-        let mut expected = all(initial_state);
-        let is_everywhere = model.nodes.ids().all(|node| {
-            let mut instances = model.instances_of(id).iter();
-            instances.any(|it| initial_state.running[*it].is_some_and(|it| it.node == node))
-        });
-        expected.retain(|it| *it != (id, running));
-        running.role == InstanceRole::Unpromoted
-            && is_everywhere
-            && !model.units[failing].is_unique
-            && usual.state.nodes == initial_state.nodes
-            && all(&usual.state) == expected
-            && usual.log.restarted(model, &usual.state).is_empty()
-    }
+/// Returns whether an unpromoted instance fails, has no other node to go to, and nothing else changes. The others keep
+/// their rank, so promotion scores that leave the initial placement unchanged cannot change the result.
+fn loses_only_a_replica<'v>(
+    model: &Model<'v>,
+    (failing, running): (UnitId, Running),
+    initial_state: &ClusterState,
+    usual: &Settled<'v>,
+) -> bool {
+    let id = model.units[failing].id;
+    let all = |state: &ClusterState| -> Vec<_> {
+        let units = state.running.iter().zip(model.units.iter());
+        units
+            .filter_map(|(it, unit)| Some((unit.id, (*it)?)))
+            .collect()
+    };
+    let mut expected = all(initial_state);
+    let is_everywhere = model.nodes.ids().all(|node| {
+        let mut instances = model.instances_of(id).iter();
+        instances.any(|it| initial_state.running[*it].is_some_and(|it| it.node == node))
+    });
+    expected.retain(|it| *it != (id, running));
+    running.role == InstanceRole::Unpromoted
+        && is_everywhere
+        && !model.units[failing].is_unique
+        && usual.state.nodes == initial_state.nodes
+        && all(&usual.state) == expected
+        && usual.log.restarted(model, &usual.state).is_empty()
+}
 
 /// Returns the nodes with an unpromoted instance of one of the `elected` primitives, up to the node limit.
 fn promotion_candidates(

@@ -37,6 +37,8 @@ pub enum UnfollowedReason {
     FalseCondition,
     /// It cannot be applied, which is an error unless the user accepts it.
     Refused,
+    /// Like [`Refused`](Self::Refused), because a name seems to be misspelt.
+    Misspelt,
 }
 
 impl Run<'_> {
@@ -68,7 +70,12 @@ impl Run<'_> {
     pub(super) fn report(&mut self, outcome: Outcome) {
         if let Err(mut error) = outcome {
             refusal::name_program(&mut error, &self.program);
-            self.add_unfollowed(error.span, UnfollowedReason::Refused);
+            let reason = if refusal::suggests_name(&error) {
+                UnfollowedReason::Misspelt
+            } else {
+                UnfollowedReason::Refused
+            };
+            self.add_unfollowed(error.span, reason);
             self.unread.push(error);
         }
     }

@@ -1,7 +1,7 @@
 //! Finds nodes, and changes their attributes.
 
 use super::nvsets::{Pair, update_nvset};
-use super::refusal::{Outcome, missing};
+use super::refusal::{Outcome, missing_among};
 use super::{Store, tree};
 use crate::input::draft::{Element, SpannedText, values};
 
@@ -34,7 +34,8 @@ impl Store {
         if is_known {
             Ok(())
         } else {
-            missing("node", node)
+            let names = self.elements("nodes").filter_map(|it| it.text("uname"));
+            missing_among("node", node, names)
         }
     }
 

@@ -1,15 +1,15 @@
 //! The errors for commands that cannot be applied. They quote ids, but never values, which may be secret.
 
 use crate::input::draft::SpannedText;
-use crate::text::{Span, SyntaxError, quote_value};
+use crate::text::{Span, SyntaxError, quote_value, suggest};
 
 pub(in crate::input) type Outcome<T = ()> = Result<T, SyntaxError>;
 
 /// The help for a command whose result only the real tool can compute.
 pub(in crate::input) const USE_A_COPY: &str = "run the commands on a copy of the CIB (`pcs -f FILE`, `CIB_file=FILE crm`), and compare that file";
 
-const CHECK_NAME: &str =
-    "correct the name, or check that the script is meant for this configuration";
+const CHECK_SCRIPT: &str = "check that the script is meant for this configuration";
+const SUGGESTION: &str = "did you mean";
 const PREFIX: &str = "cannot apply this command";
 
 pub(in crate::input) fn refuse<T>(span: Span, problem: &str, help: &str) -> Outcome<T> {
@@ -29,7 +29,12 @@ pub(in crate::input) fn name_program(error: &mut SyntaxError, program: &str) {
 
 /// Returns whether the error is that of [`missing`].
 pub(in crate::input) fn is_missing(error: &SyntaxError) -> bool {
-    error.help == CHECK_NAME
+    error.help.ends_with(CHECK_SCRIPT)
+}
+
+/// Returns whether [`missing_among`] has found a similar name.
+pub(in crate::input) fn suggests_name(error: &SyntaxError) -> bool {
+    is_missing(error) && error.help.starts_with(SUGGESTION)
 }
 
 /// Returns the span of the first two words of a command.
@@ -75,10 +80,26 @@ pub(in crate::input) fn no_node<T>(span: Span) -> Outcome<T> {
 
 /// Reports an id that names no object of this kind: "resource", "member of the group".
 pub(in crate::input) fn missing<T>(kind: &str, id: &SpannedText) -> Outcome<T> {
+    missing_among(kind, id, std::iter::empty())
+}
+
+/// Like [`missing`], and suggests a similar one of the `known` names.
+pub(in crate::input) fn missing_among<'k, T>(
+    kind: &str,
+    id: &SpannedText,
+    known: impl Iterator<Item = &'k str>,
+) -> Outcome<T> {
     let name = id.text().split('=').next().unwrap_or_default();
+    let help = match suggest(name, known) {
+        Some(similar) => format!(
+            "{SUGGESTION} {}? If not, {CHECK_SCRIPT}",
+            quote_value(similar)
+        ),
+        None => format!("correct the name, or {CHECK_SCRIPT}"),
+    };
     refuse(
         id.span(),
         &format!("there is no {kind} {}", quote_value(name)),
-        CHECK_NAME,
+        &help,
     )
 }
