@@ -3,7 +3,7 @@
 use foldhash::HashMap;
 
 use super::{Action, Cause, Change, ChangeKind, Consequence, DiffReport, Property, script};
-use crate::text::phrases::{count, line, name, short_comma_list};
+use crate::text::phrases::{count, differing_lines, line, name, short_comma_list};
 use crate::text::terminal::Style;
 
 const MAX_NAMES: usize = 4;
@@ -116,7 +116,13 @@ fn describe_property(property: &Property, is_of_new_object: bool) -> String {
         ChangeKind::Removed if property.secret => "(secret, removed)".to_owned(),
         _ if property.secret => "(secret, changed)".to_owned(),
         _ if is_of_new_object => value(&property.new),
-        _ => format!("{} -> {}", value(&property.old), value(&property.new)),
+        _ => match (&property.old, &property.new) {
+            (Some(old), Some(new)) => {
+                let [old, new] = differing_lines([old, new]);
+                format!("\"{old}\" -> \"{new}\"")
+            }
+            (old, new) => format!("{} -> {}", value(old), value(new)),
+        },
     };
     format!("{}: {values}", label(property))
 }

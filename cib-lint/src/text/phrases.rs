@@ -18,6 +18,25 @@ pub(crate) fn line(text: &str) -> String {
     truncate(&plain(text), MAX_LINE_CHARS)
 }
 
+/// Like [`line()`] for both texts. If they are too long, omits most of their common start, so that they still differ.
+#[cfg(feature = "reports")]
+pub(crate) fn differing_lines(texts: [&str; 2]) -> [String; 2] {
+    const CONTEXT: usize = 40;
+    let pairs = texts[0].chars().zip(texts[1].chars());
+    let common = pairs.take_while(|(old, new)| old == new).count();
+    if common <= CONTEXT
+        || texts
+            .iter()
+            .all(|text| text.chars().count() <= MAX_LINE_CHARS)
+    {
+        return texts.map(line);
+    }
+    texts.map(|text| {
+        let rest: String = text.chars().skip(common - CONTEXT).collect();
+        line(&format!("…{rest}"))
+    })
+}
+
 /// Truncates a text to `max` characters, ending with an ellipsis if it was cut.
 fn truncate(text: &str, max: usize) -> String {
     if text.chars().count() <= max {

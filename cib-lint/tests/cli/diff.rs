@@ -433,3 +433,13 @@ fn invalid_xml_without_changed_object_is_no_pass() {
     }
     assert_eq!(run(old, old, &[]).stdout, "No changes.\n");
 }
+
+#[test]
+fn long_values_show_where_they_differ() {
+    let with_last = |option| edited("noatime", &format!("{}{option}", "noatime,".repeat(80)));
+    let result = run(&with_last("nosuid"), &with_last("nodev"), &[]);
+    assert!(
+        result.stdout.contains("nosuid\" ->") && result.stdout.contains("nodev\""),
+        "{result:?}"
+    );
+}
