@@ -1,6 +1,6 @@
 //! Fence devices: their targets, endpoints and delays.
 
-mod attempt;
+pub(crate) mod attempt;
 pub(crate) mod coverage;
 pub(super) mod device;
 mod eligibility;

@@ -5,10 +5,11 @@ use smallvec::SmallVec;
 use super::executors::MemberSubset;
 use super::{Connection, Endpoint, FenceDevice};
 use crate::cib::FencingLevel;
-use crate::cluster::{Cluster, ClusterNode};
+use crate::cluster::{Cluster, ClusterNode, Targets};
 use crate::facts::{self, Through};
 use crate::input::Companions;
 use crate::text::Span;
+use crate::text::hash::HashSet;
 use crate::value::Duration;
 
 /// The reserved device name that refers to the target's own watchdog in a fencing level.
@@ -235,6 +236,33 @@ pub(super) fn any(all: impl IntoIterator<Item = Option<bool>>) -> Option<bool> {
 /// Three-valued AND: false if any value is false, otherwise `None` if any is unknown.
 pub(super) fn all(all: impl IntoIterator<Item = Option<bool>>) -> Option<bool> {
     any(all.into_iter().map(|one| one.map(|one| !one))).map(|some_false| !some_false)
+}
+
+/// Returns the devices that name a node as a target, but that only the levels of other nodes list. `steps` are those of
+/// the node.
+pub fn left_out_of_levels<'v, 'c>(
+    cluster: &'v Cluster<'c>,
+    node: &ClusterNode<'c>,
+    steps: &[FencingStep<'v, 'c>],
+) -> Vec<StepDevice<'v, 'c>> {
+    let devices = steps.iter().flat_map(|step| &step.devices);
+    let listed: HashSet<_> = devices.map(|device| device.name).collect();
+    let mut left_out = Vec::new();
+    for device in cluster.devices_known_to_target(&node.name) {
+        if !listed.contains(device.id())
+            && matches!(device.targets, Targets::Known(_))
+            && cluster.is_in_topology(device)
+        {
+            left_out.push(cluster.step_device(
+                device.id(),
+                device.span(),
+                Some(device),
+                node,
+                false,
+            ));
+        }
+    }
+    left_out
 }
 
 /// # Fencing: the steps for a node

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use cib_model::Cluster;
 use cib_model::cluster::{ClusterNode, FencingStep, StepDevice};
 use cib_model::facts::Through;
-use cib_model::internal::fencing_nodes;
+use cib_model::internal::{fencing_nodes, left_out_of_levels};
 
 use crate::prelude::*;
 
@@ -97,10 +98,50 @@ fn check(cx: &mut Context<'_>) {
     }
     for node in fencing_nodes(cluster).unwrap_or_default() {
         let steps = cluster.fencing_steps(node).unwrap_or_default();
+        let left_out = left_out_of_levels(cluster, node, &steps);
         for through in [Through::Switch, Through::Hypervisor] {
-            cx.report_if(incomplete_attempt(node, &steps, through));
+            let finding = incomplete_attempt(node, &steps, through);
+            cx.report_if(
+                finding.or_else(|| forgotten_device(cluster, node, &steps, &left_out, through)),
+            );
         }
     }
+}
+
+/// Returns a finding for a power switch or hypervisor that names the node, but is in none of its levels.
+fn forgotten_device<'c>(
+    cluster: &Cluster<'c>,
+    node: &ClusterNode<'_>,
+    steps: &[FencingStep<'_, 'c>],
+    left_out: &[StepDevice<'_, 'c>],
+    through: Through,
+) -> Option<Finding> {
+    if left_out.is_empty() {
+        return None;
+    }
+    // The hosts of guests that never migrate often share one list of targets, and fail for a domain that they lack.
+    let may_pass_in_vain = |entry: &&StepDevice<'_, 'c>| {
+        through == Through::Switch
+            || entry
+                .device
+                .is_some_and(|device| cluster.agent_flag(device, &["missing_as_off"]).is_some())
+    };
+    let listed = || steps.iter().flat_map(|step| &step.devices);
+    let device = *devices_by_host(listed().filter(may_pass_in_vain), through)
+        .values()
+        .next()?;
+    let asked = devices_by_host(listed(), through);
+    let mut others = devices_by_host(left_out.iter(), through).into_iter();
+    let (_, other) = others.find(|(host, _)| !asked.contains_key(host))?;
+    let (name, used, unused) = (
+        quote_value(&node.name),
+        quote_value(device.name),
+        quote_value(other.name),
+    );
+    let help = format!(
+        "add {unused} to the level of {name} that has {used}, or remove {name} from its targets"
+    );
+    Some(finding(node, device, other, through).help(help))
 }
 
 /// Returns a finding for the first attempt that uses some of the node's endpoints of one kind, but not all.
