@@ -224,6 +224,27 @@ fn rule_that_gives_up_says_so() {
 }
 
 #[test]
+fn rule_that_a_loop_keeps_from_simulating_says_so() {
+    let sandbox = cluster(&format!(
+        "{HEALTHY}primitive web systemd:web op monitor interval=10s
+order stop-first Mandatory: vip:stop web:stop symmetrical=false
+primitive pg ocf:pacemaker:Stateful
+clone pgs pg meta promotable=true
+primitive report systemd:report meta resource-stickiness=1000
+colocation with-replica inf: report pgs:Unpromoted
+"
+    ));
+    let skipped = json(&sandbox, &["cib.crm"])["not_checked"].clone();
+    assert_eq!(values(&skipped, "help"), ["end the loop, and check again"]);
+    let message = skipped[0]["message"].as_str().unwrap();
+    assert!(
+        message.contains("`stop-order-restarts-resource`"),
+        "{message}"
+    );
+    assert!(!message.contains("`cluster-never-settles`"), "{message}");
+}
+
+#[test]
 fn broken_device_hides_no_race_or_hypervisor() {
     let racing = HEALTHY
         .replace(" pcmk_delay_base=5s", "")

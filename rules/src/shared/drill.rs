@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use cib_model::cluster::ClusterResource;
-use cib_model::drill::{Drill, Event, Harm, HarmKind, InstanceRole, Placement};
+use cib_model::drill::{Drill, Event, Harm, HarmKind, InstanceRole, NotKnown, Placement};
 use cib_model::text::quote_value;
 use cib_model::{Cluster, facts};
 
@@ -23,6 +23,15 @@ pub(crate) fn is_too_large(cx: &Context<'_>) -> bool {
 ///
 /// Also returns `None` if missing fencing prevents all starts, since no constraint is at fault then.
 pub(crate) fn drill<'c>(cx: &mut Context<'c>) -> Option<Arc<Drill<'c, 'c>>> {
+    let drill = simulator(cx)?;
+    if let Err(unknown) = drill.placement_after(&Event::Now) {
+        skip_unknown(cx, unknown);
+    }
+    Some(drill)
+}
+
+/// Like [`drill`], but leaves it to the caller to record a first placement that is not known.
+pub(crate) fn simulator<'c>(cx: &mut Context<'c>) -> Option<Arc<Drill<'c, 'c>>> {
     let cluster = cx.cluster;
     if cluster.lacks_fencing() {
         return None;
@@ -41,14 +50,17 @@ pub(crate) fn drill<'c>(cx: &mut Context<'c>) -> Option<Arc<Drill<'c, 'c>>> {
         );
         return None;
     }
-    let drill = cx.drill();
-    // `cluster-never-settles` reports a placement that never ends.
-    if let Err(unknown) = drill.placement_after(&Event::Now)
-        && !unknown.never_settles()
-    {
-        cx.skip(unknown.reason, "simulate the failures with `crm_simulate`");
-    }
-    Some(drill)
+    Some(cx.drill())
+}
+
+/// Records that the rule gives up, because a placement is not known.
+pub(crate) fn skip_unknown(cx: &mut Context<'_>, unknown: NotKnown<'_>) {
+    let help = if unknown.never_settles() {
+        "end the loop, and check again"
+    } else {
+        "simulate the failures with `crm_simulate`"
+    };
+    cx.skip(unknown.reason, help);
 }
 
 /// Returns whether `is_true` applies after `event` with each alternative to the assumed promotion scores.

@@ -4,7 +4,7 @@ use cib_model::drill::{Event, NotKnown};
 use cib_model::value::{Role, Score};
 
 use crate::prelude::*;
-use crate::shared::drill::drill;
+use crate::shared::drill::{simulator, skip_unknown};
 
 pub(crate) const RULE: Rule = Rule {
     id: "cluster-never-settles",
@@ -85,10 +85,16 @@ fn check(cx: &mut Context<'_>) {
     let may_loop = pairs
         .any(|it| it.score < Some(Score::ZERO) || it.primary.role == Some(Role::Unpromoted))
         || cluster.has_agent(&|it| it.is_agent("ocf", Some("pacemaker"), "attribute"));
-    let (Some(drill), Some(members)) = (may_loop.then(|| drill(cx)).flatten(), cluster.members())
+    let (Some(drill), Some(members)) =
+        (may_loop.then(|| simulator(cx)).flatten(), cluster.members())
     else {
         return;
     };
+    if let Err(unknown) = drill.placement_after(&Event::Now)
+        && !unknown.never_settles()
+    {
+        skip_unknown(cx, unknown);
+    }
     let failures = members.iter().map(|node| Event::NodeFails(&node.name));
     let endless = std::iter::once(Event::Start)
         .chain(failures)

@@ -9,7 +9,9 @@ use cib_model::value::{Role, Scalar as _, Score};
 use foldhash::HashMap;
 
 use crate::prelude::*;
-use crate::shared::drill::{drill, is_true_for_all_scores, placement_after, running_instances};
+use crate::shared::drill::{
+    drill, is_true_for_all_scores, placement_after, running_instances, skip_unknown,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "colocation-outweighed",
@@ -169,8 +171,9 @@ fn check_negative_scores(cx: &mut Context<'_>) {
         return;
     }
     let Some(drill) = drill(cx) else { return };
-    let Some(started) = placement_after(&drill, &Event::Start) else {
-        return;
+    let started = match drill.placement_after(&Event::Start) {
+        Ok(started) => started,
+        Err(unknown) => return skip_unknown(cx, unknown),
     };
     for pair in pairs {
         let resources = [pair.dependent.resource, pair.primary.resource];
