@@ -50,11 +50,11 @@ impl Administrator<'_> {
 
     /// Sends a signal to the plan while the agent runs an action, and returns the messages of the plan.
     fn interrupt(&self, signal: &str, action: &str) -> String {
-        // A background job would ignore SIGINT.
+        // A background job ignores SIGINT, and so do its children. The tests themselves may run as one.
         let sender = format!(
             "(until [ -e busy-{action} ]; do sleep 0.1; done; kill -{signal} $(cat pid)) &"
         );
-        let plan = "! sh -c 'echo $$ >pid; exec sh plan.sh' >out 2>&1";
+        let plan = "! sh -c 'echo $$ >pid; exec env --default-signal sh plan.sh' >out 2>&1";
         self.on(
             "a",
             &format!(
