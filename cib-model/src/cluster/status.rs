@@ -124,6 +124,12 @@ impl NodeState<'_> {
     pub fn is_controller_online(&self) -> Option<bool> {
         parse_membership_flag(self.crmd.as_ref()?, "online", "offline")
     }
+
+    /// Returns whether the node is in the cluster and its controller has not gone, or `None` if that is not recorded.
+    /// Unlike [`Cluster::membership`], this also covers remote nodes, and nodes that wait to be fenced.
+    pub fn is_online(&self) -> Option<bool> {
+        Some(self.is_in_cluster()? && self.is_controller_online() != Some(false))
+    }
 }
 
 /// # Status: membership
@@ -266,7 +272,7 @@ impl<'c> Cluster<'c> {
         if in_cluster.is_none() && state.in_ccm.is_none() {
             return Membership::Unclean(UncleanReason::Unseen);
         }
-        if join == "nack" {
+        if join == "banned" {
             return Membership::Unclean(UncleanReason::Refused);
         }
         if !asked && matches!(expected, "" | "down") {
