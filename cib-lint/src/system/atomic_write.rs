@@ -84,11 +84,13 @@ fn create(path: &Path, content: &[u8], builder: &mut Builder<'_, '_>) -> Result<
     Ok(())
 }
 
-fn replace_existing(path: &Path, old: Option<&[u8]>, new: &[u8]) -> Result<(), WriteError> {
-    let path = path.canonicalize()?;
+fn replace_existing(name: &Path, old: Option<&[u8]>, new: &[u8]) -> Result<(), WriteError> {
+    let path = name.canonicalize()?;
     if !fs::metadata(&path)?.is_file() {
         return Err(WriteError::Irregular);
     }
+    check_unsigned(name)?;
+    check_unsigned(&path)?;
     // A rename needs only write access to the folder, so check write access to the file explicitly.
     let present = File::options().write(true).open(&path)?;
     let folder = path.parent().unwrap_or(Path::new("/"));
@@ -104,6 +106,19 @@ fn replace_existing(path: &Path, old: Option<&[u8]>, new: &[u8]) -> Result<(), W
     next.persist(&path).map_err(|error| error.error)?;
     sync_folder(folder);
     Ok(())
+}
+
+/// Fails for Pacemaker's own copy of the CIB, which has its digest beside it: `cib.xml` and `cib.xml.sig`.
+fn check_unsigned(path: &Path) -> io::Result<()> {
+    let mut signature = path.as_os_str().to_owned();
+    signature.push(".sig");
+    if !Path::new(&signature).exists() {
+        return Ok(());
+    }
+    Err(io::Error::other(
+        "it has a `.sig` file, so Pacemaker would reject the change and load an older configuration; \
+         change a copy, and apply it to the running cluster with the script from `cib-lint diff --live --format pcs COPY`",
+    ))
 }
 
 /// Writes the content to a temporary file in `folder`, by default readable only by its owner.
