@@ -74,7 +74,7 @@ pub(crate) use calls::is_introduction;
 #[cfg(feature = "readers")]
 pub use comments::comments_with;
 pub use companions::{Companions, FileId, InFile};
-pub use decode::{EncodingError, SourceError, read_limited};
+pub use decode::{DecodeError, EncodingError, SourceError, read_limited};
 pub use detect::FileKind;
 #[cfg(feature = "readers")]
 pub use detect::other_formats::OtherFormat;

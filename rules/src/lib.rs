@@ -76,7 +76,7 @@ pub use finding::{Label, Subject};
 pub use fix::{Fix, Safety};
 pub use overrides::ProfileOverride;
 pub use rule::{Area, Category, Example, Rule};
-pub use severity::Severity;
+pub use severity::{Severity, UnknownSeverity};
 
 /// Rules whose findings come from reading a document, not from checking the model.
 ///

@@ -39,6 +39,15 @@ pub struct Rule {
     pub check: fn(&mut Context<'_>),
 }
 
+/// Rules are identified by their ids.
+impl PartialEq for Rule {
+    fn eq(&self, other: &Self) -> bool {
+        self.id == other.id
+    }
+}
+
+impl Eq for Rule {}
+
 impl Rule {
     /// Returns whether the rule reports findings only if a profile is selected.
     pub fn requires_profile(&self) -> bool {

@@ -54,7 +54,19 @@ use crate::text::compression::{self, UnpackError, is_archive};
 use crate::text::encoding::{is_binary, latin1};
 use crate::text::{Compression, Encoding, Position, SourceFile, limits};
 
-/// The reason why the bytes of a file cannot be decoded as text.
+/// A file that cannot be decoded as text: "cib.xml is empty".
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("{name} {reason}")]
+#[non_exhaustive]
+pub struct DecodeError {
+    /// The name of the file.
+    pub name: String,
+    /// The reason why it cannot be decoded.
+    pub reason: SourceError,
+}
+
+/// The reason why the bytes of a file cannot be decoded as text. The message follows the name of the file, which
+/// [`SourceFile::decode`] adds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum SourceError {
@@ -165,6 +177,17 @@ pub struct EncodingError {
 }
 
 impl SourceFile {
+    /// Decodes the bytes of a file like [`from_bytes`](Self::from_bytes), with an error that names the file.
+    ///
+    /// ```
+    /// let error = cib_model::SourceFile::decode("cib.xml", Vec::new()).unwrap_err();
+    /// assert_eq!(error.to_string(), "cib.xml is empty");
+    /// ```
+    pub fn decode(name: impl Into<String>, bytes: Vec<u8>) -> Result<Self, DecodeError> {
+        let name = name.into();
+        Self::from_bytes(name.as_str(), bytes).map_err(|reason| DecodeError { name, reason })
+    }
+
     /// Decodes the bytes of a file, which may be compressed. Supports UTF-8, UTF-16 and the encoding in the XML
     /// declaration.
     ///

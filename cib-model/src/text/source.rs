@@ -8,7 +8,7 @@ use crate::text::encoding::Encoding;
 use crate::text::span::Span;
 
 /// The text of an input file, with the name that is shown in findings.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct SourceFile {
     name: String,
     text: String,
@@ -24,7 +24,7 @@ pub struct SourceFile {
 }
 
 /// The byte ranges of a source file that must not be shown. Both lists are sorted.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(crate) struct HiddenRanges {
     pub(crate) secrets: Vec<Range<usize>>,
     /// The parts of a script or guide that are not configuration. Unlike secrets, their words can still appear in
@@ -33,7 +33,7 @@ pub(crate) struct HiddenRanges {
 }
 
 /// An index for fast line and column lookups, even if the whole file is one long line.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 struct LineIndex {
     line_starts: Vec<u32>,
     /// The number of UTF-8 continuation bytes before each block.
