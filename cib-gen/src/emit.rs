@@ -58,7 +58,7 @@ impl Format {
     }
 }
 
-/// Renders the result of [`generate`](crate::generate::generate) in the given format.
+/// Renders the result of [`generate`](crate::review::generate) in the given format.
 ///
 /// ```
 /// use cib_gen::{Encryption, Format, Spec, ClusterContext, emit, generate};

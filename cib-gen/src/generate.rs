@@ -24,15 +24,15 @@ use crate::generate::merge::{Merged, merge};
 use crate::generate::output::Generated;
 use crate::generate::prune::{Pruned, prune};
 use crate::plan::devices::{opt_in, startup};
+use crate::plan::existing::delays::cluster_delay;
+use crate::plan::existing::targets::check_default_domains;
 use crate::plan::{self, Plan, build_plan};
 use crate::spec::Spec;
 
-/// Generates a new configuration from a specification, or merges the specification into the base.
-///
-/// # Errors
-///
-/// Fails if an input file is unusable, or the specification conflicts with the cluster; see [`Problem`].
-pub fn generate(spec: &Spec, context: &ClusterContext<'_>) -> Result<Generated, Error> {
+/// Generates a new configuration, or merges the specification into the base. The caller reviews the result.
+pub(crate) fn draft(spec: &Spec, context: &ClusterContext<'_>) -> Result<Generated, Error> {
+    context
+        .read(|base, _| base.map_or(Ok(()), |base| check_default_domains(spec, &base.cluster)))?;
     // Devices that are no longer wanted are removed first, and the rest is merged into what remains.
     let (mut generated, pruned) = with_prepared_inputs(spec, context, generate_or_merge)?;
     if let Some(pruned) = pruned {
@@ -47,7 +47,8 @@ pub fn generate(spec: &Spec, context: &ClusterContext<'_>) -> Result<Generated, 
     Ok(generated)
 }
 
-/// Calls `make` with the specification for the platform of the base, and with the pruned base, which is also returned.
+/// Calls `make` with the specification for the platform and the delays of the base, and with the pruned base, which is
+/// also returned.
 pub(crate) fn with_prepared_inputs<T>(
     spec: &Spec,
     context: &ClusterContext<'_>,
@@ -57,7 +58,8 @@ pub(crate) fn with_prepared_inputs<T>(
         let Some(base) = base else {
             return Ok((Cow::Borrowed(spec), None));
         };
-        let spec = spec.for_platform(&base.cluster)?;
+        let mut spec = spec.for_platform(&base.cluster)?;
+        spec.to_mut().cluster_delay = cluster_delay(&base.cluster);
         let pruned = prune(&spec, base, corosync)?;
         Ok((spec, pruned))
     })?;
@@ -122,6 +124,8 @@ fn add_opt_ins(
 }
 
 /// Computes the devices, levels and options that the configuration needs, without generating any text.
+/// Only [`generate_reviewed`](crate::review::generate_reviewed) and [`generate`](crate::review::generate) check what
+/// the plan does to the cluster.
 ///
 /// ```
 /// use cib_gen::{Encryption, Spec, ClusterContext, plan};

@@ -24,7 +24,8 @@
 //! |---|---|
 //! | [`Spec`], [`Hypervisor`], [`Guest`] | the nodes to fence, and where they run |
 //! | [`ClusterContext`] | the existing configuration, if there is one |
-//! | [`generate()`], [`Generated`] | the new configuration, with its edits and [`Note`]s |
+//! | [`generate_reviewed`], [`Reviewed`] | the command's answer: the result, its [`Safety`] and its findings |
+//! | [`generate()`], [`Generated`] | only the new configuration, with its edits and [`Note`]s |
 //! | [`plan()`], [`Plan`] | the devices, levels and options that must exist, as data |
 //! | [`emit()`], [`Format`] | the result as XML, as a patch, or as crm or pcs commands |
 //! | [`recover()`] | derives a specification from a configuration |
@@ -43,6 +44,7 @@ mod inventory;
 mod plan;
 pub mod probe;
 mod recover;
+mod review;
 mod spec;
 
 pub use agent::{Agent, Layout};
@@ -57,9 +59,10 @@ pub use diagnostic::error::{Error, Input, InventoryProblem, Place, Problem};
 pub use diagnostic::note::Note;
 pub use emit::{Format, emit};
 pub use generate::output::Generated;
-pub use generate::{generate, plan};
+pub use generate::plan;
 pub use inventory::{CalledBy, FoundDomain, HypervisorDomains, Inventory, Naming};
 pub use plan::{ClusterOption, Device, Level, Parameter, Plan, Target};
 pub use probe::command::Call;
 pub use recover::{Recovered, recover};
+pub use review::{LintMessage, ReviewOptions, Reviewed, Safety, generate, generate_reviewed};
 pub use spec::{DELAY, Encryption, Guest, Hypervisor, Monitor, Sbd, SecondLevel, Spec};

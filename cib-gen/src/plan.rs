@@ -14,10 +14,10 @@ use delay::DelayPlanner;
 pub(crate) use delay::current_delay;
 pub use device::{Device, Target};
 pub use devices::parameter::Parameter;
-pub(crate) use devices::parameter::{DELAY, DELAY_MAX};
+pub(crate) use devices::parameter::{AGENT_DELAY, DELAY, DELAY_MAX};
 pub(crate) use devices::watchdog::OPTION as WATCHDOG_TIMEOUT;
 pub(crate) use existing::ownership::is_named_for_host;
-pub(crate) use existing::settings::primitive_monitor;
+pub(crate) use existing::ownership::primitive_monitor;
 pub use options::ClusterOption;
 pub(crate) use options::timeout::OPTION as FENCING_TIMEOUT;
 pub(crate) use options::{contains, existing_option_setting as option_setting};
@@ -29,6 +29,7 @@ use crate::base::ids::Ids;
 use crate::base::membership::Membership;
 use crate::base::release::default_release;
 use crate::base::schema::is_future_schema;
+use crate::base::status::is_configured_for_state;
 use crate::diagnostic::error::Error;
 use crate::diagnostic::note::Note;
 use crate::spec::{Guest, Spec};
@@ -184,6 +185,9 @@ fn note_base(
     let left = existing::stale::reported_ids(&stale, &left, &opt_ins).into_iter();
     notes.extend(left.map(|id| Note::LeftBehind { id }));
     notes.extend(note_schema(cluster));
+    if cluster.node_statuses().is_empty() && is_configured_for_state(cluster) {
+        notes.push(Note::StatusMissing);
+    }
 }
 
 /// Plans the fence devices, without their delays. Reuses matching devices of the base.

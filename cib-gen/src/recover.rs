@@ -6,10 +6,12 @@ use cib_model::secrets::Secrets;
 use cib_model::{SourceFile, Version};
 
 use crate::base::context::ClusterContext;
+use crate::base::membership::Membership;
 use crate::diagnostic::error::{Error, Problem};
 use crate::diagnostic::note::Note;
-use crate::generate::generate;
-use crate::spec::Spec;
+use crate::plan::existing::targets::{libvirt_devices, targets_of};
+use crate::review::generate;
+use crate::spec::{Encryption, Hypervisor, Spec};
 
 /// A specification derived from an existing configuration.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -72,5 +74,51 @@ impl Recovered {
     pub fn to_toml(&self) -> String {
         let notes = self.notes.iter().map(|note| format!("# {note}\n"));
         notes.chain([self.spec.to_toml()]).collect()
+    }
+}
+
+impl Spec {
+    /// Creates a specification in which all cluster nodes are guests of one hypervisor. A node has the domain from its
+    /// existing fence device, or else its own name. A note lists the result.
+    ///
+    /// # Errors
+    ///
+    /// [`Problem::NoGuests`] if the context lists no nodes, and otherwise as for [`Spec::on`].
+    pub fn for_cluster_nodes(
+        hypervisor: Hypervisor,
+        context: &ClusterContext<'_>,
+        encryption: Encryption,
+    ) -> Result<Self, Error> {
+        let guests = context.read(|base, corosync| {
+            let cluster = base.map(|base| &base.cluster);
+            let mut targets = Vec::new();
+            if let Some(cluster) = cluster {
+                targets.extend(
+                    libvirt_devices(cluster).flat_map(|device| targets_of(device, cluster)),
+                );
+            }
+
+            let mut guests = Membership::new(cluster, corosync)
+                .members()
+                .unwrap_or_default();
+            for guest in &mut guests {
+                if let Some(target) = targets
+                    .iter()
+                    .find(|target| target.node == *guest && target.domain != *guest)
+                {
+                    *guest = format!("{guest}:{}", target.domain);
+                }
+            }
+            Ok(guests)
+        })?;
+
+        let mut spec = Self::on(hypervisor, guests.iter().map(String::as_str), encryption)?;
+        let guests = spec
+            .guests
+            .iter()
+            .map(|guest| format!("{}:{}", guest.node, guest.domain))
+            .collect();
+        spec.notes.push(Note::GuestsAssumed { guests });
+        Ok(spec)
     }
 }

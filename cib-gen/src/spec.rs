@@ -34,13 +34,16 @@ use crate::agent::Agent;
 use crate::diagnostic::error::{Error, Problem};
 use crate::diagnostic::note::Note;
 
-/// A validated specification of the guests to fence. In a two-node cluster, the first guest survives a split.
+/// A validated specification of the guests to fence. In a two-node cluster, the first guest survives a split, unless
+/// the cluster already has another survivor.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Spec {
     pub(crate) hypervisors: Vec<Hypervisor>,
     pub(crate) guests: Vec<Guest>,
     pub(crate) index: GuestIndex,
-    pub(crate) delay: String,
+    /// The fixed delay, if the specification states one.
+    pub(crate) delay: Option<String>,
+    pub(crate) cluster_delay: ClusterDelay,
     pub(crate) no_quorum_policy: Option<Policy>,
     /// The `pcmk_delay_max` for every device, as an alternative to protecting one guest.
     pub(crate) delay_max: Option<String>,
@@ -55,6 +58,17 @@ pub struct Spec {
     pub(crate) adopt: bool,
     /// Whether a merge removes stale devices that cib-gen created.
     pub(crate) prune: bool,
+}
+
+/// The way in which the delays of an existing cluster decide a split. It takes the place of the defaults.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum ClusterDelay {
+    /// There is no delay, or the same fixed one for both nodes.
+    None,
+    /// This node survives, because its fencing has this delay.
+    Protects { node: String, delay: String },
+    /// Either node survives, because of a random delay up to this time.
+    Random(String),
 }
 
 /// The default delay for fencing the guest that should survive a split.
@@ -161,10 +175,24 @@ impl Spec {
         &self.hypervisors
     }
 
+    /// Whether the specification has `delay` or `delay-max`, which replace the delays of the cluster.
+    pub(crate) fn states_delay(&self) -> bool {
+        self.delay.is_some()
+            || self.delay_max.is_some()
+            || self.guests.iter().any(|guest| guest.delay.is_some())
+    }
+
     /// Returns the longest fencing delay that any device can get.
     pub(crate) fn longest_delay(&self) -> Duration {
-        let own = self.guests.iter().filter_map(|guest| guest.delay.as_ref());
-        let all = own.chain([self.delay_max.as_ref().unwrap_or(&self.delay)]);
+        let own = self
+            .guests
+            .iter()
+            .filter_map(|guest| guest.delay.as_deref());
+        let all = own.chain([self
+            .delay_max
+            .as_deref()
+            .or(self.delay.as_deref())
+            .unwrap_or(DELAY)]);
         let all = all.filter_map(|delay| Duration::read(delay).ok());
         all.max().unwrap_or(Duration::ZERO)
     }
@@ -226,7 +254,8 @@ impl Spec {
             hypervisors: Vec::new(),
             guests: Vec::new(),
             index: GuestIndex::default(),
-            delay: DELAY.to_owned(),
+            delay: None,
+            cluster_delay: ClusterDelay::None,
             no_quorum_policy: None,
             delay_max: None,
             priority_delay: None,

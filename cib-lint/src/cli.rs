@@ -20,10 +20,8 @@ mod settings;
 
 use std::ffi::OsString;
 use std::process::ExitCode;
-use std::time::SystemTime;
 
 use args::{Args, Command, LintArgs};
-use cib_model::value::DateTime;
 use clap::CommandFactory as _;
 use clap::error::ErrorKind;
 
@@ -129,16 +127,6 @@ fn lint(args: &LintArgs, color: args::Color) -> CommandResult {
         Ok(()) => commands::check::check(args, color),
         Err(error) => Ok(print_usage_error(&error)),
     }
-}
-
-/// Returns the current system time.
-fn system_time() -> DateTime {
-    let epoch = SystemTime::UNIX_EPOCH;
-    let seconds = match SystemTime::now().duration_since(epoch) {
-        Ok(since) => i64::try_from(since.as_secs()),
-        Err(before) => i64::try_from(before.duration().as_secs()).map(|seconds| -seconds),
-    };
-    DateTime::from_epoch_seconds(seconds.unwrap_or_default())
 }
 
 fn validate_args(args: &LintArgs) -> Result<(), clap::Error> {

@@ -16,11 +16,12 @@
 //! # Ok::<(), cib_lint::compare::CompareError>(())
 //! ```
 
-mod build;
+pub(crate) mod build;
 mod error;
 mod files;
 mod harms;
 mod json;
+pub(crate) mod machines;
 mod markdown;
 mod plan;
 mod regressions;
@@ -38,7 +39,7 @@ pub use terminal::text;
 use crate::report::not_checked::NotChecked;
 
 /// The differences between two configurations, and their consequences. The JSON schema is `diff-v1.schema.json`.
-#[derive(Debug, Clone, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct DiffReport {
     /// The name of the old configuration.

@@ -33,7 +33,7 @@
 //!
 //! | feature | adds |
 //! |---|---|
-//! | `reports` | the modules `fencing`, `show`, `status`, `compare` and `export` |
+//! | `reports` | the modules `fencing`, `show`, `status`, `compare`, `hazards` and `export` |
 //! | `settings` | `Settings`, which reads `cib-lint.toml` with its own checks |
 //! | `html` | the HTML report |
 //! | `archives` | the module `input`, which sorts files and support archives into clusters |
@@ -50,6 +50,8 @@ pub mod explain;
 pub mod export;
 #[cfg(feature = "reports")]
 pub mod fencing;
+#[cfg(feature = "reports")]
+pub mod hazards;
 #[cfg(feature = "archives")]
 pub mod input;
 mod linter;

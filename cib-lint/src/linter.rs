@@ -20,7 +20,7 @@ mod causes;
 )]
 pub(crate) mod checks;
 mod commands;
-mod config;
+pub(crate) mod config;
 mod continuation;
 mod core_checks;
 mod diagnostic;

@@ -69,6 +69,7 @@ pub use build::of_files;
 use cib_model::cluster::FencingHistory;
 use cib_model::text::Language;
 use cib_model::value::DateTime;
+pub(crate) use forecast::pending_fencing;
 pub use history::event::{Certainty, Event, EventKind};
 pub use history::incident::Incident;
 #[cfg(feature = "html")]

@@ -35,7 +35,7 @@ impl<'s> ClusterContext<'s> {
     ///
     /// # Errors
     ///
-    /// Fails like [`generate`](crate::generate::generate) if either file cannot be parsed.
+    /// Fails like [`generate`](crate::review::generate) if either file cannot be parsed.
     pub fn nodes(&self) -> Result<Option<Vec<String>>, Error> {
         self.read(|base, corosync| {
             let cluster = base.map(|base| &base.cluster);

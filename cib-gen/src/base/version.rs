@@ -2,9 +2,9 @@
 //! cluster's.
 //!
 //! The cluster increments `epoch` on each configuration change and `num_updates` on each status change, and compares
-//! `admin_epoch`, `epoch` and `num_updates` in this order. A document based on N.M.K therefore gets N.M.(K+10000). It
-//! tolerates 10,000 status updates, but is rejected (exit status 103) after a configuration change, N.(M+1).0. A higher
-//! epoch would silently overwrite that change. (Tested with Pacemaker 2.1.5, offline and on live clusters.)
+//! `admin_epoch`, `epoch` and `num_updates` in this order. A document without state that is based on N.M.K therefore gets
+//! N.M.(K+10000). It tolerates 10,000 status updates, but is rejected (exit status 103) after a configuration change,
+//! N.(M+1).0. A higher epoch would silently overwrite that change. (Tested with Pacemaker 2.1.5, offline and live.)
 
 use cib_model::Cib;
 use cib_model::cib::Attr;

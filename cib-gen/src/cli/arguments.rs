@@ -25,10 +25,10 @@ use crate::spec::Spec;
     args_conflicts_with_subcommands = true,
     disable_help_subcommand = true,
     subcommand_negates_reqs = true,
-    override_usage = "cib-gen [OPTIONS] SPEC\n       cib-gen [OPTIONS] --uri <URI> NODE[:DOMAIN]...\n       \
+    override_usage = "cib-gen [OPTIONS] SPEC\n       cib-gen [OPTIONS] --uri <URI> [NODE[:DOMAIN]]...\n       \
         cib-gen [OPTIONS] --uri <URI> [NODE:DOMAIN]... --domains <FILE>...\n       \
         cib-gen [OPTIONS] --discover <URI>... [NODE:DOMAIN]...\n       \
-        cib-gen spec {--from FILE | --discover URI...}\n       \
+        cib-gen spec {--live | --from FILE | --discover URI...}\n       \
         cib-gen checklist [--base FILE | --live] [--corosync FILE] SPEC\n       \
         cib-gen probe SPEC",
     after_help = "Examples:\n  \
@@ -99,20 +99,20 @@ pub(super) struct ProbeArguments {
 
 /// Derive a specification from an existing configuration or from libvirt domains
 ///
-/// With --from, the specification describes the fencing that the configuration already has. With --discover or --domains,
+/// With --live or --from, the specification describes the fencing that the configuration already has. With --discover or --domains,
 /// it lists the guests found, and you can add other settings, such as a second fencing level.
 #[derive(Debug, Args)]
 #[command(
-    override_usage = "cib-gen spec --from <FILE>\n       cib-gen spec --discover <URI>... [NODE:DOMAIN]...\n       \
+    override_usage = "cib-gen spec {--live | --from <FILE>}\n       cib-gen spec --discover <URI>... [NODE:DOMAIN]...\n       \
         cib-gen spec --uri <URI> [NODE:DOMAIN]... --domains <FILE>...",
-    after_help = "Examples:\n  cib-gen spec --from cib.xml >cluster.toml\n\nExit status: 0 success, 2 error (nothing is printed to stdout)"
+    after_help = "Examples:\n  cib-gen spec --live >cluster.toml\n\nExit status: 0 success, 2 error (nothing is printed to stdout)"
 )]
 pub(super) struct SpecArguments {
     /// Read the configuration from this file, as `cibadmin --query` prints it; - is stdin
     #[arg(
         long,
         value_name = "FILE",
-        required_unless_present_any = ["uri", "discover"],
+        required_unless_present_any = ["uri", "discover", "base", "live"],
         conflicts_with_all = ["GuestArguments", "words", "base", "live", "corosync"]
     )]
     pub(super) from: Option<OsString>,
@@ -137,7 +137,7 @@ pub(super) struct GenerateArguments {
     /// The Pacemaker release of the cluster [default: the release that wrote the existing configuration]
     #[arg(long, value_name = "VERSION", value_parser = parse_release)]
     pub(super) pacemaker: Option<Version>,
-    /// Write a new configuration with --format configuration, even if a cluster with resources runs on this machine
+    /// Write a new configuration, even if a cluster with resources runs on this machine
     #[arg(long, conflicts_with_all = ["base", "live"])]
     pub(super) new: bool,
     /// Show the changes as a diff, and what they restart, instead of the configuration
@@ -149,18 +149,21 @@ pub(super) struct GenerateArguments {
     #[command(flatten)]
     pub(super) output: OutputArguments,
     #[command(flatten)]
-    reach: Reach,
+    pub(super) reach: Reach,
 }
 
 /// What else a merge may change.
 #[derive(Debug, Args)]
-struct Reach {
+pub(super) struct Reach {
     /// Add missing settings to fence devices that cib-gen did not create
     #[arg(long)]
     adopt: bool,
     /// Remove fence devices, constraints and levels that cib-gen created and the specification no longer needs
     #[arg(long)]
     prune: bool,
+    /// Write the result even if it fences an online node, stops a service, removes a node's fencing or starts a fence race
+    #[arg(long)]
+    pub(super) force: bool,
 }
 
 impl GenerateArguments {
@@ -197,10 +200,11 @@ pub(super) fn parse() -> Result<Arguments, clap::Error> {
         "uri", "discover", "base", "live", "format", "diff", "output", "from",
     ];
     let words: Vec<_> = std::env::args_os().collect();
-    let has_nodes = words
-        .iter()
-        .filter_map(|word| word.to_str())
-        .any(|word| word.starts_with("--uri") || word.starts_with("--discover"));
+    let has_nodes = words.iter().filter_map(|word| word.to_str()).any(|word| {
+        ["--uri", "--hypervisor-uri", "--discover"]
+            .iter()
+            .any(|flag| word.starts_with(flag))
+    });
     if let Some(word) = words.get(1).and_then(|word| word.to_str())
         && !has_nodes
         && !word.starts_with('-')

@@ -2,8 +2,8 @@
 
 use std::ffi::OsString;
 
-use cib_lint::system::cibadmin::{self, LiveError};
-use cib_model::{Cluster, Parsed, SourceFile, Version, parse};
+use cib_lint::system::cibadmin;
+use cib_model::{SourceFile, Version};
 use clap::Args;
 
 use super::input;
@@ -51,31 +51,6 @@ impl ClusterArguments {
         let corosync = file(&self.corosync)?;
         Ok(ClusterFiles { base, corosync })
     }
-}
-
-/// Fails if a cluster answers on this machine and has resources, or if that cannot be determined in time.
-pub(super) fn check_no_resources_at_risk() -> Result<(), Failure> {
-    let reason = match cibadmin::query() {
-        Ok(bytes) => {
-            let source = input::decode_text("the running cluster", bytes)?;
-            let is_empty = |parsed: Parsed<'_>| Cluster::new(&parsed, None).resources().is_empty();
-            if parse(&source).is_ok_and(is_empty) {
-                return Ok(());
-            }
-            "`cibadmin --query` shows a cluster with resources".to_owned()
-        }
-        Err(error @ LiveError::TimedOut) => error.to_string(),
-        Err(_) => return Ok(()),
-    };
-    Err(Failure::Refused {
-        message: format!("{reason}: a new configuration would delete all its resources and nodes"),
-        help: Some(
-            "add `--live` to add the fencing to this cluster, or `--new` to write a configuration that has only the fencing"
-                .to_owned(),
-        ),
-        place: None,
-        reason: None,
-    })
 }
 
 impl ClusterFiles {

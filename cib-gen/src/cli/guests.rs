@@ -17,7 +17,7 @@ use crate::spec::{Encryption, Hypervisor, Spec};
 #[derive(Debug, Args)]
 pub(super) struct GuestArguments {
     /// The hypervisor of all guests. For several hypervisors, write a specification or use --discover
-    #[arg(long)]
+    #[arg(long, visible_alias = "hypervisor-uri")]
     uri: Option<String>,
     /// Read the guests from these files, each the output of `virsh dumpxml`; requires --uri
     #[arg(long, value_name = "FILE", num_args = 1.., requires = "uri")]
@@ -103,7 +103,7 @@ impl GuestArguments {
             return Ok(None);
         };
         if self.domains.is_empty() {
-            self.spec_from_names(uri, &words).map(Some)
+            self.spec_from_names(uri, &words, context).map(Some)
         } else {
             self.spec_from_files(uri, &words, context).map(Some)
         }
@@ -119,8 +119,13 @@ impl GuestArguments {
         self.check_uuid()
     }
 
-    /// Builds a specification from the guests named on the command line.
-    fn spec_from_names(&self, uri: &str, guests: &[&str]) -> Result<Spec, Failure> {
+    /// Builds a specification from the guests named on the command line, or else from the cluster nodes.
+    fn spec_from_names(
+        &self,
+        uri: &str,
+        guests: &[&str],
+        context: &ClusterContext<'_>,
+    ) -> Result<Spec, Failure> {
         let is_a = |guest: &&str, kind| {
             let extension = Path::new(guest).extension();
             extension.is_some_and(|extension| extension.eq_ignore_ascii_case(kind))
@@ -136,6 +141,10 @@ impl GuestArguments {
             ));
         }
         self.check_uuid()?;
+        if guests.is_empty() {
+            return Spec::for_cluster_nodes(self.hypervisor(uri), context, self.encryption())
+                .map_err(|error| Failure::from_input_error(error, None, context));
+        }
         Spec::on(
             self.hypervisor(uri),
             guests.iter().copied(),

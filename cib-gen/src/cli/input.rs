@@ -17,10 +17,9 @@ pub(super) fn read_spec(
     encryption: Encryption,
 ) -> Result<(Spec, SourceFile), Failure> {
     let (name, bytes) = read_bytes(path)?;
-    let file = match SourceFile::from_bytes(name.as_str(), bytes) {
-        Err(SourceError::Empty) => SourceFile::new(name, ""),
-        Ok(file) => file,
-        Err(source) => return Err(Failure::Text { name, source }),
+    let file = match SourceFile::decode(name, bytes) {
+        Err(error) if error.reason == SourceError::Empty => SourceFile::new(error.name, ""),
+        decoded => decoded?,
     };
     match Spec::from_toml(file.text(), encryption) {
         Ok(spec) => Ok((spec, file)),
@@ -38,10 +37,7 @@ pub(super) fn read_nonempty_file(path: &OsStr) -> Result<SourceFile, Failure> {
 }
 
 pub(super) fn decode_text(name: &str, bytes: Vec<u8>) -> Result<SourceFile, Failure> {
-    SourceFile::from_bytes(name, bytes).map_err(|source| Failure::Text {
-        name: name.to_owned(),
-        source,
-    })
+    Ok(SourceFile::decode(name, bytes)?)
 }
 
 fn read_bytes(path: &OsStr) -> Result<(String, Vec<u8>), Failure> {

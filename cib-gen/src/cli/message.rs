@@ -3,19 +3,20 @@
 use std::io::{self, Write as _};
 
 use anstyle::AnsiColor;
+use cib_lint::Severity;
 use cib_lint::system::atomic_write::WriteError;
 use cib_lint::system::cibadmin::LiveError;
 use cib_model::SourceFile;
-use cib_model::input::{EncodingError, SourceError};
+use cib_model::input::{DecodeError, EncodingError};
 use cib_model::secrets::Secrets;
 use clap::ColorChoice;
 
 use super::discover::DiscoveryError;
-use super::findings::{self, LintMessage};
 use crate::base::context::ClusterContext;
 use crate::diagnostic::error::{Error, Input, Problem};
 use crate::diagnostic::note::Note;
 use crate::diagnostic::text::{abbreviated_list, escape_unprintable};
+use crate::review::findings::{self, LintMessage};
 
 /// The number of columns to which the summary is wrapped.
 const SUMMARY_WIDTH: usize = 80;
@@ -27,8 +28,8 @@ pub(super) enum Failure {
     Usage(&'static str),
     #[error("cannot read {name}: {source}")]
     Read { name: String, source: io::Error },
-    #[error("{name} {source}")]
-    Text { name: String, source: SourceError },
+    #[error(transparent)]
+    Text(#[from] DecodeError),
     #[error("the result cannot have the encoding of {name}: {source}")]
     Encoding { name: String, source: EncodingError },
     #[error("cannot write: {0}")]
@@ -169,7 +170,9 @@ impl Messages {
         };
         self.push_location_and_help(&mut text, place, failure.help().as_deref());
         if let Some(reason) = reason {
-            text.push_str(&self.format_note(false, &reason.message));
+            text.push_str(
+                &self.format_note(false, &format!("{} ({})", reason.message, reason.rule)),
+            );
             self.push_location_and_help(&mut text, None, reason.help.as_deref());
         }
         write_stderr(&text);
@@ -196,11 +199,11 @@ impl Messages {
     }
 
     pub(super) fn finding(&mut self, said: &LintMessage) {
-        let message = match &said.other_devices[..] {
-            [] => said.message.clone(),
-            others => format!("{}; likewise {}", said.message, abbreviated_list(others)),
-        };
-        let mut text = self.format_note(said.is_warning, &message);
+        let mut message = format!("{} ({})", said.message, said.rule);
+        if !said.other_devices.is_empty() {
+            message.extend(["; likewise ", &abbreviated_list(&said.other_devices)]);
+        }
+        let mut text = self.format_note(said.severity > Severity::Info, &message);
         self.push_location_and_help(&mut text, said.place.as_deref(), said.help.as_deref());
         write_stderr(&text);
     }

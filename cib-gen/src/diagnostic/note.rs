@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use cib_lint::hazards::Hazard;
 use cib_model::secrets::Secrets;
 
 use crate::diagnostic::text::{
@@ -361,6 +362,32 @@ pub enum Note {
         /// The ids of the fence devices.
         devices: Vec<String>,
     },
+    /// A harm or risk that the review has found, and not refused.
+    Hazard(Hazard),
+    /// The delays of the cluster protect another node than the first guest, and stay.
+    #[non_exhaustive]
+    SurvivorStays {
+        /// The node that survives a split.
+        node: String,
+    },
+    /// No delay is set, because it would compete with the cluster's `priority-fencing-delay`.
+    PriorityDecides,
+    /// A device has no host list, and is assumed to fence these nodes.
+    #[non_exhaustive]
+    TargetsAssumed {
+        /// The id of the fence device.
+        device: String,
+        /// The node names.
+        nodes: Vec<String>,
+    },
+    /// No guests were named, so they are the cluster nodes.
+    #[non_exhaustive]
+    GuestsAssumed {
+        /// The guests, as `node:domain`.
+        guests: Vec<String>,
+    },
+    /// The base has no status section, although its cluster keeps state there.
+    StatusMissing,
 }
 
 impl Note {
@@ -412,6 +439,8 @@ impl Note {
                 | Self::WouldChange { .. }
                 | Self::MayFenceOldHost { .. }
                 | Self::LanguageNotSet { .. }
+                | Self::Hazard(_)
+                | Self::StatusMissing
                 | Self::NoSchema
                 | Self::Unguarded
                 | Self::NewSchema { .. }
@@ -445,7 +474,7 @@ impl Note {
             Self::FencingWasOff { name, value, set } => format!("fencing is now enabled: `{name}` was `{value}` in `{set}`"),
             Self::FencingWasConditional { name, set } => format!("fencing is now always enabled: a rule controlled `{name}` in `{set}`"),
             Self::Uncovered { nodes } => format!("no fence device can fence {}", quoted_list(nodes)),
-            Self::FencedAtOnce { node } => format!("`{node}` is not online: the cluster will fence it as soon as fencing is enabled"),
+            Self::FencedAtOnce { node } => format!("`{node}` is not online: the cluster will fence it as soon as fencing works"),
             Self::AlsoFencedBy { node, device } => format!("the fence device `{device}` can also fence `{node}`"),
             Self::Recognised { device } => format!("the fence device `{device}` already exists and is used unchanged"),
             Self::Adopted { device } => format!("the fence device `{device}` is adopted: it keeps its id and gets the missing settings"),
@@ -500,6 +529,12 @@ impl Note {
             Self::StaysOff { nodes } => format!("a migrating guest stays off after fencing, until you start it on one hypervisor: {}", abbreviated_list(nodes)),
             Self::LanguageSet { devices } => format!("`ssh_options` gets `LC_ALL=C` in {}: with a translated `virsh`, fencing would leave the guest running", abbreviated_list(devices)),
             Self::LanguageNotSet { devices } => format!("`ssh_options` lacks `LC_ALL=C` in {}: with a translated `virsh`, fencing reports success and leaves the guest running; add `--adopt`, or set the variable for the shell that your options start", abbreviated_list(devices)),
+            Self::Hazard(hazard) => hazard.message.clone(),
+            Self::SurvivorStays { node } => format!("`{node}` still survives a split: to change that, give the other guest its own `delay`"),
+            Self::PriorityDecides => "no delay is set: `priority-fencing-delay` already decides which node survives a split".to_owned(),
+            Self::TargetsAssumed { device, nodes } => format!("`{device}` has no host list, and is assumed to fence {}: check that with `cib-gen probe`", abbreviated_list(nodes)),
+            Self::GuestsAssumed { guests } => format!("the guests are the cluster nodes, with these domains: {}; if one differs, name all guests as `NODE:DOMAIN`", abbreviated_list(guests)),
+            Self::StatusMissing => "the base has no status: replacing the CIB of a running cluster would erase its tickets, shutdown locks or remote node states; use `--live`, or `--format patch`".to_owned(),
             Self::NothingToChange => "nothing to change: do not run `cibadmin --replace`".to_owned(),
         }
     }

@@ -9,7 +9,7 @@ mod topology;
 use cib_model::text::{Edit, apply_edits};
 use edits::Merge;
 
-use crate::base::{Base, version};
+use crate::base::{Base, status, version};
 use crate::diagnostic::error::Error;
 use crate::diagnostic::note::Note;
 use crate::plan::Plan;
@@ -29,10 +29,9 @@ pub(crate) struct Merged {
 
 /// Merges a plan into the base that it was made for.
 ///
-/// Two things always change. `num_updates` is raised, so that the cluster rejects the document after a concurrent
-/// configuration change. The status is reduced to the offline nodes, because the cluster would trust a stale status,
-/// even for nodes that have since left. Controllers report the state of online nodes again, but a stopped node without
-/// a state would be fenced.
+/// A cluster with state keeps its status section and its version, so that it rejects the document after any other
+/// update. A higher version would bring back outdated state, such as a revoked ticket. Any other cluster gets an empty
+/// status and a higher `num_updates`, and rejects the document only after a change of the configuration.
 ///
 /// # Errors
 ///
@@ -43,11 +42,18 @@ pub(crate) fn merge(plan: &Plan, base: &Base<'_>) -> Result<Merged, Error> {
     let notes = foreign::check_foreign_devices(plan, base)?;
     let updates = version::next_num_updates(base.cluster.cib)?;
     let edits = configuration_edits(plan, base);
-    let mut whole = apply_plan(plan, base);
-    whole.update_version_and_status(updates);
+    let configuration = apply_edits(base.source.text(), &edits);
+
+    let document = if status::has_state(&base.cluster) {
+        configuration.clone()
+    } else {
+        let mut whole = apply_plan(plan, base);
+        whole.reset_status(updates);
+        apply_edits(base.source.text(), &whole.finish())
+    };
     Ok(Merged {
-        document: apply_edits(base.source.text(), &whole.finish()),
-        configuration: apply_edits(base.source.text(), &edits),
+        document,
+        configuration,
         edits,
         notes,
     })

@@ -9,7 +9,8 @@ use crate::plan::Plan;
 pub struct Generated {
     /// The whole configuration, ready for `cibadmin --replace --xml-pipe`.
     pub document: String,
-    /// The document without the version and status changes of a merge. `--diff` compares this with the base.
+    /// The document with the version and status of the base, which `document` keeps too if the cluster has state.
+    /// `--diff` compares this with the base.
     pub configuration: String,
     /// The text edits applied to the base, or empty if there is no base.
     pub edits: Vec<Edit>,

@@ -41,7 +41,9 @@ impl Node<'_> {
             migrates: false,
             // Without a node list, the cluster may spell the node differently, so keep libvirt's spelling of the
             // domain.
-            domain_is_default: naming.nodes.is_some() && domain == self.name,
+            domain_is_default: naming.nodes.is_some()
+                && identifier.is_none()
+                && domain == self.name,
             domain,
             span: None,
         })

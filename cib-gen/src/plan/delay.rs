@@ -7,15 +7,15 @@ use cib_model::value::{Duration, Scalar as _, Score};
 use cib_model::{Cluster, Version};
 
 use super::device::{Device, is_planned};
-use super::devices::parameter::{DELAY, DELAY_MAX, Parameter};
-use super::existing::stale;
+use super::devices::parameter::{AGENT_DELAY, DELAY, DELAY_MAX, Parameter};
+use super::existing::delays;
 use super::options::{self, ClusterOption, quorum};
 use super::topology::Topology;
 use crate::base::Base;
 use crate::base::membership::Membership;
 use crate::diagnostic::error::{Error, Problem};
 use crate::diagnostic::note::Note;
-use crate::spec::{DELAY as USUAL, Spec};
+use crate::spec::{ClusterDelay, DELAY as USUAL, Guest, Spec};
 
 /// The `pcmk_delay_max` of a shared device if the release has no per-node delays. It is long enough to make a tie rare,
 /// and half of the default fencing timeout.
@@ -34,16 +34,74 @@ pub(super) struct DelayPlanner<'r, 'c> {
 
 impl DelayPlanner<'_, '_> {
     /// In a two-node cluster, delays the devices that fence the protected node. With `delay-max`, gives all devices a
-    /// random delay instead.
+    /// random delay instead. If the specification states no delay, those of the cluster stay.
     pub(super) fn assign_delays(
         &self,
         devices: &mut [Device],
         notes: &mut Vec<Note>,
     ) -> Result<(), Error> {
-        if let Some(most) = &self.spec.delay_max {
-            self.assign_random_delays(most, devices, notes);
-            return Ok(());
+        let spec = self.spec;
+        let is_pair = members_if_two_node_cluster(self.membership, devices).is_some();
+        match (&spec.delay_max, &spec.cluster_delay) {
+            (Some(most), _) => self.assign_random_delays(most, devices, notes),
+            (None, ClusterDelay::Random(most)) if is_pair && !spec.states_delay() => {
+                self.assign_random_delays(most, devices, notes);
+            }
+            _ => self.assign_fixed_delays(devices, notes)?,
         }
+
+        let Some(cluster) = self.membership.cluster else {
+            return Ok(());
+        };
+        for device in devices {
+            let Some(current) = delays::current_parameters(device, cluster) else {
+                continue;
+            };
+            let has_delay = current.iter().any(|parameter| parameter.value.is_some());
+            let stays = if is_pair {
+                !spec.states_delay() && (has_delay || spec.cluster_delay != ClusterDelay::None)
+            } else {
+                has_delay && !self.is_left_from_pair(device, &current)
+            };
+            if stays {
+                let [base, random] = current;
+                device
+                    .parameters
+                    .retain(|own| own.name != DELAY && own.name != DELAY_MAX);
+                device.parameters.push(base);
+                device
+                    .parameters
+                    .extend(random.value.is_some().then_some(random));
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether cib-gen gave the device these delays while the cluster had two nodes.
+    fn is_left_from_pair(&self, device: &Device, [base, random]: &[Parameter; 2]) -> bool {
+        let spec = self.spec;
+        let stated = spec
+            .guests
+            .iter()
+            .find_map(|guest| guest.delay.as_deref())
+            .or(spec.delay.as_deref());
+        let is_own_delay =
+            |delay| delay == Duration::ZERO || Duration::read(stated.unwrap_or(USUAL)) == Ok(delay);
+
+        device.foreign.is_none()
+            && (random.value.is_none() || random.value == spec.delay_max)
+            && device
+                .targets
+                .iter()
+                .all(|target| is_own_delay(base.base_delay_for_node(&target.node, self.version)))
+    }
+
+    /// Delays the devices that fence the protected node, if there is one.
+    fn assign_fixed_delays(
+        &self,
+        devices: &mut [Device],
+        notes: &mut Vec<Note>,
+    ) -> Result<(), Error> {
         let protected = self.protected_node(devices, notes);
         if let (Some((node, delay)), Some(cluster)) = (&protected, self.membership.cluster) {
             self.note_competing_delays(cluster, node, delay, devices, notes);
@@ -116,7 +174,7 @@ impl DelayPlanner<'_, '_> {
             return Ok(vec![Parameter::absent(DELAY)]);
         }
         let guest = self.spec.guests.iter().find(|guest| guest.delay.is_some());
-        if guest.is_some() || self.spec.delay != USUAL {
+        if guest.is_some() || self.spec.delay.as_ref().is_some_and(|delay| delay != USUAL) {
             let problem = Problem::DelayOfShared {
                 version: self.version.to_string(),
                 node: node.to_owned(),
@@ -142,8 +200,8 @@ impl DelayPlanner<'_, '_> {
         devices: &[Device],
         notes: &mut Vec<Note>,
     ) {
-        if self.spec.priority_delay.is_none() {
-            note_priority_delay(cluster, delay, notes);
+        if self.spec.priority_delay.is_none() && competes_with_priority(cluster, delay) {
+            notes.push(Note::DelayBesidePriority);
         }
         let random = devices.iter().filter(|device| {
             let mut targets = device.targets.iter();
@@ -160,62 +218,122 @@ impl DelayPlanner<'_, '_> {
         devices: &[Device],
         notes: &mut Vec<Note>,
     ) -> Option<(String, String)> {
-        let Self {
-            spec, membership, ..
-        } = self;
+        let spec = self.spec;
+        let members = members_if_two_node_cluster(self.membership, devices).unwrap_or_default();
+        let is_member = |guest: &&Guest| {
+            members
+                .iter()
+                .any(|member| member.eq_ignore_ascii_case(&guest.node))
+        };
+
         let explicit = spec.guests.iter().find(|guest| guest.delay.is_some());
-        let cluster = membership.cluster;
-        let members = members_if_two_node_cluster(membership, devices);
-        let targets = || devices.iter().flat_map(|device| &device.targets);
-        let is_member = |node: &str| {
-            let mut members = members.iter().flatten();
-            members.any(|member| member.eq_ignore_ascii_case(node))
-        };
-        let mut guests = spec.guests.iter();
-        let guest = guests.find(|guest| match explicit {
-            Some(explicit) => explicit.node == guest.node && is_member(&guest.node),
-            None => is_member(&guest.node),
-        });
-        let Some((members, guest)) = members.as_ref().zip(guest) else {
-            notes.extend(explicit.map(|guest| Note::DelayLeftOut {
+        if let Some(guest) = explicit.filter(|guest| !is_member(guest)) {
+            notes.push(Note::DelayLeftOut {
                 node: guest.node.clone(),
-            }));
+            });
             return None;
+        }
+        let guest = explicit.or_else(|| spec.guests.iter().find(is_member))?;
+
+        let (node, default_delay) = match &spec.cluster_delay {
+            ClusterDelay::Protects { node, delay }
+                if explicit.is_none() && spec.has_guest(node) =>
+            {
+                (node, delay.as_str())
+            }
+            _ => {
+                if let Some(note) = self.reason_for_no_delay(guest, devices, &members) {
+                    notes.push(note);
+                    return None;
+                }
+                (&guest.node, USUAL)
+            }
         };
-        if let Some(other) =
-            cluster.and_then(|cluster| self.foreign_device_with_delay(cluster, devices, members))
-        {
-            let device = other.id().to_owned();
-            notes.push(Note::DelayElsewhere { device });
-            return None;
+
+        let mut targets = devices.iter().flat_map(|device| &device.targets);
+        let node = &targets
+            .find(|target| target.node.eq_ignore_ascii_case(node))?
+            .node;
+        if !node.eq_ignore_ascii_case(&guest.node) {
+            notes.push(Note::SurvivorStays { node: node.clone() });
         }
-        let heeds_quorum = !quorum::is_ignored(spec, cluster);
-        if guest.delay.is_none() && membership.has_quorum_device() && heeds_quorum {
-            notes.push(Note::QuorumDeviceDecides);
-            return None;
-        }
-        let delay = guest.delay.as_ref().unwrap_or(&spec.delay);
-        let target = targets().find(|target| target.node.eq_ignore_ascii_case(&guest.node))?;
-        Some((target.node.clone(), delay.clone()))
+        let delay = guest
+            .delay
+            .as_deref()
+            .or(spec.delay.as_deref())
+            .unwrap_or(default_delay);
+        Some((node.clone(), delay.to_owned()))
     }
 
-    /// Returns a device that cib-gen did not create and whose delay decides a split. It counts only if Pacemaker is
+    /// Returns a note if something else already decides a split, so that `guest` gets no delay.
+    fn reason_for_no_delay(
+        &self,
+        guest: &Guest,
+        devices: &[Device],
+        members: &[String],
+    ) -> Option<Note> {
+        let cluster = self.membership.cluster;
+        if let Some(other) =
+            cluster.and_then(|cluster| self.unplanned_device_with_delay(cluster, devices, members))
+        {
+            return Some(Note::DelayElsewhere {
+                device: other.id().to_owned(),
+            });
+        }
+        if guest.delay.is_none()
+            && self.membership.has_quorum_device()
+            && !quorum::is_ignored(self.spec, cluster)
+        {
+            return Some(Note::QuorumDeviceDecides);
+        }
+        if self.spec.states_delay() {
+            return None;
+        }
+
+        // `parameters = { delay = "10" }` for the hypervisor of one node.
+        let agent_delay = |device: &&Device| {
+            device
+                .parameter(AGENT_DELAY)
+                .and_then(|text| Duration::read(text).ok())
+                .unwrap_or(Duration::ZERO)
+        };
+        let first_level = devices.iter().filter(|device| {
+            device.hypervisor.is_some()
+                && !device.is_for_migration
+                && members.iter().any(|member| device.has_target(member))
+        });
+        if let Some(slowest) = first_level.clone().max_by_key(agent_delay)
+            && first_level
+                .clone()
+                .any(|device| agent_delay(&device) < agent_delay(&slowest))
+        {
+            return Some(Note::DelayElsewhere {
+                device: slowest.id.clone(),
+            });
+        }
+
+        let cluster = cluster?;
+        let overrides_priority = self.spec.priority_delay.is_none()
+            && competes_with_priority(cluster, USUAL)
+            && !has_no_priorities(cluster);
+        overrides_priority.then_some(Note::PriorityDecides)
+    }
+
+    /// Returns a device that stays outside the plan, and whose delay decides a split. It counts only if Pacemaker is
     /// certain to use it first: without levels, it can choose a planned device instead.
-    fn foreign_device_with_delay<'d, 'c>(
+    fn unplanned_device_with_delay<'d, 'c>(
         &self,
         cluster: &'d Cluster<'c>,
         devices: &[Device],
         members: &[String],
     ) -> Option<&'d FenceDevice<'c>> {
-        let others = cluster.fence_devices().iter();
-        let stale = stale::stale_devices(cluster, devices);
-        let mut others = others.filter(|device| {
-            let is_stale = stale.iter().any(|own| own.id() == device.id());
-            !is_stale && !is_planned(device, devices)
-        });
+        let mut others = cluster
+            .fence_devices()
+            .iter()
+            .filter(|device| !is_planned(device, devices));
         others.find(|device| {
             members.iter().any(|member| {
-                let delay = cluster.fencing_delay(device, member);
+                let delay = cluster.delay_with_agent(device, member);
                 device.can_fence(member) != Some(false)
                     && self
                         .topology
@@ -318,14 +436,12 @@ fn has_random_delay(cluster: &Cluster<'_>, device: &Device) -> bool {
     most.is_some_and(|most| most > Duration::ZERO)
 }
 
-/// Adds a note if `priority-fencing-delay` is less than twice the device's delay, as Pacemaker recommends
+/// Whether `priority-fencing-delay` is less than twice a device's delay, which Pacemaker advises against
 /// (`lib/common/options.c`).
-fn note_priority_delay(cluster: &Cluster<'_>, delay: &str, notes: &mut Vec<Note>) {
+fn competes_with_priority(cluster: &Cluster<'_>, delay: &str) -> bool {
     let priority = cluster.priority_fencing_delay().milliseconds();
     let delay = Duration::read(delay).map_or(0, Duration::milliseconds);
-    if priority > 0 && priority < delay.saturating_mul(2) {
-        notes.push(Note::DelayBesidePriority);
-    }
+    priority > 0 && priority < delay.saturating_mul(2)
 }
 
 const PRIORITY_DELAY: &str = "priority-fencing-delay";

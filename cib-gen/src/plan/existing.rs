@@ -1,8 +1,10 @@
 //! Compares the planned devices with those of the base.
 
+pub(crate) mod delays;
 pub(super) mod foreign;
 pub(super) mod matching;
 pub(super) mod noop_actions;
 pub(crate) mod ownership;
 pub(super) mod settings;
 pub(crate) mod stale;
+pub(crate) mod targets;

@@ -16,6 +16,8 @@ use crate::agent::{Agent, Layout};
 use crate::base::ids;
 use crate::diagnostic::error::{Error, Input, Problem};
 use crate::diagnostic::note::Note;
+use crate::plan::existing::delays::node_delays;
+use crate::plan::existing::targets::{has_no_list, targets_of};
 use crate::plan::{DELAY, DELAY_MAX, FENCING_TIMEOUT, is_named_for_host};
 use crate::spec::hypervisor::address;
 use crate::spec::hypervisor::parameters::{self, KEPT_PASSWORD};
@@ -23,7 +25,8 @@ use crate::spec::time::{
     check_delay, check_delay_max, check_fencing_timeout, check_priority_delay,
 };
 use crate::spec::{
-    Encryption, Guest, Hypervisor, NO_QUORUM_POLICY, Policy, Spec, migration, ssh_options,
+    DELAY as USUAL, Encryption, Guest, Hypervisor, NO_QUORUM_POLICY, Policy, Spec, migration,
+    ssh_options,
 };
 
 const PRIORITY: &str = "priority-fencing-delay";
@@ -89,18 +92,18 @@ impl ExistingDevice<'_, '_> {
         if settings.any(|setting| setting.conditional) {
             return Err("a rule controls its parameters".to_owned());
         }
-        let targets = self.device.known_targets();
+        let targets = targets_of(self.device, self.cluster);
         if targets.is_empty() {
-            return Err("its targets are unknown".to_owned());
+            return Err("its targets are unknown: add `pcmk_host_map` to the device".to_owned());
         }
         let uri = self.uri()?;
         let (mut parameters, secrets) = self.parameters(&uri);
         let is_for_migration = targets
             .iter()
-            .all(|target| self.has_other_host(target.name));
+            .all(|target| self.has_other_host(&target.node));
         if targets
             .iter()
-            .any(|target| self.has_other_host(target.name))
+            .any(|target| self.has_other_host(&target.node))
         {
             parameters.retain(|(name, _)| {
                 migration::PARAMETERS
@@ -134,10 +137,9 @@ impl ExistingDevice<'_, '_> {
                 .add_hypervisor(hypervisor, Encryption::Optional, None)
                 .map_err(refused)?,
         };
-        for target in targets {
-            let node = node_spelling(target.name, self.cluster);
-            let plug = self.cluster.plug(self.device, target.name);
-            let domain = plug.unwrap_or(target.name).to_owned();
+        for target in &targets {
+            let node = node_spelling(&target.node, self.cluster);
+            let domain = target.domain.clone();
             let guest = Guest {
                 domain_is_default: domain == node,
                 node,
@@ -145,10 +147,16 @@ impl ExistingDevice<'_, '_> {
                 hypervisor: at,
                 monitor: monitor.clone(),
                 delay: None,
-                migrates: self.has_other_host(target.name),
+                migrates: self.has_other_host(&target.node),
                 span: None,
             };
             spec.add(guest).map_err(refused)?;
+        }
+        if has_no_list(self.device) {
+            notes.push(Note::TargetsAssumed {
+                device: self.device.id().to_owned(),
+                nodes: targets.into_iter().map(|target| target.node).collect(),
+            });
         }
         notes.extend(secrets.into_iter().map(|parameter| Note::SecretNotSaid {
             device: self.device.id().to_owned(),
@@ -172,6 +180,7 @@ impl ExistingDevice<'_, '_> {
         match self.device.only_target() {
             Some(only) if ids::is_device_id(self.device.id(), only.name) => Layout::Guest,
             Some(_) if !is_named_for_host(self.device, self.cluster) => Layout::Guest,
+            None if self.cluster.fixed_plug(self.device).is_some() => Layout::Guest,
             _ => Layout::Hypervisor,
         }
     }
@@ -298,37 +307,43 @@ fn duration_option(
     accepted_duration(text, Duration::read(text).ok()?, check)
 }
 
-/// Recovers the fixed delay and its protected guest, if exactly one guest has a delay.
+/// Recovers `pcmk_delay_base` and its guest, if it alone decides a split. A merge keeps any other delays as they are.
 fn recover_delay(spec: &mut Spec, cluster: &Cluster<'_>) {
-    if spec.delay_max.is_some() {
+    let delays = node_delays(cluster);
+    let mut delayed = delays
+        .iter()
+        .filter(|(_, delay)| delay.base > Duration::ZERO);
+    let (Some((node, own)), None) = (delayed.next(), delayed.next()) else {
+        return;
+    };
+    let is_fixed = delays.values().all(|delay| delay.range.0 == delay.range.1);
+    if !is_fixed
+        || delays
+            .iter()
+            .any(|(other, delay)| other != node && delay.range >= own.range)
+    {
         return;
     }
-    let mut waiting = Vec::new();
-    for device in cluster.fence_devices() {
-        for (at, guest) in spec.guests.iter().enumerate() {
-            let same_agent = spec.hypervisor_of(guest).agent.name() == device.agent();
-            if !same_agent || device.target(&guest.node).is_none() {
-                continue;
-            }
-            let delay = cluster.fencing_delay(device, &guest.node);
-            let delay = delay.map(|(base, _)| base);
-            waiting.extend(delay.filter(|it| *it > Duration::ZERO).map(|it| (at, it)));
-        }
-    }
-    // A migrating guest has an entry for each hypervisor.
-    waiting.dedup_by_key(|(at, _)| spec.guests[*at].node.clone());
-    let [(at, delay)] = waiting[..] else { return };
+    let Some(at) = spec
+        .guests
+        .iter()
+        .position(|guest| guest.node.eq_ignore_ascii_case(node))
+    else {
+        return;
+    };
+
+    let delay = own.base;
     let Some(text) = accepted_duration(&delay.to_string(), delay, check_delay) else {
         return;
     };
-    let usual = Duration::read(&spec.delay);
+    let usual = Duration::read(USUAL);
     if at > 0 {
         spec.guests[at].delay = Some(text.clone());
     }
     // The first guest uses the top-level `delay`. For another guest, only lower it, so that the recovered delay is the longest.
     let keeps_usual = at > 0 && usual.as_ref().is_ok_and(|usual| delay >= *usual);
     if !keeps_usual && usual != Ok(delay) {
-        spec.delay = text;
+        spec.delay = Some(text);
     }
 }
 

@@ -47,7 +47,9 @@ impl Spec {
         spec.notes.retain(|note| {
             matches!(
                 note,
-                Note::DomainsLeftOut { .. } | Note::TransientLeftOut { .. }
+                Note::DomainsLeftOut { .. }
+                    | Note::TransientLeftOut { .. }
+                    | Note::GuestsAssumed { .. }
             )
         });
         spec.notes.push(Note::DefaultAgent { distribution });

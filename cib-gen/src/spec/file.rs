@@ -200,9 +200,7 @@ fn parse_spec(text: &str, encryption: Encryption) -> Result<Spec, Error> {
 
 /// Reads the cluster-wide delays and the fencing timeout.
 fn read_durations(file: &File, spec: &mut Spec) -> Result<(), Error> {
-    if let Some(delay) = validate_optional_value(file.delay.as_ref(), time::check_delay)? {
-        spec.delay = delay;
-    }
+    spec.delay = validate_optional_value(file.delay.as_ref(), time::check_delay)?;
     spec.delay_max = validate_optional_value(file.delay_max.as_ref(), time::check_delay_max)?;
     let priority = file.priority_fencing_delay.as_ref();
     spec.priority_delay = validate_optional_value(priority, time::check_priority_delay)?;

@@ -9,11 +9,13 @@ use cib_model::{SourceFile, Span};
 
 use super::CompareError;
 use super::files::changed_files;
-use super::regressions::Side;
+use super::machines::changed_machines;
+use super::regressions::{Regressions, Side};
 use super::{
     Action, Cause, Change, ChangeKind, Consequence, DiffReport, NodeAction, Property, Trap, harms,
     regressions, script,
 };
+use crate::fencing::FencingReport;
 use crate::linter::Linter;
 use crate::linter::project::{Loader, Project};
 use crate::text::phrases::{count, name, short_list};
@@ -28,15 +30,27 @@ impl DiffReport {
         new: &[SourceFile],
         linter: &Linter,
     ) -> Result<Self, CompareError> {
-        load(old, new, linter, |old, new| Self::between(old, new, linter))
+        load(old, new, linter, |old, new| {
+            Ok(Comparison::new(old, new, linter, options(linter))?.report)
+        })
     }
+}
 
-    fn between(
+/// A report, with the results from which it was built.
+pub(crate) struct Comparison {
+    pub(crate) report: DiffReport,
+    pub(crate) diff: Diff,
+    /// The old and the new fencing, if both are known.
+    pub(crate) fencing: Option<(FencingReport, FencingReport)>,
+}
+
+impl Comparison {
+    pub(crate) fn new(
         old: &Side<'_, '_>,
         new: &Side<'_, '_>,
         linter: &Linter,
+        mut options: DiffOptions,
     ) -> Result<Self, CompareError> {
-        let mut options = options(linter);
         old.add_files(new, &mut options);
         let diff = Diff::with_steps(
             old.project.cluster.parsed(),
@@ -44,9 +58,16 @@ impl DiffReport {
             new.project.translation,
             &options,
         )?;
-        let (mut worse, mut better) = regressions::find(old, new, &diff, linter);
+        let Regressions {
+            mut worse,
+            mut better,
+            fencing,
+        } = regressions::find(old, new, &diff, linter);
         let files = changed_files(old, new);
         let mut notes = notes(&diff);
+        if let Some((before, after)) = &fencing {
+            notes.extend(changed_machines(before, after));
+        }
         notes.extend((!files.is_empty()).then(|| {
             "the actions do not include the effects of other files than the CIB".to_owned()
         }));
@@ -84,7 +105,7 @@ impl DiffReport {
                 message: builder.redact(&trap.message),
                 help: builder.redact(&trap.help),
             });
-        Ok(Self {
+        let report = DiffReport {
             old: old.source.name().to_owned(),
             new: new.source.name().to_owned(),
             known: effects.is_some(),
@@ -126,12 +147,17 @@ impl DiffReport {
             has_assumptions: !diff.assumptions.is_empty(),
             not_checked: [&old.unread[..], &new.unread, &skipped].concat(),
             unfollowed,
+        };
+        Ok(Self {
+            report,
+            diff,
+            fencing,
         })
     }
 }
 
 /// Loads both sides. If `new` is a script, it is applied to `old`.
-pub(super) fn load<T>(
+pub(crate) fn load<T>(
     old: &[SourceFile],
     new: &[SourceFile],
     linter: &Linter,
@@ -326,7 +352,7 @@ fn change_kind(kind: diff::ChangeKind) -> ChangeKind {
     }
 }
 
-pub(super) fn options(linter: &Linter) -> DiffOptions {
+pub(crate) fn options(linter: &Linter) -> DiffOptions {
     let mut options = DiffOptions::default();
     options.pacemaker = linter.config().pacemaker;
     options.local_node.clone_from(&linter.config().local_node);

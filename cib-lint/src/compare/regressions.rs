@@ -19,8 +19,8 @@ use crate::report::ReportedFinding;
 use crate::text::phrases::short_list;
 
 /// One of the two configurations.
-pub(super) struct Side<'s, 'p> {
-    pub(super) project: &'s Project<'p>,
+pub(crate) struct Side<'s, 'p> {
+    pub(crate) project: &'s Project<'p>,
     related: Vec<&'s SourceFile>,
     /// The file to lint. For a script, this is the configuration that results from it.
     cib: &'s SourceFile,
@@ -99,18 +99,30 @@ impl<'s, 'p> Side<'s, 'p> {
     }
 }
 
+/// What gets worse and better, and the fencing from which that follows.
+#[derive(Default)]
+pub(super) struct Regressions {
+    pub(super) worse: Vec<Consequence>,
+    pub(super) better: Vec<Consequence>,
+    /// The old and the new fencing, if both are known.
+    pub(super) fencing: Option<(FencingReport, FencingReport)>,
+}
+
 /// Returns what gets worse and what gets better.
 pub(super) fn find(
     old: &Side<'_, '_>,
     new: &Side<'_, '_>,
     diff: &Diff,
     linter: &Linter,
-) -> (Vec<Consequence>, Vec<Consequence>) {
+) -> Regressions {
     // A misspelt element or a repeated id changes no object, so only the findings show it. Between XML and text, a
     // difference without a change comes from the form.
     let shares_files = old.related.is_empty() || new.related.is_empty();
     if diff.changes.is_empty() && old.is_text != new.is_text && shares_files {
-        return (harms::immediate(diff, old.project, new.project), Vec::new());
+        return Regressions {
+            worse: harms::immediate(diff, old.project, new.project),
+            ..Regressions::default()
+        };
     }
     let version = old.project.cluster.version;
     let (old_fencing, old_findings) = old.check(new, version, linter);
@@ -175,18 +187,19 @@ pub(super) fn find(
         }));
         all
     };
-    (
-        consequences(
+    Regressions {
+        worse: consequences(
             true,
             [&new_fencing, &old_fencing],
             [&new_findings, &old_findings],
         ),
-        consequences(
+        better: consequences(
             false,
             [&old_fencing, &new_fencing],
             [&old_findings, &new_findings],
         ),
-    )
+        fencing: old_fencing.zip(new_fencing),
+    }
 }
 
 fn findings(cib: &SourceFile, related: &[&SourceFile], linter: &Linter) -> Vec<ReportedFinding> {

@@ -19,7 +19,7 @@ const ACCEPT: &str = "to accept that a command is not followed, write `# cib-lin
 const MAX_LINES: usize = 5;
 
 /// The calls of one program that are not followed, for one reason.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Program {
     pub(super) name: String,
     /// The lines and the reason, such as `(lines 3, 7; accepted)`.

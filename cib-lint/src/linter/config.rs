@@ -1,6 +1,9 @@
 //! The settings of a linter.
 
+use std::time::SystemTime;
+
 use super::checks;
+use crate::linter::selector::RuleSelection;
 use crate::linter::selector::RuleSelector;
 use crate::linter::suppress::allow::Allow;
 use cib_model::facts::{Agent, Platform, Profile, Schema};
@@ -61,6 +64,7 @@ pub struct Config {
 }
 
 impl Default for Config {
+    /// Returns settings with all rules and no time. [`Config::standard`] has those of the command.
     fn default() -> Self {
         Self {
             pacemaker: None,
@@ -89,6 +93,16 @@ impl Default for Config {
 }
 
 impl Config {
+    /// Returns the settings that the command uses for a file: the current time, and all rules except those about the
+    /// status section, which is outdated in a saved CIB.
+    pub fn standard() -> Self {
+        Self {
+            rules: RuleSelection::default().rules(&[]),
+            now: Some(system_time()),
+            ..Self::default()
+        }
+    }
+
     /// Returns the default settings with a Pacemaker release.
     pub(crate) fn for_release(pacemaker: Option<Version>) -> Self {
         Self {
@@ -124,4 +138,14 @@ impl Config {
         }
         with_votes(cluster, companions)
     }
+}
+
+/// Returns the current system time.
+pub(crate) fn system_time() -> DateTime {
+    let epoch = SystemTime::UNIX_EPOCH;
+    let seconds = match SystemTime::now().duration_since(epoch) {
+        Ok(since) => i64::try_from(since.as_secs()),
+        Err(before) => i64::try_from(before.duration().as_secs()).map(|seconds| -seconds),
+    };
+    DateTime::from_epoch_seconds(seconds.unwrap_or_default())
 }

@@ -1,9 +1,7 @@
 //! Selectors for one or several rules, as used in flags and settings.
 
-#[cfg(feature = "settings")]
 mod selection;
 
-#[cfg(feature = "settings")]
 pub(crate) use selection::RuleSelection;
 use std::fmt;
 use std::str::FromStr;
@@ -77,7 +75,6 @@ impl RuleSelector {
     }
 
     /// Returns whether the selector names the rule itself, rather than its category or area.
-    #[cfg(feature = "settings")]
     pub(crate) fn names_directly(self, rule: &Rule) -> bool {
         matches!(self, Self::Rule(chosen) if chosen.id == rule.id)
     }

@@ -1,10 +1,12 @@
 //! Gets Pacemaker's next actions from the drill. If the drill cannot predict them, the status section still shows most
 //! of the pending fencing.
 
+use cib_model::Cluster;
 use cib_model::cluster::{NodeCondition, NodeKind, OnFail};
 use cib_model::diff::ActionKind;
 use cib_model::drill::{Drill, FencingReason, InstanceRole, Placement, PlanAction};
 use cib_model::text::quote_value;
+use cib_model::value::DateTime;
 
 use super::snapshot::Snapshot;
 use super::wording;
@@ -106,6 +108,22 @@ impl<'v> Forecast<'v> {
             instances.filter(|(_, role)| !is_promoted || *role == InstanceRole::Promoted);
         instances.map(|(node, _)| *node).collect()
     }
+}
+
+/// Returns the nodes that Pacemaker fences next, each with a clause that can follow "because". Guest nodes need no
+/// device, and are left out.
+pub(crate) fn pending_fencing(cluster: &Cluster<'_>, now: DateTime) -> Vec<(String, String)> {
+    if cluster.node_statuses().is_empty() {
+        return Vec::new();
+    }
+    let snapshot = Snapshot::new(cluster, now);
+    let drill = Drill::at(cluster, snapshot.now, 0);
+    Forecast::new(&snapshot, &drill)
+        .fenced
+        .into_iter()
+        .filter(|fencing| !fencing.is_guest)
+        .map(|fencing| (fencing.node.to_owned(), fencing.reason))
+        .collect()
 }
 
 /// Returns the node and role of each running instance, for each service.

@@ -4,6 +4,8 @@
 
 use super::{fencing, location, primitives, quorum, status};
 
+pub const FENCE_DELAYS_EQUAL: &str = fencing::fence_delays_equal::RULE.id;
+pub const FENCE_RACE: &str = fencing::fence_race::RULE.id;
 pub const FENCE_VIRSH_DEFAULT_DRIVER: &str = fencing::fence_virsh_default_driver::RULE.id;
 pub const FENCING_DISABLED: &str = fencing::fencing_disabled::RULE.id;
 pub const HYPERVISOR_URI_IMPLICIT_TLS: &str = fencing::hypervisor_uri_implicit_tls::RULE.id;

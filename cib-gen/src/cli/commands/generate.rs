@@ -10,10 +10,13 @@ use clap::ColorChoice;
 use crate::base::context::ClusterContext;
 use crate::cli::arguments::GenerateArguments;
 use crate::cli::message::{Failure, Messages, input_secrets, use_color};
-use crate::cli::{cluster, findings, summary};
+use crate::cli::{new_configuration, summary};
 use crate::emit::Format;
-use crate::generate::generate;
 use crate::generate::output::Generated;
+use crate::review::{ReviewOptions, Reviewed, generate_reviewed};
+
+const APPLY_AT_ONCE: &str = "if `cibadmin` exits with 103, the cluster has changed and nothing was applied: run cib-gen \
+    again with `--live`. To apply the result later, use `--format patch`";
 
 /// Returns the configuration or its diff, for stdout. Notes and the summary go to stderr.
 pub(in crate::cli) fn run(
@@ -28,41 +31,45 @@ pub(in crate::cli) fn run(
     arguments.output.check_base(path, context.base)?;
     let (spec, file) = arguments.source.read(&context)?;
     let spec = arguments.apply_merge_flags(spec);
-    let generated = generate(&spec, &context)
+    // A preview applies nothing, so it shows the harm instead of refusing it.
+    let options = ReviewOptions {
+        force: arguments.reach.force || arguments.diff,
+        ..ReviewOptions::default()
+    };
+    let reviewed = generate_reviewed(&spec, &context, options)
         .map_err(|error| Failure::from_input_error(error, file.as_ref(), &context))?;
+    if context.base.is_none() && !arguments.new {
+        new_configuration::check(arguments.output.format, messages)?;
+    }
+
+    let generated = &reviewed.generated;
     let secrets = input_secrets(file.as_ref(), &context);
-    let findings = findings::relevant_findings(&generated, context.corosync);
-    if let Some(error) = findings.iter().find(|finding| finding.is_fatal) {
-        return Err(Failure::Refused {
-            message: format!("the result would have an error: {}", error.message),
-            help: error.help.clone(),
-            place: error.place.clone(),
-            reason: None,
-        });
-    }
-    if context.base.is_none() && arguments.output.format == Format::Configuration && !arguments.new
-    {
-        cluster::check_no_resources_at_risk()?;
-    }
     for note in &generated.plan.notes {
         messages.note(note, &secrets);
     }
-    for finding in &findings {
+    for finding in &reviewed.findings {
         messages.finding(finding);
     }
+    if let Some(problem) = &reviewed.overridden
+        && !arguments.reach.force
+    {
+        messages.warning("without `--diff`, cib-gen refuses this change");
+        messages.help(&problem.help().unwrap_or_default());
+    }
+
     let output = if arguments.diff {
         let color = use_color(color, io::stdout().is_terminal());
-        render_diff(context.base, &generated, color).into_bytes()
+        render_diff(context.base, generated, color).into_bytes()
     } else {
         let text = arguments
             .output
-            .render_result(&generated, context.base, messages);
+            .render_result(generated, context.base, messages);
         let text =
             text.map_err(|error| Failure::from_input_error(error, file.as_ref(), &context))?;
         arguments.output.write_or_return(text, context.base)?
     };
     if !arguments.quiet {
-        for (heading, text) in summary_lines(arguments, &generated, &context) {
+        for (heading, text) in summary_lines(arguments, &reviewed, &context) {
             messages.summary(heading, text, &secrets);
         }
     }
@@ -72,16 +79,20 @@ pub(in crate::cli) fn run(
 /// Returns the summary, with the lines that depend on the output format.
 fn summary_lines(
     arguments: &GenerateArguments,
-    generated: &Generated,
+    reviewed: &Reviewed,
     context: &ClusterContext<'_>,
 ) -> Vec<summary::Line> {
-    let mut lines = summary::summary_lines(generated, context);
+    let mut lines = summary::summary_lines(&reviewed.generated, context);
     if context.base.is_none() {
         let note = arguments.output.note_without_base();
         lines.extend(note.map(|note| ("note", note.to_owned())));
     }
-    if arguments.diff {
-        lines.extend(effects::lines(generated, context.base, arguments.pacemaker));
+    if let Some(comparison) = &reviewed.comparison {
+        if arguments.diff {
+            lines.extend(effects::lines(comparison, reviewed.safety));
+        } else if arguments.output.format == Format::Xml {
+            lines.push(("apply", APPLY_AT_ONCE.to_owned()));
+        }
     }
     lines
 }

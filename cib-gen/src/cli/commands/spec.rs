@@ -1,6 +1,6 @@
 //! `cib-gen spec`: derives a specification from a configuration, or from existing domains.
 
-use std::ffi::OsStr;
+use cib_model::SourceFile;
 
 use crate::base::context::ClusterContext;
 use crate::cli::arguments::SpecArguments;
@@ -13,40 +13,42 @@ pub(in crate::cli) fn run(
     arguments: &SpecArguments,
     messages: &mut Messages,
 ) -> Result<String, Failure> {
-    match &arguments.from {
-        Some(file) => spec_from_configuration(file, arguments, messages),
-        None => spec_from_guests(arguments, messages),
+    if let Some(file) = &arguments.from {
+        return spec_from_configuration(&input::read_nonempty_file(file)?, arguments, messages);
     }
+
+    let files = arguments.cluster.read(arguments.guests.files())?;
+    let context = files.context(arguments.pacemaker);
+    let Some(spec) = arguments.guests.read(&arguments.words, &context)? else {
+        return match context.base {
+            Some(base) if arguments.words.is_empty() => {
+                spec_from_configuration(base, arguments, messages)
+            }
+            _ => Err(Failure::Usage(
+                "the guests have no hypervisor: add `--uri` or `--discover`",
+            )),
+        };
+    };
+
+    let secrets = input_secrets(None, &context);
+    for note in &spec.notes {
+        messages.note(note, &secrets);
+    }
+    Ok(spec.to_toml())
 }
 
-/// Derives a specification from an existing configuration (`--from`).
+/// Derives a specification from an existing configuration.
 fn spec_from_configuration(
-    file: &OsStr,
+    source: &SourceFile,
     arguments: &SpecArguments,
     messages: &mut Messages,
 ) -> Result<String, Failure> {
-    let source = input::read_nonempty_file(file)?;
-    let recovered = recover(&source, arguments.pacemaker);
-    let context = ClusterContext::of(&source);
+    let recovered = recover(source, arguments.pacemaker);
+    let context = ClusterContext::of(source);
     let recovered = recovered.map_err(|error| Failure::from_input_error(error, None, &context))?;
     let secrets = input_secrets(None, &context);
     for note in &recovered.notes {
         messages.note(note, &secrets);
     }
     Ok(recovered.to_toml())
-}
-
-/// Builds a specification from named or discovered guests.
-fn spec_from_guests(arguments: &SpecArguments, messages: &mut Messages) -> Result<String, Failure> {
-    let files = arguments.cluster.read(arguments.guests.files())?;
-    let context = files.context(arguments.pacemaker);
-    let spec = arguments.guests.read(&arguments.words, &context)?;
-    let spec = spec.ok_or(Failure::Usage(
-        "no guests: add `--from` with a configuration, or `--discover` or `--uri` with a hypervisor",
-    ))?;
-    let secrets = input_secrets(None, &context);
-    for note in &spec.notes {
-        messages.note(note, &secrets);
-    }
-    Ok(spec.to_toml())
 }

@@ -1,64 +1,52 @@
 //! The part of the summary for `--diff`: what the cluster does when the result is applied.
 
-use cib_model::diff::{Diff, DiffOptions, Effects};
+use std::collections::{BTreeMap, BTreeSet};
+
+use cib_lint::compare::DiffReport;
 use cib_model::text::truncated_list;
-use cib_model::{SourceFile, Version, parse};
 
 use super::{Line, MAX_NAMES};
-use crate::generate::output::Generated;
+use crate::review::Safety;
 
-/// Returns the predicted actions and the traps. Returns nothing without a base, or if nothing changes.
-pub(in crate::cli) fn lines(
-    generated: &Generated,
-    base: Option<&SourceFile>,
-    pacemaker: Option<Version>,
-) -> Vec<Line> {
-    let Some(diff) = compare(generated, base, pacemaker).filter(|it| !it.changes.is_empty()) else {
-        return Vec::new();
+/// Returns the predicted actions and the traps.
+pub(in crate::cli) fn lines(comparison: &DiffReport, safety: Safety) -> Vec<Line> {
+    let actions = match &comparison.reason {
+        None => describe(comparison, safety),
+        Some(reason) => format!("not known, because {reason}"),
     };
-    let actions = match &diff.effects {
-        Ok(effects) => describe(effects),
-        Err(reason) => format!("not known, because {reason}"),
-    };
-    let traps = diff
+    let traps = comparison
         .traps
         .iter()
         .map(|trap| ("side effect", format!("{}; {}", trap.message, trap.help)));
     [("actions", actions)].into_iter().chain(traps).collect()
 }
 
-fn compare(
-    generated: &Generated,
-    base: Option<&SourceFile>,
-    pacemaker: Option<Version>,
-) -> Option<Diff> {
-    let result = SourceFile::new("generated", generated.configuration.as_str());
-    let mut options = DiffOptions::default();
-    options.pacemaker = pacemaker;
-    Diff::new(&parse(base?).ok()?, &parse(&result).ok()?, &options).ok()
-}
+/// Lists the nodes and resources by action, as in `restart fence-a; start fence-b, fence-c`.
+fn describe(comparison: &DiffReport, safety: Safety) -> String {
+    let mut by_action: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+    for action in &comparison.fencing {
+        by_action
+            .entry(action.action)
+            .or_default()
+            .insert(action.node.clone());
+    }
+    for action in &comparison.actions {
+        by_action
+            .entry(action.action)
+            .or_default()
+            .insert(action.resource.clone());
+    }
 
-/// Lists the resources by action, as in `restart fence-a; start fence-b, fence-c`.
-fn describe(effects: &Effects) -> String {
-    let mut actions: Vec<_> = effects
-        .actions
-        .iter()
-        .map(|it| (it.kind, it.resource.as_str()))
-        .collect();
-    actions.sort_unstable();
-    actions.dedup();
-    let by_kind = actions
-        .chunk_by(|one, other| one.0 == other.0)
-        .map(|actions| {
-            let resources = actions.iter().map(|(_, resource)| (*resource).to_owned());
-            format!(
-                "{} {}",
-                actions[0].0.name(),
-                truncated_list(resources, MAX_NAMES)
-            )
-        });
-    let mut parts: Vec<_> = by_kind.collect();
-    if !actions.iter().any(|(kind, _)| kind.is_disruptive()) {
+    let mut parts = Vec::new();
+    for (action, names) in by_action {
+        parts.push(format!(
+            "{action} {}",
+            truncated_list(names.into_iter(), MAX_NAMES)
+        ));
+    }
+    if safety != Safety::Harmless {
+        parts.push("see the warnings".to_owned());
+    } else if !comparison.is_disruptive() {
         parts.push("nothing stops, restarts or moves".to_owned());
     }
     parts.join("; ")

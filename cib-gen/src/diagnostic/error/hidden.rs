@@ -35,6 +35,11 @@ impl Error {
             | Problem::NotWhole(value)
             | Problem::ConditionalOptions(value)
             | Problem::Overridden(value) => hide(value),
+            Problem::DomainMissing {
+                node,
+                domain,
+                device,
+            } => [node, domain, device].into_iter().for_each(hide),
             Problem::Foreign { id, adoptable, .. } => {
                 adoptable.iter_mut().chain([id]).for_each(hide);
             }

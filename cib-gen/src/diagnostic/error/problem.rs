@@ -1,5 +1,6 @@
 //! All kinds of errors, with their messages.
 
+use cib_lint::hazards::Hazard;
 use cib_model::cib::{FencingLevel, Mention};
 
 use super::inventory::InventoryProblem;
@@ -467,6 +468,44 @@ pub enum Problem {
         /// The id of the fence device.
         device: String,
     },
+    /// The specification names no domain for a guest, and the cluster has another one than the default.
+    #[error(
+        "no domain is named for `{node}`, but `{device}` fences it through the domain `{domain}`"
+    )]
+    #[non_exhaustive]
+    DomainMissing {
+        /// The guest's node name, which is the default for its domain.
+        node: String,
+        /// The domain in the existing device.
+        domain: String,
+        /// The id of that device.
+        device: String,
+    },
+    /// cib-lint finds an error in a planned device.
+    #[error("the result would have an error: {message} ({rule})")]
+    #[non_exhaustive]
+    LintError {
+        /// The id of the rule.
+        rule: &'static str,
+        /// The description of the error.
+        message: String,
+        /// The suggested fix.
+        help: Option<String>,
+    },
+    /// Applying the result would harm the cluster in these ways, the worst first.
+    #[error("the result would harm the cluster: {}", join_hazards(.0))]
+    Harmful(Vec<Hazard>),
+    /// The base cannot be compared with the result, for this reason.
+    #[error("cannot review the result: {0}")]
+    NotComparable(String),
+}
+
+fn join_hazards(hazards: &[Hazard]) -> String {
+    let messages: Vec<_> = hazards
+        .iter()
+        .map(|hazard| hazard.message.as_str())
+        .collect();
+    messages.join("; ")
 }
 
 fn describe_layout(layout: Layout) -> &'static str {

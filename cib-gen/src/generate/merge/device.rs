@@ -64,7 +64,9 @@ impl<'c> Merge<'_, 'c> {
     fn has_parameter(&self, own: &FenceDevice<'c>, device: &Device, parameter: &Parameter) -> bool {
         let cluster = &self.base.cluster;
         let setting = cluster.device_parameter(own, &parameter.name);
-        if parameter.name == DELAY {
+        let is_same_text =
+            setting.map(|setting| setting.value.as_str()) == parameter.value.as_deref();
+        if parameter.name == DELAY && !is_same_text {
             return device.targets.iter().all(|target| {
                 let wanted = parameter.base_delay_for_node(&target.node, cluster.version);
                 match current_delay(cluster, own, &target.node) {

@@ -1,12 +1,12 @@
 //! Collects the text edits of a merge.
 
-use cib_model::cib::{AttributeSet, Edits, ElementSpans};
+use cib_model::cib::{AttributeSet, Edits, ElementSpans, Status};
 use cib_model::cluster::BOOTSTRAP_OPTIONS;
 use cib_model::text::Edit;
 
 use super::sections;
+use crate::base::Base;
 use crate::base::ids::Ids;
-use crate::base::{Base, status};
 use crate::generate::elements;
 use crate::plan::{ClusterOption, Device, contains, option_setting};
 
@@ -83,28 +83,20 @@ impl<'b, 'c> Merge<'b, 'c> {
         self.edits.append(parent, element);
     }
 
-    /// Updates `num_updates` and the status section.
-    pub(super) fn update_version_and_status(&mut self, updates: u32) {
+    /// Sets `num_updates`, and empties the status section.
+    pub(super) fn reset_status(&mut self, updates: u32) {
         let cib = self.base.cluster.cib;
         let attr = cib.num_updates.as_ref();
         self.edits
             .set_or_add(cib.place, attr, "num_updates", &updates.to_string());
-        self.keep_only_offline_states();
-    }
 
-    /// Reduces the status section to the states of offline nodes, which the cluster cannot rebuild.
-    pub(super) fn keep_only_offline_states(&mut self) {
-        let cib = self.base.cluster.cib;
-        let kept = status::offline_states(cib);
-        let is_bare = kept.node_states.is_empty();
-        let text = kept.to_xml("status");
+        let empty = Status::default().to_xml("status");
         let Some(status) = &cib.status else {
-            return self.edits.append(cib.place, text);
+            return self.edits.append(cib.place, empty);
         };
-        if is_bare && sections::is_empty(self.base.source.slice(status.place.whole)) {
-            return;
+        if !sections::is_empty(self.base.source.slice(status.place.whole)) {
+            self.edits.replace_element(status.place, &empty);
         }
-        self.edits.replace_element(status.place, &text);
     }
 
     pub(super) fn finish(self) -> Vec<Edit> {

@@ -10,6 +10,9 @@ pub(crate) const DELAY: &str = "pcmk_delay_base";
 /// The upper limit of a random fencing delay.
 pub(crate) const DELAY_MAX: &str = "pcmk_delay_max";
 
+/// The delay of the agent itself, in seconds, which adds to those of the fencer.
+pub(crate) const AGENT_DELAY: &str = "delay";
+
 pub(in crate::plan) const HOSTLIST: &str = "hostlist";
 pub(in crate::plan) const HOST_LIST: &str = "pcmk_host_list";
 pub(in crate::plan) const HOST_MAP: &str = "pcmk_host_map";

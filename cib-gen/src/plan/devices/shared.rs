@@ -6,6 +6,7 @@ use cib_model::cluster::FenceDevice;
 use crate::diagnostic::note::Note;
 use crate::plan::device::{Device, Target};
 use crate::plan::existing::stale::is_superseded;
+use crate::plan::existing::targets::targets_of;
 use crate::spec::Spec;
 
 /// Keeps the existing targets of a device in their order, and appends new ones. Targets missing from the specification
@@ -16,24 +17,18 @@ pub(in crate::plan) fn keep_existing_targets(
     spec: &Spec,
     cluster: &Cluster<'_>,
 ) {
-    let known = current.known_targets();
+    let known = targets_of(current, cluster);
     if !spec.prune {
         let left = known
             .iter()
-            .filter(|target| !is_superseded(target.name, spec, cluster));
-        targets.extend(left.map(|target| {
-            Target {
-                node: cluster
-                    .node(target.name)
-                    .map_or_else(|| target.name.to_owned(), |node| node.name.to_string()),
-                domain: cluster
-                    .plug(current, target.name)
-                    .unwrap_or(target.name)
-                    .to_owned(),
-            }
-        }));
+            .filter(|target| !is_superseded(&target.node, spec, cluster));
+        targets.extend(left.cloned());
     }
-    let place = |target: &Target| known.iter().position(|it| it.is(&target.node));
+    let place = |target: &Target| {
+        known
+            .iter()
+            .position(|it| it.node.eq_ignore_ascii_case(&target.node))
+    };
     targets.sort_by_key(|target| place(target).unwrap_or(known.len()));
 }
 

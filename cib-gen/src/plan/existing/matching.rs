@@ -3,6 +3,8 @@
 use cib_model::Cluster;
 use cib_model::cluster::FenceDevice;
 
+use super::settings::DAEMON_SELECTORS;
+use super::targets::{has_no_list, targets_of};
 use super::{ownership, stale};
 use crate::agent::{Agent, Layout};
 use crate::base::ids;
@@ -88,6 +90,9 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
                     .iter()
                     .all(|target| self.spec.migrates(target.name));
         }
+        if has_no_list(device) {
+            return self.is_match_without_list(device);
+        }
         match (hypervisor.layout, self.targets) {
             (Layout::Guest, _) => device.only_target().is_some_and(|only| only.is(self.name)),
             (Layout::Hypervisor, [target]) if device.only_target().is_some() => {
@@ -103,6 +108,21 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
                     && connects_to(device, hypervisor, self.cluster)
             }
         }
+    }
+
+    /// Whether a device without a host list asks this hypervisor, and is meant for these targets.
+    fn is_match_without_list(&self, device: &FenceDevice<'_>) -> bool {
+        let asks_same_daemon = DAEMON_SELECTORS.into_iter().all(|name| {
+            let setting = self.cluster.device_parameter(device, name);
+            setting.map(|setting| setting.value.as_str()) == self.hypervisor.parameter(name)
+        });
+        let suits_layout = self.hypervisor.layout == Layout::Hypervisor
+            || targets_of(device, self.cluster).len() == 1;
+
+        suits_layout
+            && self.shares_target(device)
+            && connects_to(device, self.hypervisor, self.cluster)
+            && (asks_same_daemon || self.hypervisor.agent == Agent::Virsh)
     }
 
     /// Whether the device's id shows that cib-gen created it for the other layout.
@@ -131,6 +151,10 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
 
     fn shares_target(&self, device: &FenceDevice<'_>) -> bool {
         let mut targets = self.targets.iter();
+        if has_no_list(device) && !self.is_for_migration {
+            let assumed = targets_of(device, self.cluster);
+            return targets.any(|target| assumed.iter().any(|other| other.node == target.node));
+        }
         targets.any(|target| device.target(&target.node).is_some())
     }
 
@@ -150,7 +174,13 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
         } else {
             ids::is_device_id(device.id(), self.name) || self.is_of_other_layout(device)
         };
-        let (reason, is_adoptable) = foreign_reason(device, is_own_id)?;
+        let (reason, is_adoptable) = match foreign_reason(device, is_own_id) {
+            Some(reason) => reason,
+            None if ownership::has_foreign_settings(device, self.cluster) => {
+                ("its settings are not from cib-gen", true)
+            }
+            None => return None,
+        };
         Some(Foreign {
             reason,
             is_adoptable,

@@ -1,9 +1,10 @@
-//! Recognizes the devices that cib-gen created, by their ids.
+//! Recognizes the devices that cib-gen created, by their ids and settings.
 
 use cib_model::Cluster;
-use cib_model::cib::Attr;
+use cib_model::cib::{Attr, Operation, Primitive};
 use cib_model::cluster::FenceDevice;
 
+use super::targets::has_no_list;
 use crate::agent::Agent;
 use crate::base::ids;
 use crate::plan::devices::ban;
@@ -13,7 +14,10 @@ use crate::spec::{Hypervisor, SBD_AGENT, SBD_NAME, Spec};
 /// Whether cib-gen manages the device: a plain primitive whose id is derived from its only guest or its host.
 pub(crate) fn is_generated(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> bool {
     let resource = &device.resource;
-    if resource.container.is_some() || resource.template.is_some() {
+    if resource.container.is_some()
+        || resource.template.is_some()
+        || has_foreign_settings(device, cluster)
+    {
         return false;
     }
     let is_second_level = ids::is_host_device_id(device.id())
@@ -27,6 +31,35 @@ pub(crate) fn is_generated(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> b
             .is_some_and(|only| ids::is_device_id(device.id(), only.name))
             || is_named_for_host(device, cluster)
             || is_named_for_migration(device, cluster))
+}
+
+/// Whether a libvirt device has settings that no release of cib-gen has written, such as `plug`.
+pub(super) fn has_foreign_settings(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> bool {
+    const NEVER_WRITTEN: [&str; 8] = [
+        "domain",
+        "login",
+        "nodename",
+        "pcmk_host_argument",
+        "pcmk_host_check",
+        "pcmk_host_list",
+        "plug",
+        "port",
+    ];
+
+    let never_for_agent = match Agent::named(device.agent()) {
+        None => return false,
+        Some(Agent::Libvirt) => "pcmk_host_map",
+        Some(Agent::Virsh) => "ipaddr",
+        Some(Agent::Xvm | Agent::Virt) => "hostlist",
+    };
+    let mut names = NEVER_WRITTEN.into_iter().chain([never_for_agent]);
+    if has_no_list(device) || names.any(|name| cluster.device_parameter(device, name).is_some()) {
+        return true;
+    }
+
+    // cib-gen always writes a monitor with a timeout.
+    let monitor = primitive_monitor(device.resource.primitive);
+    monitor.is_none_or(|monitor| monitor.timeout.is_none()) && !has_generated_parts(device, cluster)
 }
 
 /// Like [`is_generated`], but false for a device that a user may have named `fence-NODE` or `fence-HOST` by hand.
@@ -110,4 +143,18 @@ fn has_generated_parts(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> bool 
             .levels_with(device)
             .iter()
             .any(|level| topology::is_generated(level, topology::level_target_or_empty(level)))
+}
+
+/// Returns the monitor defined on the primitive itself, preferring a recurring one.
+pub(crate) fn primitive_monitor<'c>(primitive: &'c Primitive<'c>) -> Option<&'c Operation<'c>> {
+    let is_monitor = |operation: &&Operation<'_>| {
+        operation
+            .name
+            .as_ref()
+            .is_some_and(|name| name.as_str() == "monitor")
+    };
+    let recurring = primitive
+        .own_operations()
+        .find(|operation| operation.is_recurring_monitor());
+    recurring.or_else(|| primitive.own_operations().find(is_monitor))
 }

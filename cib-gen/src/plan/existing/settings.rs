@@ -1,16 +1,16 @@
 //! Decides which values of an existing device stay, and which contradict the specification.
 
 use cib_model::Cluster;
-use cib_model::cib::{Attr, Operation, Primitive, Setting};
+use cib_model::cib::{Attr, Setting};
 use cib_model::cluster::{FenceDevice, host_list_entries};
 use cib_model::secrets::has_secret;
 use cib_model::value::{Duration, Scalar as _};
 
-use super::ownership::has_generated_nvset;
+use super::ownership::{has_generated_nvset, primitive_monitor};
 use crate::base::ids;
 use crate::diagnostic::note::Note;
 use crate::plan::device::Device;
-use crate::plan::devices::parameter::{HOST_LIST, Parameter, SSH_OPTIONS};
+use crate::plan::devices::parameter::{AGENT_DELAY, HOST_LIST, Parameter, SSH_OPTIONS};
 use crate::spec::{Monitor, Spec};
 
 /// The two names that fence-agents accepts for one parameter.
@@ -23,7 +23,7 @@ const ALIASES: [[&str; 2]; 5] = [
 ];
 
 /// The parameters that decide which `fence_virtd` answers.
-const DAEMON_SELECTORS: [&str; 3] = ["ipport", "key_file", "multicast_address"];
+pub(super) const DAEMON_SELECTORS: [&str; 3] = ["ipport", "key_file", "multicast_address"];
 
 /// Adapts a planned device to the existing one. Returns a note about the values that the user might miss afterwards.
 pub(in crate::plan) fn reconcile(
@@ -58,7 +58,7 @@ pub(in crate::plan) fn reconcile(
                 .collect();
             Parameter::new(HOST_LIST, nodes.join(" "))
         } else if contradicts(setting, device, spec)
-            || is_from_earlier_spec(setting, device, existing)
+            || is_from_earlier_spec(setting, device, existing, spec)
         {
             Parameter::absent(setting.name)
         } else {
@@ -164,7 +164,12 @@ fn is_from_earlier_spec(
     setting: &Setting<'_>,
     device: &Device,
     existing: &FenceDevice<'_>,
+    spec: &Spec,
 ) -> bool {
+    // The agent's own delay may decide who survives a split.
+    if setting.name == AGENT_DELAY && !spec.states_delay() {
+        return false;
+    }
     let id = setting.pair.id.as_ref().map_or("", Attr::as_str);
     device.foreign.is_none()
         && has_generated_nvset(existing)
@@ -186,18 +191,4 @@ fn describe_change(old: &Setting<'_>, new: &Parameter) -> String {
         Some(new) if is_secret || has_secret(name, new) => format!("`{name}` is replaced"),
         Some(new) => format!("`{name}` changes from `{value}` to `{new}`"),
     }
-}
-
-/// Returns the monitor defined on the primitive itself, preferring a recurring one.
-pub(crate) fn primitive_monitor<'c>(primitive: &'c Primitive<'c>) -> Option<&'c Operation<'c>> {
-    let is_monitor = |operation: &&Operation<'_>| {
-        operation
-            .name
-            .as_ref()
-            .is_some_and(|name| name.as_str() == "monitor")
-    };
-    let recurring = primitive
-        .own_operations()
-        .find(|operation| operation.is_recurring_monitor());
-    recurring.or_else(|| primitive.own_operations().find(is_monitor))
 }

@@ -1,21 +1,17 @@
 //! Enables fencing: `stonith-enabled`, or `fencing-enabled` in Pacemaker 3.0.2 and later.
 
 use cib_model::cib::Setting;
-use cib_model::cluster::ClusterNode;
 use cib_model::value::{Boolean, Scalar as _};
 use cib_model::{Cluster, Version};
 
 use super::ClusterOption;
-use crate::base::{Base, status};
+use crate::base::Base;
 use crate::diagnostic::error::Error;
 use crate::diagnostic::note::Note;
 use crate::plan::options;
 
 /// The option's canonical name. `Cluster` looks up both spellings under it.
 const OPTION: &str = "fencing-enabled";
-
-/// The option that controls whether unseen nodes are fenced; true by default.
-const STARTUP_FENCING: &str = "startup-fencing";
 
 /// Returns the options needed to enable fencing, unless it is already enabled.
 pub(in crate::plan) fn plan_options(
@@ -32,9 +28,6 @@ pub(in crate::plan) fn plan_options(
             is_on
         })?,
     };
-    if let Some(base) = base.filter(|_| !names.is_empty()) {
-        notes.extend(note_immediate_fencing(&base.cluster));
-    }
     let on = |name| ClusterOption {
         name,
         value: "true".to_owned(),
@@ -57,20 +50,4 @@ fn note_if_disabled(cluster: &Cluster<'_>, setting: &Setting<'_>) -> Option<Note
         let value = setting.value.as_str().to_owned();
         Note::FencingWasOff { name, value, set }
     })
-}
-
-/// Returns a note for each member that, according to the status, will be fenced as soon as fencing is enabled.
-fn note_immediate_fencing(cluster: &Cluster<'_>) -> Vec<Note> {
-    if !status::has_node_states(cluster.cib) {
-        return Vec::new();
-    }
-    let startup = cluster.option(STARTUP_FENCING).filter(|s| !s.conditional);
-    let startup = startup.and_then(|setting| Boolean::read(setting.value.as_str()).ok());
-    let members = cluster.members().unwrap_or_default().into_iter();
-    let lost = members
-        .filter(|node| status::is_to_be_fenced(cluster.cib, &node.name, startup != Some(false)));
-    let note = |node: &ClusterNode<'_>| Note::FencedAtOnce {
-        node: node.name.to_string(),
-    };
-    lost.map(note).collect()
 }

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use toml::Value;
 
 use crate::agent::Agent;
-use crate::spec::{DELAY, Guest, Hypervisor, Monitor, Sbd, SecondLevel, Spec};
+use crate::spec::{Guest, Hypervisor, Monitor, Sbd, SecondLevel, Spec};
 
 impl Spec {
     /// Renders the specification as TOML, which [`Spec::from_toml`] parses into an equal value.
@@ -16,10 +16,8 @@ impl Spec {
 
 fn render_spec(spec: &Spec) -> String {
     let mut top = String::new();
-    if spec.delay != DELAY {
-        push_line(&mut top, "delay", &spec.delay);
-    }
     for (name, value) in [
+        ("delay", &spec.delay),
         ("delay-max", &spec.delay_max),
         ("priority-fencing-delay", &spec.priority_delay),
         ("fencing-timeout", &spec.fencing_timeout),

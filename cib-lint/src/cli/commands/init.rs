@@ -72,7 +72,7 @@ fn findings(
     }
     let linter = Linter::new(Config {
         rules: select::rules(&LintArgs::default(), &[]),
-        now: Some(crate::cli::system_time()),
+        now: Some(crate::linter::config::system_time()),
         ..Config::default()
     })
     .without_previews();

@@ -1,5 +1,7 @@
 //! Help texts for conflicts between the specification and the existing cluster.
 
+use cib_lint::hazards::HazardKind;
+
 use super::spec::policy_help;
 use crate::diagnostic::error::problem::Problem;
 
@@ -72,6 +74,31 @@ fn help_with_names(problem: &Problem) -> Option<String> {
         Problem::OptionOverridden { name, value } => {
             format!("set `{name}` to {value} in the base, without rule or `id-ref`")
         }
+        Problem::DomainMissing { node, domain, .. } => format!(
+            "write `{node}:{domain}`, or `{node}:{node}` if the domain really has the name of the node"
+        ),
+        Problem::LintError { help, .. } => help.clone()?,
+        Problem::Harmful(hazards) => format!(
+            "{}; `--force` accepts the harm",
+            safe_way(hazards.first()?.kind)
+        ),
         _ => return None,
     })
+}
+
+fn safe_way(kind: HazardKind) -> &'static str {
+    match kind {
+        HazardKind::OnlineNodeFenced => {
+            "first repair and clean up the failure, which `cib-lint status` explains"
+        }
+        HazardKind::FencingLost => {
+            "add the node to the specification, or remove it from the cluster first"
+        }
+        HazardKind::FenceRace | HazardKind::SurvivorChanges => {
+            "give the guest that should survive a longer `delay` than any device of the other node has, or write `delay-max`"
+        }
+        _ => {
+            "first solve the problems that `cib-lint status` shows, or choose a time at which the service may stop"
+        }
+    }
 }

@@ -30,7 +30,7 @@ pub(super) fn help(problem: &Problem) -> Option<String> {
             "`fence_virsh` needs a URI such as `qemu+ssh://root@HOST/system?keyfile=/root/.ssh/id_ed25519`; or choose another `agent`"
         }
         Problem::NoGuests => {
-            "name the nodes to fence; docs/cib-gen/specification.md shows a specification"
+            "name the nodes to fence, or use `--live` with `--uri`; docs/cib-gen/specification.md shows a specification"
         }
         Problem::GuestTwice(_) => {
             "if the guest moves between hypervisors, list it under `migrating` of each, instead of `guests`; otherwise name it once, in upper or lower case"

@@ -1,39 +1,50 @@
 //! Runs cib-lint on the result, and selects the findings about planned devices, quorum and schema violations. A merge
 //! keeps the user's settings, so the result can still have mistakes.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
-use cib_lint::{Area, Config, FileReport, Linter, ReportedFinding, Severity};
+use cib_lint::compare::DiffReport;
+use cib_lint::{Area, Config, FileReport, Linter, ReportedFinding, Rule, Severity};
 use cib_model::{SourceFile, Version};
 use cib_rules::internal::{ids, traits};
 
+use crate::diagnostic::error::{Error, Problem};
 use crate::diagnostic::note::Note;
 use crate::generate::output::Generated;
 use crate::plan::Device;
 
 /// A cib-lint finding, formatted for display.
-#[derive(Debug)]
-pub(super) struct LintMessage {
-    pub(super) is_warning: bool,
-    /// Whether this is an error in a planned device. If so, cib-gen refuses to write the result.
-    pub(super) is_fatal: bool,
-    pub(super) message: String,
+#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
+#[non_exhaustive]
+pub struct LintMessage {
+    /// The id of the rule.
+    pub rule: &'static str,
+    /// The severity of the finding.
+    pub severity: Severity,
+    /// The description of the problem.
+    pub message: String,
     /// The ids of further planned devices with the same finding.
-    pub(super) other_devices: Vec<String>,
+    pub other_devices: Vec<String>,
     /// The location as `file:line:column`, if it is in an input file.
-    pub(super) place: Option<String>,
-    pub(super) help: Option<String>,
+    pub place: Option<String>,
+    /// Advice on how to correct the problem.
+    pub help: Option<String>,
 }
 
-/// Lints the result. Returns the errors and warnings about planned devices, conflicting settings and quorum, and all
-/// findings about the nodes in `corosync.conf`.
+/// Whether a merge can cause the findings of a rule outside its own devices.
+pub(super) fn is_about_fencing(rule: &Rule) -> bool {
+    matches!(rule.area, Area::Fencing | Area::Quorum)
+}
+
+/// Lints the result. Returns the errors and warnings that are new, or concern planned devices, conflicting settings,
+/// a fence race or quorum, and all findings about the nodes in `corosync.conf`. Fails if a planned device has an error.
 pub(super) fn relevant_findings(
     generated: &Generated,
     corosync: Option<&SourceFile>,
-) -> Vec<LintMessage> {
+    comparison: Option<&DiffReport>,
+) -> Result<Vec<LintMessage>, Error> {
     let result = SourceFile::new("the result", generated.document.as_str());
-    let corosync = corosync.map(|file| SourceFile::new(file.name(), file.text()));
-    let sources: Vec<_> = [result].into_iter().chain(corosync).collect();
+    let sources: Vec<_> = [result].into_iter().chain(corosync.cloned()).collect();
     let linter = linter(Some(generated.plan.version));
     let report = linter.lint_cluster(&sources);
     let devices = &generated.plan.devices;
@@ -42,22 +53,51 @@ pub(super) fn relevant_findings(
             .iter()
             .any(|device| finding_concerns_device(finding, device))
     };
+    let new_messages: HashSet<_> = comparison
+        .iter()
+        .flat_map(|report| &report.worse)
+        .map(|it| &it.message)
+        .collect();
     let concerned = |finding: &&ReportedFinding| {
         let traits = traits(finding.rule);
-        let is_quorum = finding.rule.area == Area::Quorum;
-        let is_warning = finding.severity > Severity::Info;
-        let is_new = is_ours(finding) && !repeats_note(finding, &generated.plan.notes);
         // Even an info about the node list counts: missing names make the file less useful than the user expects.
-        (is_warning && (is_new || is_quorum || traits.defeats_other_devices))
-            || traits.is_about_node_list
+        if traits.is_about_node_list {
+            return true;
+        }
+        if finding.severity == Severity::Info {
+            return false;
+        }
+
+        let is_new = new_messages.contains(&finding.message);
+        if matches!(finding.rule.id, ids::FENCE_RACE | ids::FENCE_DELAYS_EQUAL) {
+            // A new race is a hazard.
+            return !is_new;
+        }
+        finding.rule.area == Area::Quorum
+            || traits.defeats_other_devices
+            || ((is_new || is_ours(finding)) && !repeats_note(finding, &generated.plan.notes))
     };
+
     let mut messages: Vec<LintMessage> = Vec::new();
     let mut indexes: HashMap<String, usize> = HashMap::new();
     for (at, file) in report.files.iter().enumerate() {
         for finding in file.findings.iter().filter(concerned) {
-            let mut message = to_message(finding, (at > 0).then_some(file));
+            let message = to_message(finding, (at > 0).then_some(file));
             if is_ours(finding) {
-                message.is_fatal = finding.severity == Severity::Error;
+                if finding.severity == Severity::Error {
+                    let LintMessage {
+                        rule,
+                        message,
+                        help,
+                        ..
+                    } = message;
+                    return Err(Problem::LintError {
+                        rule,
+                        message,
+                        help,
+                    }
+                    .in_spec(None));
+                }
                 // The devices of one hypervisor have the same findings.
                 let wording = message
                     .message
@@ -71,11 +111,16 @@ pub(super) fn relevant_findings(
             messages.push(message);
         }
     }
-    messages
+    Ok(messages)
 }
 
-/// Whether a note about the hypervisor already says what a warning about one of its devices does.
+/// Whether a note already says what a finding does.
 fn repeats_note(finding: &ReportedFinding, notes: &[Note]) -> bool {
+    if finding.rule.id == ids::NODE_WITHOUT_FENCING {
+        return notes
+            .iter()
+            .any(|note| matches!(note, Note::Uncovered { .. } | Note::OnlyNode { .. }));
+    }
     finding.severity == Severity::Warning
         && notes.iter().any(|note| {
             matches!(
@@ -94,7 +139,8 @@ fn repeats_note(finding: &ReportedFinding, notes: &[Note]) -> bool {
 }
 
 /// Returns the first schema violation of the base.
-pub(super) fn first_schema_violation(base: &SourceFile) -> Option<LintMessage> {
+#[cfg(feature = "cli")]
+pub(crate) fn first_schema_violation(base: &SourceFile) -> Option<LintMessage> {
     let report = linter(None).lint(base);
     let mut findings = report
         .findings()
@@ -111,10 +157,10 @@ fn linter(pacemaker: Option<Version>) -> Linter {
 fn to_message(finding: &ReportedFinding, file: Option<&FileReport>) -> LintMessage {
     let start = finding.primary.start;
     LintMessage {
-        is_warning: finding.severity > Severity::Info,
-        is_fatal: false,
+        rule: finding.rule.id,
+        severity: finding.severity,
         other_devices: Vec::new(),
-        message: format!("{} ({})", finding.message, finding.rule.id),
+        message: finding.message.clone(),
         place: file.map(|file| format!("{}:{}:{}", file.name, start.line, start.column)),
         help: finding.help.clone(),
     }

@@ -1,0 +1,62 @@
+//! Protects the cluster on this machine from a configuration that was written without a base.
+
+use std::fs;
+use std::path::Path;
+
+use cib_lint::system::cibadmin::{self, LiveError};
+use cib_model::{Cluster, Parsed, SourceFile, parse};
+
+use super::message::{Failure, Messages};
+use crate::emit::Format;
+
+const HELP: &str = "add `--live` to add the fencing to this cluster, or `--new` to write a configuration that has only the fencing";
+
+/// Warns if a cluster with resources runs on this machine. Fails if the output is likely to replace its configuration.
+pub(super) fn check(format: Format, messages: &mut Messages) -> Result<(), Failure> {
+    let Some(reason) = resources_at_risk() else {
+        return Ok(());
+    };
+    if format == Format::Configuration || is_piped_to_cibadmin() {
+        return Err(Failure::Refused {
+            message: format!(
+                "{reason}: a new configuration would delete all its resources and nodes"
+            ),
+            help: Some(HELP.to_owned()),
+            place: None,
+            reason: None,
+        });
+    }
+    messages.warning(&format!("{reason}, and this output ignores it: {HELP}"));
+    Ok(())
+}
+
+/// Returns a reason if a cluster answers on this machine and has resources, or if that cannot be determined in time.
+fn resources_at_risk() -> Option<String> {
+    let bytes = match cibadmin::query() {
+        Ok(bytes) => bytes,
+        Err(error @ LiveError::TimedOut) => return Some(error.to_string()),
+        Err(_) => return None,
+    };
+    let has_no_resources = |parsed: Parsed<'_>| Cluster::new(&parsed, None).resources().is_empty();
+    let source = SourceFile::from_bytes("the running cluster", bytes);
+    if source.is_ok_and(|source| parse(&source).is_ok_and(has_no_resources)) {
+        return None;
+    }
+    Some("`cibadmin --query` shows a cluster with resources".to_owned())
+}
+
+/// Whether stdout is a pipe that `cibadmin` reads. Linux gives both ends the same name, such as `pipe:[4711]`. Only root
+/// sees the pipes of other users.
+fn is_piped_to_cibadmin() -> bool {
+    let Ok(stdout) = fs::read_link("/proc/self/fd/1") else {
+        return false;
+    };
+    let is_reader = |process: &Path| {
+        fs::read_to_string(process.join("comm")).is_ok_and(|name| name.trim_end() == "cibadmin")
+            && fs::read_link(process.join("fd/0")).is_ok_and(|stdin| stdin == stdout)
+    };
+
+    stdout.to_string_lossy().starts_with("pipe:")
+        && fs::read_dir("/proc")
+            .is_ok_and(|entries| entries.flatten().any(|entry| is_reader(&entry.path())))
+}

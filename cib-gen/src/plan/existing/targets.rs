@@ -1,0 +1,117 @@
+//! Finds the nodes and domains that the existing libvirt devices fence.
+
+use cib_model::Cluster;
+use cib_model::cluster::{FenceDevice, Targets};
+use cib_model::internal::switched_machines;
+
+use crate::agent::Agent;
+use crate::base::membership::Membership;
+use crate::diagnostic::error::{Error, Problem};
+use crate::plan::device::Target;
+use crate::spec::Spec;
+
+/// Whether a device has no host list, so that the fencer asks the hypervisor for its domains.
+pub(crate) fn has_no_list(device: &FenceDevice<'_>) -> bool {
+    !matches!(device.targets, Targets::Known(_))
+}
+
+/// Returns the nodes that a device fences, with their domains.
+pub(crate) fn targets_of(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> Vec<Target> {
+    let names = if has_no_list(device) {
+        assumed_nodes(device, cluster)
+    } else {
+        device
+            .known_targets()
+            .iter()
+            .map(|target| target.name.to_owned())
+            .collect()
+    };
+
+    let target = |name: String| {
+        let node = cluster
+            .node(&name)
+            .map_or_else(|| name.clone(), |node| node.name.to_string());
+        // For the node `Web1`, `hostlist=web1` stops the domain `web1`, but `pcmk_host_list=web1` stops `Web1`.
+        let default = if device.agent() == Agent::Libvirt.name() {
+            &name
+        } else {
+            &node
+        };
+        let domain = cluster.plug(device, &name).unwrap_or(default).to_owned();
+        Target { node, domain }
+    };
+    names.into_iter().map(target).collect()
+}
+
+/// Returns the nodes that a libvirt device without a host list is meant for, or none if that would be a guess.
+fn assumed_nodes(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> Vec<String> {
+    if Agent::named(device.agent()).is_none() {
+        return Vec::new();
+    }
+
+    // `<fencing-level target="web1" devices="xvm"/>`
+    let named: Vec<_> = switched_machines(cluster, device)
+        .iter()
+        .map(|machine| machine.node.to_owned())
+        .collect();
+
+    // `port=web1` stops one domain, whichever node is fenced.
+    if let Some(plug) = cluster.fixed_plug(device) {
+        return match cluster.node(plug.value.as_str()) {
+            Some(node) if named.is_empty() => vec![node.name.to_string()],
+            _ => named,
+        };
+    }
+
+    // Only the hypervisors know which of two such devices has a guest.
+    let others: Vec<_> = libvirt_devices(cluster)
+        .filter(|other| other.id() != device.id())
+        .collect();
+    if others.iter().any(|other| has_no_list(other)) {
+        return named;
+    }
+    let Some(mut nodes) = Membership::new(Some(cluster), None).nodes_needing_device() else {
+        return named;
+    };
+    nodes.retain(|node| {
+        named.iter().any(|name| name.eq_ignore_ascii_case(node))
+            || others.iter().all(|other| other.target(node).is_none())
+    });
+    nodes
+}
+
+/// Returns the devices with an agent that cib-gen supports for guests.
+pub(crate) fn libvirt_devices<'d, 'c>(
+    cluster: &'d Cluster<'c>,
+) -> impl Iterator<Item = &'d FenceDevice<'c>> {
+    cluster
+        .fence_devices()
+        .iter()
+        .filter(|device| Agent::named(device.agent()).is_some())
+}
+
+/// Fails if the specification names no domain for a guest, and the cluster has another one than the default.
+pub(crate) fn check_default_domains(spec: &Spec, cluster: &Cluster<'_>) -> Result<(), Error> {
+    for device in libvirt_devices(cluster) {
+        for Target { node, domain } in targets_of(device, cluster) {
+            let Some(guest) = spec.entries_of(&node).find(|guest| guest.domain_is_default) else {
+                continue;
+            };
+            let node = if cluster.node(&node).is_some() {
+                node
+            } else {
+                guest.node.clone()
+            };
+            if domain != node {
+                let device = device.id().to_owned();
+                return Err(Problem::DomainMissing {
+                    node,
+                    domain,
+                    device,
+                }
+                .in_spec(guest.span));
+            }
+        }
+    }
+    Ok(())
+}

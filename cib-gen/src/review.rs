@@ -1,0 +1,182 @@
+//! Reviews a result with cib-lint before the caller gets it, and refuses one that does harm.
+
+pub(crate) mod findings;
+
+use cib_lint::compare::DiffReport;
+use cib_lint::hazards::{ChangeReview, Hazard, HazardKind};
+use cib_lint::{Config, Linter};
+use cib_model::SourceFile;
+use cib_model::value::DateTime;
+pub use findings::LintMessage;
+
+use crate::base::context::ClusterContext;
+use crate::diagnostic::error::{Error, Problem};
+use crate::diagnostic::note::Note;
+use crate::generate::draft;
+use crate::generate::output::Generated;
+use crate::plan::AGENT_DELAY;
+use crate::spec::Spec;
+
+/// The settings of [`generate_reviewed`]. The default has those of the command.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ReviewOptions {
+    /// Whether to return a harmful merge with warnings instead of refusing it, like `--force`.
+    pub force: bool,
+    /// The time for rules with dates; by default, the current one. Without it, their effect is unknown.
+    pub now: Option<DateTime>,
+}
+
+impl Default for ReviewOptions {
+    fn default() -> Self {
+        Self {
+            force: false,
+            now: Config::standard().now,
+        }
+    }
+}
+
+/// A configuration, and the result of its review.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Reviewed {
+    /// The configuration. The notes of its plan include the warnings of the review.
+    pub generated: Generated,
+    /// The effect of applying the configuration to the cluster of the base.
+    pub safety: Safety,
+    /// The findings of cib-lint about the generated fencing and about quorum, and those that the base did not have.
+    pub findings: Vec<LintMessage>,
+    /// The changes to the base, and the actions that they cause. `None` if there was nothing to compare.
+    pub comparison: Option<DiffReport>,
+    /// The refusal that [`ReviewOptions::force`] has overridden.
+    pub overridden: Option<Problem>,
+}
+
+/// The effect of applying a configuration.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum Safety {
+    /// No node is fenced, no service is disturbed, and each node keeps its fencing.
+    Harmless,
+    /// A warning in the notes needs a decision: for example, a lost node is fenced, or a harm was forced.
+    NeedsAttention,
+    /// There is no base, or the actions of the cluster cannot be predicted.
+    Unknown,
+}
+
+/// Generates a new configuration from a specification, or merges the specification into the base.
+///
+/// This is [`generate_reviewed`] without the current time, and returns only the configuration.
+///
+/// # Errors
+///
+/// As for [`generate_reviewed`].
+pub fn generate(spec: &Spec, context: &ClusterContext<'_>) -> Result<Generated, Error> {
+    let options = ReviewOptions {
+        force: false,
+        now: None,
+    };
+    Ok(generate_reviewed(spec, context, options)?.generated)
+}
+
+/// Generates or merges a configuration, and reviews it, exactly as the command does.
+///
+/// # Errors
+///
+/// Fails if an input file is unusable, or the specification conflicts with the cluster; see [`Problem`]. The review adds
+/// [`Problem::LintError`] for a mistake in a planned device, and [`Problem::Harmful`].
+pub fn generate_reviewed(
+    spec: &Spec,
+    context: &ClusterContext<'_>,
+    options: ReviewOptions,
+) -> Result<Reviewed, Error> {
+    let mut generated = draft(spec, context)?;
+
+    let (hazards, comparison) = match context.base {
+        Some(base) if !generated.edits.is_empty() => {
+            let review = review_merge(base, &generated, context, options.now)?;
+            (review.hazards, Some(review.comparison))
+        }
+        _ => (Vec::new(), None),
+    };
+
+    let findings = findings::relevant_findings(&generated, context.corosync, comparison.as_ref())?;
+    let harms: Vec<_> = hazards
+        .iter()
+        .filter(|hazard| is_refused(hazard, spec))
+        .cloned()
+        .collect();
+    let overridden = match (!harms.is_empty()).then_some(Problem::Harmful(harms)) {
+        Some(problem) if !options.force => return Err(problem.in_spec(None)),
+        refusal => refusal,
+    };
+
+    let safety = if hazards
+        .iter()
+        .any(|hazard| hazard.kind != HazardKind::Unpredicted)
+    {
+        Safety::NeedsAttention
+    } else if hazards.is_empty() && context.base.is_some() {
+        Safety::Harmless
+    } else {
+        Safety::Unknown
+    };
+    generated
+        .plan
+        .notes
+        .extend(hazards.into_iter().map(to_note));
+    Ok(Reviewed {
+        generated,
+        safety,
+        findings,
+        comparison,
+        overridden,
+    })
+}
+
+/// Compares the base with the result. The printed document differs from it only if no state can be lost.
+fn review_merge(
+    base: &SourceFile,
+    generated: &Generated,
+    context: &ClusterContext<'_>,
+    now: Option<DateTime>,
+) -> Result<ChangeReview, Error> {
+    let mut config = Config::default();
+    config.pacemaker = context.pacemaker;
+    config.now = now;
+    config.rules.retain(|rule| findings::is_about_fencing(rule));
+
+    let old: Vec<_> = [base]
+        .into_iter()
+        .chain(context.corosync)
+        .cloned()
+        .collect();
+    let new = SourceFile::new("the result", generated.configuration.as_str());
+    ChangeReview::new(&old, &[new], &Linter::new(config))
+        .map_err(|error| Problem::NotComparable(error.to_string()).in_spec(None))
+}
+
+/// Whether a hazard needs `--force`. What the specification states itself gets only a warning.
+fn is_refused(hazard: &Hazard, spec: &Spec) -> bool {
+    let states_agent_delay = spec
+        .hypervisors
+        .iter()
+        .any(|hypervisor| hypervisor.parameter(AGENT_DELAY).is_some());
+    match hazard.kind {
+        HazardKind::SurvivorChanges => !(spec.states_delay() || states_agent_delay),
+        HazardKind::FenceRace => !(spec.states_delay() && states_agent_delay),
+        kind => kind.is_harm(),
+    }
+}
+
+fn to_note(hazard: Hazard) -> Note {
+    match hazard {
+        Hazard {
+            kind: HazardKind::LostNodeFenced,
+            node: Some(node),
+            ..
+        } => Note::FencedAtOnce { node },
+        hazard => Note::Hazard(hazard),
+    }
+}

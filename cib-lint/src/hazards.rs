@@ -1,0 +1,304 @@
+//! Reviews a change that a program is about to write: does it harm the running cluster?
+//!
+//! This is the comparison of `cib-lint diff`, without the simulation of later failures.
+//!
+//! ```
+//! use cib_lint::hazards::{ChangeReview, HazardKind};
+//! use cib_lint::{Config, Linter, SourceFile};
+//!
+//! let old = "node 1: a\nprimitive web systemd:nginx\nproperty cib-bootstrap-options: stonith-enabled=false\n";
+//! let new = SourceFile::new("new.crm", format!("{old}location ban web -inf: a\n"));
+//! let old = SourceFile::new("old.crm", old);
+//! let review = ChangeReview::new(&[old], &[new], &Linter::new(Config::standard()))?;
+//! assert_eq!(review.hazards[0].kind, HazardKind::ServiceStops);
+//! # Ok::<(), cib_lint::compare::CompareError>(())
+//! ```
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use cib_model::diff::{ActionKind, Effects};
+use cib_model::text::{quote_value, truncated_list};
+use cib_model::value::DateTime;
+use cib_model::{Cluster, SourceFile};
+use cib_rules::internal::ids;
+use serde::Serialize;
+
+use crate::compare::build::{self, Comparison};
+use crate::compare::machines::changed_machines;
+use crate::compare::{CompareError, DiffReport};
+use crate::fencing::{FencingReport, Outcome};
+use crate::linter::Linter;
+use crate::status::pending_fencing;
+
+/// The maximum number of services that a message names.
+const MAX_NAMES: usize = 6;
+
+/// The result of reviewing a change.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct ChangeReview {
+    /// The harms and risks, the worst first. Empty only if the change is predicted, and has none.
+    pub hazards: Vec<Hazard>,
+    /// The changes, and the actions that they cause.
+    pub comparison: DiffReport,
+}
+
+/// A harm or risk of a change. Secrets are masked.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Hazard {
+    /// The kind of the harm or risk.
+    pub kind: HazardKind,
+    /// The description: lower case, no full stop.
+    pub message: String,
+    /// The node that is fenced, for the two kinds that fence one.
+    pub node: Option<String>,
+}
+
+/// The kind of a [`Hazard`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum HazardKind {
+    /// A node that is online is fenced at once.
+    OnlineNodeFenced,
+    /// A running service stops, restarts or is demoted.
+    ServiceStops,
+    /// A node can no longer be fenced.
+    FencingLost,
+    /// Two nodes now fence each other at the same time in a split.
+    FenceRace,
+    /// The node that survived a split is no longer sure to.
+    SurvivorChanges,
+    /// The fencing of a node switches another machine.
+    MachineChanges,
+    /// A node that has crashed, or was never seen, is fenced at once.
+    LostNodeFenced,
+    /// A service moves to another node, as when a tie falls the other way.
+    ServiceMoves,
+    /// The actions of the cluster cannot be predicted.
+    Unpredicted,
+}
+
+impl HazardKind {
+    /// Returns whether a program should refuse the change unless the user insists. The other kinds get a warning.
+    pub fn is_harm(self) -> bool {
+        matches!(
+            self,
+            Self::OnlineNodeFenced | Self::ServiceStops | Self::FencingLost | Self::FenceRace
+        )
+    }
+
+    fn with_message(self, message: String) -> Hazard {
+        Hazard {
+            kind: self,
+            message,
+            node: None,
+        }
+    }
+}
+
+impl ChangeReview {
+    /// Reviews a change, with the arguments of [`DiffReport::new`]. `new` should keep the status section of `old`,
+    /// which shows the fencing that is only waiting for a working device.
+    pub fn new(
+        old: &[SourceFile],
+        new: &[SourceFile],
+        linter: &Linter,
+    ) -> Result<Self, CompareError> {
+        let mut options = build::options(linter);
+        options.skips_failures = true;
+        // Without a time, no failure has expired.
+        let now = options.now.unwrap_or(DateTime::from_epoch_seconds(0));
+
+        build::load(old, new, linter, |old, new| {
+            let comparison = Comparison::new(old, new, linter, options)?;
+
+            let mut hazards =
+                fenced_nodes(&comparison, old.project.cluster, new.project.cluster, now);
+            hazards.extend(weaker_fencing(&comparison));
+            match &comparison.diff.effects {
+                Ok(effects) => hazards.extend(disturbed_services(effects, old.project.cluster)),
+                Err(reason) => hazards.push(HazardKind::Unpredicted.with_message(format!(
+                    "the effect on running services is not checked, because {reason}"
+                ))),
+            }
+
+            hazards.sort_by_key(|hazard| hazard.kind);
+            for hazard in &mut hazards {
+                new.project.secrets.hide_in_message(&mut hazard.message);
+                if let Some(node) = &mut hazard.node {
+                    new.project.secrets.hide_in_value(node);
+                }
+            }
+            Ok(Self {
+                hazards,
+                comparison: comparison.report,
+            })
+        })
+    }
+}
+
+/// Returns the nodes that are fenced as soon as the change is applied.
+fn fenced_nodes(
+    comparison: &Comparison,
+    old: &Cluster<'_>,
+    new: &Cluster<'_>,
+    now: DateTime,
+) -> Vec<Hazard> {
+    let mut reasons = BTreeMap::new();
+    for node in comparison
+        .diff
+        .effects
+        .iter()
+        .flat_map(|effects| &effects.fenced)
+    {
+        reasons.insert(node.clone(), "its recorded state requires that".to_owned());
+    }
+
+    // The comparison leaves out fencing that is already due, as after a failed stop. A new or corrected device lets
+    // it succeed.
+    for (node, reason) in pending_fencing(new, now) {
+        if reasons.contains_key(&node) || changes_fencing_of(comparison, &node) {
+            reasons.insert(node, reason);
+        }
+    }
+
+    let statuses = old.node_statuses();
+    let mut hazards = Vec::new();
+    for (node, reason) in reasons {
+        let is_online = statuses.iter().any(|status| {
+            status.name.eq_ignore_ascii_case(&node) && status.state.is_online() == Some(true)
+        });
+        let (kind, state) = if is_online {
+            (HazardKind::OnlineNodeFenced, "online")
+        } else {
+            (HazardKind::LostNodeFenced, "lost")
+        };
+        let message = format!(
+            "the {state} node {} is fenced at once, because {reason}",
+            quote_value(&node)
+        );
+        hazards.push(Hazard {
+            kind,
+            message,
+            node: Some(node),
+        });
+    }
+    hazards
+}
+
+/// Returns whether a change concerns the way in which a node is fenced, or one of its devices.
+fn changes_fencing_of(comparison: &Comparison, name: &str) -> bool {
+    let changes = &comparison.report.changes;
+    let Some((old, new)) = &comparison.fencing else {
+        return !changes.is_empty();
+    };
+    let [before, after] =
+        [old, new].map(|report| report.nodes.iter().find(|node| node.name == name));
+
+    let mut devices = after
+        .iter()
+        .flat_map(|node| &node.ways)
+        .flat_map(|way| &way.devices);
+    before != after || devices.any(|device| changes.iter().any(|change| change.id == device.name))
+}
+
+/// Returns the services that stop or move. Fence devices are no services.
+fn disturbed_services(effects: &Effects, old: &Cluster<'_>) -> Vec<Hazard> {
+    let is_service = |id: &&str| old.fence_device(id).is_none();
+    let services_with = |kinds: &[ActionKind]| -> BTreeSet<&str> {
+        effects
+            .actions
+            .iter()
+            .filter(|action| kinds.contains(&action.kind))
+            // The fencing of that node is a hazard of its own.
+            .filter(|action| {
+                action
+                    .from
+                    .as_ref()
+                    .is_none_or(|node| !effects.fenced.contains(node))
+            })
+            .map(|action| action.resource.as_str())
+            .filter(is_service)
+            .collect()
+    };
+
+    let moved = services_with(&[ActionKind::Move, ActionKind::Migrate]);
+    // A move also restarts what is ordered after the service.
+    let mut stopped = if moved.is_empty() {
+        services_with(&[ActionKind::Stop, ActionKind::Restart, ActionKind::Demote])
+    } else {
+        services_with(&[ActionKind::Stop])
+    };
+    stopped.extend(
+        effects
+            .outages
+            .iter()
+            .map(|outage| outage.resource.as_str())
+            .filter(is_service),
+    );
+
+    let mut hazards = Vec::new();
+    for (kind, verb, services) in [
+        (HazardKind::ServiceStops, "stops or interrupts", stopped),
+        (HazardKind::ServiceMoves, "moves", moved),
+    ] {
+        if !services.is_empty() {
+            let names = truncated_list(services.into_iter().map(quote_value), MAX_NAMES);
+            hazards.push(kind.with_message(format!("Pacemaker {verb} {names}")));
+        }
+    }
+    hazards
+}
+
+/// Returns the hazards that show only at the next failure.
+fn weaker_fencing(comparison: &Comparison) -> Vec<Hazard> {
+    let mut hazards = Vec::new();
+    for consequence in &comparison.report.worse {
+        let kind = match (consequence.kind, consequence.rule) {
+            ("fencing", _) => HazardKind::FencingLost,
+            (_, Some(ids::FENCE_RACE | ids::FENCE_DELAYS_EQUAL)) => HazardKind::FenceRace,
+            _ => continue,
+        };
+        hazards.push(kind.with_message(consequence.message.clone()));
+    }
+
+    let Some((old, new)) = &comparison.fencing else {
+        return hazards;
+    };
+    // Lost fencing and a race already imply this.
+    if hazards.is_empty() {
+        hazards.extend(changed_survivor(old, new));
+    }
+    for message in changed_machines(old, new) {
+        hazards.push(HazardKind::MachineChanges.with_message(message));
+    }
+    hazards
+}
+
+fn changed_survivor(old: &FencingReport, new: &FencingReport) -> Option<Hazard> {
+    let before = survivor(old)?;
+    let after = match new.split.as_ref()?.outcome {
+        Outcome::Either => "either node".to_owned(),
+        _ => survivor(new)?,
+    };
+    (before != after).then(|| {
+        HazardKind::SurvivorChanges
+            .with_message(format!("{after} now survives a split (before: {before})"))
+    })
+}
+
+/// Names the nodes that the delays protect in a split.
+fn survivor(report: &FencingReport) -> Option<String> {
+    let split = report.split.as_ref()?;
+    let half = match split.outcome {
+        Outcome::FirstWins => &split.halves[0],
+        Outcome::SecondWins => &split.halves[1],
+        _ => return None,
+    };
+    Some(truncated_list(
+        half.nodes.iter().map(|node| quote_value(node)),
+        MAX_NAMES,
+    ))
+}
