@@ -124,8 +124,7 @@ fn add_opt_ins(
 }
 
 /// Computes the devices, levels and options that the configuration needs, without generating any text.
-/// Only [`generate_reviewed`](crate::review::generate_reviewed) and [`generate`](crate::review::generate) check what
-/// the plan does to the cluster.
+/// [`generate_reviewed`](crate::review::generate_reviewed) also checks what the plan does to the cluster.
 ///
 /// ```
 /// use cib_gen::{Encryption, Spec, ClusterContext, plan};

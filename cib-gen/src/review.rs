@@ -2,7 +2,7 @@
 
 pub(crate) mod findings;
 
-use cib_lint::compare::DiffReport;
+use cib_lint::compare::{CompareError, DiffReport};
 use cib_lint::hazards::{ChangeReview, Hazard, HazardKind};
 use cib_lint::{Config, Linter};
 use cib_model::SourceFile;
@@ -46,7 +46,7 @@ pub struct Reviewed {
     pub safety: Safety,
     /// The findings of cib-lint about the generated fencing and about quorum, and those that the base did not have.
     pub findings: Vec<LintMessage>,
-    /// The changes to the base, and the actions that they cause. `None` if there was nothing to compare.
+    /// The changes to the base, and the actions that they cause. `None` if nothing changes, or there is no base to compare with.
     pub comparison: Option<DiffReport>,
     /// The refusal that [`ReviewOptions::force`] has overridden.
     pub overridden: Option<Problem>,
@@ -67,17 +67,26 @@ pub enum Safety {
 
 /// Generates a new configuration from a specification, or merges the specification into the base.
 ///
-/// This is [`generate_reviewed`] without the current time, and returns only the configuration.
+/// [`generate_reviewed`] is the complete call. This one returns only the configuration, and knows no time. Unless the
+/// base has the status of a running cluster, its review is limited to existing devices that would fake success.
 ///
 /// # Errors
 ///
 /// As for [`generate_reviewed`].
 pub fn generate(spec: &Spec, context: &ClusterContext<'_>) -> Result<Generated, Error> {
-    let options = ReviewOptions {
-        force: false,
-        now: None,
-    };
-    Ok(generate_reviewed(spec, context, options)?.generated)
+    let is_running = context
+        .read(|base, _| Ok(base.is_some_and(|base| !base.cluster.node_statuses().is_empty())))?;
+    if is_running {
+        let options = ReviewOptions {
+            force: false,
+            now: None,
+        };
+        return Ok(generate_reviewed(spec, context, options)?.generated);
+    }
+
+    let generated = draft(spec, context)?;
+    findings::check_no_false_success(&generated)?;
+    Ok(generated)
 }
 
 /// Generates or merges a configuration, and reviews it, exactly as the command does.
@@ -95,8 +104,10 @@ pub fn generate_reviewed(
 
     let (hazards, comparison) = match context.base {
         Some(base) if !generated.edits.is_empty() => {
-            let review = review_merge(base, &generated, context, options.now)?;
-            (review.hazards, Some(review.comparison))
+            match review_merge(base, &generated, context, options.now) {
+                Ok(review) => (review.hazards, Some(review.comparison)),
+                Err(error) => (vec![Hazard::unpredicted(&error)], None),
+            }
         }
         _ => (Vec::new(), None),
     };
@@ -141,7 +152,7 @@ fn review_merge(
     generated: &Generated,
     context: &ClusterContext<'_>,
     now: Option<DateTime>,
-) -> Result<ChangeReview, Error> {
+) -> Result<ChangeReview, CompareError> {
     let mut config = Config::default();
     config.pacemaker = context.pacemaker;
     config.now = now;
@@ -154,7 +165,6 @@ fn review_merge(
         .collect();
     let new = SourceFile::new("the result", generated.configuration.as_str());
     ChangeReview::new(&old, &[new], &Linter::new(config))
-        .map_err(|error| Problem::NotComparable(error.to_string()).in_spec(None))
 }
 
 /// Whether a hazard needs `--force`. What the specification states itself gets only a warning.

@@ -15,6 +15,7 @@
 //! ```
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
 
 use cib_model::diff::{ActionKind, Effects};
 use cib_model::text::{quote_value, truncated_list};
@@ -53,6 +54,15 @@ pub struct Hazard {
     pub message: String,
     /// The node that is fenced, for the two kinds that fence one.
     pub node: Option<String>,
+}
+
+impl Hazard {
+    /// Returns the hazard of a change that cannot be predicted, such as after a [`CompareError`].
+    pub fn unpredicted(reason: &dyn fmt::Display) -> Self {
+        HazardKind::Unpredicted.with_message(format!(
+            "the effect on running services is not checked, because {reason}"
+        ))
+    }
 }
 
 /// The kind of a [`Hazard`].
@@ -119,9 +129,11 @@ impl ChangeReview {
             hazards.extend(weaker_fencing(&comparison));
             match &comparison.diff.effects {
                 Ok(effects) => hazards.extend(disturbed_services(effects, old.project.cluster)),
-                Err(reason) => hazards.push(HazardKind::Unpredicted.with_message(format!(
-                    "the effect on running services is not checked, because {reason}"
-                ))),
+                // A cluster that lists no nodes has never run.
+                Err(_)
+                    if old.project.cluster.nodes().is_none()
+                        && old.project.cluster.node_statuses().is_empty() => {}
+                Err(reason) => hazards.push(Hazard::unpredicted(reason)),
             }
 
             hazards.sort_by_key(|hazard| hazard.kind);

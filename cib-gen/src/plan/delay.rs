@@ -57,7 +57,10 @@ impl DelayPlanner<'_, '_> {
             let Some(current) = delays::current_parameters(device, cluster) else {
                 continue;
             };
-            let has_delay = current.iter().any(|parameter| parameter.value.is_some());
+            let mut values = current
+                .iter()
+                .filter_map(|parameter| parameter.value.as_deref());
+            let has_delay = values.any(|value| Duration::read(value) != Ok(Duration::ZERO));
             let stays = if is_pair {
                 !spec.states_delay() && (has_delay || spec.cluster_delay != ClusterDelay::None)
             } else {

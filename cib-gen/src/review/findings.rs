@@ -6,7 +6,7 @@ use std::collections::{HashMap, HashSet};
 use cib_lint::compare::DiffReport;
 use cib_lint::{Area, Config, FileReport, Linter, ReportedFinding, Rule, Severity};
 use cib_model::{SourceFile, Version};
-use cib_rules::internal::{ids, traits};
+use cib_rules::internal::{FencingEffect, ids, traits};
 
 use crate::diagnostic::error::{Error, Problem};
 use crate::diagnostic::note::Note;
@@ -85,18 +85,7 @@ pub(super) fn relevant_findings(
             let message = to_message(finding, (at > 0).then_some(file));
             if is_ours(finding) {
                 if finding.severity == Severity::Error {
-                    let LintMessage {
-                        rule,
-                        message,
-                        help,
-                        ..
-                    } = message;
-                    return Err(Problem::LintError {
-                        rule,
-                        message,
-                        help,
-                    }
-                    .in_spec(None));
+                    return Err(to_error(finding));
                 }
                 // The devices of one hypervisor have the same findings.
                 let wording = message
@@ -112,6 +101,47 @@ pub(super) fn relevant_findings(
         }
     }
     Ok(messages)
+}
+
+/// Fails if a device that the merge keeps has an error that lets it report success while its target runs.
+pub(super) fn check_no_false_success(generated: &Generated) -> Result<(), Error> {
+    let kept: Vec<_> = generated
+        .plan
+        .devices
+        .iter()
+        .filter(|device| device.exists)
+        .collect();
+    if kept.is_empty() {
+        return Ok(());
+    }
+
+    let mut config = Config::default();
+    config.pacemaker = Some(generated.plan.version);
+    config
+        .rules
+        .retain(|rule| traits(rule).effect == FencingEffect::FalseSuccess);
+    let report =
+        Linter::new(config).lint(&SourceFile::new("the result", generated.document.as_str()));
+
+    let mut errors = report
+        .findings()
+        .filter(|finding| finding.severity == Severity::Error);
+    match errors.find(|finding| {
+        kept.iter()
+            .any(|device| finding_concerns_device(finding, device))
+    }) {
+        Some(finding) => Err(to_error(finding)),
+        None => Ok(()),
+    }
+}
+
+fn to_error(finding: &ReportedFinding) -> Error {
+    Problem::LintError {
+        rule: finding.rule.id,
+        message: finding.message.clone(),
+        help: finding.help.clone(),
+    }
+    .in_spec(None)
 }
 
 /// Whether a note already says what a finding does.

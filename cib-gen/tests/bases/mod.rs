@@ -10,9 +10,13 @@
     reason = "clippy sees tests only in the functions marked so, and this file is nothing else"
 )]
 
-use cib_gen::{ClusterContext, Encryption, Generated, Problem, Spec, generate};
+use cib_gen::{
+    ClusterContext, Encryption, Generated, Problem, ReviewOptions, Reviewed, Spec, generate,
+    generate_reviewed,
+};
 use cib_lint::{Config, Linter, Severity};
-use cib_model::SourceFile;
+use cib_model::cluster::SplitOutcome;
+use cib_model::{Cluster, SourceFile, parse};
 
 pub(crate) const URI: &str = "lxc+ssh://root@h/";
 
@@ -181,4 +185,54 @@ pub(crate) fn note_text(generated: &Generated) -> String {
         .map(ToString::to_string)
         .collect();
     notes.join("\n")
+}
+
+/// Merges a specification into a base, as the command does.
+pub(crate) fn reviewed(spec: &Spec, base: &str) -> Result<Reviewed, cib_gen::Error> {
+    generate_reviewed(
+        spec,
+        &ClusterContext::of(&SourceFile::new("base", base)),
+        ReviewOptions::default(),
+    )
+}
+
+/// Like [`reviewed`], with `--force`.
+pub(crate) fn forced(spec: &Spec, base: &str) -> Result<Reviewed, cib_gen::Error> {
+    let mut options = ReviewOptions::default();
+    options.force = true;
+    generate_reviewed(
+        spec,
+        &ClusterContext::of(&SourceFile::new("base", base)),
+        options,
+    )
+}
+
+/// Builds the state of an online node, with these children.
+pub(crate) fn online(id: usize, name: &str, children: &str) -> String {
+    format!(
+        r#"<node_state id="{id}" uname="{name}" in_ccm="true" crmd="online" join="member" expected="member">{children}</node_state>"#
+    )
+}
+
+/// A service, for [`history`].
+pub(crate) const WEB: &str =
+    r#"<primitive id="web" class="ocf" provider="pacemaker" type="Dummy"/>"#;
+
+/// Builds a history in which the last operation of [`WEB`] has this exit status.
+pub(crate) fn history(operation: &str, status: u8) -> String {
+    format!(
+        r#"<lrm id="l"><lrm_resources><lrm_resource id="web" class="ocf" provider="pacemaker" type="Dummy"><lrm_rsc_op id="web_last_0" operation_key="web_{operation}_0" operation="{operation}" transition-key="7:1:0:x" transition-magic="0:{status};7:1:0:x" call-id="7" rc-code="{status}" op-status="0" interval="0"/></lrm_resource></lrm_resources></lrm>"#
+    )
+}
+
+/// Returns the node of a pair that the delays protect in a split.
+pub(crate) fn survivor(document: &str) -> Option<String> {
+    let source = SourceFile::new("cib.xml", document);
+    let parsed = parse(&source).unwrap();
+    let cluster = Cluster::new(&parsed, None);
+    let split = cluster.split(cluster.members()?.get(..1)?)?;
+    match split.outcome {
+        SplitOutcome::FirstWins(half) => Some(split.halves[half].nodes[0].name.to_string()),
+        _ => None,
+    }
 }

@@ -264,7 +264,7 @@ fn error_names_conflicting_foreign_device() {
     </resources>"#;
     let base = BASE.replace("</resources>", theirs);
     assert_merge_fails(
-        &["a"],
+        &["a:vm"],
         &base,
         &["`p_fence_a` already fences `a`", "<stdin>:20:20"],
     );

@@ -16,6 +16,7 @@ mod new_configuration;
 mod output;
 mod probe;
 mod probe_stand_ins;
+mod review;
 mod secrets;
 mod sources;
 mod summary;

@@ -58,6 +58,21 @@ fn refuses_configuration_format_beside_cluster_with_resources() {
 }
 
 #[test]
+fn first_line_warns_beside_cluster_with_resources() {
+    let script = answer(&cluster(SERVICE));
+    for format in ["xml", "patch", "crmsh", "pcs", "json"] {
+        let ran = run_with_cibadmin(&script, &["--quiet", "--format", format]);
+        let first = ran.stderr.lines().next().unwrap();
+        assert!(
+            first.starts_with("warning: ") && first.contains("`--live`"),
+            "{ran:?}"
+        );
+        assert!(ran.code == 0 && ran.stdout.contains("fence-a"), "{ran:?}");
+    }
+    assert_eq!(run_with_cibadmin(&script, &["--quiet", "--new"]).stderr, "");
+}
+
+#[test]
 fn only_warns_if_no_resources_are_known() {
     // An empty cluster, no cluster, and a `cibadmin` that cannot run.
     for script in [&answer(&cluster("")), "#!/bin/sh\nexit 102\n", "#!/\n"] {
@@ -93,7 +108,8 @@ fn scope_deletes_resources_unless_cib_gen_refuses() {
     for (options, is_deleted) in [
         ("--format configuration", false),
         ("--format configuration --new", true),
-        ("--format xml", true),
+        ("--format xml", false),
+        ("--format xml --new", true),
     ] {
         let file = CibFile::with(cluster(SERVICE).as_bytes()).unwrap();
         let pipe = format!(

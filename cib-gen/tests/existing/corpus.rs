@@ -5,6 +5,8 @@ use cib_model::cluster::NodeKind;
 use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::corpus;
 
+use crate::bases::forced;
+
 #[test]
 #[ignore = "corpus: needs the corpus"]
 fn merge_into_real_configurations_is_idempotent() {
@@ -31,8 +33,8 @@ fn merge_into_real_configurations_is_idempotent() {
         ) else {
             continue;
         };
-        let once = match generate(&spec, &ClusterContext::of(&source)) {
-            Ok(once) => once,
+        let once = match forced(&spec, source.text()) {
+            Ok(once) => once.generated,
             Err(error) => {
                 let honest = matches!(
                     error.problem,
@@ -40,8 +42,9 @@ fn merge_into_real_configurations_is_idempotent() {
                         | Problem::NotWhole(_)
                         | Problem::NobodyMayRun { .. }
                         | Problem::Masked
-// An existing device has another domain for the node.
-| Problem::WrongMachine { .. }
+                        // An existing device has another host or domain for the node.
+                        | Problem::WrongMachine { .. }
+                        | Problem::DomainMissing { .. }
                 );
                 assert!(honest, "{name}: {error}");
                 continue;

@@ -73,7 +73,12 @@ pub(crate) const TICKET: &str = r#"<rsc_ticket id="t" rsc="vip" ticket="T"/>"#;
 
 /// Returns pairs of a base and a specification to merge into it. `empty` is the base without any content.
 pub(crate) fn merge_cases(empty: String) -> Vec<(String, Spec)> {
-    let two = || spec(&["a", "b:vm-b"]);
+    let two = || {
+        let guests = spec(&["a:a", "b:vm-b"])
+            .to_toml()
+            .replace("\"a:a\"", "{ node = 'a', domain = 'a', delay = '10s' }");
+        crate::bases::parsed_spec(&guests).adopting()
+    };
     let names = nodes(&["a", "b"]);
     let others = cib([ON, &names, VIP, TICKET]);
     let uri = ("hypervisor_uri", "lxc+ssh://root@other/");

@@ -3,7 +3,7 @@
 use cib_gen::{ClusterContext, Encryption, Note, Spec, generate};
 use cib_model::{Cluster, SourceFile, parse};
 
-use crate::bases::{MONITOR, ON, URI, ban, cib, device, edits, merged, nodes, pairs, with_status};
+use crate::bases::{MONITOR, ON, URI, ban, cib, device, edits, merged, nodes, pairs};
 
 #[test]
 fn merge_follows_indentation_and_line_endings() {
@@ -160,27 +160,6 @@ fn new_ids_avoid_existing_ids() {
         merged(&own.document, &["a", "a-ban", "a-monitor", "a-2"]).edits,
         []
     );
-}
-
-#[test]
-fn status_keeps_only_offline_nodes() {
-    let online = r#"<node_state id="1" uname="a" in_ccm="true" crmd="online" join="member" expected="member"/>"#;
-    let base = with_status(&cib([ON, "", "", ""]), online);
-    let generated = merged(&base, &["a"]);
-    let end = "</configuration><status/></cib>";
-    assert!(generated.document.ends_with(end), "{}", generated.document);
-    assert_eq!(generated.edits.len(), 2);
-    assert!(generated.configuration.contains(online));
-
-    let away = r#"<node_state id="2" uname="b&amp;" in_ccm="false" crmd="offline" join="down" expected="down"/>"#;
-    let history = away.replace("/>", r#" x="1"><lrm id="2"/></node_state>"#);
-    let base = with_status(&cib([ON, "", "", ""]), &format!("{online}{history}"));
-    let generated = merged(&base, &["a"]);
-    let end = format!("</configuration><status>{away}</status></cib>");
-    assert!(generated.document.ends_with(&end), "{}", generated.document);
-    assert!(generated.configuration.contains(&history));
-    let again = merged(&generated.document, &["a"]);
-    assert!(again.document.ends_with(&end));
 }
 
 #[test]

@@ -60,7 +60,7 @@ fn guest_outside_specification_keeps_its_fencing() {
 
 #[test]
 fn refuses_users_device_for_another_machine() {
-    let spec = parsed_spec(&host_table("h1", "guests = ['a']"));
+    let spec = parsed_spec(&host_table("h1", "guests = ['a:a']"));
     for (host, map, reason) in [
         ("h2", "a:a", "through `h2`"),
         ("h1", "a:old", "the domain `old`"),

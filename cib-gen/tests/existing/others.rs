@@ -14,7 +14,7 @@ fn rejects_conflicting_foreign_devices() {
     };
     let parameters = [("hostlist", "a"), ("hypervisor_uri", URI)];
     assert_eq!(
-        foreign(&device("p_fence_a", &parameters, ""), &["A"]),
+        foreign(&device("p_fence_a", &parameters, ""), &["A:a"]),
         "p_fence_a"
     );
     let twice = [
@@ -56,7 +56,7 @@ fn rejects_overridden_parameters_and_options() {
     let overridden = format!(
         "{}{}",
         r#"<primitive id="other" class="ocf" provider="x" type="y"><instance_attributes id="shared"><nvpair id="s1" name="hostlist" value="a"/><nvpair id="s2" name="hypervisor_uri" value="x"/></instance_attributes></primitive>"#,
-        r#"<primitive id="fence-a" class="stonith" type="external/libvirt"><instance_attributes id="own"/><instance_attributes id-ref="shared"/></primitive>"#
+        r#"<primitive id="fence-a" class="stonith" type="external/libvirt"><instance_attributes id="fence-a-params"/><instance_attributes id-ref="shared"/></primitive>"#
     );
     let (problem, place) = refused(&cib([ON, "", &overridden, ""]), &["a"]);
     assert_eq!(problem, Problem::Overridden("fence-a".to_owned()));

@@ -237,9 +237,13 @@ fn prunes_only_generated_devices() {
     for device in &theirs {
         assert!(generated.document.contains(device), "{device}");
     }
+    let monitored = |id: &str, hosts| {
+        let monitor = crate::bases::MONITOR.replace(r#"id="m""#, &format!(r#"id="{id}-m""#));
+        plain(id, libvirt, hosts).replace("</primitive>", &format!("{monitor}</primitive>"))
+    };
     let own = [
-        plain("fence-z-2", libvirt, "z"),
-        plain("fence-h9", libvirt, "x,y"),
+        monitored("fence-z-2", "z"),
+        monitored("fence-h9", "x,y"),
         r#"<primitive id="fence-h8" class="stonith" type="fence_xvm"><instance_attributes id="fence-h8-params"><nvpair id="w1" name="pcmk_host_map" value="x:1;y:2"/></instance_attributes></primitive>"#.to_owned(),
     ];
     let base = cib([ON, "", &own.concat(), ""]);

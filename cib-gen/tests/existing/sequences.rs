@@ -1,5 +1,5 @@
 //! The result does not depend on the history: after any sequence of specifications, each guest is fenced as after a
-//! first generation.
+//! first generation. Only the survivor of a split between two nodes stays the one that the cluster has.
 
 #![expect(
     clippy::unwrap_used,
@@ -15,7 +15,7 @@ use cib_tests::sample_size::sample_or_full;
 use proptest::collection::vec;
 use proptest::prelude::*;
 
-use crate::bases::{ON, board, cib, host_table, merge_into, nodes};
+use crate::bases::{ON, board, cib, host_table, merge_into, nodes, survivor};
 
 /// Some names look like another one with a number, as ids do after a collision.
 const NODES: [&str; 5] = ["a", "a-2", "b", "c", "d"];
@@ -163,6 +163,7 @@ fn fencing_of_guests(spec: &Spec, document: &str) -> Vec<String> {
         .iter()
         .map(|guest| cluster.node(&guest.node).unwrap())
         .collect();
+    let is_pair = cluster.members().unwrap().len() == 2;
     let mut lines = Vec::new();
     for node in &guests {
         for step in cluster.fencing_steps(node).unwrap() {
@@ -209,7 +210,7 @@ fn fencing_of_guests(spec: &Spec, document: &str) -> Vec<String> {
                         device.agent(),
                         entry.can_fence,
                         plug,
-                        entry.delay,
+                        (!is_pair).then_some(entry.delay),
                         values,
                         bans
                     )
@@ -246,6 +247,10 @@ proptest! {
             prop_assert_eq!(
                 fencing_of_guests(&spec, &next.document), fencing_of_guests(&spec, &first.document), "{}\n{}", text, base
             );
+            if survivor(&first.document).is_some() {
+                let now = survivor(&next.document);
+                prop_assert!(now.is_some() && survivor(&base).is_none_or(|old| Some(old) == now), "{}\n{}", text, base);
+            }
             if prunes {
                 for element in ["<primitive", "<fencing-level", "<rsc_location"] {
                     prop_assert_eq!(next.document.matches(element).count(), first.document.matches(element).count(), "{}\n{}", text, base);

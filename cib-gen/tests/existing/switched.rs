@@ -74,6 +74,7 @@ fn ignores_foreign_delay_in_later_level() {
     let board = |level: &str| {
         let board = r#"<primitive id="board" class="stonith" type="fence_ipmilan"><instance_attributes id="bp"><nvpair id="b1" name="ip" value="bmc"/><nvpair id="b2" name="pcmk_host_list" value="a"/><nvpair id="b3" name="pcmk_delay_base" value="5s"/></instance_attributes></primitive>"#;
         let made = generate_document(OTHER_AGENT, &two_node_cib());
+        let made = made.replace(r#"value="10s""#, r#"value="0s""#);
         let made = made.replace("</resources>", &format!("{board}</resources>"));
         let levels = format!("</constraints><fencing-topology>{level}</fencing-topology>");
         made.replace("</constraints>", &levels)

@@ -3,7 +3,9 @@
 use cib_gen::{ClusterContext, Encryption, Note, Problem, Spec, generate};
 use cib_model::{Cluster, SourceFile, parse};
 
-use crate::bases::{MONITOR, ON, URI, ban, cib, device, edits, merged, nodes, pairs, spec};
+use crate::bases::{
+    MONITOR, ON, URI, ban, cib, device, edits, merge_into, merged, nodes, pairs, parsed_spec, spec,
+};
 
 #[test]
 fn third_node_removes_delay() {
@@ -64,13 +66,15 @@ fn notes_random_delay_on_other_device() {
     let note = Note::DelayNotCertain {
         device: "fence-b".to_owned(),
     };
-    assert_eq!(merged(&random("fence-b"), &["a", "b"]).plan.notes, [note]);
-    assert_eq!(merged(&random("fence-a"), &["a", "b"]).plan.notes, []);
+    let stated = parsed_spec(&format!("delay = '10s'\n{}", spec(&["a", "b"]).to_toml()));
+    let notes = |id| merge_into(&stated, &random(id)).unwrap().plan.notes;
+    assert_eq!(notes("fence-b"), [note]);
+    assert_eq!(notes("fence-a"), []);
 }
 
 #[test]
 fn rejects_delay_included_by_id_ref() {
-    let other = r#"<primitive id="x" class="stonith" type="z"><instance_attributes id="xi"><nvpair id="xd" name="pcmk_delay_base" value="5s"/><nvpair id="xl" name="pcmk_host_list" value="z"/></instance_attributes></primitive>"#;
+    let other = r#"<primitive id="x" class="stonith" type="z"><instance_attributes id="xi"><nvpair id="xd" name="pcmk_delay_base" value="10s"/><nvpair id="xl" name="pcmk_host_list" value="z"/></instance_attributes></primitive>"#;
     let own = device(
         "fence-a",
         &[("hostlist", "a"), ("hypervisor_uri", URI)],
@@ -87,14 +91,19 @@ fn rejects_delay_included_by_id_ref() {
         &ban("fence-a", "a", "-INFINITY"),
     ]);
     let source = SourceFile::new("base", base);
-    let error = generate(&spec(&["a"]), &ClusterContext::of(&source)).unwrap_err();
+    let stated = parsed_spec(&format!("delay = '5s'\n{}", spec(&["a"]).to_toml()));
+    let error = generate(&stated, &ClusterContext::of(&source)).unwrap_err();
     assert!(matches!(error.problem, Problem::Overridden(_)), "{error}");
 }
 
 #[test]
-fn delay_follows_first_guest() {
+fn delay_moves_only_to_guest_that_states_it() {
     let first = merged(&cib([ON, "", "", ""]), &["a", "b"]).document;
-    let second = merged(&first, &["b", "a"]).document;
+    assert_eq!(merged(&first, &["b", "a"]).edits, []);
+    let stated = spec(&["a", "b"])
+        .to_toml()
+        .replace("\"b\"", "{ node = 'b', delay = '10s' }");
+    let second = merge_into(&parsed_spec(&stated), &first).unwrap().document;
     let delays = |text: &str| {
         let source = SourceFile::new("t", text);
         let parsed = parse(&source).unwrap();

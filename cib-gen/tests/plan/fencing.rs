@@ -173,7 +173,8 @@ fn notes_nodes_that_will_be_fenced_immediately() {
     let none: [&str; 0] = [];
     assert_eq!(warned("", states), ["lost", "never"]);
     assert_eq!(warned("", ""), none);
-    assert_eq!(warned(ON, states), none);
+    // Fencing was enabled, but had no device.
+    assert_eq!(warned(ON, states), ["lost", "never"]);
     let tolerant = option("x", "startup-fencing", "false");
     assert_eq!(warned(&tolerant, states), ["lost"]);
 }

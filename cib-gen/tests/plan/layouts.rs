@@ -143,7 +143,7 @@ guests = ["ct", "Ct-2"]
     assert_eq!(delay, Some("Ct-2:0s;ct:10s"));
     let merged = generated(spec, Some(&cib([ON, "", "", ""])));
     assert_eq!(generated(spec, Some(&merged.document)).edits, []);
-    let other = spec.replace("\"ct\", \"Ct-2\"", "\"Ct-2\", \"ct\"");
+    let other = spec.replace("\"Ct-2\"", "{ node = 'Ct-2', delay = '10s' }");
     let changed = generated(&other, Some(&merged.document));
     assert!(changed.document.contains("\"Ct-2:10s\""));
 }

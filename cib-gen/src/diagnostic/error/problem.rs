@@ -495,9 +495,6 @@ pub enum Problem {
     /// Applying the result would harm the cluster in these ways, the worst first.
     #[error("the result would harm the cluster: {}", join_hazards(.0))]
     Harmful(Vec<Hazard>),
-    /// The base cannot be compared with the result, for this reason.
-    #[error("cannot review the result: {0}")]
-    NotComparable(String),
 }
 
 fn join_hazards(hazards: &[Hazard]) -> String {

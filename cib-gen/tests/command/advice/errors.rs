@@ -7,7 +7,7 @@ use cib_gen::{
 use cib_model::{SourceFile, Version, facts};
 
 use crate::advice::refused_bases;
-use crate::bases::{MONITOR, ON, URI, cib, device, nodes};
+use crate::bases::{MONITOR, ON, URI, cib, device, merged, nodes, reviewed};
 
 /// The inputs and outcome of one run of cib-gen.
 pub(crate) struct Attempt {
@@ -54,7 +54,10 @@ pub(crate) fn all() -> Vec<Attempt> {
         .into_iter()
         .chain(recovery_errors())
         .chain(format_error());
-    let errors = errors.chain(prune_error()).chain(corosync_errors());
+    let errors = errors
+        .chain(review_errors())
+        .chain(prune_error())
+        .chain(corosync_errors());
     let uris = uris()
         .into_iter()
         .map(|(uri, agent)| run_with_uri(&uri, agent));
@@ -324,4 +327,24 @@ fn format_error() -> Option<Error> {
     )
     .unwrap();
     emit(&generated, Some(&base), Format::Crmsh).err()
+}
+
+/// Returns the errors for a forgotten domain, a node that loses its fencing, and a device that fakes success.
+fn review_errors() -> [Error; 3] {
+    let base = merged(
+        &cib([ON, &nodes(&["a", "b", "c"]), "", ""]),
+        &["a", "b", "c:vm"],
+    )
+    .document;
+    let faked = base.replacen(
+        "</instance_attributes>",
+        r#"<nvpair id="x" name="reset_method" value="reboot"/></instance_attributes>"#,
+        1,
+    );
+    [
+        reviewed(&crate::bases::spec(&["c"]), &base),
+        reviewed(&crate::bases::spec(&["a", "b"]).pruning(), &base),
+        reviewed(&crate::bases::spec(&["a"]), &faked),
+    ]
+    .map(Result::unwrap_err)
 }

@@ -1,0 +1,67 @@
+//! The command prints nothing that harms the cluster, unless it is forced to.
+
+use std::fs;
+
+use cib_gen::Format;
+
+use crate::bases::{ON, WEB, cib, history, nodes, online, with_status};
+use crate::common::{URI, cib_gen, generated, refused};
+
+fn pair() -> String {
+    cib([&ON.replace("true", "false"), &nodes(&["a", "b"]), WEB, ""])
+        .replace("<cib ", r#"<cib have-quorum="1" "#)
+}
+
+#[test]
+fn every_format_refuses_harm_and_preview_shows_it() {
+    let base = with_status(
+        &pair(),
+        &(online(0, "a", &history("stop", 1)) + &online(1, "b", "")),
+    );
+    let run = |flags: &[&str]| {
+        cib_gen(
+            &[&["--base", "-", "--hypervisor-uri", URI], flags].concat(),
+            &base,
+        )
+    };
+    let harm = "the online node `a` is fenced at once";
+    for format in Format::ALL {
+        refused(&run(&["--format", format.name()]), &[harm, "`--force`"]);
+    }
+    for flag in ["--force", "--diff"] {
+        let ran = run(&[flag]);
+        assert!(ran.code == 0 && ran.stdout.contains("fence-a"), "{ran:?}");
+        assert!(
+            ran.stderr.contains(&format!("warning: {harm}"))
+                && !ran.stderr.contains("nothing stops"),
+            "{ran:?}"
+        );
+        assert_eq!(ran.stderr.contains("refuses this change"), flag == "--diff");
+    }
+}
+
+#[test]
+fn spec_reads_base_like_from() {
+    let base = generated(&["--base", "-"], &pair());
+    let [of_base, from] =
+        ["--base", "--from"].map(|flag| cib_gen(&["spec", flag, "-"], &base).stdout);
+    assert!(of_base == from && from.contains(URI), "{of_base}");
+}
+
+#[test]
+fn output_never_replaces_signed_file() {
+    let folder = tempfile::tempdir().unwrap();
+    let path = folder.path().join("cib.xml");
+    let link = folder.path().join("link.xml");
+    fs::write(&path, pair()).unwrap();
+    fs::write(folder.path().join("cib.xml.sig"), "digest").unwrap();
+    std::os::unix::fs::symlink(&path, &link).unwrap();
+
+    for name in [&path, &link].map(|path| path.to_str().unwrap()) {
+        refused(
+            &cib_gen(&["--base", name, "-o", name, "--uri", URI], ""),
+            &["`.sig`"],
+        );
+    }
+    assert_eq!(fs::read_to_string(path).unwrap(), pair());
+}

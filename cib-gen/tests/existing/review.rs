@@ -1,0 +1,185 @@
+//! A merge that harms the cluster is refused, and one with a lesser risk gets a warning.
+
+#![expect(
+    clippy::unwrap_used,
+    reason = "this file has only tests and their helpers"
+)]
+
+use cib_gen::{Note, Problem, Safety, Spec};
+use cib_lint::hazards::HazardKind;
+
+use crate::bases::{
+    ON, WEB, cib, forced, history, host_table, merge_into, merged, meta, nodes, note_text, online,
+    option, parsed_spec, reviewed, spec, with_status,
+};
+
+/// Builds a running pair in which the node `a` has this history.
+fn running(options: &str, resources: &str, history: &str) -> String {
+    let base = cib([options, &nodes(&["a", "b"]), resources, ""])
+        .replace("<cib ", r#"<cib have-quorum="1" dc-uuid="0" "#);
+    with_status(&base, &(online(0, "a", history) + &online(1, "b", "")))
+}
+
+fn off() -> String {
+    ON.replace("true", "false")
+}
+
+/// A group that the simulation does not cover.
+fn unordered_group() -> String {
+    format!(
+        r#"<group id="g">{}{WEB}</group>"#,
+        meta("m", "ordered", "false")
+    )
+}
+
+#[track_caller]
+fn assert_refused(spec: &Spec, base: &str, kind: HazardKind) {
+    let problem = reviewed(spec, base).unwrap_err().problem;
+    assert!(
+        matches!(&problem, Problem::Harmful(harms) if harms[0].kind == kind),
+        "{problem:?}"
+    );
+
+    let result = forced(spec, base).unwrap();
+    assert_eq!(
+        (result.safety, result.overridden),
+        (Safety::NeedsAttention, Some(problem))
+    );
+    assert!(
+        result
+            .generated
+            .plan
+            .notes
+            .iter()
+            .any(|note| matches!(note, Note::Hazard(hazard) if hazard.kind == kind))
+    );
+}
+
+#[test]
+fn adding_fencing_to_healthy_cluster_is_harmless() {
+    let base = running(&off(), WEB, &history("start", 0));
+    assert_eq!(
+        reviewed(&spec(&["a", "b"]), &base).unwrap().safety,
+        Safety::Harmless
+    );
+}
+
+#[test]
+fn refuses_to_fence_node_with_failed_stop() {
+    let spec = spec(&["a", "b"]);
+    // With `ON`, the fencing is already due, and only lacks a device.
+    for options in [&off(), ON] {
+        for resources in [WEB, &unordered_group()] {
+            let base = running(options, resources, &history("stop", 1));
+            assert_refused(&spec, &base, HazardKind::OnlineNodeFenced);
+            assert!(merge_into(&spec, &base).is_err());
+        }
+    }
+}
+
+#[test]
+fn refuses_to_stop_running_service() {
+    let options = off() + &option("q", "no-quorum-policy", "ignore");
+    let base = running(&options, WEB, &history("start", 0))
+        .replace(r#"have-quorum="1""#, r#"have-quorum="0""#);
+    let spec = parsed_spec(&format!(
+        "no-quorum-policy = 'stop'\n{}",
+        spec(&["a", "b"]).to_toml()
+    ));
+    assert_refused(&spec, &base, HazardKind::ServiceStops);
+}
+
+#[test]
+fn refuses_to_prune_device_of_cluster_node() {
+    let base = merged(
+        &cib([ON, &nodes(&["a", "b", "c"]), "", ""]),
+        &["a", "b", "c"],
+    )
+    .document;
+    let spec = spec(&["a", "b"]).pruning();
+    assert_refused(&spec, &base, HazardKind::FencingLost);
+
+    let without_node = base.replace(r#"<node id="2" uname="c"/>"#, "");
+    assert_eq!(
+        reviewed(&spec, &without_node).unwrap().safety,
+        Safety::Harmless
+    );
+}
+
+#[test]
+fn refuses_fence_race_unless_both_delays_are_stated() {
+    let spec = |first: &str, second: &str| {
+        parsed_spec(&format!(
+            "agent = 'fence_virsh'\n{}{}",
+            host_table("h1", first),
+            host_table("h2", second)
+        ))
+    };
+    let protects_a = "guests = [{ node = 'a', delay = '10s' }]";
+    let protects_b = "guests = ['b']\nparameters = { delay = '10' }";
+    let base = merge_into(&spec("guests = ['a']", protects_b), &running(ON, "", ""))
+        .unwrap()
+        .document;
+    let base = base.replace("fence-b-delay", "by-hand");
+
+    assert_refused(
+        &spec(protects_a, "guests = ['b']"),
+        &base,
+        HazardKind::FenceRace,
+    );
+    let stated = reviewed(&spec(protects_a, protects_b), &base).unwrap();
+    assert!(note_text(&stated.generated).contains("both go down"));
+}
+
+#[test]
+fn warns_about_stated_domain_and_survivor() {
+    let base = merged(&running(ON, "", ""), &["a", "b"]).document;
+    let text = spec(&["a:new", "b"])
+        .to_toml()
+        .replace("\"b\"", "{ node = 'b', delay = '5s' }");
+    let result = reviewed(&parsed_spec(&text), &base).unwrap();
+
+    let machine = "the fencing of `a` now switches `new` through `h` (before: `a` through `h`)";
+    let notes = note_text(&result.generated);
+    assert!(
+        notes.contains(machine) && notes.contains("`b` now survives a split (before: `a`)"),
+        "{notes}"
+    );
+    assert!(
+        result
+            .comparison
+            .unwrap()
+            .notes
+            .iter()
+            .any(|note| note == machine)
+    );
+}
+
+#[test]
+fn unpredicted_outcome_is_unknown_and_gets_warning() {
+    let base = running(&off(), &unordered_group(), &history("start", 0));
+    let result = reviewed(&spec(&["a", "b"]), &base).unwrap();
+    assert_eq!(result.safety, Safety::Unknown);
+    assert!(note_text(&result.generated).contains("is not checked, because the group `g`"));
+}
+
+#[test]
+fn library_refuses_kept_device_that_fakes_success() {
+    let pair = r#"<nvpair id="x" name="reset_method" value="reboot"/></instance_attributes>"#;
+    let base = merged(&running(ON, "", ""), &["a", "b"]).document.replacen(
+        "</instance_attributes>",
+        pair,
+        1,
+    );
+    let error = merge_into(&spec(&["a", "b"]), &base).unwrap_err();
+    assert!(
+        matches!(
+            error.problem,
+            Problem::LintError {
+                rule: "reset-method-reboot",
+                ..
+            }
+        ),
+        "{error}"
+    );
+}

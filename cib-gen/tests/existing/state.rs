@@ -1,0 +1,80 @@
+//! A document either keeps the state of the cluster with its exact version, or has no state to lose.
+
+use cib_gen::Note;
+
+use crate::bases::{ON, WEB, cib, history, merged, nodes, online, option, with_status};
+
+const TICKET: &str = r#"<rsc_ticket id="t" rsc="web" ticket="site"/>"#;
+
+fn attribute(name: &str) -> String {
+    format!(
+        r#"<transient_attributes id="0"><instance_attributes id="s"><nvpair id="s1" name="{name}" value="1"/></instance_attributes></transient_attributes>"#
+    )
+}
+
+fn pair(options: &str, resources: &str, constraints: &str) -> String {
+    cib([
+        &format!("{ON}{options}"),
+        &nodes(&["a", "b"]),
+        &format!("{WEB}{resources}"),
+        constraints,
+    ])
+}
+
+#[test]
+fn cluster_without_state_gets_empty_status_and_margin() {
+    let status =
+        online(0, "a", &(attribute("#feature-set") + &history("start", 0))) + &online(1, "b", "");
+    let generated = merged(&with_status(&pair("", "", ""), &status), &["a", "b"]);
+    assert!(
+        generated
+            .document
+            .ends_with("</configuration><status/></cib>")
+    );
+    assert!(generated.document.contains(r#"num_updates="10007""#));
+    assert!(generated.configuration.contains(&status));
+}
+
+#[test]
+fn cluster_with_state_keeps_status_and_version() {
+    let plain = pair("", "", "");
+    let both = |children: &str| online(0, "a", children) + &online(1, "b", "");
+    let stopped = r#"<node_state id="1" uname="b" in_ccm="0" crmd="0" join="down" expected="down"><lrm id="1"/></node_state>"#;
+    let locked = history("stop", 0).replace(
+        r#"type="Dummy""#,
+        r#"type="Dummy" shutdown-lock="1790000000""#,
+    );
+    let remote = r#"<primitive id="far" class="ocf" provider="pacemaker" type="remote"/>"#;
+    for (base, status) in [
+        (
+            &plain,
+            both("") + r#"<tickets><ticket_state id="site" granted="true"/></tickets>"#,
+        ),
+        (&plain, both(&attribute("pingd"))),
+        (&plain, both(&history("start", 1))),
+        (&plain, both(&locked)),
+        (&plain, online(0, "a", "") + stopped),
+        (&plain, online(0, "a", "")),
+        (&pair("", "", TICKET), both("")),
+        (&pair("", remote, ""), both("")),
+        (
+            &pair(&option("x", "shutdown-lock", "true"), "", ""),
+            both(""),
+        ),
+    ] {
+        let first = merged(&with_status(base, &status), &["a", "b"]).document;
+        assert!(
+            first.ends_with(&format!("<status>{status}</status></cib>")),
+            "{first}"
+        );
+        assert!(first.contains(r#"epoch="5" num_updates="7""#), "{first}");
+        assert_eq!(merged(&first, &["a", "b"]).document, first);
+    }
+}
+
+#[test]
+fn warns_if_base_lacks_status_of_its_tickets() {
+    let notes = |constraints| merged(&pair("", "", constraints), &["a", "b"]).plan.notes;
+    assert_eq!(notes(TICKET), [Note::StatusMissing]);
+    assert_eq!(notes(""), []);
+}
