@@ -128,7 +128,9 @@ impl ChangeReview {
                 fenced_nodes(&comparison, old.project.cluster, new.project.cluster, now);
             hazards.extend(weaker_fencing(&comparison));
             match &comparison.diff.effects {
-                Ok(effects) => hazards.extend(disturbed_services(effects, old.project.cluster)),
+                Ok(effects) => {
+                    hazards.extend(disturbed_services(effects, old.project.cluster, now))
+                }
                 // A cluster that lists no nodes has never run.
                 Err(_)
                     if old.project.cluster.nodes().is_none()
@@ -217,8 +219,18 @@ fn changes_fencing_of(comparison: &Comparison, name: &str) -> bool {
 }
 
 /// Returns the services that stop or move. Fence devices are no services.
-fn disturbed_services(effects: &Effects, old: &Cluster<'_>) -> Vec<Hazard> {
-    let is_service = |id: &&str| old.fence_device(id).is_none();
+fn disturbed_services(effects: &Effects, old: &Cluster<'_>, now: DateTime) -> Vec<Hazard> {
+    // The recovery of a service that has failed everywhere is no harm.
+    let instances = old.active_instances(now);
+    let working: BTreeSet<_> = instances
+        .iter()
+        .filter(|instance| instance.failure.is_none())
+        .map(|instance| instance.resource)
+        .collect();
+    let is_service = |id: &&str| {
+        old.fence_device(id).is_none()
+            && (working.contains(id) || instances.iter().all(|instance| instance.resource != *id))
+    };
     let services_with = |kinds: &[ActionKind]| -> BTreeSet<&str> {
         effects
             .actions

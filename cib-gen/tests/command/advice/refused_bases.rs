@@ -73,8 +73,9 @@ fn conflicting_bases() -> Vec<Attempt> {
     let guest = r#"<primitive id="vm" class="ocf" provider="heartbeat" type="VirtualDomain"><meta_attributes id="m"><nvpair id="m1" name="remote-node" value="b"/></meta_attributes></primitive>"#;
     let reference = r#"<cluster_property_set id="cib-bootstrap-options"><nvpair id-ref="x-stonith-enabled"/></cluster_property_set>"#;
     let watchdog = option("cib-bootstrap-options", "have-watchdog", "false");
-    let from_elsewhere = r#"<primitive id="o" class="ocf" provider="x" type="y"><instance_attributes id="s"><nvpair id="s1" name="hostlist" value="a"/><nvpair id="s2" name="hypervisor_uri" value="x"/></instance_attributes></primitive><primitive id="fence-a" class="stonith" type="external/libvirt"><instance_attributes id="own"/><instance_attributes id-ref="s"/></primitive>"#;
-    let stopped = own("fence-a", URI).replace(MONITOR, &meta("r", "target-role", "Stopped"));
+    let from_elsewhere = r#"<primitive id="o" class="ocf" provider="x" type="y"><instance_attributes id="s"><nvpair id="s1" name="hostlist" value="a"/><nvpair id="s2" name="hypervisor_uri" value="x"/></instance_attributes></primitive><primitive id="fence-a" class="stonith" type="external/libvirt"><instance_attributes id="fence-a-params"/><instance_attributes id-ref="s"/></primitive>"#;
+    let stopped =
+        own("fence-a", URI).replace(MONITOR, &(meta("r", "target-role", "Stopped") + MONITOR));
     let texts = [
         (one.as_str(), cib([ON, &nodes(&["a", "c"]), "", ""])),
         (&one, cib([ON, &nodes(&["a", "b", "h"]), "", ""])),
