@@ -250,7 +250,7 @@ fn disturbed_services(effects: &Effects, old: &Cluster<'_>, now: DateTime) -> Ve
 
     let moved = services_with(&[ActionKind::Move, ActionKind::Migrate]);
     // A move also restarts what is ordered after the service.
-    let mut stopped = if moved.is_empty() {
+    let mut stopped = if moved.is_empty() || !effects.unfenced.is_empty() {
         services_with(&[ActionKind::Stop, ActionKind::Restart, ActionKind::Demote])
     } else {
         services_with(&[ActionKind::Stop])
@@ -268,10 +268,18 @@ fn disturbed_services(effects: &Effects, old: &Cluster<'_>, now: DateTime) -> Ve
         (HazardKind::ServiceStops, "stops or interrupts", stopped),
         (HazardKind::ServiceMoves, "moves", moved),
     ] {
-        if !services.is_empty() {
-            let names = truncated_list(services.into_iter().map(quote_value), MAX_NAMES);
-            hazards.push(kind.with_message(format!("Pacemaker {verb} {names}")));
+        if services.is_empty() {
+            continue;
         }
+
+        let explained = effects.actions.iter().find(|action| {
+            services.contains(action.resource.as_str()) && !action.reason.is_empty()
+        });
+        let cause = explained
+            .map(|action| format!(" ({} {})", action.resource, action.reason))
+            .unwrap_or_default();
+        let names = truncated_list(services.into_iter().map(quote_value), MAX_NAMES);
+        hazards.push(kind.with_message(format!("Pacemaker {verb} {names}{cause}")));
     }
     hazards
 }

@@ -32,12 +32,11 @@ pub(crate) fn is_configured_for_state(cluster: &Cluster<'_>) -> bool {
 }
 
 fn has_node_state(status: &NodeStatus<'_>) -> bool {
-    // Pacemaker writes its own attributes again, such as `#feature-set`.
     let mut names = status
         .transient_sets()
         .flat_map(|set| &set.pairs)
         .flat_map(|pair| &pair.name);
-    let has_attributes = names.any(|name| !name.as_str().starts_with('#'));
+    let has_attributes = names.any(|name| is_state(name.as_str()));
 
     let mut histories = status
         .state
@@ -58,6 +57,12 @@ fn has_node_state(status: &NodeStatus<'_>) -> bool {
         .as_ref()
         .is_some_and(|remote| remote.get() == Ok(true));
     has_attributes || has_locks || is_remote || status.state.is_online() == Some(false)
+}
+
+/// Whether the loss of a transient attribute can affect services. That of most of Pacemaker's own cannot, such as
+/// `#feature-set`.
+fn is_state(attribute: &str) -> bool {
+    !attribute.starts_with('#') || attribute.starts_with("#health") || attribute == "#node-unfenced"
 }
 
 /// Whether a node is a member of the running cluster, or `None` if the status does not show it.

@@ -388,6 +388,12 @@ pub enum Note {
     },
     /// The base has no status section, although its cluster keeps state there.
     StatusMissing,
+    /// A libvirt device without a host list stays beside the planned ones.
+    #[non_exhaustive]
+    UnlistedDeviceStays {
+        /// The id of the fence device.
+        device: String,
+    },
 }
 
 impl Note {
@@ -441,6 +447,7 @@ impl Note {
                 | Self::LanguageNotSet { .. }
                 | Self::Hazard(_)
                 | Self::StatusMissing
+                | Self::UnlistedDeviceStays { .. }
                 | Self::NoSchema
                 | Self::Unguarded
                 | Self::NewSchema { .. }
@@ -535,6 +542,7 @@ impl Note {
             Self::TargetsAssumed { device, nodes } => format!("`{device}` has no host list, and is assumed to fence {}: check that with `cib-gen probe`", abbreviated_list(nodes)),
             Self::GuestsAssumed { guests } => format!("the guests are the cluster nodes, with these domains: {}; if one differs, name all guests as `NODE:DOMAIN`", abbreviated_list(guests)),
             Self::StatusMissing => "the base has no status: replacing the CIB of a running cluster would erase its tickets, shutdown locks or remote node states; use `--live`, or `--format patch`".to_owned(),
+            Self::UnlistedDeviceStays { device } => format!("`{device}` has no host list, so Pacemaker may use it for any guest, with its own domain and delay: give it a `pcmk_host_map`, and run cib-gen again"),
             Self::NothingToChange => "nothing to change: do not run `cibadmin --replace`".to_owned(),
         }
     }

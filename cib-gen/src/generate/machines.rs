@@ -145,7 +145,10 @@ impl GuestCheck<'_> {
             )
         };
         if let Some(host) = self.other_host(device, self.result) {
-            let help = format!("{remove}; if `{host}` is the same machine, use one name for it");
+            let help = format!(
+                "if `{node}` runs on `{host}`, list it under that hypervisor, and if it moves, under `migrating` of each; \
+                 if `{host}` is the same machine, use one name for it; only if the node never runs there, {remove}"
+            );
             return Err(self.error(device, format!("`{id}` fences it through `{host}`"), help));
         }
         let (plug, domain) = (

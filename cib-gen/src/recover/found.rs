@@ -92,10 +92,18 @@ impl ExistingDevice<'_, '_> {
         if settings.any(|setting| setting.conditional) {
             return Err("a rule controls its parameters".to_owned());
         }
-        let targets = targets_of(self.device, self.cluster);
+        let mut targets = targets_of(self.device, self.cluster);
         if targets.is_empty() {
             return Err("its targets are unknown: add `pcmk_host_map` to the device".to_owned());
         }
+        // A list often still names nodes that have left the cluster.
+        targets.retain(|target| {
+            self.cluster.nodes().is_none() || self.cluster.node(&target.node).is_some()
+        });
+        if targets.is_empty() {
+            return Err("none of its targets is a node of the cluster".to_owned());
+        }
+
         let uri = self.uri()?;
         let (mut parameters, secrets) = self.parameters(&uri);
         let is_for_migration = targets
@@ -176,11 +184,19 @@ impl ExistingDevice<'_, '_> {
             })
     }
 
+    fn has_one_of_several_nodes(&self) -> bool {
+        targets_of(self.device, self.cluster).len() == 1 && !self.cluster.has_one_node()
+    }
+
     fn layout(&self) -> Layout {
         match self.device.only_target() {
             Some(only) if ids::is_device_id(self.device.id(), only.name) => Layout::Guest,
             Some(_) if !is_named_for_host(self.device, self.cluster) => Layout::Guest,
-            None if self.cluster.fixed_plug(self.device).is_some() => Layout::Guest,
+            None if self.cluster.fixed_plug(self.device).is_some()
+                || self.has_one_of_several_nodes() =>
+            {
+                Layout::Guest
+            }
             _ => Layout::Hypervisor,
         }
     }

@@ -183,3 +183,19 @@ fn library_refuses_kept_device_that_fakes_success() {
         "{error}"
     );
 }
+
+#[test]
+fn refuses_restart_for_first_unfencing() {
+    let disk = format!(
+        r#"<primitive id="disk" class="stonith" type="fence_scsi">{}</primitive>{WEB}"#,
+        meta("m", "provides", "unfencing")
+    );
+    let requiring = WEB.replace(
+        "/>",
+        &format!(">{}</primitive>", meta("m", "requires", "unfencing")),
+    );
+    for resources in [disk, requiring] {
+        let base = running(&off(), &resources, &history("start", 0));
+        assert_refused(&spec(&["a", "b"]), &base, HazardKind::ServiceStops);
+    }
+}

@@ -52,6 +52,8 @@ fn cluster_with_state_keeps_status_and_version() {
         ),
         (&plain, both(&attribute("pingd"))),
         (&plain, both(&history("start", 1))),
+        (&plain, both(&attribute("#health-disk"))),
+        (&plain, both(&attribute("#node-unfenced"))),
         (&plain, both(&locked)),
         (&plain, online(0, "a", "") + stopped),
         (&plain, online(0, "a", "")),

@@ -291,3 +291,26 @@ fn guests_default_to_nodes_with_their_domains() {
         Spec::for_cluster_nodes(hypervisor, &ClusterContext::of(&base), Encryption::Required);
     assert_eq!(result.unwrap().guests(), spec(&["a", "b:vm-b"]).guests());
 }
+
+#[test]
+fn ban_shows_target_of_device_without_host_list() {
+    let devices = (virsh("a", &[]) + &virsh("b", &[("pcmk_delay_base", "10")]))
+        .replace("pcmk_host_list", "debug_file");
+    let bans =
+        ["a", "b"].map(|node| crate::bases::ban(&format!("fence-{node}"), node, "-INFINITY"));
+    let result = take_over(&cib([ON, &nodes(&["a", "b"]), &devices, &bans.concat()])).unwrap();
+    assert_eq!(result.matches("<primitive").count(), 2);
+    assert!(result.contains(r#"value="a:vm-a""#), "{result}");
+    assert_eq!(survivor(&result).unwrap(), "b");
+
+    // Without the bans, the devices stay, and their delays leave the split open.
+    let beside = merge_into(&virsh_spec("'a:vm-a', 'b:vm-b'"), &pair(&devices)).unwrap();
+    assert!(
+        beside
+            .plan
+            .notes
+            .iter()
+            .any(|note| matches!(note, Note::UnlistedDeviceStays { .. }))
+    );
+    assert_eq!(survivor(&beside.document), None);
+}

@@ -3,6 +3,7 @@
 use cib_model::Cluster;
 use cib_model::cluster::FenceDevice;
 
+use super::targets::has_no_list;
 use crate::agent::Agent;
 use crate::base::membership::Membership;
 use crate::diagnostic::note::Note;
@@ -23,9 +24,20 @@ pub(in crate::plan) fn note_foreign_devices(
     };
     for other in cluster.fence_devices() {
         let is_stale = stale.iter().any(|device| device.id() == other.id());
-        if is_planned(other, planned) || is_stale {
+        if is_planned(other, planned) || is_stale || cluster.is_stopped(&other.resource).is_some() {
             continue;
         }
+        let is_in_use = || {
+            topology::target_nodes(planned)
+                .iter()
+                .any(|node| topology.fencer_may_use_device(other.id(), node))
+        };
+        if Agent::named(other.agent()).is_some() && has_no_list(other) && is_in_use() {
+            notes.push(Note::UnlistedDeviceStays {
+                device: other.id().to_owned(),
+            });
+        }
+
         for node in topology::target_nodes(planned) {
             if other.can_fence(node) != Some(true)
                 || !before.fencer_may_use_device(other.id(), node)

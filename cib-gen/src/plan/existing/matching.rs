@@ -42,11 +42,15 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
         let Some(found) = owned.or(candidates.first()) else {
             return Ok(None);
         };
+        let node = self
+            .targets
+            .first()
+            .map_or(self.name, |target| &target.node);
         if let Some(other) = candidates.iter().find(|device| device.id() != found.id()) {
-            return Err(foreign_device_error(other, self.name, DUPLICATE_REASON));
+            return Err(foreign_device_error(other, node, DUPLICATE_REASON));
         }
         if let Some(hidden) = unpredictable_reason(found, self.cluster) {
-            return Err(foreign_device_error(found, self.name, hidden));
+            return Err(foreign_device_error(found, node, hidden));
         }
         Ok(Some(MatchedDevice {
             id: found.id().to_owned(),

@@ -2,7 +2,7 @@
 
 use cib_model::Cluster;
 use cib_model::cib::{Attr, Setting};
-use cib_model::cluster::{FenceDevice, host_list_entries};
+use cib_model::cluster::{FenceDevice, base_delay, host_list_entries};
 use cib_model::secrets::has_secret;
 use cib_model::value::{Duration, Scalar as _};
 
@@ -10,7 +10,7 @@ use super::ownership::{has_generated_nvset, primitive_monitor};
 use crate::base::ids;
 use crate::diagnostic::note::Note;
 use crate::plan::device::Device;
-use crate::plan::devices::parameter::{AGENT_DELAY, HOST_LIST, Parameter, SSH_OPTIONS};
+use crate::plan::devices::parameter::{AGENT_DELAY, DELAY, HOST_LIST, Parameter, SSH_OPTIONS};
 use crate::spec::{Monitor, Spec};
 
 /// The two names that fence-agents accepts for one parameter.
@@ -44,7 +44,7 @@ pub(in crate::plan) fn reconcile(
             .iter()
             .find(|planned| planned.name == setting.name);
         if let Some(planned) = planned {
-            if spec.adopt && !planned.is_equivalent_to(setting.value.as_str(), cluster.version) {
+            if spec.adopt && !has_same_effect(planned, setting, device, cluster) {
                 changes.push(describe_change(setting, planned));
             }
             continue;
@@ -69,6 +69,22 @@ pub(in crate::plan) fn reconcile(
     }
     let device = device.id.clone();
     (!changes.is_empty()).then_some(Note::Overwritten { device, changes })
+}
+
+fn has_same_effect(
+    planned: &Parameter,
+    setting: &Setting<'_>,
+    device: &Device,
+    cluster: &Cluster<'_>,
+) -> bool {
+    let text = setting.value.as_str();
+    if planned.name != DELAY {
+        return planned.is_equivalent_to(text, cluster.version);
+    }
+    device.targets.iter().all(|target| {
+        planned.base_delay_for_node(&target.node, cluster.version)
+            == base_delay(text, &target.node, cluster.version)
+    })
 }
 
 /// Keeps the user's interval and longer timeout, unless the specification sets others. Describes what changes.

@@ -2,6 +2,7 @@
 
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, Targets};
+use cib_model::facts::Through;
 use cib_model::internal::switched_machines;
 
 use crate::agent::Agent;
@@ -55,29 +56,57 @@ fn assumed_nodes(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> Vec<String>
         .map(|machine| machine.node.to_owned())
         .collect();
 
-    // `port=web1` stops one domain, whichever node is fenced.
-    if let Some(plug) = cluster.fixed_plug(device) {
-        return match cluster.node(plug.value.as_str()) {
-            Some(node) if named.is_empty() => vec![node.name.to_string()],
-            _ => named,
+    // `port=vm1` stops one domain, whichever node is fenced. Of two devices, only the hypervisors know which has a guest.
+    let others: Vec<_> = cluster
+        .fence_devices()
+        .iter()
+        .filter(|other| other.id() != device.id())
+        .collect();
+    let is_libvirt = |other: &FenceDevice<'_>| Agent::named(other.agent()).is_some();
+    if cluster.fixed_plug(device).is_some()
+        || others
+            .iter()
+            .any(|other| is_libvirt(other) && has_no_list(other))
+    {
+        return if named.is_empty() {
+            Vec::from_iter(evident_target(device, cluster))
+        } else {
+            named
         };
     }
 
-    // Only the hypervisors know which of two such devices has a guest.
-    let others: Vec<_> = libvirt_devices(cluster)
-        .filter(|other| other.id() != device.id())
-        .collect();
-    if others.iter().any(|other| has_no_list(other)) {
-        return named;
-    }
+    // A node with its own BMC is no guest.
+    let has_own_device = |node: &str| {
+        others.iter().any(|other| {
+            let is_board = other.known.and_then(|agent| agent.through) == Some(Through::Board)
+                && !other.fences_several();
+            other.target(node).is_some() && (is_libvirt(other) || is_board)
+        })
+    };
     let Some(mut nodes) = Membership::new(Some(cluster), None).nodes_needing_device() else {
         return named;
     };
     nodes.retain(|node| {
-        named.iter().any(|name| name.eq_ignore_ascii_case(node))
-            || others.iter().all(|other| other.target(node).is_none())
+        named.iter().any(|name| name.eq_ignore_ascii_case(node)) || !has_own_device(node)
     });
     nodes
+}
+
+/// Returns the node that has the name of the device's plug, or else the only node that the device is banned from.
+fn evident_target(device: &FenceDevice<'_>, cluster: &Cluster<'_>) -> Option<String> {
+    if let Some(node) = cluster
+        .fixed_plug(device)
+        .and_then(|plug| cluster.node(plug.value.as_str()))
+    {
+        return Some(node.name.to_string());
+    }
+
+    let mut banned = cluster.members()?;
+    banned.retain(|node| cluster.placement(&device.resource, node).is_banned());
+    match banned[..] {
+        [node] => Some(node.name.to_string()),
+        _ => None,
+    }
 }
 
 /// Returns the devices with an agent that cib-gen supports for guests.

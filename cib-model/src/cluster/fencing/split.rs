@@ -134,7 +134,14 @@ impl<'c> Cluster<'c> {
             stopping_steps(&steps).find(|step| step.works_for_subset(by, self) == Some(true));
         let delay = first.and_then(|step| {
             let devices = step.devices.iter();
-            let used = devices.filter(|device| device.is_usable_by_subset(by, self) == Some(true));
+            // A libvirt device without a host list usually knows the node too, so its delay counts.
+            let used = devices.filter(|entry| {
+                let asks_libvirt = entry
+                    .device
+                    .and_then(|device| device.known)
+                    .is_some_and(|agent| agent.libvirt);
+                entry.is_usable_by_subset(by, self).unwrap_or(asks_libvirt)
+            });
             let delays: Option<Vec<_>> = used.map(|device| device.delay).collect();
             let delays = delays?.into_iter();
             // The delays of a level's devices add up. Without a topology any one device is enough, and it is unknown

@@ -1,4 +1,5 @@
-//! Finds the nodes that are unfenced again because a device with `provides=unfencing` has changed.
+//! Finds the nodes that are unfenced again because a device with `provides=unfencing` has changed, or for the
+//! first time because fencing is enabled.
 //!
 //! Every resource that requires unfencing, which is the default in such a cluster, restarts on those nodes
 //! (`pcmk__order_restart_vs_unfence` in `lib/pacemaker/pcmk_sched_fencing.c`).
@@ -31,6 +32,15 @@ pub(super) fn apply<'v>(
             devices[node].get_or_insert(device.id());
         }
     }
+    if model.fencing_enabled
+        && definitions.old.fencing_enabled() == Some(false)
+        && let Some(device) = first_unfencing_device(cluster)
+    {
+        for node in never_unfenced_nodes(model, state, cluster) {
+            devices[node].get_or_insert(device);
+        }
+    }
+
     for (index, unit) in model.units.indexed() {
         let running = state.running[index]
             .filter(|it| state.is_managed(model, index) && it.condition != Condition::Redefined);
@@ -50,6 +60,48 @@ pub(super) fn apply<'v>(
     Ok(nodes
         .filter_map(|(node, device)| Some((node.name, device?)))
         .collect())
+}
+
+/// Returns a device that unfences the nodes. If none provides unfencing, one `requires=unfencing` enables it too.
+fn first_unfencing_device<'c>(cluster: &Cluster<'c>) -> Option<&'c str> {
+    let devices = cluster.fence_devices();
+    if let Some(provider) = devices
+        .iter()
+        .find(|device| provides_unfencing(cluster, &device.resource))
+    {
+        return Some(provider.id());
+    }
+
+    let mut requirements = cluster.metas_in_force("requires");
+    if requirements.any(|(_, requires)| requires.value.as_str() == "unfencing") {
+        return Some(devices.first()?.id());
+    }
+    None
+}
+
+/// Returns the online cluster nodes for which the status section records no unfencing.
+fn never_unfenced_nodes(
+    model: &Model<'_>,
+    state: &ClusterState,
+    cluster: &Cluster<'_>,
+) -> Vec<NodeId> {
+    let mut unfenced = cluster.node_statuses();
+    unfenced.retain(|status| {
+        cluster
+            .transient_attribute(status, "#node-unfenced")
+            .is_some_and(|time| time.value.as_str() != "0")
+    });
+
+    let mut nodes = Vec::new();
+    for (index, node) in model.nodes.indexed() {
+        if state.is_online(index)
+            && node.connection.is_none()
+            && unfenced.iter().all(|status| status.name != node.name)
+        {
+            nodes.push(index);
+        }
+    }
+    nodes
 }
 
 fn unfenced_nodes<'v>(

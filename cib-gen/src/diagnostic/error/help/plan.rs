@@ -51,7 +51,7 @@ fn help_with_names(problem: &Problem) -> Option<String> {
             adoptable.join(", ")
         ),
         Problem::Foreign { id, .. } => format!(
-            "keep `{id}` and remove the guest from the specification, or remove `{id}` and its constraints first"
+            "keep `{id}` and remove the guest from the specification, or remove `{id}` and its constraints first, unless it reaches a further hypervisor"
         ),
         Problem::OtherLayout { id, layout, .. } => format!(
             "write `layout = \"{}\"` for this hypervisor, or remove `{id}` and its constraints first",
@@ -92,13 +92,13 @@ fn safe_way(kind: HazardKind) -> &'static str {
             "first repair and clean up the failure, which `cib-lint status` explains"
         }
         HazardKind::FencingLost => {
-            "add the node to the specification, or remove it from the cluster first"
+            "keep a device for the node that another node can run, usually by listing it in the specification, or remove the node from the cluster first"
         }
         HazardKind::FenceRace | HazardKind::SurvivorChanges => {
-            "give the guest that should survive a longer `delay` than any device of the other node has, or write `delay-max`"
+            "write `delay-max`, or give the survivor the longer `delay`, also in each of your own devices for it, which `cib-lint fencing` lists"
         }
         _ => {
-            "first solve the problems that `cib-lint status` shows, or choose a time at which the service may stop"
+            "remove the cause first (`--diff` shows the changes and actions), or choose a time at which the service may stop"
         }
     }
 }
