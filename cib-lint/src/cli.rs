@@ -14,7 +14,6 @@ mod first_word;
 mod input;
 mod output;
 mod parallel;
-mod probe;
 mod select;
 mod settings;
 

@@ -51,6 +51,8 @@ use serde::Serialize;
 pub use table::scores::scores_table;
 pub use table::{event_table, table};
 
+use crate::linter::verdict::NodeVerdict;
+
 /// The simulated reaction of a cluster to each failure.
 ///
 /// Names are unescaped, as in the document. The output formats escape them.
@@ -178,6 +180,12 @@ pub struct PlayedEvent {
     /// The devices that fence the failed node.
     #[serde(skip)]
     pub fenced_by: Vec<String>,
+    /// The node that the cluster must fence, unless a hypervisor fails.
+    #[serde(skip)]
+    to_fence: Option<String>,
+    /// The verdict on each node that the cluster must fence. The placement assumes that this succeeds.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub fencing: Vec<NodeVerdict>,
     /// The cluster's reaction to the resource failure.
     #[serde(skip)]
     pub reaction: Reaction,
@@ -274,7 +282,8 @@ pub enum Reaction {
 pub enum NotFenced {
     /// Fencing is disabled: the cluster does not wait for it.
     Disabled,
-    /// No device can fence the node: the cluster waits until an administrator confirms that it is off.
+    /// The fencing of the node is broken. Unless a device reports a false success, the cluster waits until an administrator
+    /// confirms that the node is off.
     Impossible,
     /// The cluster manages no resource, as in maintenance mode, and delays fencing until it does.
     Unmanaged,

@@ -10,7 +10,7 @@ use cib_model::resolved::{Model, Object, Origin, Typed, Value, Values};
 use cib_model::secrets::has_secret;
 use serde_json::{Value as Json, json};
 
-use crate::fencing::FencingReport;
+use crate::fencing::FencingCheck;
 use crate::linter::project::Project;
 use crate::report::not_checked::NotChecked;
 use crate::text::sanitize::TOOL;
@@ -58,7 +58,7 @@ pub fn json(
             "levels": objects(&model.levels),
             "corosync": export.corosync(),
             "sbd": export.sbd(),
-            "fencing": FencingReport::of_project(project).map(|it| export.fencing(&it)),
+            "fencing": FencingCheck::of_project(project).ok().map(|check| export.fencing(&check)),
             "not_checked": not_checked,
         }),
     };
@@ -245,23 +245,37 @@ impl Export<'_, '_> {
     }
 
     /// Lists, for each node, the devices that fence it and the nodes that can run them.
-    fn fencing(&self, report: &FencingReport) -> Json {
-        let nodes = report.nodes.iter().map(|node| {
-            let devices = node.ways.iter().flat_map(|way| {
-                way.devices.iter().map(|device| {
-                    let host = device.endpoint.as_ref().and_then(|endpoint| endpoint.host.as_ref());
-                    json!({
-                        "id": self.text(&device.name),
-                        "level": way.level,
-                        "usable": device.usable,
-                        "runs_on": device.runs_on,
-                        "endpoint": host.map(|host| self.text(host)),
-                        "plug": device.plug.as_ref().map(|plug| self.text(plug)),
+    fn fencing(&self, check: &FencingCheck) -> Json {
+        let nodes = check
+            .report
+            .nodes
+            .iter()
+            .zip(&check.nodes)
+            .map(|(node, judged)| {
+                let devices = node.ways.iter().flat_map(|way| {
+                    way.devices.iter().map(|device| {
+                        let host = device
+                            .endpoint
+                            .as_ref()
+                            .and_then(|endpoint| endpoint.host.as_ref());
+                        json!({
+                            "id": self.text(&device.name),
+                            "level": way.level,
+                            "usable": device.usable,
+                            "runs_on": device.runs_on,
+                            "endpoint": host.map(|host| self.text(host)),
+                            "plug": device.plug.as_ref().map(|plug| self.text(plug)),
+                        })
                     })
+                });
+                json!({
+                    "node": self.text(&node.name),
+                    "coverage": node.coverage,
+                    "verdict": judged.verdict,
+                    "rules": judged.rules,
+                    "devices": devices.collect::<Json>(),
                 })
             });
-            json!({ "node": self.text(&node.name), "coverage": node.coverage, "devices": devices.collect::<Json>() })
-        });
         nodes.collect()
     }
 }

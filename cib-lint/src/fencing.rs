@@ -1,21 +1,27 @@
 //! How each node of a cluster is fenced: by which devices, from which nodes, and what can prevent it.
 //!
-//! [`FencingReport`] is plain data. Each output format has its own file, which only renders that data.
+//! [`FencingCheck`] is the answer of `cib-lint fencing`. Its [`FencingReport`] is plain data, which each output format renders.
 //!
 //! ```
-//! use cib_lint::fencing::{self, FencingReport};
-//! use cib_model::{Cluster, SourceFile, parse};
-//! use cib_model::input::Companions;
+//! use cib_lint::fencing::{self, FencingCheck, FencingOutcome};
+//! use cib_lint::{Config, Fenceability, SourceFile};
 //!
-//! let source = SourceFile::new("cib.xml", r#"<nodes><node id="1" uname="node1"/></nodes>"#);
-//! let parsed = parse(&source)?;
-//! let cluster = Cluster::new(&parsed, None);
-//! let report = FencingReport::new(&cluster, &Companions::default()).ok_or("no nodes")?;
-//! assert!(fencing::mermaid(&report).starts_with("flowchart LR\n"));
+//! let text = r#"
+//! node 1: web1
+//! node 2: web2
+//! primitive fence stonith:external/libvirt params hostlist="web1,web2" hypervisor_uri="lxc:///"
+//! property cib-bootstrap-options: dc-version=2.1.5 cluster-infrastructure=corosync
+//! "#;
+//! let check = FencingCheck::new(&[SourceFile::new("cib.crm", text)], &Config::default())?;
+//! assert_eq!(check.outcome, FencingOutcome::Failed);
+//! assert_eq!(check.nodes[0].verdict, Fenceability::Broken);
+//! assert_eq!(check.nodes[0].rules, ["hypervisor-uri-local"]);
+//! assert!(fencing::mermaid(&check.report).starts_with("flowchart LR\n"));
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
 mod build;
+mod check;
 mod dot;
 mod graph;
 #[cfg(feature = "html")]
@@ -27,16 +33,14 @@ mod svg;
 mod table;
 mod timeouts;
 
-use cib_model::Cluster;
-use cib_model::cluster::FencingVerdict;
 use serde::Serialize;
 
+pub(crate) use build::ListDetail;
 pub use build::of_files;
+pub use check::{FencingCheck, FencingError, FencingOutcome};
 pub use dot::dot;
 #[cfg(feature = "html")]
 pub(crate) use html::verdict_and_picture;
-#[cfg(feature = "cli")]
-pub(crate) use json::json_with_probe;
 pub use json::{json, json_with_record, json_with_timeouts};
 pub(crate) use labels::summary;
 pub use mermaid::mermaid;
@@ -79,16 +83,6 @@ pub struct FencedNode {
     pub weaknesses: Vec<Weakness>,
 }
 
-impl FencedNode {
-    /// Returns whether the configuration has a verdict for the node, which a finding has made unknown.
-    pub(crate) fn is_disputed(&self, cluster: &Cluster<'_>) -> bool {
-        self.coverage == Coverage::Undecided
-            && cluster
-                .node(&self.name)
-                .is_some_and(|node| cluster.fencing_of(node).verdict != FencingVerdict::Undecided)
-    }
-}
-
 /// The kind of a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
@@ -109,7 +103,7 @@ pub enum Kind {
 pub enum Coverage {
     /// Fencing is disabled.
     Disabled,
-    /// No device can fence the node.
+    /// No device can fence the node, or a finding or a probe shows that its fencing is broken.
     Uncovered,
     /// Only the node itself can run its fence devices.
     OnlyByItself,
@@ -309,7 +303,7 @@ pub enum Outcome {
 /// The number of nodes, by coverage.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
 pub struct Tally {
-    /// All nodes.
+    /// All nodes, except [leftover](Kind::Leftover) entries.
     pub nodes: usize,
     /// The nodes that can be fenced.
     pub fenced: usize,
@@ -327,15 +321,15 @@ impl FencingReport {
 
     /// Counts the nodes by coverage.
     pub fn tally(&self) -> Tally {
-        let count = |is: fn(Coverage) -> bool| {
-            let nodes = self.nodes.iter();
-            nodes.filter(|node| is(node.coverage)).count()
-        };
+        let used = self.nodes.iter().filter(|node| node.kind != Kind::Leftover);
+        let count =
+            |is: fn(Coverage) -> bool| used.clone().filter(|node| is(node.coverage)).count();
+        let nodes = count(|_| true);
         let not_fenced = count(Coverage::is_gap);
         let undecided = count(|coverage| coverage == Coverage::Undecided);
         Tally {
-            nodes: self.nodes.len(),
-            fenced: self.nodes.len() - not_fenced - undecided,
+            nodes,
+            fenced: nodes - not_fenced - undecided,
             not_fenced,
             undecided,
         }

@@ -25,6 +25,8 @@
 //! |---|---|
 //! | [`Config`], [`Linter`] | the rules and the release to check for; runs the rules, and applies fixes |
 //! | [`Review`], [`Report`], [`ReportedFinding`] | the result, with what was accepted or not checked; its findings |
+//! | [`Review::core_checks`] | whether fencing, self-fencing, connections and quorum have passed |
+//! | `fencing::FencingCheck`, [`NodeVerdict`] | the answer of `cib-lint fencing`, and its verdict on each node |
 //! | [`Allow`], [`Baseline`] | ways to accept findings |
 //! | [`Project`] | a loaded cluster, for the other reports |
 //! | [`render`] | the output formats |
@@ -73,15 +75,17 @@ pub mod system;
 mod text;
 
 pub use cib_model::SourceFile;
-pub use cib_rules::{Area, Rule, Safety, Severity};
+pub use cib_rules::{Area, CoreCheck, Rule, Safety, Severity};
 pub use compat::*;
 pub use linter::fix::{Attempt, FixRejection, Fixed};
 pub use linter::project::{LoadError, Project};
 pub use linter::selector::{RuleSelector, UnknownChoice};
 pub use linter::suppress::allow::Allow;
 pub use linter::suppress::baseline::{Baseline, BaselineError};
-pub use linter::suppress::review::{Allowed, Review};
+pub use linter::suppress::review::{Allowed, CoreResult, Review};
+pub use linter::verdict::{Fenceability, NodeVerdict};
 pub use linter::{Config, Linter};
+pub use report::core_checks::{Outcome as CoreOutcome, Status as CoreStatus};
 pub use report::not_checked::{Cause, NotChecked};
 pub use report::{Counts, FileReport, Location, Report, ReportedFinding, ReportedFix};
 #[cfg(feature = "settings")]

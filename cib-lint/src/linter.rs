@@ -38,6 +38,7 @@ pub(crate) mod suppress;
 mod survey;
 pub(crate) mod threads;
 pub(crate) mod trial;
+pub(crate) mod verdict;
 
 use std::collections::BTreeMap;
 

@@ -12,6 +12,7 @@
 //! | `ssh_options` | reads the variables in the `ssh_options` of `fence_virsh` |
 //! | `run` | runs the commands, with one login at a time for each endpoint |
 //! | `cluster`, `configured`, `levels` | select the checks that a running cluster needs, and combine their results for each node |
+//! | `verdicts` | combines these results with the verdicts from the configuration |
 //! | `report` | the result, as data and as text |
 
 mod check;
@@ -37,6 +38,8 @@ pub(crate) mod report;
 #[cfg(feature = "cli")]
 mod run;
 pub mod ssh_options;
+#[cfg(feature = "cli")]
+mod verdicts;
 
 pub use check::Check;
 pub use claims::Claims;

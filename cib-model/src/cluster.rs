@@ -18,7 +18,7 @@
 //!
 //! # Fencing
 //!
-//! [`Cluster::fencing_of`] answers "can this node be fenced?" in these steps:
+//! [`Cluster::fencing_of`] finds how Pacemaker would fence a node, in these steps:
 //!
 //! 1. Which nodes a device can fence, and what its agent is told to switch: [`Targets`], [`Plug`].
 //! 2. Which nodes can use the device. Only location constraints count, so a node in standby can, and colocations do not matter.
@@ -152,7 +152,7 @@ use crate::value::{Scalar, Version};
 /// | May a resource run on a node, and with which score? | [`placement`](Self::placement) |
 /// | What runs together, and what starts first? | [`colocations`](Self::colocations), [`orderings`](Self::orderings) |
 /// | Which fence devices are there, and which can fence a node? | [`fence_devices`](Self::fence_devices), [`devices_for`](Self::devices_for) |
-/// | Can a node be fenced, and how? | [`fencing_of`](Self::fencing_of) |
+/// | Which devices fence a node? | [`fencing_of`](Self::fencing_of). `cib_lint::fencing::FencingCheck` also finds their mistakes |
 /// | Which machine does a device switch for a node? | [`plug`](Self::plug) |
 /// | Which fencing levels does a node have? | [`levels_for`](Self::levels_for) |
 /// | What runs now, and what has failed? | [`active_instances`](Self::active_instances), [`recorded_failures`](Self::recorded_failures) |

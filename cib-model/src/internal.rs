@@ -24,7 +24,7 @@ pub use crate::cib::gap::{
 };
 pub use crate::cluster::durations::exceeded_timeout;
 pub use crate::cluster::fencing::attempt::left_out_of_levels;
-pub use crate::cluster::fencing::coverage::{first_unfenceable_nodes, undecided_nodes};
+pub use crate::cluster::fencing::is_connection_parameter;
 pub use crate::cluster::fencing::named_nodes::{fencing_members, fencing_node, fencing_nodes};
 pub use crate::cluster::host_lists::host_machine_entries;
 pub use crate::cluster::machines::{PlugSource, SwitchedMachine, switched_machines};

@@ -103,6 +103,7 @@ impl From<Finding> for finding::Finding {
         Self {
             correction: Vec::new(),
             meaning: None,
+            is_suspicion: false,
             safety_of_changes: None,
             plural: None,
             message: finding.message,

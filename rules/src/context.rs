@@ -1,6 +1,7 @@
 //! The input of a rule, and the findings that it has reported.
 
 pub(crate) mod cache;
+mod core_parts;
 mod host_lists;
 
 use std::sync::Arc;

@@ -25,7 +25,7 @@ use cib_model::{Span, facts};
 
 use crate::fix::{Fix, Safety};
 use crate::severity::Severity;
-use crate::traits::{CoreCheck, FencingEffect, Meaning};
+use crate::traits::{CoreCheck, FencingEffect};
 
 /// One problem at one location, with advice on how to fix it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -53,8 +53,10 @@ pub struct Finding {
     pub correction: Vec<Edit>,
     /// The message for several findings of this kind, without their number: "nodes cannot be fenced".
     pub plural: Option<Cow<'static, str>>,
-    /// The meaning, if it differs from the traits of the rule.
-    pub(crate) meaning: Option<Meaning>,
+    /// The core check and the effect, if they differ from the traits of the rule.
+    pub(crate) meaning: Option<(Option<CoreCheck>, FencingEffect)>,
+    /// Whether the cluster may still work, depending on what its files do not show.
+    pub(crate) is_suspicion: bool,
     /// The safety of the fix that the changes become. `None` if they are a decision, which has only a command.
     pub(crate) safety_of_changes: Option<Safety>,
 }
@@ -98,6 +100,7 @@ impl Finding {
             correction: Vec::new(),
             plural: None,
             meaning: None,
+            is_suspicion: false,
             safety_of_changes: None,
         }
     }
@@ -220,17 +223,21 @@ impl Finding {
     /// Declares a core check and an effect that differ from the traits of the rule.
     #[must_use]
     pub(crate) fn means(mut self, check: CoreCheck, effect: FencingEffect) -> Self {
-        self.meaning = Some(Meaning {
-            core_check: Some(check),
-            effect,
-        });
+        self.meaning = Some((Some(check), effect));
         self
     }
 
     /// Declares that this finding concerns no core check, although others of its rule do.
     #[must_use]
     pub(crate) fn not_core(mut self) -> Self {
-        self.meaning = Some(Meaning::NOT_CORE);
+        self.meaning = Some((None, FencingEffect::None));
+        self
+    }
+
+    /// Declares that the cluster may still work, although it does not with other findings of this rule.
+    #[must_use]
+    pub(crate) fn suspected(mut self) -> Self {
+        self.is_suspicion = true;
         self
     }
 

@@ -77,6 +77,7 @@ pub use fix::{Fix, Safety};
 pub use overrides::ProfileOverride;
 pub use rule::{Area, Category, Example, Rule};
 pub use severity::{Severity, UnknownSeverity};
+pub use traits::CoreCheck;
 
 /// Rules whose findings come from reading a document, not from checking the model.
 ///

@@ -1,7 +1,8 @@
 //! What the findings of a rule mean to the reports. Each rule declares this as `TRAITS`, beside its `RULE`.
 
 /// One of the four questions that every report answers.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[non_exhaustive]
 pub enum CoreCheck {
     /// Is every failed node fenced before its resources are recovered?
     Fencing,
@@ -15,12 +16,45 @@ pub enum CoreCheck {
 
 impl CoreCheck {
     /// All checks, in the order of the reports.
+    #[doc(hidden)]
     pub const ALL: [Self; 4] = [
         Self::Fencing,
         Self::SelfFencing,
         Self::Connections,
         Self::Quorum,
     ];
+}
+
+/// The words for a core check.
+#[derive(Debug)]
+pub struct Words {
+    /// The name in JSON.
+    pub id: &'static str,
+    /// The name in a report.
+    pub title: &'static str,
+    /// What is true if the check has passed.
+    pub claim: &'static str,
+}
+
+impl Words {
+    /// Returns the words for a check.
+    pub fn of(check: CoreCheck) -> Self {
+        let (id, title, claim) = match check {
+            CoreCheck::Fencing => ("fencing", "fencing of every node", "every node has fencing"),
+            CoreCheck::SelfFencing => ("self-fencing", "self-fencing", "no device fences itself"),
+            CoreCheck::Connections => (
+                "connections",
+                "connections and URIs",
+                "addresses and URIs are valid",
+            ),
+            CoreCheck::Quorum => (
+                "quorum",
+                "votes and quorum",
+                "votes and quorum fit the cluster",
+            ),
+        };
+        Self { id, title, claim }
+    }
 }
 
 /// What a warning or error means for the fencing of a failed node. An info has no effect.
@@ -63,13 +97,15 @@ impl FencingEffect {
     reason = "the properties are independent"
 )]
 pub struct Traits {
-    /// The core check that fails with a warning or error of this rule.
+    /// The core check that a warning or error of this rule belongs to.
     pub core_check: Option<CoreCheck>,
     /// The effect of a warning or error. A rule with several conditions declares the main one here, and marks the
     /// findings of the others.
     pub effect: FencingEffect,
     /// Whether the rule checks all resources, so that the check and the effect apply only to fence devices.
     pub checks_any_resource: bool,
+    /// Whether a cluster with a warning of this rule may still work, depending on what its files do not show.
+    pub warns_on_suspicion: bool,
     /// Whether a finding points to the first wrong entry of a host list, but concerns all.
     pub concerns_whole_list: bool,
     /// Whether the rule sees its problem only while the fence devices work. The linter repairs them in a copy.
@@ -94,6 +130,7 @@ impl Traits {
         core_check: None,
         effect: FencingEffect::None,
         checks_any_resource: false,
+        warns_on_suspicion: false,
         concerns_whole_list: false,
         needs_working_devices: false,
         defeats_other_devices: false,
@@ -114,6 +151,17 @@ impl Traits {
     }
 }
 
+/// What a finding does to a core check, from the mildest to the worst.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Impact {
+    /// The thing works, as an unencrypted URI does. The check passes, and names the finding.
+    Warns,
+    /// The finding is a suspicion. The check neither passes nor fails.
+    LeavesOpen,
+    /// The thing does not work, or endangers data.
+    Fails,
+}
+
 /// What one finding means.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Meaning {
@@ -121,6 +169,8 @@ pub struct Meaning {
     pub core_check: Option<CoreCheck>,
     /// The effect on the fencing of a failed node.
     pub effect: FencingEffect,
+    /// What the finding does to the checks that it concerns.
+    pub impact: Impact,
 }
 
 impl Meaning {
@@ -128,10 +178,11 @@ impl Meaning {
     pub const NOT_CORE: Self = Self {
         core_check: None,
         effect: FencingEffect::None,
+        impact: Impact::Warns,
     };
 
-    /// Returns whether the finding fails a core check: its own, or one that its effect defeats too.
-    pub fn fails(self, check: CoreCheck) -> bool {
+    /// Returns whether the finding concerns a core check: its own, or one that its effect defeats too.
+    pub fn concerns(self, check: CoreCheck) -> bool {
         match check {
             _ if self.core_check == Some(check) => true,
             CoreCheck::Fencing => self.effect.disputes_fencing(),

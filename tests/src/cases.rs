@@ -8,6 +8,7 @@
 )]
 
 mod assemble;
+mod completed;
 mod read;
 mod whole;
 
@@ -17,6 +18,7 @@ use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
 use cib_rules::{ALL, Example, Rule};
+pub use completed::completed;
 pub use whole::{unmark, whole_document};
 
 /// Returns the cases in which the rule must report a finding.

@@ -9,6 +9,8 @@ use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
 use crate::linter::threads;
 
+use crate::probe::{Check, Machine, Obstacle};
+
 /// The time after which the progress line appears.
 const DELAY: Duration = Duration::from_secs(1);
 /// The time between two updates of the line.
@@ -43,6 +45,13 @@ pub(super) fn with_count<R>(
     let bar = &hidden_bar("{pos} of {len} {msg}, {elapsed}", done);
     bar.set_length(total as u64);
     showing(bar, || work(&|| bar.inc(1)))
+}
+
+/// Runs the checks of a probe, and counts those that are done.
+pub(super) fn probe(checks: &[Check]) -> Vec<Result<Machine, Obstacle>> {
+    with_count(checks.len(), "checks done", |advance| {
+        crate::probe::run(checks, advance)
+    })
 }
 
 /// Runs work whose length is not known, with a line such as `simulating, 3s`.

@@ -12,9 +12,10 @@ use foldhash::{HashMap, HashSet};
 
 use super::Consequence;
 use super::harms::{self, MAX_NAMES, consequence, predicates};
-use crate::fencing::{Coverage, FencingReport};
+use crate::fencing::{Coverage, FencingReport, ListDetail};
 use crate::linter::Linter;
 use crate::linter::project::Project;
+use crate::linter::verdict::FencingFindings;
 use crate::report::ReportedFinding;
 use crate::text::phrases::short_list;
 
@@ -86,16 +87,15 @@ impl<'s, 'p> Side<'s, 'p> {
             self.project.cluster.parsed(),
             Some(version),
             &linter.config().agents,
-        );
-        (
-            FencingReport::new(
-                &cluster
-                    .with_platform(linter.config().current_platform)
-                    .with_hosts(hosts),
-                companions,
-            ),
-            findings(self.cib, related, linter),
         )
+        .with_platform(linter.config().current_platform)
+        .with_hosts(hosts);
+
+        let fencing = cluster.nodes().and_then(|_| {
+            let found = FencingFindings::new(&cluster, companions, hosts, linter.config());
+            FencingReport::build(&cluster, companions, &found, ListDetail::Whole)
+        });
+        (fencing, findings(self.cib, related, linter))
     }
 }
 

@@ -1,5 +1,6 @@
 //! Builds the drill report by simulating events.
 
+mod fencing;
 pub(super) mod scores;
 mod separations;
 mod stage;
@@ -8,6 +9,7 @@ mod unaffected;
 use cib_model::analysis;
 use cib_model::cluster::{ClusterResource, NodeKind, ResourceElement};
 use cib_model::drill::{Drill, Event, NotKnown};
+use cib_model::input::Companions;
 use cib_model::internal::{Judgement, acts_without, assumption, hides_node_attributes};
 use cib_model::secrets::Secrets;
 use cib_model::value::DateTime;
@@ -23,6 +25,7 @@ use super::{
 use crate::linter::Config;
 use crate::linter::project::Project;
 use crate::linter::threads;
+use crate::linter::verdict::FencingFindings;
 
 /// The work budget for simulating events, which takes a few seconds. See [`event_cost`].
 const MAX_WORK: usize = 50_000_000;
@@ -45,7 +48,10 @@ pub(crate) enum Placements {
 /// lacks nodes, resources or constraints. For other settings, use [`Project::load_each`].
 pub fn of_files(sources: &[SourceFile], pacemaker: Option<Version>) -> Vec<Option<DrillReport>> {
     Project::load_each(sources, &Config::for_release(pacemaker), |project| {
-        Some(DrillReport::new(project.cluster)?.with_lines(project))
+        Some(
+            DrillReport::with_placements(project.cluster, Placements::Complete, None)?
+                .with_lines(project),
+        )
     })
 }
 
@@ -59,11 +65,14 @@ fn drill_at<'v, 'c>(cluster: &'v Cluster<'c>, now: Option<DateTime>) -> Drill<'v
 
 impl DrillReport {
     /// Simulates every event. Returns `None` if the document lacks the nodes, resources or constraints.
+    ///
+    /// The fencing is judged by the CIB alone. [`with_lines`](Self::with_lines) adds what the related files show.
     pub fn new(cluster: &Cluster<'_>) -> Option<Self> {
-        Self::with_placements(cluster, Placements::Complete, None)
+        Some(Self::with_placements(cluster, Placements::Complete, None)?.with_verdicts_of(cluster))
     }
 
-    /// Like [`new`](Self::new), and can leave out what only the JSON format shows.
+    /// Like [`new`](Self::new), but leaves the verdicts to [`with_lines`](Self::with_lines), and can leave out what only the JSON
+    /// format shows.
     pub(crate) fn with_placements(
         cluster: &Cluster<'_>,
         placements: Placements,
@@ -88,7 +97,8 @@ impl DrillReport {
             instances.map(|it| it.resources.len() * if it.is_clone { nodes } else { 1 });
         let events = 3 * nodes + instances.sum::<usize>();
         let work = events.saturating_mul(event_cost(cluster, nodes));
-        (work <= MAX_WORK / 50 / clusters.max(1)).then(|| Self::new(cluster))?
+        (work <= MAX_WORK / 50 / clusters.max(1))
+            .then(|| Self::with_placements(cluster, Placements::Complete, None))?
     }
 
     /// Simulates the events that match a query such as `node web1 fails`.
@@ -100,7 +110,14 @@ impl DrillReport {
         event: &str,
         resource: Option<&str>,
     ) -> Result<Option<Self>, UnknownEvent> {
-        Self::asked_at(cluster, event, resource, None)
+        let report = Self::asked_at(cluster, event, resource, None)?;
+        Ok(report.map(|report| report.with_verdicts_of(cluster)))
+    }
+
+    fn with_verdicts_of(mut self, cluster: &Cluster<'_>) -> Self {
+        let findings = FencingFindings::of_cluster(cluster, &Companions::default());
+        fencing::add_verdicts(&mut self.events, &findings.verdicts);
+        self
     }
 
     pub(crate) fn asked_at(
@@ -146,9 +163,16 @@ impl DrillReport {
         Ok(Some(report))
     }
 
-    /// Adds the line of each harm's cause. `project` must be the one that the report is about.
+    /// Adds the line of each harm's cause, and judges the fencing with the related files too.
+    ///
+    /// `project` must be the one that the report is about.
     #[must_use]
     pub fn with_lines(mut self, project: &Project<'_>) -> Self {
+        fencing::add_verdicts(
+            &mut self.events,
+            &FencingFindings::of_project(project).verdicts,
+        );
+
         for event in &mut self.events {
             let possible = event.possible.iter_mut().flat_map(|it| &mut it.harms);
             for harm in event.harms.iter_mut().chain(possible) {

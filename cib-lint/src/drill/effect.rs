@@ -64,6 +64,10 @@ pub(super) enum Kind {
     Unmanaged,
     NoRetry,
     Unfenceable,
+    /// A warning says that the fencing may not work.
+    FencingDisputed,
+    /// The rule whose finding breaks or disputes the fencing.
+    FencingCause,
     NoQuorum,
     AwaitsConfirmation,
     FencingDisabled,
@@ -128,6 +132,7 @@ impl Kind {
             | Self::FencingDelayed
             | Self::NeverSettles
             | Self::Apart => Severity::Risk,
+            Self::FencingDisputed => Severity::Unknown,
             _ if self.is_unnoticed() => Severity::Risk,
             _ if self >= Self::HealthyFenced => Severity::Harm,
             _ => Severity::Handled,
@@ -197,6 +202,8 @@ impl Kind {
             Self::Unmanaged => "NOT RESTARTED: `is-managed` is `false`".to_owned(),
             Self::NoRetry => "Pacemaker does not try a restart first".to_owned(),
             Self::Unfenceable => format!("{node} CANNOT BE FENCED"),
+            Self::FencingDisputed => format!("the fencing of {node} may not work"),
+            Self::FencingCause => format!("because of {who}"),
             Self::NoQuorum => {
                 "QUORUM IS LOST: no node is fenced, and nothing fails over".to_owned()
             }

@@ -151,6 +151,10 @@ impl Gate<'_> {
             self.verdict
                 .undecided
                 .push(format!("{event}: not known, because {}", line(doubt)));
+        } else if effects.is_empty() && outcome.has(Kind::FencingDisputed) && !is_known(subject) {
+            self.verdict.undecided.push(format!(
+                "{event}: not known, because the fencing may not work"
+            ));
         }
         self.verdict
             .failures

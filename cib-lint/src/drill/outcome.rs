@@ -5,6 +5,7 @@ pub(super) mod harms;
 
 use super::effect::{Effect, Kind, Place, Severity};
 use super::{DrillReport, NotFenced, PlayedEvent, Reaction};
+use crate::linter::verdict::{Fenceability, NodeVerdict};
 
 /// The effects of an event. Events with equal outcomes share a row.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
@@ -136,13 +137,19 @@ fn reactions<'r>(event: &'r PlayedEvent, node: Place<'r>) -> Vec<Effect<'r>> {
         kinds.push(Kind::NoRetry);
     }
     kinds.extend(event.never_settles.then_some(Kind::NeverSettles));
-    kinds.extend(fencing_problems(event.not_fenced));
-    let devices = event
-        .fenced_by
-        .iter()
-        .filter(|_| event.not_fenced.is_none());
+
+    let verdict = event.to_fence.as_ref().and(event.fencing.first());
+    let mut fencing = fencing_problems(event.not_fenced, verdict);
+    if fencing.is_empty() {
+        fencing.extend(
+            event
+                .fenced_by
+                .iter()
+                .map(|device| (Kind::Fences, &**device)),
+        );
+    }
+
     let kinds = kinds.into_iter().map(|kind| (kind, ""));
-    let fencing = devices.map(|device| (Kind::Fences, &**device));
     let effects = kinds.chain(fencing).map(|(kind, resource)| Effect {
         kind,
         // The reactions before this one concern the resource, whichever node runs it.
@@ -156,28 +163,50 @@ fn reactions<'r>(event: &'r PlayedEvent, node: Place<'r>) -> Vec<Effect<'r>> {
     effects.chain(guest_reactions(event)).collect()
 }
 
-fn fencing_problems(reason: Option<NotFenced>) -> &'static [Kind] {
+/// Returns what goes wrong when a node must be fenced, with the rule that says so.
+fn fencing_problems<'r>(
+    reason: Option<NotFenced>,
+    node: Option<&NodeVerdict>,
+) -> Vec<(Kind, &'r str)> {
+    let rule = node.and_then(|node| node.rules.first().copied());
+    let cause = (Kind::FencingCause, rule.unwrap_or_default());
     match reason {
-        Some(NotFenced::Disabled) => &[Kind::FencingDisabled],
-        Some(NotFenced::Impossible) => &[Kind::Unfenceable, Kind::AwaitsConfirmation],
-        Some(NotFenced::Unmanaged) => &[Kind::FencingDelayed],
-        Some(NotFenced::NoQuorum) => &[Kind::NoQuorum],
-        None => &[],
+        Some(NotFenced::Disabled) => vec![(Kind::FencingDisabled, "")],
+        // Such a device may report success, and then Pacemaker does not wait.
+        Some(NotFenced::Impossible) if node.is_some_and(NodeVerdict::has_hidden_fault) => {
+            vec![(Kind::Unfenceable, ""), cause]
+        }
+        Some(NotFenced::Impossible) => {
+            vec![(Kind::Unfenceable, ""), (Kind::AwaitsConfirmation, "")]
+        }
+        Some(NotFenced::Unmanaged) => vec![(Kind::FencingDelayed, "")],
+        Some(NotFenced::NoQuorum) => vec![(Kind::NoQuorum, "")],
+        None if node.is_some_and(|node| node.verdict == Fenceability::Disputed) => {
+            vec![(Kind::FencingDisputed, ""), cause]
+        }
+        None => Vec::new(),
     }
 }
 
 /// Returns how the cluster fences the guests of a failed hypervisor, in display order.
 fn guest_reactions(event: &PlayedEvent) -> Vec<Effect<'_>> {
+    let verdicts: foldhash::HashMap<_, _> = event
+        .fencing
+        .iter()
+        .map(|node| (&node.node, node))
+        .collect();
     let effects = event.guests.iter().flat_map(|guest| {
-        let fenced = guest.not_fenced.is_none().then_some(&Kind::Fenced);
-        let kinds = fencing_problems(guest.not_fenced).iter().chain(fenced);
-        kinds.map(|&kind| Effect {
+        let mut kinds = fencing_problems(guest.not_fenced, verdicts.get(&guest.node).copied());
+        if kinds.is_empty() {
+            kinds.push((Kind::Fenced, ""));
+        }
+        kinds.into_iter().map(|(kind, resource)| Effect {
             kind,
             place: match kind {
-                Kind::AwaitsConfirmation | Kind::NoQuorum => Place::Unnamed,
+                Kind::AwaitsConfirmation | Kind::NoQuorum | Kind::FencingCause => Place::Unnamed,
                 _ => Place::Node(&guest.node),
             },
-            resource: "",
+            resource,
         })
     });
     let mut effects: Vec<_> = effects.collect();

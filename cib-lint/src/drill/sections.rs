@@ -315,7 +315,7 @@ fn notes(report: &DrillReport, rows: &[EventRow<'_>]) -> Vec<String> {
             "Set `resource-stickiness` to prevent the moves marked \"no stickiness\".",
         ),
         (
-            has(Kind::Unfenceable),
+            has(Kind::Unfenceable) || has(Kind::FencingDisputed),
             "`cib-lint fencing` shows why a node cannot be fenced.",
         ),
         (

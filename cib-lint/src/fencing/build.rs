@@ -1,7 +1,5 @@
 //! Builds the fencing report from a `Cluster`.
 
-mod doubts;
-mod findings;
 mod hypervisors;
 mod redact;
 mod truncate;
@@ -14,21 +12,22 @@ use cib_model::cluster::{
 };
 use cib_model::corosync::EvenSplit;
 use cib_model::facts::Through;
-use cib_model::input::{Companions, HostFiles};
+use cib_model::input::Companions;
 use cib_model::internal::{fencing_members, fencing_nodes};
 use cib_model::secrets::password_in_uri;
 use cib_model::value::Duration;
 use cib_model::{Cluster, SourceFile, Version};
-use findings::FencingFindings;
-use truncate::{ListDetail, nodes_needing_full_lists};
+pub(crate) use truncate::ListDetail;
+use truncate::nodes_needing_full_lists;
 
-use super::labels::{CANNOT_WORK, CONDITION, FINDING, LEVEL_STOPS_NOTHING, UNLISTED};
+use super::labels::{CANNOT_WORK, CONDITION, FINDING, LEVEL_STOPS_NOTHING, UNLISTED, VERDICT};
 use super::{
     Coverage, Delay, Device, Endpoint, Fault, FencedNode, FencingReport, Half, IdleDevice, Kind,
     Outcome, Split, Tie, Way, Weakness,
 };
 use crate::linter::Config;
 use crate::linter::project::Project;
+use crate::linter::verdict::{Fenceability, FencingFindings, NodeVerdict, list_rules};
 
 /// Returns the fencing report for each file of a cluster, in order. An entry is `None` if the file is not a CIB, cannot
 /// be parsed, or neither lists nor names its nodes. For other settings, use [`Project::load_each`].
@@ -41,17 +40,28 @@ pub fn of_files(sources: &[SourceFile], pacemaker: Option<Version>) -> Vec<Optio
 impl FencingReport {
     /// Reports how each node of the cluster is fenced. Returns `None` if the document does not list the nodes.
     ///
-    /// Of the related files, `corosync.conf` determines which partition keeps quorum in a split.
+    /// Of the related files, `corosync.conf` determines which partition keeps quorum in a split. The files of the
+    /// nodes, such as those of SBD, are not checked: [`FencingCheck`](super::FencingCheck) has the answer of the command.
     pub fn new(cluster: &Cluster<'_>, companions: &Companions<'_>) -> Option<Self> {
         cluster.nodes()?;
-        Self::build(cluster, companions, HostFiles::NONE, ListDetail::Whole)
+        Self::build(
+            cluster,
+            companions,
+            &FencingFindings::of_cluster(cluster, companions),
+            ListDetail::Whole,
+        )
     }
 
     /// Builds the report for a table or picture. It shortens the lists of nodes that can run a device, which are
     /// quadratic in the size of the cluster.
     pub fn for_display(cluster: &Cluster<'_>, companions: &Companions<'_>) -> Option<Self> {
         cluster.nodes()?;
-        Self::build(cluster, companions, HostFiles::NONE, ListDetail::Short)
+        Self::build(
+            cluster,
+            companions,
+            &FencingFindings::of_cluster(cluster, companions),
+            ListDetail::Short,
+        )
     }
 
     /// Like [`FencingReport::new`], but also uses the files of the nodes, and without a list, the nodes that the
@@ -60,43 +70,42 @@ impl FencingReport {
         Self::build(
             project.cluster,
             project.companions,
-            project.hosts,
+            &FencingFindings::of_project(project),
             ListDetail::Whole,
         )
     }
 
     /// Like [`FencingReport::for_display`], but also uses the files of the nodes.
     pub(crate) fn of_project_for_display(project: &Project<'_>) -> Option<Self> {
-        Self::with_hosts(project.cluster, project.companions, project.hosts)
+        let findings = FencingFindings::of_project(project);
+        Self::build(
+            project.cluster,
+            project.companions,
+            &findings,
+            ListDetail::Short,
+        )
     }
 
-    /// Implements [`FencingReport::of_project_for_display`].
-    pub(crate) fn with_hosts(
+    pub(crate) fn build(
         cluster: &Cluster<'_>,
         companions: &Companions<'_>,
-        hosts: &HostFiles<'_>,
-    ) -> Option<Self> {
-        Self::build(cluster, companions, hosts, ListDetail::Short)
-    }
-
-    fn build(
-        cluster: &Cluster<'_>,
-        companions: &Companions<'_>,
-        hosts: &HostFiles<'_>,
+        findings: &FencingFindings,
         lists: ListDetail,
     ) -> Option<Self> {
         let name = cluster.option("cluster-name");
         let name = name.filter(|name| !name.conditional && !name.is_hidden());
-        let findings = FencingFindings::new(cluster, companions, hosts);
         let hypervisors = hypervisors::weaknesses_by_node(cluster);
-        let fenced = |node, lists| {
+        let fenced = |(node, verdict), lists| {
             let mut fencing = cluster.fencing_with(node, companions);
-            let messages = findings.of_node(&fencing);
-            fencing.verdict = findings.doubts.verdict(&fencing);
-            fenced_node(&fencing, cluster, &messages, &hypervisors, lists)
+            let messages = findings.messages(&fencing);
+            fencing.verdict = in_terms_of_model(verdict);
+            let mut node = fenced_node(&fencing, cluster, &messages, &hypervisors, lists);
+            node.weaknesses.splice(..0, reason_for(verdict));
+            node
         };
-        let all = fencing_nodes(cluster)?;
-        let mut nodes: Vec<FencedNode> = all.iter().map(|node| fenced(node, lists)).collect();
+
+        let all = fencing_nodes(cluster)?.iter().zip(&findings.verdicts);
+        let mut nodes: Vec<FencedNode> = all.clone().map(|node| fenced(node, lists)).collect();
         if lists == ListDetail::Short {
             let counted = nodes_needing_full_lists(&nodes);
             for (at, (filled, node)) in nodes.iter_mut().zip(all).enumerate() {
@@ -105,17 +114,22 @@ impl FencingReport {
                 }
             }
         }
+
         let mut split = split(cluster, quorum_in_even_split(companions));
         // Delays decide a split only between devices that work.
-        let is_doubtful = |node: &FencedNode| {
-            node.kind == Kind::Member && (node.coverage.is_gap() || node.is_disputed(cluster))
+        let is_doubtful = |(node, judged): (&FencedNode, &NodeVerdict)| {
+            node.kind == Kind::Member
+                && matches!(
+                    judged.verdict,
+                    Fenceability::Broken | Fenceability::Disputed
+                )
         };
         if let Some(split) = &mut split
             && matches!(
                 split.outcome,
                 Outcome::FirstWins | Outcome::SecondWins | Outcome::Either | Outcome::ByPriority
             )
-            && nodes.iter().any(is_doubtful)
+            && nodes.iter().zip(&findings.verdicts).any(is_doubtful)
         {
             split.outcome = Outcome::Undecided;
         }
@@ -130,6 +144,33 @@ impl FencingReport {
         report.redact(&cluster.secrets());
         Some(report)
     }
+}
+
+/// Returns the nearest value for a verdict that the released [`Coverage`] has too.
+fn in_terms_of_model(node: &NodeVerdict) -> FencingVerdict {
+    match node.verdict {
+        Fenceability::Broken if node.has_hidden_fault() => FencingVerdict::Uncovered,
+        // A probe has decided it.
+        Fenceability::Fenceable if node.model == FencingVerdict::Undecided => {
+            FencingVerdict::Covered
+        }
+        Fenceability::Broken | Fenceability::Fenceable => node.model,
+        Fenceability::Unknown | Fenceability::Disputed | Fenceability::Unused => {
+            FencingVerdict::Undecided
+        }
+    }
+}
+
+/// Explains a verdict that the devices in the report do not show.
+fn reason_for(node: &NodeVerdict) -> Option<Weakness> {
+    let rules = list_rules(&node.rules).replace('`', "");
+    let text = match node.verdict {
+        Fenceability::Disputed => format!("unknown: may not work, because of {rules}"),
+        _ if !node.has_hidden_fault() => return None,
+        _ if node.rules.is_empty() => "the probe has failed".to_owned(),
+        _ => format!("because of {rules}"),
+    };
+    Some(Weakness::new(VERDICT, text))
 }
 
 fn fenced_node<'c>(

@@ -51,7 +51,7 @@ fn entry(node: &FencedNode) -> Markup {
                 }
             }
         }
-        @for weakness in node.weaknesses.iter().filter(|_| !node.coverage.is_gap()) {
+        @for weakness in node.weaknesses.iter().filter(|weakness| !node.coverage.is_gap() && weakness.kind != labels::VERDICT) {
             dd { span.warning { (inline_markup(&labels::line(&weakness.sentence()))) } }
         }
     }

@@ -4,7 +4,8 @@ use std::io::{self, Write};
 
 use serde::Serialize;
 
-use super::{FencingReport, Tally, Timeouts};
+use super::{FencingCheck, FencingOutcome, FencingReport, Tally, Timeouts};
+use crate::linter::verdict::NodeVerdict;
 use crate::probe::report::ProbeReport;
 use crate::report::not_checked::NotChecked;
 use crate::text::sanitize::TOOL;
@@ -19,6 +20,10 @@ struct Document<'r> {
     timeouts: Option<&'r Timeouts>,
     #[serde(skip_serializing_if = "Option::is_none")]
     probe: Option<&'r ProbeReport>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    verdicts: Option<&'r [NodeVerdict]>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    outcome: Option<FencingOutcome>,
     summary: Tally,
     not_checked: &'r [NotChecked],
 }
@@ -50,14 +55,14 @@ pub fn json_with_timeouts(
     not_checked: &[NotChecked],
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    json_with_probe(report, timeouts, None, not_checked, out)
+    write(report, timeouts, None, not_checked, out)
 }
 
-/// Like [`json_with_timeouts`], and adds the result of a probe.
-pub(crate) fn json_with_probe(
+/// Like [`json_with_timeouts`], and adds the verdicts and the probe of a check.
+pub(super) fn write(
     report: &FencingReport,
     timeouts: Option<&Timeouts>,
-    probe: Option<&ProbeReport>,
+    check: Option<&FencingCheck>,
     not_checked: &[NotChecked],
     out: &mut dyn Write,
 ) -> io::Result<()> {
@@ -69,7 +74,9 @@ pub(crate) fn json_with_probe(
         },
         report,
         timeouts,
-        probe,
+        probe: check.and_then(|check| check.probe.as_ref()),
+        verdicts: check.map(|check| &check.nodes[..]),
+        outcome: check.map(|check| check.outcome),
         summary: report.tally(),
         not_checked,
     };

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::{
-    Coverage, Delay, Device, Endpoint, Fault, FencedNode, FencingReport, Half, IdleDevice, Outcome,
-    Split, Tie, Way,
+    Coverage, Delay, Device, Endpoint, Fault, FencedNode, FencingReport, Half, IdleDevice, Kind,
+    Outcome, Split, Tie, Way,
 };
 pub(super) use crate::text::phrases::{count, line, list, name, short_list};
 
@@ -21,6 +21,9 @@ pub(super) const CONDITION: &str = "condition";
 
 /// The kind of weakness that repeats a finding of the lint.
 pub(super) const FINDING: &str = "finding";
+
+/// The kind of weakness that names the findings, or the probe, that have decided the coverage.
+pub(super) const VERDICT: &str = "verdict";
 
 /// The kind of weakness of each node in a document that does not list its nodes, but only names some.
 pub(super) const UNLISTED: &str = "unlisted";
@@ -135,6 +138,10 @@ impl FencedNode {
     /// Describes the coverage: why the node cannot be fenced, or how it can be.
     pub(super) fn describe_coverage(&self) -> &str {
         let weakness = |kind| self.weaknesses.iter().find(|it| it.kind == kind);
+        if let Some(reason) = weakness(VERDICT) {
+            return &reason.text;
+        }
+
         match self.coverage {
             Coverage::Disabled => "fencing is disabled in the whole cluster",
             Coverage::Uncovered if self.is_without_device() => "no fence device can fence it",
@@ -155,8 +162,8 @@ impl FencedNode {
             Coverage::Covered => "can be fenced",
             Coverage::WithItsHost => "can be fenced by stopping its resource",
             Coverage::ByWatchdog => "can be fenced by its own watchdog",
-            Coverage::Undecided if weakness(FINDING).is_some() => {
-                "unknown: see the findings about its fencing"
+            Coverage::Undecided if self.kind == Kind::Leftover => {
+                "not in use: no resource connects to it"
             }
             Coverage::Undecided => {
                 "unknown: needs a complete CIB, with known agents and host lists"

@@ -6,7 +6,7 @@ mod layout;
 
 use layout::{Block, Cell, Widths, add_lines};
 
-use super::labels::{self, CONDITION, FINDING, NOT_FENCED, UNLISTED};
+use super::labels::{self, CONDITION, FINDING, NOT_FENCED, UNLISTED, VERDICT};
 use super::{Coverage, Device, FencedNode, FencingReport, Split, Timeouts, Way};
 use crate::text::terminal::{Page, Style};
 
@@ -15,7 +15,7 @@ const CAPTIONS: [&str; 7] = [
     "NODE",
     "LEVEL",
     "DEVICE",
-    "RUNS ON",
+    "USABLE FROM",
     "THROUGH",
     "DELAY",
     "WEAK POINTS",
@@ -119,7 +119,9 @@ fn block(node: &FencedNode) -> Block {
     let weak_points = node
         .weaknesses
         .iter()
-        .filter(|weakness| !is_gap && ![CONDITION, FINDING, UNLISTED].contains(&weakness.kind))
+        .filter(|weakness| {
+            !is_gap && ![CONDITION, FINDING, UNLISTED, VERDICT].contains(&weakness.kind)
+        })
         .map(|weakness| Cell::styled(labels::line(&weakness.text), Style::Doubtful));
     Block {
         name: Cell::styled(
@@ -181,7 +183,7 @@ fn rows(way: &Way) -> impl Iterator<Item = [Cell; 5]> {
     })
 }
 
-/// Returns the `RUNS ON` cell: where the device runs, or why it cannot be used.
+/// Returns the `USABLE FROM` cell: the nodes that may use the device, or why it cannot be used.
 fn runs_on(device: &Device) -> Cell {
     match device.problem() {
         Some(problem) => Cell::styled(format!("✗ {problem}"), Style::Bad),

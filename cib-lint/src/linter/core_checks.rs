@@ -1,22 +1,27 @@
 //! Decides whether a configuration lets the core checks pass. A finding can still fail them.
 
+mod nodes;
+
 use std::collections::BTreeSet;
 
 use cib_model::Cluster;
-use cib_model::cluster::{FenceDevice, FencingVerdict, NodeFencing, NodeKind};
+use cib_model::cluster::{FenceDevice, NodeKind};
 use cib_model::facts::{self, Through};
 use cib_model::input::Companions;
-use cib_model::internal::{fencing_members, first_unfenceable_nodes, undecided_nodes};
+use cib_model::internal::fencing_members;
+use cib_model::text::quote_value;
+use cib_model::value::{Scalar as _, Score};
 use cib_rules::internal::{CoreCheck, Skip, traits};
 use cib_rules::{Area, Rule};
 
+pub(super) use nodes::NodeSummary;
+
 use super::Linter;
 use super::loading::is_placeholder;
+use super::verdict::list_rules;
 use crate::report::core_checks::{Outcome, Outcomes, Status};
 use crate::report::not_checked::unjudged::list;
 
-/// The size of the largest supported cluster. More nodes add nothing to a summary.
-const MAX_NODES: usize = 32;
 const QUERY: &str = "check the output of `cibadmin --query`";
 const SEE_FENCING: &str = "run `cib-lint fencing`";
 
@@ -34,15 +39,11 @@ pub(super) fn selected(linter: &Linter) -> BTreeSet<CoreCheck> {
 pub(super) fn outcomes(
     cluster: &Cluster<'_>,
     companions: &Companions<'_>,
+    nodes: &NodeSummary,
     skips: &[(&'static Rule, Skip)],
     linter: &Linter,
 ) -> Outcomes {
     let selected = selected(linter);
-    let unfenceable = if selected.is_empty() {
-        Vec::new()
-    } else {
-        first_unfenceable_nodes(cluster, companions)
-    };
     Outcomes(CoreCheck::ALL.map(|check| {
         if linter.config.target_release().is_some() {
             return Outcome::new(Status::NotSelected, "--target checks only the upgrade")
@@ -55,10 +56,11 @@ pub(super) fn outcomes(
             return Outcome::with_help_only(Status::NotChecked, "also pass the CIB of the cluster");
         }
         let outcome = match check {
-            CoreCheck::Fencing => fencing(cluster, companions, &unfenceable),
-            CoreCheck::SelfFencing => self_fencing(cluster, &unfenceable),
+            CoreCheck::Fencing => fencing(cluster, nodes),
+            CoreCheck::SelfFencing => self_fencing(cluster, nodes),
             CoreCheck::Connections => connections(cluster),
             CoreCheck::Quorum => quorum(cluster, companions),
+            _ => Outcome::unread(),
         };
         match skips
             .iter()
@@ -72,11 +74,7 @@ pub(super) fn outcomes(
     }))
 }
 
-fn fencing(
-    cluster: &Cluster<'_>,
-    companions: &Companions<'_>,
-    unfenceable: &[NodeFencing<'_, '_>],
-) -> Outcome {
+fn fencing(cluster: &Cluster<'_>, nodes: &NodeSummary) -> Outcome {
     if cluster.has_one_node() {
         return Outcome::new(Status::NotApplicable, "the cluster has one node");
     }
@@ -84,11 +82,12 @@ fn fencing(
         return Outcome::new(Status::Failed, "fencing is disabled")
             .help("set up fence devices, then enable it");
     }
-    if !unfenceable.is_empty() {
-        let reason = format!("{} cannot be fenced", names(unfenceable));
+    if !nodes.broken.is_empty() {
+        let reason = format!("{} cannot be fenced", list(&nodes.broken));
         return Outcome::new(Status::Failed, reason).help(SEE_FENCING);
     }
-    let Some(nodes) = cluster.nodes() else {
+
+    if cluster.nodes().is_none() {
         return match fencing_members(cluster) {
             Some(members) => {
                 let names = list(&members.iter().map(|node| node.name.to_string()).collect());
@@ -100,16 +99,20 @@ fn fencing(
             }
             None => excerpt(),
         };
-    };
-    let undecided = undecided_nodes(cluster, companions);
+    }
+    if !nodes.disputed.is_empty() {
+        let reason = format!("the fencing of {} may not work", list(&nodes.disputed));
+        return Outcome::new(Status::NotChecked, reason)
+            .help(format!("see {}", list_rules(&nodes.disputing_rules)));
+    }
     if cluster.fencing_enabled().is_none() && !cluster.knows_options() {
         return excerpt();
     }
-    if !undecided.is_empty() {
+    if !nodes.unknown.is_empty() {
         if cluster.fence_devices().is_empty() {
             return excerpt();
         }
-        let names = list(&undecided.into_iter().map(str::to_owned).collect());
+        let names = list(&nodes.unknown);
         let reason = format!("the file does not tell whether {names} can be fenced");
         return Outcome::new(Status::NotChecked, reason).help(SEE_FENCING);
     }
@@ -120,12 +123,11 @@ fn fencing(
         )
         .help(QUERY);
     }
-    let has_condition = |node| {
-        cluster
-            .fencing_condition(&cluster.fencing_with(node, companions))
-            .is_some()
-    };
-    if nodes.iter().take(MAX_NODES).any(has_condition) {
+    if nodes.is_partial {
+        return too_large();
+    }
+
+    if nodes.has_condition {
         return Outcome::new(
             Status::Passed,
             "if the disk or cloud agent knows each node (see `cib-lint fencing`)",
@@ -134,21 +136,47 @@ fn fencing(
     Outcome::PASSED
 }
 
-fn self_fencing(cluster: &Cluster<'_>, unfenceable: &[NodeFencing<'_, '_>]) -> Outcome {
-    let mut alone = unfenceable.to_vec();
-    alone.retain(|fencing| fencing.verdict == FencingVerdict::OnlyByItself);
-    if !alone.is_empty() && !cluster.has_one_node() {
-        let reason = format!("no other node can fence {}", names(&alone));
+fn self_fencing(cluster: &Cluster<'_>, nodes: &NodeSummary) -> Outcome {
+    if !nodes.alone.is_empty() && !cluster.has_one_node() {
+        let reason = format!("no other node can fence {}", list(&nodes.alone));
         return Outcome::new(Status::Failed, reason).help(SEE_FENCING);
     }
     if let Some(outcome) = without_devices(cluster) {
         return outcome;
     }
-    if cluster.knows_constraints() {
-        Outcome::PASSED
-    } else {
-        excerpt()
+    if !cluster.knows_constraints() {
+        return excerpt();
     }
+    if let Some(device) = device_with_unknown_score(cluster) {
+        let reason = format!(
+            "a location constraint of {} has no valid score",
+            quote_value(device)
+        );
+        return Outcome::new(Status::NotChecked, reason)
+            .help("write a number, `INFINITY` or `-INFINITY`");
+    }
+    if nodes.is_partial {
+        return too_large();
+    }
+    Outcome::PASSED
+}
+
+/// Returns a fence device with a constraint that can be a ban or a preference, such as one with `score="inf"`.
+fn device_with_unknown_score<'c>(cluster: &Cluster<'c>) -> Option<&'c str> {
+    for location in cluster.cib.locations() {
+        let has_score = location
+            .score
+            .as_ref()
+            .is_some_and(|score| Score::read(score.as_str()).is_ok());
+        if !has_score
+            && location.rules.is_empty()
+            && let Some(resource) = &location.rsc
+            && cluster.fence_device(resource.as_str()).is_some()
+        {
+            return Some(resource.as_str());
+        }
+    }
+    None
 }
 
 fn connections(cluster: &Cluster<'_>) -> Outcome {
@@ -169,10 +197,9 @@ fn connections(cluster: &Cluster<'_>) -> Outcome {
             unknown_agents.insert(device.agent().to_owned());
         }
         for setting in &cluster.parameters_given_to(&device.resource) {
-            if setting.is_hidden()
-                && !facts::is_secret(setting.name)
-                && !setting.name.starts_with("pcmk_")
-            {
+            // crmsh masks every name that starts like this, also `password_script`.
+            let is_secret = facts::is_secret(setting.name) || setting.name.starts_with("passw");
+            if setting.is_hidden() && !is_secret && !setting.name.starts_with("pcmk_") {
                 unknown_values.insert(setting.name.to_owned());
             }
         }
@@ -204,7 +231,13 @@ fn quorum(cluster: &Cluster<'_>, companions: &Companions<'_>) -> Outcome {
         .help(QUERY);
     }
     if companions.corosync.is_empty() {
-        return Outcome::with_help_only(Status::NotChecked, "also pass corosync.conf");
+        let is_pair = fencing_members(cluster).is_some_and(|members| members.len() == 2);
+        let reason = if is_pair && !cluster.is_before_corosync_2() {
+            "only `no-quorum-policy` was checked, and two nodes need `two_node` or a quorum device"
+        } else {
+            "only `no-quorum-policy` was checked"
+        };
+        return Outcome::new(Status::NotChecked, reason).help("also pass corosync.conf");
     }
     if companions.corosync.iter().all(|conf| conf.is_excerpt()) {
         return Outcome::new(
@@ -242,13 +275,12 @@ fn may_connect(device: &FenceDevice<'_>) -> bool {
     })
 }
 
-fn names(nodes: &[NodeFencing<'_, '_>]) -> String {
-    list(
-        &nodes
-            .iter()
-            .map(|fencing| fencing.node.name.to_string())
-            .collect(),
+fn too_large() -> Outcome {
+    Outcome::new(
+        Status::NotChecked,
+        "there are too many devices for each node",
     )
+    .help(SEE_FENCING)
 }
 
 /// Returns the areas with a selected rule in which the cluster has something to check. Fencing and quorum have the core

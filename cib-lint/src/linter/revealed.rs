@@ -13,10 +13,10 @@ use super::trial::{Original, disjoint};
 
 impl Original<'_, '_> {
     /// Corrects the broken devices in a copy, and adds what the rules that need working devices find there. `found` has the
-    /// findings of each enabled rule.
-    pub(super) fn reveal(self, found: &mut [Diagnostics]) {
+    /// findings of each enabled rule, and `ignored` those of the other core rules.
+    pub(super) fn reveal(self, found: &mut [Diagnostics], ignored: &[Diagnostic]) {
         let mut edits = Vec::new();
-        for broken in found.iter().flatten() {
+        for broken in found.iter().flatten().chain(ignored) {
             let effect = broken.record.meaning.effect;
             if matches!(
                 effect,

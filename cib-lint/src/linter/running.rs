@@ -1,21 +1,25 @@
 //! Runs the rules and the own checks on a parsed CIB.
 
 use super::causes::link_causes;
+use super::core_checks::NodeSummary;
 use super::diagnostic::Diagnostic;
 use super::preview::{Previews, add_proposals};
 use super::read_errors::malformed_libvirt_xml_finding;
 use super::related::RelatedFiles;
 use super::survey::CibInfo;
 use super::{Config, Diagnostics, Linter, checks, core_checks, threads, trial};
-use crate::report::not_checked::{Cause, NotChecked, Topic};
+use crate::report::not_checked::{Cause, NotChecked, Topic, unjudged};
 use crate::report::record::State;
 use cib_model::analysis::Upgrade;
 use cib_model::cib::Operation;
+use cib_model::cluster::ResolvedPrimitive;
 use cib_model::resolved::Model;
 use cib_model::schema::ValidationReport;
 use cib_model::text::Language;
 use cib_model::{Cluster, Parsed, Span};
-use cib_rules::internal::{Meaning, Skip, meaning, take_skips, traits};
+use cib_rules::internal::{
+    Meaning, Skip, ids, may_concern_core_check, meaning, take_skips, traits,
+};
 use cib_rules::{Context, Rule, reading};
 use foldhash::HashSet;
 
@@ -76,21 +80,37 @@ impl Linter {
         if survey.wanted.causes {
             link_causes(original, &mut found);
         }
-        original.reveal(&mut found);
+
+        let mut ignored = [Vec::new()];
+        if survey.wanted.core_checks || rules.iter().any(|rule| traits(rule).needs_working_devices)
+        {
+            ignored = [self.run_ignored_core_rules(context.fork(), &mut skips)];
+            self.excuse_shipped_agents(&cluster, &mut ignored, survey);
+        }
+        original.reveal(&mut found, &ignored[0]);
         if self.previews != Previews::None && !survey.omits_commands {
             add_proposals(&mut found, survey.document);
         }
+
         if survey.wanted.core_checks {
-            let mut ignored = [self.run_ignored_core_rules(context.fork(), &mut skips)];
-            self.excuse_shipped_agents(&cluster, &mut ignored, survey);
             found.extend(ignored);
+            let nodes = NodeSummary::new(&cluster, &related.companions, &mut found);
+            if self.is_enabled(ids::NODE_WITHOUT_FENCING) {
+                survey.unjudged.extend(unjudged::fencing(
+                    parsed.source.name(),
+                    &cluster,
+                    &nodes.unknown,
+                ));
+            }
             survey.core = Some(core_checks::outcomes(
                 &cluster,
                 &related.companions,
+                &nodes,
                 &skips,
                 self,
             ));
         }
+
         findings.extend(self.run_checks(rules, &cluster, related, is_written, survey));
         found.push(findings);
         found
@@ -102,8 +122,7 @@ impl Linter {
         let selected = core_checks::selected(self);
         let mut all = Vec::new();
         for rule in cib_rules::ALL {
-            if enabled.contains(rule.id) || selected.is_empty() || traits(rule).core_check.is_none()
-            {
+            if enabled.contains(rule.id) || selected.is_empty() || !may_concern_core_check(rule) {
                 continue;
             }
             let (found, own_skips) = run(rule, &mut context);
@@ -125,32 +144,27 @@ impl Linter {
         found: &mut [Diagnostics],
         survey: &mut CibInfo,
     ) {
-        for shipped in &self.config.shipped_agents {
-            for primitive in cluster.primitives() {
-                let agent = primitive.agent_name();
-                if agent.rsplit([':', '/']).next() != Some(shipped)
-                    || self.config.agents.iter().any(|known| known.name == agent)
-                {
-                    continue;
-                }
-                let operations = cluster.operations(primitive);
-                let mut subjects: Vec<_> = operations.into_iter().map(Operation::id).collect();
-                subjects.push(primitive.id());
-                for findings in &mut *found {
-                    findings.retain(|Diagnostic { finding, record }| {
-                        !traits(record.rule).uses_agent_metadata
-                            || !subjects.contains(&&*finding.subject.id)
-                    });
-                }
-                let entry = NotChecked::new(
-                    Cause::Agent,
-                    cluster.parsed().source.name(),
-                    format!("the parameters of the repository's own agent `{shipped}`"),
-                )
-                .about(Topic::ShippedAgent);
-                if primitive.known_agent().is_some() && !survey.unjudged.contains(&entry) {
-                    survey.unjudged.push(entry);
-                }
+        for primitive in cluster.primitives() {
+            let Some(shipped) = self.config.shipped_agent(primitive) else {
+                continue;
+            };
+            let operations = cluster.operations(primitive);
+            let mut subjects: Vec<_> = operations.into_iter().map(Operation::id).collect();
+            subjects.push(primitive.id());
+            for findings in &mut *found {
+                findings.retain(|Diagnostic { finding, record }| {
+                    !traits(record.rule).uses_agent_metadata
+                        || !subjects.contains(&&*finding.subject.id)
+                });
+            }
+            let entry = NotChecked::new(
+                Cause::Agent,
+                cluster.parsed().source.name(),
+                format!("the parameters of the repository's own agent `{shipped}`"),
+            )
+            .about(Topic::ShippedAgent);
+            if primitive.known_agent().is_some() && !survey.unjudged.contains(&entry) {
+                survey.unjudged.push(entry);
             }
         }
     }
@@ -231,13 +245,24 @@ impl Linter {
     }
 }
 
+impl Config {
+    /// Returns the name of a primitive's agent if the repository brings it along, but not its metadata.
+    pub(super) fn shipped_agent(&self, primitive: &ResolvedPrimitive<'_>) -> Option<&String> {
+        self.shipped_agents.iter().find(|shipped| {
+            let agent = primitive.agent_name();
+            agent.rsplit([':', '/']).next() == Some(shipped)
+                && self.agents.iter().all(|known| known.name != agent)
+        })
+    }
+}
+
 /// Runs one rule. Returns its findings, and the reasons why it gave up.
 fn run(rule: &'static Rule, context: &mut Context<'_>) -> (Diagnostics, Skips) {
     (rule.check)(context);
     let mut found = Vec::new();
     for finding in context.take_findings() {
         let mut diagnostic = Diagnostic::new(rule, finding);
-        diagnostic.record.meaning = meaning(context.cluster, rule, &diagnostic.finding);
+        diagnostic.record.meaning = meaning(context, rule, &diagnostic.finding);
         found.push(diagnostic);
     }
     let skips = take_skips(context).into_iter().map(|skip| (rule, skip));

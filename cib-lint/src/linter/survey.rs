@@ -140,8 +140,6 @@ impl CibInfo {
         }
         if linter.is_enabled(ids::NODE_WITHOUT_FENCING) {
             self.unjudged.extend(unjudged::nodes(file, cluster));
-            self.unjudged
-                .extend(unjudged::fencing(file, cluster, companions));
         }
         self.unjudged.extend(unjudged::assumed(file, cluster));
         self.unjudged.extend(unjudged::script(file, cluster));

@@ -13,17 +13,44 @@ use super::configured::{usable_device, watchdog};
 use super::levels::{self, Attempt, Finding, Level};
 use super::machine::Machine;
 use super::obstacle::{Obstacle, ObstacleKind};
-use super::report::{Outcome, ProbeReport, ProbedNode};
+use super::report::{ProbeReport, ProbedNode};
+use crate::linter::verdict::NodeVerdict;
 use crate::system::cibsecret::{self, SecretError};
 use crate::system::identity;
 
+/// A function that runs checks, and returns their results in the same order.
+pub(crate) type RunChecks = fn(&[Check]) -> Vec<Result<Machine, Obstacle>>;
+
+/// Probes the fencing of each node from this one, and updates their verdicts. `cluster` must be the one that runs here.
+pub(crate) fn probe(
+    cluster: &Cluster<'_>,
+    verdicts: &mut [NodeVerdict],
+    run: RunChecks,
+) -> Result<ProbeReport, String> {
+    if identity::has_other_cib() {
+        return Err("--probe needs the running cluster of this machine; unset CIB_file, CIB_shadow, CIB_server and CIB_port".into());
+    }
+    let name = identity::node_name()
+        .ok_or("--probe needs the name of this node, but `crm_node --name` fails")?;
+    let Some(probe) = Probe::new(cluster, &name) else {
+        let name = quote_value(&name);
+        return Err(format!(
+            "--probe must run on a cluster node, and {name} is not one"
+        ));
+    };
+
+    let mut report = probe.report(&run(&probe.checks));
+    super::verdicts::reconcile(&mut report, verdicts);
+    Ok(report)
+}
+
 /// The checks for a running cluster, before they have run.
-pub(crate) struct Probe<'v, 'c> {
+struct Probe<'v, 'c> {
     cluster: &'v Cluster<'c>,
     this_node: &'v ClusterNode<'c>,
     own_uuid: Option<String>,
     claims: Arc<Claims>,
-    pub(crate) checks: Vec<Check>,
+    checks: Vec<Check>,
     targets: Vec<Target<'v, 'c>>,
 }
 
@@ -42,7 +69,7 @@ enum Plan {
 
 impl<'v, 'c> Probe<'v, 'c> {
     /// Selects the checks for this node. Returns `None` unless it is a cluster node, since no other runs fence devices.
-    pub(crate) fn new(cluster: &'v Cluster<'c>, this_node: &str) -> Option<Self> {
+    fn new(cluster: &'v Cluster<'c>, this_node: &str) -> Option<Self> {
         let this_node = cluster
             .node(this_node)
             .filter(|it| it.kind == NodeKind::Member)?;
@@ -123,13 +150,7 @@ impl<'v, 'c> Probe<'v, 'c> {
     }
 
     /// Builds the report from the results of the checks, which are in the same order.
-    ///
-    /// A finding disputes the fencing of the `disputed` nodes. An answer does not refute that: a wrong machine is on too.
-    pub(crate) fn report(
-        &self,
-        results: &[Result<Machine, Obstacle>],
-        disputed: &[&str],
-    ) -> ProbeReport {
+    fn report(&self, results: &[Result<Machine, Obstacle>]) -> ProbeReport {
         let mut report = ProbeReport {
             from: self.this_node.name.to_string(),
             nodes: Vec::new(),
@@ -139,7 +160,7 @@ impl<'v, 'c> Probe<'v, 'c> {
             let levels = self.levels(target, results);
             let name = target.node.name.to_string();
             let is_online = self.is_online(target.node);
-            let (mut result, devices) = if name == report.from {
+            let (result, devices) = if name == report.from {
                 match levels::combine_own(&levels, is_online) {
                     Ok(combined) => combined,
                     Err(reason) => {
@@ -151,13 +172,6 @@ impl<'v, 'c> Probe<'v, 'c> {
             } else {
                 levels::combine(&levels, is_online)
             };
-            if result == Outcome::Passed && name != report.from && disputed.contains(&&*name) {
-                result = Outcome::NotChecked;
-                report.notes.push(format!(
-                    "the devices for {} answer, but its fencing may not work: see the lines with `!` in the report of `cib-lint fencing`",
-                    quote_value(&name)
-                ));
-            }
             report.nodes.push(ProbedNode {
                 name,
                 result,

@@ -13,7 +13,7 @@ const MAX_NAMED_NODES: usize = 4;
 const MIN_COLUMN: usize = 8;
 
 /// The result of a probe, with secrets masked. It is `probe` in the JSON of `fencing` and `status`.
-#[derive(Debug, Clone, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub(crate) struct ProbeReport {
     /// The node that ran the probe.
     pub(crate) from: String,
@@ -23,7 +23,7 @@ pub(crate) struct ProbeReport {
     pub(crate) notes: Vec<String>,
 }
 
-#[derive(Debug, Clone, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub(crate) struct ProbedNode {
     pub(crate) name: String,
     pub(crate) result: Outcome,
@@ -31,7 +31,7 @@ pub(crate) struct ProbedNode {
     pub(crate) devices: Vec<ProbedDevice>,
 }
 
-#[derive(Debug, Clone, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub(crate) struct ProbedDevice {
     pub(crate) name: String,
     /// The index of the level, if the node has a topology.
@@ -125,24 +125,35 @@ impl ProbeReport {
     fn summary(&self) -> (String, Style) {
         let passed = self.nodes_with(Outcome::Passed).len();
         let total = count(self.nodes.len(), "node");
-        let mut parts = vec![format!("The probe passed for {passed} of {total}")];
-        let mut style = Style::Good;
-        for result in [Outcome::Elsewhere, Outcome::NotChecked, Outcome::Failed] {
+        let failed = self.nodes_with(Outcome::Failed);
+
+        let mut parts = Vec::new();
+        if !failed.is_empty() {
+            parts.push(format!(
+                "FAILED for {}",
+                short_list(&failed, MAX_NAMED_NODES)
+            ));
+        } else if self.has_failure() {
+            parts.push(format!(
+                "FAILED for {}",
+                count(self.failed_devices(), "device")
+            ));
+        }
+        parts.push(format!("passed for {passed} of {total}"));
+
+        let mut worst = self.has_failure().then_some(Style::Bad);
+        for result in [Outcome::NotChecked, Outcome::Elsewhere] {
             let names = self.nodes_with(result);
             if !names.is_empty() {
-                let label;
-                (label, style) = result.label();
-                parts.insert(
-                    1,
-                    format!("{label}: {}", short_list(&names, MAX_NAMED_NODES)),
-                );
+                let (label, style) = result.label();
+                parts.push(format!("{label}: {}", short_list(&names, MAX_NAMED_NODES)));
+                worst.get_or_insert(style);
             }
         }
-        if style != Style::Bad && self.has_failure() {
-            parts.push(format!("{} FAILED", count(self.failed_devices(), "device")));
-            style = Style::Bad;
-        }
-        (parts.join("; "), style)
+        (
+            format!("The probe {}", parts.join("; ")),
+            worst.unwrap_or(Style::Good),
+        )
     }
 
     /// Writes the report for a terminal, below another report.

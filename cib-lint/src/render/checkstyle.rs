@@ -17,10 +17,10 @@ pub fn checkstyle(report: &Report, out: &mut dyn Write) -> io::Result<()> {
 
 /// Writes the open findings like [`checkstyle`], and an item for each part that was not checked.
 pub fn checkstyle_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
-    write(&review.report, &review.unreported(), out)
+    write(&review.report, &review.skipped(), out)
 }
 
-fn write(report: &Report, not_checked: &[&NotChecked], out: &mut dyn Write) -> io::Result<()> {
+fn write(report: &Report, not_checked: &[NotChecked], out: &mut dyn Write) -> io::Result<()> {
     let mut writer = xml::writer();
     writer.start_element("checkstyle");
     writer.write_attribute("version", "4.3");

@@ -30,7 +30,7 @@ fn write(report: &Report, origins: &[Origin], out: &mut dyn Write) -> io::Result
 /// that was not checked.
 pub fn github_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     write(&review.report, &review.origins, out)?;
-    for entry in review.unreported() {
+    for entry in review.skipped() {
         let level = if entry.cause.is_unread() {
             "error"
         } else {

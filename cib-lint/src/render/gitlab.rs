@@ -46,7 +46,7 @@ pub fn gitlab_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     write(
         &review.report,
         &review.origins,
-        &review.unreported(),
+        &review.skipped(),
         None,
         out,
     )
@@ -62,7 +62,7 @@ pub(crate) fn gitlab_review_in(
     write(
         &review.report,
         &review.origins,
-        &review.unreported(),
+        &review.skipped(),
         root,
         out,
     )
@@ -77,7 +77,7 @@ fn repository_path<'a>(name: &'a str, root: Option<&Path>) -> &'a str {
 fn write(
     report: &Report,
     origins: &[Origin],
-    not_checked: &[&NotChecked],
+    not_checked: &[NotChecked],
     root: Option<&Path>,
     out: &mut dyn Write,
 ) -> io::Result<()> {

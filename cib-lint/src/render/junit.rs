@@ -22,10 +22,10 @@ pub fn junit(report: &Report, out: &mut dyn Write) -> io::Result<()> {
 /// Writes the open findings like [`junit`], and a suite for what was not checked: a test with an error for input that
 /// could not be read, and a skipped test for anything else.
 pub fn junit_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
-    write(&review.report, &review.unreported(), out)
+    write(&review.report, &review.skipped(), out)
 }
 
-fn write(report: &Report, not_checked: &[&NotChecked], out: &mut dyn Write) -> io::Result<()> {
+fn write(report: &Report, not_checked: &[NotChecked], out: &mut dyn Write) -> io::Result<()> {
     let mut writer = xml::writer();
     writer.start_element("testsuites");
     writer.write_attribute("name", "cib-lint");
@@ -38,7 +38,7 @@ fn write(report: &Report, not_checked: &[&NotChecked], out: &mut dyn Write) -> i
     out.write_all(writer.end_document().as_bytes())
 }
 
-fn not_checked_suite(writer: &mut XmlWriter, entries: &[&NotChecked]) {
+fn not_checked_suite(writer: &mut XmlWriter, entries: &[NotChecked]) {
     let errors = entries.iter().filter(|it| it.cause.is_unread()).count();
     writer.start_element("testsuite");
     writer.write_attribute("name", NOT_CHECKED);

@@ -2,13 +2,19 @@
 
 use cib_model::secrets::Secrets;
 use cib_rules::internal::CoreCheck;
+pub(crate) use cib_rules::internal::Words;
 
 /// The result of a core check, in the order of the reports.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Status {
+#[non_exhaustive]
+pub enum Status {
+    /// Something does not work, or endangers data.
     Failed,
+    /// The files show that it works.
     Passed,
+    /// There is nothing to check, such as connections in a cluster that has only SBD.
     NotApplicable,
+    /// The files have too little information, or a finding is a suspicion that they cannot settle.
     NotChecked,
     /// The user has selected other rules. This is shown as "not checked", but does not fail `--strict`.
     NotSelected,
@@ -37,12 +43,14 @@ impl Status {
 
 /// The result of one core check for one cluster.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Outcome {
-    pub(crate) status: Status,
-    /// A clause that explains the status. For a pass, the condition on which it holds.
-    pub(crate) reason: Option<String>,
+#[non_exhaustive]
+pub struct Outcome {
+    /// Whether the check has passed.
+    pub status: Status,
+    /// A clause that explains the status. For a pass, the condition on which it holds, and the warnings.
+    pub reason: Option<String>,
     /// The one thing to do about it.
-    pub(crate) help: Option<String>,
+    pub help: Option<String>,
 }
 
 impl Outcome {
@@ -69,6 +77,17 @@ impl Outcome {
             ..Self::PASSED
         }
         .help(help)
+    }
+
+    /// Returns the reason and the help as one text.
+    pub(crate) fn details(&self) -> String {
+        let parts: Vec<_> = self
+            .reason
+            .iter()
+            .chain(&self.help)
+            .map(String::as_str)
+            .collect();
+        parts.join("; ")
     }
 
     pub(crate) fn unread() -> Self {
@@ -100,34 +119,5 @@ impl Outcomes {
             secrets.hide_in_message(reason);
         }
         self
-    }
-}
-
-/// The words for a core check.
-pub(crate) struct Words {
-    /// The name in JSON.
-    pub(crate) id: &'static str,
-    pub(crate) title: &'static str,
-    /// What is true if the check has passed.
-    pub(crate) claim: &'static str,
-}
-
-impl Words {
-    pub(crate) fn of(check: CoreCheck) -> Self {
-        let (id, title, claim) = match check {
-            CoreCheck::Fencing => ("fencing", "fencing of every node", "every node has fencing"),
-            CoreCheck::SelfFencing => ("self-fencing", "self-fencing", "no device fences itself"),
-            CoreCheck::Connections => (
-                "connections",
-                "connections and URIs",
-                "addresses and URIs are valid",
-            ),
-            CoreCheck::Quorum => (
-                "quorum",
-                "votes and quorum",
-                "votes and quorum fit the cluster",
-            ),
-        };
-        Self { id, title, claim }
     }
 }

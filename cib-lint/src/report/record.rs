@@ -7,8 +7,8 @@ use std::hash::BuildHasher as _;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use cib_model::Span;
-use cib_rules::internal::{FencingEffect, Meaning, ids};
-use cib_rules::{Rule, Severity};
+use cib_rules::internal::{CoreCheck, FencingEffect, Impact, Meaning, ids};
+use cib_rules::{Category, Rule, Severity};
 use foldhash::fast::FixedState;
 
 use super::ReportedFinding;
@@ -38,6 +38,8 @@ pub(crate) struct Record {
     /// The severity that the rule gave, whatever the settings make of it.
     pub(crate) severity: Severity,
     pub(crate) meaning: Meaning,
+    /// Whether all nodes were judged with this finding, and none is broken.
+    pub(crate) breaks_no_node: bool,
     pub(crate) state: State,
     /// The finding whose correction also removes this one. There are no cycles.
     pub(crate) cause: Option<FindingId>,
@@ -58,6 +60,7 @@ impl Record {
             rule,
             severity,
             meaning: Meaning::NOT_CORE,
+            breaks_no_node: false,
             state: State::Open,
             cause: None,
             plural: None,
@@ -70,6 +73,23 @@ impl Record {
     /// Ties the record to its public finding, which must not move afterwards.
     pub(crate) fn attach_to(&mut self, finding: &ReportedFinding) {
         self.key = Key::of(finding);
+    }
+
+    /// Returns what the finding does to a core check. `None` if it does not concern that check.
+    pub(crate) fn impact_on(&self, check: CoreCheck) -> Option<Impact> {
+        let Meaning { effect, impact, .. } = self.meaning;
+        if !self.meaning.concerns(check) {
+            return None;
+        }
+
+        // The verdicts on the nodes know whether a second device makes up for a broken one.
+        let is_in_verdicts =
+            check == CoreCheck::Fencing && effect.disputes_fencing() && self.breaks_no_node;
+        let endangers_data = impact == Impact::Fails && self.rule.category == Category::Safety;
+        if is_in_verdicts && !endangers_data {
+            return Some(Impact::Warns);
+        }
+        Some(impact)
     }
 
     pub(crate) fn breaks_fencing(&self) -> bool {

@@ -4,7 +4,7 @@ mod groups;
 
 use cib_model::cluster::{ActiveInstance, ClusterResource, RecordedFailure};
 use cib_model::drill::{Drill, PlanAction};
-use cib_model::input::{Companions, HostFiles};
+use cib_model::input::Companions;
 use cib_model::secrets::Secrets;
 use cib_model::text::{quote_value, suggest};
 use cib_model::value::{self, DateTime};
@@ -23,9 +23,9 @@ use super::{
 };
 use crate::compare::Action;
 use crate::drill::{PlacedInstance, Role};
-use crate::fencing::FencingReport;
 use crate::linter::Config;
 use crate::linter::project::Project;
+use crate::linter::verdict::{FencingFindings, NodeVerdict};
 use crate::text::sanitize::plain;
 
 /// The maximum number of problems whose remedy is simulated.
@@ -46,10 +46,9 @@ pub fn of_files(
 impl StatusReport {
     /// Diagnoses the state that the status section of a CIB records.
     pub fn new(cluster: &Cluster<'_>, options: &StatusOptions) -> Result<Self, StatusError> {
-        Self::with_companions(
+        Self::with_verdicts(
             cluster,
-            &Companions::default(),
-            HostFiles::NONE,
+            || FencingFindings::of_cluster(cluster, &Companions::default()).verdicts,
             &Config::for_release(Some(cluster.version)),
             options,
         )
@@ -57,19 +56,18 @@ impl StatusReport {
 
     /// Like [`new`](Self::new), and also judges the fencing by the related files.
     pub fn of_project(project: &Project<'_>, options: &StatusOptions) -> Result<Self, StatusError> {
-        Self::with_companions(
+        Self::with_verdicts(
             project.cluster,
-            project.companions,
-            project.hosts,
+            || FencingFindings::of_project(project).verdicts,
             project.config,
             options,
         )
     }
 
-    fn with_companions(
+    /// Builds the report. `verdicts` is called only for a CIB that has a status.
+    pub(super) fn with_verdicts(
         cluster: &Cluster<'_>,
-        companions: &Companions<'_>,
-        hosts: &HostFiles<'_>,
+        verdicts: impl FnOnce() -> Vec<NodeVerdict>,
         config: &Config,
         options: &StatusOptions,
     ) -> Result<Self, StatusError> {
@@ -104,8 +102,7 @@ impl StatusReport {
             config,
             secrets: cluster.secrets(),
         };
-        let fencing = FencingReport::with_hosts(cluster, companions, hosts);
-        let risks = Risks::find(&investigator, fencing.as_ref());
+        let risks = Risks::find(&investigator, &verdicts());
         let problems = groups.iter().enumerate();
         Ok(Self {
             summary: builder.message(&match selected {

@@ -4,8 +4,24 @@ use crate::probe::report::{Outcome, ProbeReport};
 
 #[cfg(feature = "cli")]
 impl super::StatusReport {
+    /// Like [`of_project`](Self::of_project), and also probes the fence devices from this node.
+    pub(crate) fn with_probe(
+        project: &crate::linter::project::Project<'_>,
+        options: &super::StatusOptions,
+        run: crate::probe::cluster::RunChecks,
+    ) -> Result<Self, String> {
+        let cluster = project.cluster;
+        let mut verdicts = crate::linter::verdict::FencingFindings::of_project(project).verdicts;
+        let probe = crate::probe::cluster::probe(cluster, &mut verdicts, run)?;
+
+        let report = Self::with_verdicts(cluster, || verdicts, project.config, options);
+        let mut report = report.map_err(|error| error.to_string())?;
+        report.add_probe(probe);
+        Ok(report)
+    }
+
     /// Makes each failure of the probe a risk. A node that could not be checked prevents an all-clear.
-    pub(crate) fn add_probe(&mut self, probe: ProbeReport) {
+    fn add_probe(&mut self, probe: ProbeReport) {
         self.risks.splice(..0, probe.failures());
         let unchecked = probe.nodes_with(Outcome::NotChecked);
         if !unchecked.is_empty() {

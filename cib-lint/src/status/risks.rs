@@ -5,6 +5,7 @@ use cib_model::cluster::NodeKind;
 use cib_model::internal::{Shortfall, broken_replication, doubtful_drbd_score, ignored_failures};
 use cib_model::text::quote_value;
 use cib_model::value::Role;
+use foldhash::HashSet;
 
 use super::availability::Availability;
 use super::causes::Investigator;
@@ -14,7 +15,7 @@ use super::forecast::Forecast;
 use super::remedy::is_manual;
 use super::snapshot::Snapshot;
 use super::wording::{self, names, names_are};
-use crate::fencing::{Coverage, FencingReport};
+use crate::linter::verdict::{Fenceability, NodeVerdict, list_rules};
 
 /// The risks as sentences, and as numbers for monitoring.
 #[derive(Debug, Clone, Default)]
@@ -36,16 +37,13 @@ pub(super) struct Risks {
 }
 
 impl Risks {
-    pub(super) fn find(
-        investigator: &Investigator<'_, '_>,
-        fencing: Option<&FencingReport>,
-    ) -> Self {
+    pub(super) fn find(investigator: &Investigator<'_, '_>, verdicts: &[NodeVerdict]) -> Self {
         let (snapshot, forecast) = (investigator.snapshot, investigator.forecast);
         let mut risks = Self::default();
         let available = Availability::new(investigator);
         risks.unavailable_nodes = available.unavailable;
         risks.messages.extend(available.message());
-        let blocking = risks.add_fencing(snapshot, forecast);
+        let blocking = risks.add_fencing(snapshot, forecast, verdicts);
         risks.add_leftover_moves(snapshot);
         if available.members.len() < 2 || snapshot.cluster.lacks_fencing() {
             let services = snapshot.services.iter().enumerate();
@@ -72,7 +70,7 @@ impl Risks {
         }
         risks.add_doubtful_replicas(snapshot);
         risks.add_shortfalls(investigator);
-        risks.add_disputed_fencing(snapshot, fencing);
+        risks.add_open_fencing(verdicts);
         risks
     }
 
@@ -134,20 +132,15 @@ impl Risks {
         }
     }
 
-    /// Describes the nodes whose fence devices look usable, but have a finding that says otherwise.
-    fn add_disputed_fencing(&mut self, snapshot: &Snapshot<'_>, fencing: Option<&FencingReport>) {
-        let cluster = snapshot.cluster;
-        let Some(report) = fencing else {
-            return;
+    /// Describes the nodes of which it is not known whether they can be fenced.
+    fn add_open_fencing(&mut self, verdicts: &[NodeVerdict]) {
+        let names_with = |verdict| {
+            let nodes = verdicts.iter().filter(|node| node.verdict == verdict);
+            names(nodes.map(|node| &node.node))
         };
-        let undecided = report
-            .nodes
-            .iter()
-            .filter(|node| node.coverage == Coverage::Undecided);
-        let (disputed, undecided): (Vec<_>, Vec<_>) =
-            undecided.partition(|node| node.is_disputed(cluster));
-        self.undecided = names(undecided.iter().map(|node| &node.name));
-        let nodes = names(disputed.iter().map(|node| &node.name));
+        self.undecided = names_with(Fenceability::Unknown);
+
+        let nodes = names_with(Fenceability::Disputed);
         if !nodes.is_empty() {
             self.messages.push(format!(
                 "the fencing of {nodes} may not work: `cib-lint fencing` shows why"
@@ -179,6 +172,7 @@ impl Risks {
         &mut self,
         snapshot: &Snapshot<'v>,
         forecast: &Forecast<'v>,
+        verdicts: &[NodeVerdict],
     ) -> Vec<&'v str> {
         const CONSEQUENCE: &str = "so a failure of that node can block the recovery";
         let cluster = snapshot.cluster;
@@ -225,8 +219,44 @@ impl Risks {
             let message = format!("no device can fence {}, {consequence}", names(uncovered));
             self.messages.push(message);
         }
+        if !cluster.has_one_node() {
+            self.add_broken_fencing(snapshot, verdicts, &mut blocking);
+        }
         self.unfenceable_nodes = blocking.len();
         blocking
+    }
+
+    /// Adds the nodes whose devices look usable, but that a finding or the probe shows to be broken.
+    fn add_broken_fencing<'v>(
+        &mut self,
+        snapshot: &Snapshot<'v>,
+        verdicts: &[NodeVerdict],
+        blocking: &mut Vec<&'v str>,
+    ) {
+        let described: HashSet<_> = blocking.iter().copied().collect();
+        let mut broken = Vec::new();
+        for (node, judged) in snapshot
+            .cluster
+            .nodes()
+            .unwrap_or_default()
+            .iter()
+            .zip(verdicts)
+        {
+            if judged.verdict == Fenceability::Broken && !described.contains(&*node.name) {
+                blocking.push(&node.name);
+                broken.push(judged);
+            }
+        }
+
+        // The probe describes its own failures.
+        broken.retain(|node| !node.rules.is_empty());
+        if !broken.is_empty() {
+            self.messages.push(format!(
+                "{} cannot be fenced, because of {}",
+                names(broken.iter().map(|node| &node.node)),
+                list_rules(broken.iter().flat_map(|node| &node.rules))
+            ));
+        }
     }
 
     /// Counts the constraints that manual moves have left, and describes those of services that run.

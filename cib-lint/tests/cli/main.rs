@@ -64,6 +64,7 @@ mod settings;
 mod shared_options;
 mod show;
 mod status;
+mod verdict;
 
 const CLEAN: &str = "<resources/>\n";
 const BROKEN: &str = "<resources>\n  <primitive>\n</resources>\n";

@@ -16,7 +16,7 @@ pub use attempt::{FencingStep, StepDevice, WATCHDOG};
 pub use coverage::{FencingVerdict, NodeFencing};
 pub use device::action::RequestedAction;
 pub use device::condition::TargetCondition;
-pub use device::connection::{Connection, RefusedAddress};
+pub use device::connection::{Connection, RefusedAddress, is_connection_parameter};
 pub use device::delay::{
     CappedDelay, base_delay, base_delay_is_read, base_delay_may_be_map, delay_is_read,
     delay_uses_up_timeout,

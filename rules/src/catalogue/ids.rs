@@ -2,7 +2,7 @@
 
 #![expect(missing_docs, reason = "each constant has the name of its rule")]
 
-use super::{fencing, location, primitives, quorum, status};
+use super::{fencing, location, primitives, quorum, schema, status};
 
 pub const FENCE_DELAYS_EQUAL: &str = fencing::fence_delays_equal::RULE.id;
 pub const FENCE_RACE: &str = fencing::fence_race::RULE.id;
@@ -15,4 +15,5 @@ pub const PARAMETER_UNKNOWN: &str = primitives::parameter_unknown::RULE.id;
 pub const QUORUM_DEPENDS_ON_ONE_HYPERVISOR: &str =
     quorum::quorum_depends_on_one_hypervisor::RULE.id;
 pub const RESOURCE_FAILED: &str = status::resource_failed::RULE.id;
+pub const SCHEMA_MISSING: &str = schema::schema_missing::RULE.id;
 pub const SERVICE_WITHOUT_FAILOVER: &str = location::service_without_failover::RULE.id;

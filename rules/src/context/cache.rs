@@ -16,6 +16,7 @@ use cib_model::internal::{InfrastructureNeed, infrastructure_needs, similar_fenc
 use foldhash::{HashMap, HashMapExt as _, HashSet, HashSetExt as _};
 
 use crate::context::Context;
+use crate::context::core_parts::CoreParts;
 use crate::context::host_lists::Diagnoses;
 
 /// A list that several rules read. Unlike `Arc<[T]>`, it is built from a `Vec` without copying.
@@ -43,6 +44,7 @@ pub(crate) struct QueryCache<'c> {
     single_target_devices: OnceLock<SharedList<SingleTargetDevice<'c>>>,
     connection_defects: OnceLock<SharedList<DeviceDefect<'c>>>,
     pub(super) host_lists: OnceLock<Arc<Diagnoses<'c>>>,
+    core_parts: OnceLock<CoreParts>,
     has_unfenceable_node: OnceLock<bool>,
     needs: OnceLock<SharedList<Need<'c, 'c>>>,
     infrastructure_needs: OnceLock<SharedList<InfrastructureNeed<'c, 'c>>>,
@@ -114,6 +116,13 @@ impl<'c> Context<'c> {
             defects.collect::<Vec<_>>().into()
         };
         Arc::clone(self.cache.connection_defects.get_or_init(find))
+    }
+
+    /// Returns the elements that the core checks depend on.
+    pub(crate) fn core_parts(&self) -> &CoreParts {
+        self.cache
+            .core_parts
+            .get_or_init(|| CoreParts::new(self.cluster))
     }
 
     /// Returns whether [`Cluster::unfenceable_nodes`] finds any node.

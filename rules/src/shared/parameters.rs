@@ -1,11 +1,15 @@
 //! Helpers for the rules about unknown and missing parameters.
 
+use cib_model::Cluster;
 use cib_model::cib::Attr;
 use cib_model::cluster::ResolvedPrimitive;
+use cib_model::internal::is_connection_parameter;
 use cib_model::{Version, facts};
 
 use crate::context::Context;
+use crate::finding::Finding;
 use crate::shared::sibling_agents::equivalent;
+use crate::traits::{CoreCheck, FencingEffect};
 
 /// The Pacemaker release that the oldest known agent metadata dates from. Older agents read parameters that later ones
 /// do not, and so did Pacemaker 1.1 (`priority` of a fence device) and its predecessors (`target_role` as a parameter).
@@ -59,4 +63,20 @@ pub(crate) fn misnamed_required_parameter<'c>(
         && !cx.is_shared_parameter(name)
         && !cx.is_parameter_in_rules(name);
     counts.then_some((name, needed))
+}
+
+/// Marks the finding about a fence device that lacks these required parameters.
+pub(crate) fn mark_missing(cluster: &Cluster<'_>, names: &[&str], finding: Finding) -> Finding {
+    let Some(device) = cluster.fence_device(&finding.subject.id) else {
+        return finding;
+    };
+
+    if names
+        .iter()
+        .any(|name| is_connection_parameter(device, name))
+    {
+        finding.means(CoreCheck::Connections, FencingEffect::DeviceFails)
+    } else {
+        finding.means(CoreCheck::Fencing, FencingEffect::DeviceFails)
+    }
 }

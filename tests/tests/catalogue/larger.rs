@@ -8,6 +8,7 @@
 
 use std::fmt::Write as _;
 
+use cib_lint::{Config, CoreStatus, Linter};
 use cib_model::text::apply_edits;
 use cib_model::{SourceFile, parse};
 use cib_rules::{ALL, Example};
@@ -89,4 +90,64 @@ fn many_colocated_mounts_are_named_as_skipped() {
         let mut notes = review.not_checked.iter();
         assert_eq!(notes.any(|note| note.message.contains(rule.id)), is_skipped);
     }
+}
+
+/// Returns the result of the check of fencing for a cluster with one device for each node. `@` stands for that node.
+fn fencing_with_last_device(nodes: usize, usual: &str, last: &str) -> CoreStatus {
+    let mut text =
+        "property cib-bootstrap-options: dc-version=2.1.5 cluster-infrastructure=corosync\n"
+            .to_owned();
+    for number in 1..=nodes {
+        let device = if number == nodes { last } else { usual };
+        let device = device.replace('@', &format!("n{number}"));
+        writeln!(
+            text,
+            "node {number}: n{number}\nprimitive f{number} stonith:{device}"
+        )
+        .unwrap();
+    }
+
+    let review = Linter::new(Config::default()).review(&[SourceFile::new("cib.crm", text)]);
+    review.core_checks()[0].outcome.status
+}
+
+#[test]
+fn more_nodes_hide_no_verdict() {
+    let usual = "fence_xvm params pcmk_host_list=@";
+    for nodes in [3, 33, 200] {
+        for (last, expected) in [
+            (usual, CoreStatus::Passed),
+            (
+                "fence_of_our_own params pcmk_host_list=@",
+                CoreStatus::NotChecked,
+            ),
+            (
+                "fence_xvm params pcmk_host_list=@ meta target-role=Stopped",
+                CoreStatus::Failed,
+            ),
+            (
+                "external/libvirt params hostlist=@ hypervisor_uri=\"lxc:///\"",
+                CoreStatus::Failed,
+            ),
+        ] {
+            assert_eq!(
+                fencing_with_last_device(nodes, usual, last),
+                expected,
+                "{nodes}: {last}"
+            );
+        }
+    }
+}
+
+#[test]
+fn nodes_beyond_the_limit_are_not_checked() {
+    let for_all = "fence_xvm params pcmk_host_check=none";
+    assert_eq!(
+        fencing_with_last_device(40, for_all, for_all),
+        CoreStatus::Passed
+    );
+    assert_eq!(
+        fencing_with_last_device(80, for_all, for_all),
+        CoreStatus::NotChecked
+    );
 }

@@ -1,7 +1,8 @@
 //! One cluster gives one answer: as XML, as the output of crm and pcs, and as commands.
 //!
 //! The answer is the warnings and errors about fencing and quorum, the verdict of `fencing`, and the drill. Each difference
-//! must have one of the [`reasons`]. `--nocapture` lists the differences and the counts.
+//! must have one of the [`reasons`], and a false all-clear must also be listed by name.
+//! `--nocapture` lists the differences and the counts.
 
 #![expect(clippy::print_stdout, reason = "the counts are for the manual")]
 #![expect(
@@ -19,6 +20,7 @@ use std::{env, fs};
 
 use cib_model::SourceFile;
 use cib_tests::corpus;
+use cib_tests::differences::Differences;
 use cib_tests::sample_size::{is_full, one_in};
 use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
@@ -35,18 +37,27 @@ fn compare(clusters: &[TestCluster], print: impl Fn(&TestCluster) -> Printed + S
     let results = parallel_filter_map(&clusters, |cluster| {
         let of_xml = &Answer::of_xml(cluster);
         let (mut tally, mut differences) = (Tally::default(), Vec::new());
+        let mut all_clears = Vec::new();
         for (form, text) in print(cluster).forms(cluster) {
             let comparison = Comparison::new(cluster, of_xml, form, &text);
+            all_clears.push((
+                format!("{form:?}: {}", cluster.name),
+                comparison.has_false_all_clear(),
+            ));
             tally.add(Tally::of(&comparison));
             if let Some(difference) = comparison.difference() {
                 let line = format!("{form:?}: {}: {difference}", cluster.name);
                 differences.push((reasons::explain(&comparison), line));
             }
         }
-        Some((tally, differences))
+        Some((tally, differences, all_clears))
     });
     let (mut tally, mut differences) = (Tally::default(), Vec::new());
-    for (own_tally, own_differences) in results {
+    let mut false_all_clears = Differences::default();
+    for (own_tally, own_differences, all_clears) in results {
+        for (case, is_false) in all_clears {
+            false_all_clears.add(&case, is_false.then(|| "a false all-clear".to_owned()));
+        }
         tally.add(own_tally);
         differences.extend(own_differences);
     }
@@ -58,6 +69,7 @@ fn compare(clusters: &[TestCluster], print: impl Fn(&TestCluster) -> Printed + S
         }
     }
     println!("{} clusters\n{tally}", clusters.len());
+    false_all_clears.assert_known(reasons::FALSE_ALL_CLEARS);
     let is_explained = differences.iter().all(|(reason, _)| reason.is_some());
     assert!(is_explained, "a difference has no reason: see above");
 }

@@ -10,9 +10,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cib_lint::compare::DiffReport;
 use cib_lint::drill::{DrillReport, EventKind, NotFenced, PlacedInstance};
-use cib_lint::fencing::{Coverage, FencingReport, Kind};
+use cib_lint::fencing::{FencingCheck, FencingReport};
 use cib_lint::status::{StatusOptions, StatusReport};
-use cib_lint::{Config, Linter, Project};
+use cib_lint::{Config, Fenceability, Linter, Project};
 use cib_model::drill::{Drill, Event};
 use cib_model::value::DateTime;
 use cib_model::{SourceFile, Version};
@@ -116,14 +116,16 @@ impl Comparison {
                     is_disabled,
                 );
                 if !is_disabled && subjects("no-fence-device").is_empty() {
-                    let gaps = fencing.gaps().filter(|it| it.kind != Kind::Leftover);
-                    let gaps = gaps.map(|it| it.name.clone()).collect();
-                    self.compare(
-                        name,
-                        "lint and fencing: gaps",
-                        subjects("node-without-fencing"),
-                        gaps,
-                    );
+                    // A node whose device has a fault has the finding about that device instead.
+                    let mut in_lint = subjects("node-without-fencing");
+                    for node in FencingCheck::of_project(project).unwrap().nodes {
+                        let has_finding = node.rules.iter().any(|rule| !subjects(rule).is_empty());
+                        if node.verdict == Fenceability::Broken && has_finding {
+                            in_lint.insert(node.node);
+                        }
+                    }
+                    let gaps = fencing.gaps().map(|node| node.name.clone()).collect();
+                    self.compare(name, "lint and fencing: gaps", in_lint, gaps);
                 }
                 if let Some(drill) = DrillReport::new(cluster) {
                     self.compare_fencing(name, &fencing, &drill);
@@ -183,17 +185,13 @@ impl Comparison {
         for event in failures.filter(|it| it.known) {
             let mut nodes = fencing.nodes.iter();
             let node = nodes.find(|it| Some(&it.name) == event.subject.as_ref());
-            let coverage = node
-                .map(|it| it.coverage)
-                .filter(|it| *it != Coverage::Undecided);
             let is_gap = match event.not_fenced {
                 None => false,
                 Some(NotFenced::Disabled | NotFenced::Impossible) => true,
                 Some(_) => continue,
             };
-            if let Some(coverage) = coverage {
-                self.compare(name, "fencing and drill: gap", coverage.is_gap(), is_gap);
-            }
+            let in_report = node.map(|node| node.coverage.is_gap());
+            self.compare(name, "fencing and drill: gap", in_report, Some(is_gap));
         }
     }
 }

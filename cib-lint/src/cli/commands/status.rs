@@ -6,16 +6,17 @@ use std::path::{Path, PathBuf};
 use super::report;
 use crate::cli::args::status::{StatusArgs, StatusFormat};
 use crate::cli::args::{ClusterArgs, Color};
-use crate::cli::input::{self, fencing_history, logs, series, this_node};
+use crate::cli::input::{self, fencing_history, logs, series};
 use crate::cli::output;
+use crate::cli::parallel;
 use crate::cli::settings::{self, scope::SettingsScope};
 use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR};
-use crate::cli::{parallel, probe};
 use crate::linter::Config;
 use crate::linter::config::system_time;
 use crate::render::{self, TerminalOptions};
 use crate::report::not_checked::{Cause, NotChecked};
 use crate::status::{self, StatusOptions, StatusReport, Verdict};
+use crate::system::identity;
 
 /// Runs `cib-lint status`. Anything that should run, but does not, gives exit status 1, except in the formats for
 /// monitoring.
@@ -56,7 +57,7 @@ fn diagnose(
         live,
     } = &args.cluster;
     let read_logs = |scanner: &mut _| {
-        let local = if *live && !this_node::has_other_cib() {
+        let local = if *live && !identity::has_other_cib() {
             logs::local()
         } else {
             Vec::new()
@@ -120,12 +121,13 @@ fn diagnose(
     } else {
         report::load(&args.cluster, inputs, |project, not_checked, _| {
             let options = options(project.config);
-            let mut report = parallel::with_progress("simulating", || {
-                StatusReport::of_project(project, &options)
-            })?;
-            if args.probe {
-                report.add_probe(probe::run(project)?);
-            }
+            let mut report = if args.probe {
+                StatusReport::with_probe(project, &options, parallel::probe)?
+            } else {
+                parallel::with_progress("simulating", || {
+                    StatusReport::of_project(project, &options)
+                })?
+            };
             report.quote_logs(project.cluster, options.now, read_logs);
             output::print_messages(&report.not_checked);
             report.not_checked.extend(not_checked);

@@ -5,9 +5,10 @@ use std::time::Duration;
 
 use cib_model::cluster::FencingHistory;
 
-use super::{Input, this_node};
+use super::Input;
 use crate::cli::CommandResult;
 use crate::input;
+use crate::system::identity;
 use crate::system::process;
 use crate::text::sanitize::plain;
 
@@ -26,7 +27,7 @@ pub(in crate::cli) fn from_file(path: &Path) -> CommandResult<FencingHistory> {
 
 /// Queries the fencer of this machine, unless cibadmin reads another CIB. The error is the reason for a failure.
 pub(in crate::cli) fn from_cluster() -> Option<Result<FencingHistory, String>> {
-    (!this_node::has_other_cib()).then(|| {
+    (!identity::has_other_cib()).then(|| {
         let answer = process::run("stonith_admin", ARGUMENTS, TIMEOUT);
         let answer = answer.map_err(|error| format!("cannot be run: {error}"))?;
         let answer = answer.ok_or("did not answer in time")?;

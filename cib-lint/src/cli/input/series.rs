@@ -3,9 +3,10 @@
 use std::path::PathBuf;
 
 use super::archive::Archive;
-use super::{Input, Inputs, this_node};
+use super::{Input, Inputs};
 use crate::input::Note;
 use crate::status::history::series::SavedCib;
+use crate::system::identity;
 
 /// Returns the name and content of each scheduler input and CIB, and the notes on what could not be read.
 pub(in crate::cli) fn read(
@@ -14,7 +15,7 @@ pub(in crate::cli) fn read(
     limit_gib: u64,
 ) -> (Vec<SavedCib>, Inputs) {
     let (mut files, mut inputs) = (Vec::new(), Inputs::default());
-    let local = (is_live && !this_node::has_other_cib())
+    let local = (is_live && !identity::has_other_cib())
         .then(|| PathBuf::from("/var/lib/pacemaker/pengine"));
     match is_live.then(|| Input::Live.bytes()) {
         Some(Ok(bytes)) => files.push(SavedCib {

@@ -3,7 +3,7 @@
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
-use std::{env, fs, io};
+use std::{fs, io};
 
 use cib_model::corosync::CorosyncConf;
 use cib_model::host::{SbdConfig, is_same_host};
@@ -14,8 +14,6 @@ use crate::input::{self, Note, host};
 use crate::system::{identity, process};
 use crate::text::sanitize::plain;
 
-/// With one of these variables, cibadmin does not query the cluster of this machine.
-const OTHER_CIB: [&str; 4] = ["CIB_file", "CIB_shadow", "CIB_server", "CIB_port"];
 const UNIT_FOLDERS: [&str; 2] = ["etc/systemd/system", "usr/lib/systemd/system"];
 const CLUSTER_UNITS: [&str; 4] = [
     "corosync.service",
@@ -33,14 +31,9 @@ pub(super) struct NodeFiles {
     pub(super) notes: Vec<Note>,
 }
 
-/// Returns whether the environment makes cibadmin read another CIB than that of this machine's cluster.
-pub(in crate::cli) fn has_other_cib() -> bool {
-    OTHER_CIB.iter().any(|it| env::var_os(it).is_some())
-}
-
 /// Returns the name of this machine in its cluster.
 pub(in crate::cli) fn name() -> Option<String> {
-    if has_other_cib() {
+    if identity::has_other_cib() {
         return None;
     }
     identity::node_name()
@@ -54,7 +47,7 @@ pub(in crate::cli) fn may_read(path: &Path) -> bool {
 
 /// Reads the files that concern the cluster with this CIB. Nothing is read unless this machine is one of its nodes.
 pub(super) fn read(cib: &SourceFile) -> NodeFiles {
-    if has_other_cib() {
+    if identity::has_other_cib() {
         return NodeFiles::default();
     }
     read_below(Path::new("/"), cib, &|program, arguments| {

@@ -171,6 +171,7 @@ impl<'s, 'v, 'c> EventSimulator<'s, 'v, 'c> {
         played.not_fenced = outcome
             .to_fence
             .and_then(|it| not_fenced(self.cluster, self.drill, it));
+        played.to_fence = outcome.to_fence.map(|node| self.redactor.name(node));
         played.fenced_by = self.redactor.names(&outcome.fenced_by);
         if let Event::NodeFails(node) = event
             && acts_without(self.drill, &[node]) == Some(false)
@@ -291,6 +292,8 @@ pub(in crate::drill) fn new_event(event: &Event<'_>, redactor: &Redactor<'_>) ->
         stranded: Vec::new(),
         rescued: Vec::new(),
         fenced_by: Vec::new(),
+        to_fence: None,
+        fencing: Vec::new(),
         reaction: Reaction::Recovery,
         is_unnoticed: false,
         is_left_alone: false,

@@ -95,6 +95,7 @@ fn effect_line(rows: &[&EventRow<'_>], kind: Kind) -> Line {
     };
     let noun = match kind {
         Kind::Fences | Kind::DeviceStops => "device",
+        Kind::FencingCause => "finding",
         Kind::GroupStays => "group",
         Kind::HealthyFenced => "node",
         _ => "resource",

@@ -7,7 +7,7 @@ use crate::fencing::FencedNode;
 
 /// How completely to list the nodes that can run a device.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(in crate::fencing) enum ListDetail {
+pub(crate) enum ListDetail {
     /// List all nodes.
     Whole,
     /// If all other nodes can run the device, list only enough of them to show that.

@@ -15,7 +15,7 @@ use cib_model::internal::{Play, RollingUpgrade};
 use cib_model::secrets::Secrets;
 use cib_rules::finding::Finding;
 use cib_rules::{Rule, Severity, reading};
-pub(crate) use core_checks::CoreResult;
+pub use core_checks::CoreResult;
 use foldhash::HashSet;
 use index::{CommentSweep, SettingsIndex};
 pub(crate) use origin::Origin;

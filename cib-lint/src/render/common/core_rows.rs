@@ -16,6 +16,8 @@ pub(crate) struct Row {
     pub(crate) outcome: Outcome,
     /// The clusters, such as " in a.xml and b.xml". Empty if the result is that of all.
     place: String,
+    /// For passed checks, what is true, each with its condition and warnings.
+    claims: Vec<String>,
 }
 
 impl Row {
@@ -34,25 +36,10 @@ impl Row {
 
     /// Returns the text that follows the label of the status.
     pub(crate) fn text(&self) -> String {
-        let Outcome {
-            status,
-            reason,
-            help,
-        } = &self.outcome;
-        if *status == Status::Passed {
-            let mut claims: Vec<_> = self
-                .checks
-                .iter()
-                .map(|check| Words::of(*check).claim.to_owned())
-                .collect();
-            // Only the first check, that of fencing, can have a condition.
-            if let Some(condition) = reason {
-                claims[0] = format!("{}, {condition}", claims[0]);
-            }
-            return claims.join("; ");
+        if self.outcome.status == Status::Passed {
+            return self.claims.join("; ");
         }
-        let details: Vec<_> = reason.iter().chain(help).map(|text| plain(text)).collect();
-        format!("{}: {}", self.subject(), details.join("; "))
+        format!("{}: {}", self.subject(), plain(&self.outcome.details()))
     }
 }
 
@@ -71,7 +58,10 @@ pub(crate) fn rows(review: &Review) -> Vec<Row> {
                 _ => row.outcome == new.outcome && row.place == new.place,
             };
             match rows.iter_mut().find(is_alike) {
-                Some(row) => row.checks.push(check),
+                Some(row) => {
+                    row.checks.push(check);
+                    row.claims.extend(new.claims);
+                }
                 None => rows.push(new),
             }
         }
@@ -120,10 +110,23 @@ fn common_row(results: &[&CoreResult]) -> Option<Row> {
         conditional.unwrap_or(first).outcome.clone()
     } else if status == Status::Failed {
         Outcome::with_help_only(status, "see their findings")
+    } else if let Some(help) = &first.outcome.help
+        && results
+            .iter()
+            .all(|result| result.outcome.help == first.outcome.help)
+    {
+        Outcome::with_help_only(status, help)
     } else {
         Outcome::with_help_only(status, "`--format json` has the reason for each cluster")
     };
+
+    let claim = Words::of(first.check).claim;
+    let claim = match &outcome.reason {
+        Some(condition) => format!("{claim}, {condition}"),
+        None => claim.to_owned(),
+    };
     Some(Row {
+        claims: vec![claim],
         checks: vec![first.check],
         outcome,
         place: String::new(),

@@ -199,7 +199,13 @@ impl<'r> Problem<'r> {
             .members()
             .chain(&self.consequences)
             .filter(|it| it.finding.severity == self.severity);
-        let consequence = worst.map(|it| Consequence::of(it.finding.rule)).min();
+        let consequence = worst
+            .map(|entry| match entry.finding.rule.id {
+                // The root of a hand-typed document matters less than its fencing.
+                ids::SCHEMA_MISSING => Consequence::Interruption,
+                _ => Consequence::of(entry.finding.rule),
+            })
+            .min();
         (
             Reverse(self.severity),
             consequence.unwrap_or(Consequence::Other),

@@ -49,7 +49,8 @@ struct Region {
 
 impl Invocation {
     pub(super) fn new(review: &Review) -> Self {
-        let entries = review.not_checked.iter();
+        let undecided = review.undecided_checks();
+        let entries = review.not_checked.iter().chain(&undecided);
         Self {
             execution_successful: review.is_complete(),
             tool_execution_notifications: entries.map(Notification::new).collect(),

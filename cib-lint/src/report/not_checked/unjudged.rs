@@ -7,7 +7,7 @@ use cib_model::cluster::{Membership, ResolvedPrimitive};
 use cib_model::facts::{self, Platform};
 use cib_model::input::{Companions, FileId, HostFiles, Translation};
 use cib_model::internal::{
-    assumption, fencing_members, hides_set_order, sets_up_cluster, status_line, undecided_nodes,
+    assumption, fencing_members, hides_set_order, sets_up_cluster, status_line,
 };
 use cib_model::text::{prose_list, quote_value, truncated_list};
 use cib_model::value::DateTime;
@@ -44,29 +44,22 @@ pub(crate) fn assumed(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
 pub(crate) fn fencing(
     file: &str,
     cluster: &Cluster<'_>,
-    companions: &Companions<'_>,
+    names: &BTreeSet<String>,
 ) -> Option<NotChecked> {
     // Without any resource, the file is not about fencing.
-    if cluster.resources().is_empty() {
-        return None;
-    }
-    let names: BTreeSet<_> = undecided_nodes(cluster, companions)
-        .into_iter()
-        .map(str::to_owned)
-        .collect();
-    if names.is_empty() {
+    if cluster.resources().is_empty() || names.is_empty() {
         return None;
     }
     let message = format!(
         "whether {} can be fenced, which the file does not tell",
-        list(&names)
+        list(names)
     );
     let help = "`cib-lint fencing` shows the devices";
     Some(entry(file, cluster, Cause::Nodes, message, help).about(Topic::Fencing))
 }
 
 /// Returns an entry for the nodes that only `corosync.conf` has.
-#[cfg(feature = "cli")]
+#[cfg(feature = "reports")]
 pub(crate) fn unseen_nodes(
     file: &str,
     cluster: &Cluster<'_>,

@@ -44,8 +44,8 @@ pub enum FencingVerdict {
 }
 
 impl FencingVerdict {
-    /// Returns whether the node can be fenced, or `None` if that is unknown. The lint, the fencing report, the drill
-    /// and cib-gen all use this answer.
+    /// Returns whether the node can be fenced, or `None` if that is unknown. `Some(true)` is no all-clear: see
+    /// [`Cluster::fencing_of`].
     pub fn can_be_fenced(self) -> Option<bool> {
         match self {
             Self::Covered | Self::WithItsHost | Self::ByWatchdog => Some(true),
@@ -142,7 +142,10 @@ impl<'c> Cluster<'c> {
             && self.iter_possible_devices(&node.name).any(ends_search)
     }
 
-    /// Analyzes how a node is fenced.
+    /// Analyzes which devices Pacemaker would use to fence a node.
+    ///
+    /// This ignores the mistakes that only rules find, such as swapped domains, a local `hypervisor_uri` or a slow
+    /// watchdog. For the answer of `cib-lint fencing`, call `cib_lint::fencing::FencingCheck::new`.
     pub fn fencing_of(&self, node: &ClusterNode<'c>) -> NodeFencing<'_, 'c> {
         self.fencing_with(node, &Companions::default())
     }
@@ -265,41 +268,4 @@ impl<'c> Cluster<'c> {
         let limited = self.watchdog_device();
         limited.is_none_or(|device| self.can_be_fenced_by(&node.name, device) != Some(false))
     }
-}
-
-/// The size of the largest supported cluster. Each node can take as long as there are devices.
-const MAX_NODES: usize = 32;
-
-/// Returns nodes that cannot be fenced, apart from leftover entries. The search ends when a whole cluster of nodes is
-/// unfenceable or undecided, so a very large cluster can have more.
-pub fn first_unfenceable_nodes<'v, 'c>(
-    cluster: &'v Cluster<'c>,
-    companions: &Companions<'_>,
-) -> Vec<NodeFencing<'v, 'c>> {
-    let nodes = cluster.nodes().unwrap_or_default().iter();
-    nodes
-        .filter(|node| node.kind != NodeKind::Leftover)
-        .filter(|node| !cluster.has_direct_device(node, companions, |_| false))
-        .map(|node| cluster.fencing_with(node, companions))
-        .filter(|fencing| fencing.verdict.can_be_fenced() != Some(true))
-        .take(MAX_NODES)
-        .filter(|fencing| fencing.verdict.can_be_fenced() == Some(false))
-        .collect()
-}
-
-/// Returns nodes with the verdict [`FencingVerdict::Undecided`]. In a very large cluster, there can be more.
-pub fn undecided_nodes<'v>(cluster: &'v Cluster<'_>, companions: &Companions<'_>) -> Vec<&'v str> {
-    if cluster.fencing_enabled() == Some(false) {
-        return Vec::new();
-    }
-    let mut nodes = Vec::from_iter(cluster.nodes().unwrap_or_default());
-    nodes.retain(|node| matches!(node.kind, NodeKind::Member | NodeKind::Remote));
-    // Start with the nodes that no device names.
-    nodes.sort_by_cached_key(|node| cluster.devices_known_to_target(&node.name).next().is_some());
-    nodes.truncate(MAX_NODES);
-    nodes.retain(|node| {
-        cluster.certain_verdict(cluster.fencing_steps(node).as_deref(), node, companions)
-            == FencingVerdict::Undecided
-    });
-    nodes.into_iter().map(|node| &*node.name).collect()
 }

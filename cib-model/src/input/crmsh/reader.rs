@@ -14,7 +14,6 @@ use crate::input::draft::{
 use crate::input::shell::words;
 use crate::input::translation::lacks_backslash;
 use crate::text::{Span, SyntaxError, quote_value};
-use crate::value::placeholder::is_leftover;
 
 /// Reads the crm parts of a file. The first draft has the last definition of each object, and the others have the
 /// definitions that it replaces.
@@ -258,9 +257,9 @@ impl Reader<'_> {
             if self.origin == Origin::Dump {
                 let is_fence_device = definition.element.text("class") == Some("stonith");
                 let is_literal = if is_fence_device {
-                    is_literal_fence_value
+                    values::is_stored_literally
                 } else {
-                    has_only_dollars
+                    values::has_only_dollars
                 };
                 restore_values(&mut definition.element, words, is_literal);
             }
@@ -426,17 +425,6 @@ fn take_open_words(words: &mut Vec<SpannedText>) -> Option<Span> {
         !is_open
     });
     span
-}
-
-/// Returns whether a value is unknown only because it looks like a shell variable.
-fn has_only_dollars(value: &str) -> bool {
-    value.contains('$') && !values::is_unknown(&value.replace('$', ""))
-}
-
-/// Returns whether a fence agent receives this value as it is. `{{ ip }}` shows that the dump became a template, and
-/// `<user>` that it was redacted.
-fn is_literal_fence_value(value: &str) -> bool {
-    has_only_dollars(value) || (is_leftover(value) && !value.contains("{{") && !value.contains('<'))
 }
 
 /// Restores the values of a dump that were read as unknown. `words` are those of the command.

@@ -2,7 +2,7 @@
 
 use crate::input::draft::SpannedText;
 use crate::text::{Span, SyntaxError};
-use crate::value::placeholder::{HIDDEN, HIDDEN_TEXT, is_redacted};
+use crate::value::placeholder::{HIDDEN, HIDDEN_TEXT, is_leftover, is_redacted};
 pub(crate) use crate::value::placeholder::{
     is_unknown, placeholder_length, placeholder_or_command_length,
 };
@@ -29,6 +29,17 @@ pub(crate) fn value_for(name: &str, written: &SpannedText) -> SpannedText {
     let mut value = SpannedText::synthetic(HIDDEN_TEXT);
     value.push(&without_braces(written));
     value
+}
+
+/// Returns whether a value is unknown only because it looks like a shell variable.
+pub(crate) fn has_only_dollars(value: &str) -> bool {
+    value.contains('$') && !is_unknown(&value.replace('$', ""))
+}
+
+/// Returns whether an agent receives this value of a dump as it is. `{{ ip }}` shows that the dump became a template, and
+/// `<user>` that it was redacted.
+pub(crate) fn is_stored_literally(value: &str) -> bool {
+    has_only_dollars(value) || (is_leftover(value) && !value.contains("{{") && !value.contains('<'))
 }
 
 /// Writes `${NODE}` as `$NODE`, where that means the same.

@@ -5,7 +5,7 @@ use super::config::rules;
 use super::lex::outline::Entry;
 use super::lex::split::{Annotations, trimmed_from, words};
 use super::pairs::{self, Pair};
-use crate::input::draft::values::NODE_LISTS;
+use crate::input::draft::values::{NODE_LISTS, is_stored_literally};
 use crate::input::draft::{Element, SpannedText};
 
 /// The label that pcs prints for each kind of nvset, and its XML tag.
@@ -73,7 +73,12 @@ pub(super) fn push_pairs(
             .is_unedited
             .then(|| with_own_quotes(pair, line))
             .flatten();
-        let mut element = pairs::new_nvpair(quoted.as_ref().unwrap_or(pair), id);
+        let pair @ (_, value) = quoted.as_ref().unwrap_or(pair);
+        let mut element = pairs::new_nvpair(pair, id);
+        // pcs prints what is stored, so no shell will replace `$HOST`.
+        if builder.is_unedited && is_stored_literally(value.text()) {
+            element.set("value", value.span(), value.clone());
+        }
         if let Some(id) = own_id {
             element.set("id", id.span(), id.clone());
         }

@@ -56,6 +56,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    warns_on_suspicion: true,
     is_about_node_list: true,
     ..Traits::core(CoreCheck::Fencing, FencingEffect::Unreliable)
 };

@@ -51,6 +51,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    warns_on_suspicion: true,
     uses_agent_metadata: true,
     ..Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails)
 };

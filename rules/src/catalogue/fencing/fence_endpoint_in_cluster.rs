@@ -91,7 +91,12 @@ fn check_loopback<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Option<Find
             quote_value(device.id()),
             quote_value(host.value.as_str())
         );
-        Finding::for_device(device, host.value.span(), message)
+        let finding = Finding::for_device(device, host.value.span(), message);
+        // A port of its own can be a tunnel, or a virtual BMC.
+        match cx.cluster.device_parameter(device, "ipport") {
+            Some(_) => finding.suspected(),
+            None => finding,
+        }
     })
 }
 

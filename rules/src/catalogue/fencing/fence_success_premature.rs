@@ -51,7 +51,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::FalseSuccess);
+pub(crate) const TRAITS: Traits = Traits {
+    warns_on_suspicion: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::FalseSuccess)
+};
 
 fn check(cx: &mut Context<'_>) {
     report_defects(cx, DefectKind::EarlySuccess);

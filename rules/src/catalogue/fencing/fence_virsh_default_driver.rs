@@ -52,7 +52,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Connections, FencingEffect::DeviceFails);
+pub(crate) const TRAITS: Traits = Traits {
+    warns_on_suspicion: true,
+    ..Traits::core(CoreCheck::Connections, FencingEffect::DeviceFails)
+};
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;

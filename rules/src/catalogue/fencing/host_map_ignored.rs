@@ -49,6 +49,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    warns_on_suspicion: true,
     concerns_whole_list: true,
     ..Traits::core(CoreCheck::Fencing, FencingEffect::DeviceFails)
 };

@@ -1,5 +1,8 @@
 //! `hypervisor-uri-local`: a `hypervisor_uri` points to the node that runs the device
 
+use cib_model::Cluster;
+use cib_model::cluster::{FenceDevice, NodeKind};
+
 use crate::finding::{Finding, shown_uri};
 use crate::prelude::*;
 use crate::shared::guests::fences_guests_only;
@@ -15,7 +18,7 @@ pub(crate) const RULE: Rule = Rule {
     why: "Without a host, or with the loopback address, each node connects to its own libvirt. A \
           node that is a guest or container has none, or one that does not manage the other \
           nodes: the device fails to start there. Such a URI is correct only if the cluster nodes \
-          are hypervisors and the device fences their guests.",
+          are hypervisors and the device fences their guests. If it fences only cluster nodes, this is an error.",
     remedy: "Write the hypervisor into the URI: `lxc+ssh://root@HOST/`.",
     references: &[references::LIBVIRT_URI, references::EXTERNAL_LIBVIRT],
     bad: &[Example::new(
@@ -47,7 +50,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Connections, FencingEffect::DeviceFails);
+pub(crate) const TRAITS: Traits = Traits {
+    warns_on_suspicion: true,
+    ..Traits::core(CoreCheck::Connections, FencingEffect::DeviceFails)
+};
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
@@ -87,8 +93,23 @@ fn check(cx: &mut Context<'_>) {
         let transport = if uri.direct().is_some() { "" } else { "+ssh" };
         let help =
             format!("write the hypervisor into the URI: `{driver}{transport}://root@HOST{path}`");
-        cx.report(
-            Finding::for_device(found.device, found.setting.value.part(&place), message).help(help),
-        );
+        let mut finding =
+            Finding::for_device(found.device, found.setting.value.part(&place), message).help(help);
+        // A port of its own can be a tunnel to the hypervisor.
+        if uri.port.is_none() && fences_members_only(cluster, found.device) {
+            finding = finding.severity(Severity::Error);
+        }
+        cx.report(finding);
     }
+}
+
+/// Returns whether every target is a cluster node, which the libvirt of another one cannot stop.
+fn fences_members_only(cluster: &Cluster<'_>, device: &FenceDevice<'_>) -> bool {
+    let targets = device.known_targets();
+    let is_member = |name| {
+        cluster
+            .node(name)
+            .is_some_and(|node| node.kind == NodeKind::Member)
+    };
+    !targets.is_empty() && targets.iter().all(|target| is_member(target.name))
 }

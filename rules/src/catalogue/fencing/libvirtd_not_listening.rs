@@ -33,7 +33,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Connections, FencingEffect::DeviceFails);
+pub(crate) const TRAITS: Traits = Traits {
+    warns_on_suspicion: true,
+    ..Traits::core(CoreCheck::Connections, FencingEffect::DeviceFails)
+};
 
 const CIB_WITH_TCP: &str = r#"<resources>
   <primitive id="fence-node1" class="stonith" type="external/libvirt">

@@ -3,10 +3,12 @@
 use cib_model::Cluster;
 use std::cell::Cell;
 
+use cib_model::cib::Attr;
 use cib_model::cluster::{
     ClusterNode, Connection, FenceDevice, FencingVerdict, NodeFencing, NodeKind, StepDevice, Target,
 };
 use cib_model::internal::{fencing_nodes, missing_agent};
+use cib_model::value::{Id, Score};
 
 use crate::prelude::*;
 use crate::shared::suggestions::SuggestionBudget;
@@ -91,6 +93,10 @@ fn check(cx: &mut Context<'_>) {
                 .device
                 .is_some_and(|device| cx.wrong_target(device).is_some())
         });
+        let mut ban = None;
+        if misdirected.is_none() && fencing.verdict == FencingVerdict::OnlyByItself {
+            ban = confining_ban(cluster, fencing);
+        }
         let (problem, help) = if let Some(device) = misdirected {
             // Other constraints would put the wrong list into effect.
             (
@@ -101,7 +107,7 @@ fn check(cx: &mut Context<'_>) {
                 ),
             )
         } else if fencing.verdict == FencingVerdict::OnlyByItself {
-            describe_self_fencing(fencing)
+            describe_self_fencing(fencing, ban)
         } else if fencing.steps.iter().any(|step| step.level.is_some()) {
             (
                 format!("every fencing level of the node {name} fails or stops nothing"),
@@ -129,6 +135,9 @@ fn check(cx: &mut Context<'_>) {
         for device in devices().filter(|device| device.is_usable() == Some(false)) {
             finding = finding.related(device.span, "fails for this node");
         }
+        if let Some(ban) = ban {
+            finding = finding.related(ban.span(), "bans the device from another node");
+        }
         if devices().next().is_none()
             && let Some((device, target)) =
                 suggestions.find(|| target_differing_by_dns_domain(cluster, node))
@@ -150,8 +159,31 @@ fn has_only_heuristics(fencing: &NodeFencing<'_, '_>) -> bool {
         && devices.all(|device| device.is_heuristic() && device.is_usable() != Some(false))
 }
 
+/// Returns the id of a constraint without which another node could use the device that runs only on its target.
+fn confining_ban<'c>(
+    cluster: &Cluster<'c>,
+    fencing: &NodeFencing<'_, 'c>,
+) -> Option<&'c Attr<'c, Id>> {
+    let mut devices = fencing.steps.iter().flat_map(|step| &step.devices);
+    let device = devices
+        .find(|device| device.runs_only_on_target())?
+        .device?;
+    let (other, _) = cluster
+        .runners(device)
+        .find(|(node, _)| !node.is_named(&fencing.node.name))?;
+
+    let reasons = cluster.placement(&device.resource, other).reasons;
+    let ban = reasons
+        .iter()
+        .find(|reason| reason.score.is_some_and(|score| score < Score::ZERO))?;
+    ban.location.id.as_ref()
+}
+
 /// Returns the problem and the help for a node whose devices can run only on itself.
-fn describe_self_fencing(fencing: &NodeFencing<'_, '_>) -> (String, String) {
+fn describe_self_fencing(
+    fencing: &NodeFencing<'_, '_>,
+    ban: Option<&Attr<'_, Id>>,
+) -> (String, String) {
     let name = quote_value(&fencing.node.name);
     let mut devices = fencing.steps.iter().flat_map(|step| &step.devices);
     let device = devices.find(|device| device.runs_only_on_target());
@@ -159,10 +191,14 @@ fn describe_self_fencing(fencing: &NodeFencing<'_, '_>) -> (String, String) {
         || "its fence device".to_owned(),
         |device| quote_value(device.name),
     );
+    let constraints = match ban {
+        Some(ban) => format!("the location constraint {}", quote_value(ban.as_str())),
+        None => "its location constraints".to_owned(),
+    };
     (
         format!("the node {name} cannot be fenced, because no other node can use {id}"),
         format!(
-            "check that {id} switches {name}; if so, change its location constraints to allow it on a node other than {name}"
+            "check that {id} switches {name}; if so, change {constraints} to allow it on a node other than {name}"
         ),
     )
 }

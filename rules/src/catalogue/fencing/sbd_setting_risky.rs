@@ -54,7 +54,10 @@ SBD_WATCHDOG_DEV=/dev/watchdog
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::SbdFails);
+pub(crate) const TRAITS: Traits = Traits {
+    warns_on_suspicion: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::SbdFails)
+};
 
 fn check(cx: &mut Context<'_>) {
     let mut found = Vec::new();

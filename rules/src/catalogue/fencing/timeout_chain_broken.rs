@@ -144,7 +144,12 @@ fn finding(link: &TimeoutLink<'_>, location: (FileId, Span)) -> Finding {
         link.inequality.consequence
     );
     let mut finding = Finding::on_host(link.inequality.id, location, message);
+    // `msgwait` should be twice the watchdog timeout. With less, but more than once, only the safety margin is too small.
+    let outlasts_each_term = link.terms.iter().all(|term| longer.value > term.value);
     finding = match longer.timer {
+        Timer::MessageWait | Timer::WatchdogWait | Timer::AgentLimit if outlasts_each_term => {
+            finding.suspected()
+        }
         Timer::MessageWait | Timer::WatchdogWait | Timer::AgentLimit => finding,
         Timer::DeviceFencing if link.terms.iter().any(|term| term.timer == Timer::Delivery) => {
             finding

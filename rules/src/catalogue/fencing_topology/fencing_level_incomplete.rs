@@ -76,7 +76,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::NodeUnfenced);
+pub(crate) const TRAITS: Traits = Traits {
+    warns_on_suspicion: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::NodeUnfenced)
+};
 
 /// Agents for a blade chassis, each of whose redundant controllers can switch a whole blade.
 const CHASSIS_AGENTS: [&str; 9] = [

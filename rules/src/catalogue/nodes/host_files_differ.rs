@@ -56,7 +56,10 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::SbdFails);
+pub(crate) const TRAITS: Traits = Traits {
+    warns_on_suspicion: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::SbdFails)
+};
 
 /// The DRBD options that the peers must agree on, with their defaults.
 const DRBD_OPTIONS: [(&str, &str); 10] = [

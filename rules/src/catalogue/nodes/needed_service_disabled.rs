@@ -47,7 +47,10 @@ sbd.service        enabled
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::SbdFails);
+pub(crate) const TRAITS: Traits = Traits {
+    warns_on_suspicion: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::SbdFails)
+};
 
 const CIB: &str = r#"<resources>
   <primitive id="fence-sbd" class="stonith" type="external/sbd"/>

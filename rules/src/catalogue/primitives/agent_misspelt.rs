@@ -132,12 +132,15 @@ fn misspelt_name_finding(
 }
 
 fn incomplete_name_finding(primitive: &ResolvedPrimitive<'_>, meant: &[&str]) -> Option<Finding> {
-    Some(finding(
-        primitive,
-        primitive.agent()?,
-        meant,
-        "the name is incomplete, or the agent is newer than cib-lint",
-    ))
+    Some(
+        finding(
+            primitive,
+            primitive.agent()?,
+            meant,
+            "the name is incomplete, or the agent is newer than cib-lint",
+        )
+        .suspected(),
+    )
 }
 
 fn finding(

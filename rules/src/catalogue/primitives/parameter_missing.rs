@@ -112,6 +112,7 @@ fn check(cx: &mut Context<'_>) {
             let set = format!("<instance_attributes>{pairs}</instance_attributes>");
             edits.append(primitive.primitive.place, set);
             finding.correction = edits.finish();
+            finding = parameters::mark_missing(cluster, &needed, finding);
         }
         cx.report(needed.into_iter().fold(finding, |finding, name| {
             let parameters = ChangeTarget::Parameters(primitive.id().to_owned());

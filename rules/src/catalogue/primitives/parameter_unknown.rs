@@ -62,7 +62,8 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits {
     uses_agent_metadata: true,
     has_fix: true,
-    ..Traits::NOT_CORE
+    checks_any_resource: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::None)
 };
 
 /// Cached data that all unknown parameters of one primitive share.
@@ -170,6 +171,9 @@ fn check(cx: &mut Context<'_>) {
             finding(&unknown, first, &info.words, needed.flatten())
         };
         let mut finding = add_help_and_fix(cluster, &unknown, finding, &mut valid_names);
+        if let Some(needed) = needed.flatten() {
+            finding = parameters::mark_missing(cluster, &[needed], finding);
+        }
         // The value is needed under the intended name, which is only a guess.
         let is_needed = || {
             matches!(unknown.equivalent, Some(Equivalent::Manual(_)))

@@ -71,6 +71,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits = Traits {
+    warns_on_suspicion: true,
     checks_any_resource: true,
     uses_agent_metadata: true,
     has_fix: true,

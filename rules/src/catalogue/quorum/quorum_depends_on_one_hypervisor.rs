@@ -1,8 +1,10 @@
 //! `quorum-depends-on-one-hypervisor`: the cluster loses quorum when one hypervisor fails
 
+use cib_model::Cluster;
 use cib_model::cluster::{Hypervisor, NodeKind};
 use cib_model::host::is_same_host;
 use cib_model::text::prose_list;
+use foldhash::HashSet;
 
 use crate::prelude::*;
 use crate::shared::corosync::corosync_confs;
@@ -105,6 +107,7 @@ fn check(cx: &mut Context<'_>) {
         // `quorum-depends-on-one-node` and `two-node-missing` report the loss of a single vote.
         if (guests.len() < 2 && arbiter.is_none())
             || cluster.has_quorum_without(&host) != Some(false)
+            || !has_member_elsewhere(cluster, &host)
         {
             continue;
         }
@@ -117,6 +120,24 @@ fn check(cx: &mut Context<'_>) {
             ),
         });
     }
+}
+
+/// Returns whether a cluster node is fenced in another way than through this host. One without a device may run there too.
+fn has_member_elsewhere(cluster: &Cluster<'_>, host: &Hypervisor<'_>) -> bool {
+    let guests: HashSet<_> = host.guests.iter().map(|guest| &*guest.name).collect();
+    for member in cluster.members().unwrap_or_default() {
+        if guests.contains(&*member.name) {
+            continue;
+        }
+
+        let steps = cluster.fencing_steps(member).unwrap_or_default();
+        let mut devices = steps.iter().flat_map(|step| &step.devices);
+        if devices.any(|device| device.can_fence == Some(true) && device.is_usable() != Some(false))
+        {
+            return true;
+        }
+    }
+    false
 }
 
 fn finding(host: &Hypervisor<'_>, mut voters: Vec<String>, arbiter: Option<&str>) -> Finding {

@@ -17,7 +17,8 @@ pub(crate) const RULE: Rule = Rule {
           than a single node. With `two_node: 1` one vote is enough, and fencing decides which \
           node continues.",
     remedy: "Set `two_node: 1` in the section `quorum` on all nodes, with fencing that works. A \
-          quorum device is even better.",
+          quorum device is even better. The old openais stack has neither, and needs \
+          `no-quorum-policy=ignore`.",
     references: &[references::VOTEQUORUM],
     bad: &[Example::with_files(
         "Two expected votes without `two_node`",
@@ -65,6 +66,10 @@ fn check(cx: &mut Context<'_>) {
         Some((NoQuorumPolicy::Ignore, setting)) => Some(setting),
         _ => None,
     };
+    if ignored.is_none() {
+        cx.report_if(on_openais(cx));
+    }
+
     for conf in corosync_confs(cx) {
         let Some(quorum) = conf.section("quorum") else {
             continue;
@@ -105,4 +110,32 @@ fn check(cx: &mut Context<'_>) {
         }
         cx.report(finding);
     }
+}
+
+/// Returns a finding for two nodes on the openais stack, where Pacemaker counts the votes itself.
+fn on_openais(cx: &Context<'_>) -> Option<Finding> {
+    let cluster = cx.cluster;
+    let stack = cluster.option("cluster-infrastructure")?;
+    if !stack.value.as_str().contains("openais")
+        || !cluster.knows_options()
+        || cluster.members()?.len() != 2
+    {
+        return None;
+    }
+
+    let has_open_policy = cluster
+        .option("no-quorum-policy")
+        .is_some_and(|policy| policy.conditional || policy.is_hidden());
+    let has_other_votes = cluster
+        .option("expected-quorum-votes")
+        .is_some_and(|votes| votes.value.as_str() != "2");
+    if has_open_policy || has_other_votes {
+        return None;
+    }
+
+    let message = "openais has no `two_node`, and quorum loss is not ignored: when one of the two nodes is lost, the other recovers nothing";
+    Some(
+        Finding::for_option(&stack, message)
+            .help("check that fencing works, then set `no-quorum-policy` to `ignore`"),
+    )
 }

@@ -103,6 +103,8 @@ fn check(cx: &mut Context<'_>) {
                 quorum.span,
                 message,
             )
+            // A single lost node is still fenced.
+            .means(CoreCheck::Quorum, FencingEffect::None)
         };
         let mut finding =
             finding.help("use a quorum device, or set `auto_tie_breaker: 1` instead of `two_node`");

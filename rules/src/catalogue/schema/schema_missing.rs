@@ -1,6 +1,7 @@
 //! `schema-missing`: a document that names no schema
 
 use cib_model::Version;
+use cib_model::facts;
 use cib_model::text::{quote_value, suggest};
 
 use crate::prelude::*;
@@ -108,7 +109,7 @@ fn check(cx: &mut Context<'_>) {
     }
     let finding = finding(cx.cluster.root_tag, format!("`{NAME}` is missing"));
     let Some(name) = schema::newest_accepting_schema(cx) else {
-        cx.report(finding.help(schema::NO_SCHEMA_FITS_HELP));
+        cx.report(finding.help(help_without_schema(cx)));
         return;
     };
     let mut edits = cx.cluster.edits();
@@ -116,4 +117,30 @@ fn check(cx: &mut Context<'_>) {
     let fix = Fix::new(Safety::Unsafe, format!("add `{NAME}=\"{name}\"`"), edits);
     let help = format!("add `{NAME}=\"{name}\"`: this schema accepts the configuration");
     cx.report(finding.help(help).fix(fix));
+}
+
+/// Returns the help for a document that no schema accepts. A hand-typed `<cib>` also lacks the counters that all require.
+fn help_without_schema(cx: &Context<'_>) -> String {
+    let cib = cx.cluster.cib;
+    let mut attributes = Vec::new();
+    for (name, is_missing) in [
+        ("admin_epoch", cib.admin_epoch.is_none()),
+        ("epoch", cib.epoch.is_none()),
+        ("num_updates", cib.num_updates.is_none()),
+    ] {
+        if is_missing {
+            attributes.push(format!("{name}=\"0\""));
+        }
+    }
+
+    match facts::newest_schema(cx.cluster.version) {
+        Some(newest) if !attributes.is_empty() => {
+            format!(
+                "add `{NAME}=\"{}\" {}` to `cib`",
+                newest.validate_with,
+                attributes.join(" ")
+            )
+        }
+        _ => schema::NO_SCHEMA_FITS_HELP.to_owned(),
+    }
 }

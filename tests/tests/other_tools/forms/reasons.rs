@@ -4,10 +4,14 @@ use std::collections::BTreeSet;
 
 use cib_model::input::Translation;
 use cib_model::{Cluster, FenceDevice, SourceFile, parse};
+use cib_tests::differences::Known;
 use roxmltree::{Document, Node};
 
 use super::comparison::Comparison;
 use super::printers::Form;
+
+/// The forms that say of a broken node that it can be fenced. No kind of cluster excuses that.
+pub(super) const FALSE_ALL_CLEARS: &[Known] = &[];
 
 /// Returns what the form cannot show of this cluster, if that explains the difference.
 pub(super) fn explain(comparison: &Comparison<'_>) -> Option<&'static str> {

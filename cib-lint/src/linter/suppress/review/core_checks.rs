@@ -3,28 +3,45 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use cib_model::text::{quote_value, truncated_list};
-use cib_rules::internal::{CoreCheck, Meaning};
+use cib_rules::internal::{CoreCheck, Impact, Meaning};
 use foldhash::{HashMap, HashSet};
 
 use super::Review;
-use crate::report::core_checks::{Outcome, Status};
+use crate::linter::verdict::list_rules;
+use crate::report::core_checks::{Outcome, Status, Words};
+use crate::report::not_checked::{Cause, NotChecked};
 use crate::report::record::{Record, State};
 
-/// The maximum number of rules that a failed check names.
-const MAX_RULES: usize = 2;
-
-/// The result of one core check for one cluster.
-pub(crate) struct CoreResult {
-    /// The index of the main file of the cluster.
-    pub(crate) file: usize,
-    pub(crate) check: CoreCheck,
-    pub(crate) outcome: Outcome,
+/// The result of one core check for one cluster. See [`Review::core_checks`].
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct CoreResult {
+    /// The index of the main file of the cluster, in the files of the report.
+    pub file: usize,
+    /// The question.
+    pub check: CoreCheck,
+    /// The answer.
+    pub outcome: Outcome,
+    /// The ids of the rules with a warning or error about the check, in alphabetical order. A passed check can have some.
+    pub rules: Vec<&'static str>,
 }
 
 impl Review {
-    /// Returns the four results of each cluster. An accepted, known or ignored finding still fails its check.
-    pub(crate) fn core_checks(&self) -> Vec<CoreResult> {
+    /// Returns the results of the four core checks for each cluster, with which the reports of the command end.
+    ///
+    /// An accepted, known or ignored finding still fails its check.
+    ///
+    /// ```
+    /// use cib_lint::{Config, CoreCheck, CoreStatus, Linter, SourceFile};
+    ///
+    /// let text = "node 1: a\nnode 2: b\nproperty stonith-enabled=false\n";
+    /// let review = Linter::new(Config::default()).review(&[SourceFile::new("cib.crm", text)]);
+    /// let fencing = &review.core_checks()[0];
+    /// assert_eq!(fencing.check, CoreCheck::Fencing);
+    /// assert_eq!(fencing.outcome.status, CoreStatus::Failed);
+    /// assert_eq!(fencing.rules, ["fencing-disabled"]);
+    /// ```
+    pub fn core_checks(&self) -> Vec<CoreResult> {
         let mut findings: HashMap<usize, Vec<&Record>> = HashMap::default();
         for origin in &self.origins {
             let core = origin
@@ -47,25 +64,97 @@ impl Review {
         {
             let outcomes = origin.core.iter().flat_map(|outcomes| &outcomes.0);
             for (check, outcome) in CoreCheck::ALL.into_iter().zip(outcomes) {
-                let mut failures = findings.get(&file).cloned().unwrap_or_default();
-                failures.retain(|record| record.meaning.fails(check));
+                let mut records = findings.get(&file).cloned().unwrap_or_default();
+                records.retain(|record| record.meaning.concerns(check));
                 let outcome = match outcome.status {
                     Status::NotSelected => outcome.clone(),
-                    _ if !failures.is_empty() => failed(failures),
                     Status::Passed | Status::NotApplicable if incomplete.contains(&file) => {
-                        Outcome::unread()
+                        with_findings(Outcome::unread(), check, &records)
                     }
-                    _ => outcome.clone(),
+                    _ => with_findings(outcome.clone(), check, &records),
                 };
                 results.push(CoreResult {
                     file,
                     check,
                     outcome,
+                    rules: rule_ids(&records),
                 });
             }
         }
         results
     }
+
+    /// Returns all that was not checked and has no finding, for the formats without closing lines.
+    pub(crate) fn skipped(&self) -> Vec<NotChecked> {
+        let unreported = self.unreported().into_iter().cloned();
+        unreported.chain(self.undecided_checks()).collect()
+    }
+
+    /// Returns one entry for each cluster with core checks that were not decided.
+    pub(crate) fn undecided_checks(&self) -> Vec<NotChecked> {
+        let mut results = self.core_checks();
+        // Input that was not read has its own entries.
+        results.retain(|result| {
+            result.outcome.status == Status::NotChecked && result.outcome != Outcome::unread()
+        });
+
+        let mut entries = Vec::new();
+        for of_cluster in results.chunk_by(|one, next| one.file == next.file) {
+            let mut parts = Vec::new();
+            for alike in of_cluster.chunk_by(|one, next| one.outcome == next.outcome) {
+                let titles: Vec<_> = alike
+                    .iter()
+                    .map(|result| Words::of(result.check).title)
+                    .collect();
+                parts.push(format!(
+                    "{}: {}",
+                    titles.join(", "),
+                    alike[0].outcome.details()
+                ));
+            }
+
+            let file = &self.report.files[of_cluster[0].file].name;
+            entries.push(NotChecked::new(Cause::Excerpt, file, parts.join(" | ")));
+        }
+        entries
+    }
+}
+
+/// Combines the outcome that a check has without findings with the worst of those about it.
+fn with_findings(mut outcome: Outcome, check: CoreCheck, records: &[&Record]) -> Outcome {
+    let impact = records
+        .iter()
+        .filter_map(|record| record.impact_on(check))
+        .max();
+    let mut worst = records.to_vec();
+    worst.retain(|record| record.impact_on(check) == impact);
+
+    match (impact, outcome.status) {
+        (Some(Impact::Fails), _) => {
+            // A mild finding, such as a misspelt parameter, can be the cause to correct.
+            let causes: HashSet<_> = worst.iter().filter_map(|record| record.cause).collect();
+            worst.extend(records.iter().filter(|record| causes.contains(&record.id)));
+            failed(worst)
+        }
+        (Some(Impact::LeavesOpen), Status::Passed) => {
+            Outcome::new(Status::NotChecked, "a warning leaves it open")
+                .help(format!("see {}", list_rules(&rule_ids(&worst))))
+        }
+        (Some(Impact::Warns), Status::Passed) => {
+            let warnings = format!("despite {}", list_rules(&rule_ids(&worst)));
+            outcome.reason = Some(match outcome.reason {
+                Some(condition) => format!("{condition}, {warnings}"),
+                None => warnings,
+            });
+            outcome
+        }
+        _ => outcome,
+    }
+}
+
+fn rule_ids(records: &[&Record]) -> Vec<&'static str> {
+    let ids: BTreeSet<_> = records.iter().map(|record| record.rule.id).collect();
+    ids.into_iter().collect()
 }
 
 /// Names the findings to correct, or else says why the report does not show them.
@@ -83,8 +172,7 @@ fn failed(mut failures: Vec<&Record>) -> Outcome {
     failures.retain(|record| record.state == state && record.cause.is_some() == has_cause);
     let mut seen = BTreeSet::new();
     failures.retain(|record| seen.insert(record.rule.id));
-    let rules = failures.iter().map(|record| quote_value(record.rule.id));
-    let rules = truncated_list(rules, MAX_RULES);
+    let rules = list_rules(failures.iter().map(|record| &record.rule.id));
     let (why, help) = match state {
         State::Open => return Outcome::with_help_only(Status::Failed, format!("fix {rules}")),
         State::Accepted => ("accepted", "remove the allow to see it"),

@@ -31,8 +31,27 @@ impl<'c> Cluster<'c> {
         };
         // A hidden host list or a fixed plug limits the targets in an unknown way.
         let list = self.first_parameter(device, &["pcmk_host_list", "pcmk_host_map"]);
-        let is_open = list.is_none() && self.fixed_plug(device).is_none();
-        (device.targets == Targets::Unknown && is_open).then_some(condition)
+        if device.targets != Targets::Unknown || list.is_some() {
+            return None;
+        }
+        let Some(plug) = self.fixed_plug(device) else {
+            return Some(condition);
+        };
+
+        let is_for_peer = condition == TargetCondition::CloudInstance
+            && self.is_used_only_against(device, plug.value.as_str());
+        is_for_peer.then_some(condition)
+    }
+
+    /// Returns whether a device is banned from this node, and the cluster has only one other. That one then uses the device
+    /// against no third node, as in Google's guide for SAP: `port=node1`, with a ban from `node1`.
+    fn is_used_only_against(&self, device: &FenceDevice<'c>, name: &str) -> bool {
+        let Some(nodes @ [_, _]) = self.nodes() else {
+            return false;
+        };
+        nodes
+            .iter()
+            .any(|node| node.name == name && self.may_use(device, node) == Some(false))
     }
 
     /// Returns a device and its [`TargetCondition`] if the node can be fenced only on such a condition.

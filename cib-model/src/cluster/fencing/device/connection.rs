@@ -7,6 +7,7 @@ use crate::cib::Setting;
 use crate::cluster::Cluster;
 use crate::cluster::fencing::FenceDevice;
 use crate::connection::{Defect, defects_with, placeholders};
+use crate::facts::{self, ConnectionType, Through};
 use crate::libvirt::{LibvirtUri, UriErrorKind};
 
 /// The reason why `fence_virt` or `fence_xvm` cannot send a request to an address.
@@ -136,6 +137,31 @@ impl<'c> Cluster<'c> {
             .map_or(Connection::Possible, |setting| {
                 connection_for_uri(setting.value.as_str())
             })
+    }
+}
+
+/// Returns whether a parameter tells the agent of a device which host to connect to, or how to log in there.
+pub fn is_connection_parameter(device: &FenceDevice<'_>, name: &str) -> bool {
+    let Some(agent) = device.known else {
+        return false;
+    };
+    if agent.through.is_none_or(|through| through == Through::Disk) {
+        return false;
+    }
+
+    match facts::connection_type(agent.name, name) {
+        Some(
+            ConnectionType::Domain
+            | ConnectionType::Seconds
+            | ConnectionType::Timeout
+            | ConnectionType::Count,
+        ) => false,
+        Some(_) => true,
+        None => {
+            agent.endpoint.contains(&name)
+                || facts::is_secret(name)
+                || matches!(name, "username" | "login" | "userid")
+        }
     }
 }
 

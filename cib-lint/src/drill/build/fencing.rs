@@ -1,0 +1,39 @@
+//! Adds the verdicts on the nodes to the events in which they must be fenced.
+
+use foldhash::HashMap;
+
+use crate::drill::{NotFenced, PlayedEvent};
+use crate::linter::verdict::{Fenceability, NodeVerdict};
+
+pub(super) fn add_verdicts(events: &mut [PlayedEvent], verdicts: &[NodeVerdict]) {
+    let by_name = verdicts.iter().map(|node| (&*node.node, node)).collect();
+    for event in events {
+        add_to_event(event, &by_name);
+    }
+}
+
+fn add_to_event(event: &mut PlayedEvent, verdicts: &HashMap<&str, &NodeVerdict>) {
+    let own = event
+        .to_fence
+        .as_ref()
+        .map(|node| (node, &mut event.not_fenced));
+    let guests = event
+        .guests
+        .iter_mut()
+        .map(|guest| (&guest.node, &mut guest.not_fenced));
+
+    event.fencing.clear();
+    for (name, not_fenced) in own.into_iter().chain(guests) {
+        let Some(&node) = verdicts.get(name.as_str()) else {
+            continue;
+        };
+        if node.verdict == Fenceability::Broken {
+            not_fenced.get_or_insert(NotFenced::Impossible);
+        }
+        event.fencing.push(node.clone());
+    }
+
+    for possible in &mut event.possible {
+        add_to_event(possible, verdicts);
+    }
+}

@@ -1,0 +1,273 @@
+//! Combines the model's analysis of a node with the findings about its devices and levels.
+//!
+//! The fencing is broken if it fails even with only the certain findings, and if all that is unknown works. The node can be
+//! fenced if that succeeds even with all findings, and if all that is unknown fails.
+
+use std::cell::OnceCell;
+
+use cib_model::Cluster;
+use cib_model::cluster::{FencingStep, FencingVerdict, NodeFencing, StepDevice};
+use cib_model::internal::uses_reservations;
+use cib_rules::finding::Finding;
+use cib_rules::internal::{FencingEffect, Impact, Meaning};
+use cib_rules::{Category, Rule, Severity};
+use foldhash::HashMap;
+
+use super::scopes::{Scope, ScopeIndex};
+use super::{Fenceability, NodeVerdict};
+
+/// The way in which something does not fence a node, from the mildest to the worst.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+enum Harm {
+    #[default]
+    None,
+    /// The attempt fails. The fencer then makes the next one.
+    Failure,
+    /// The attempt succeeds while the node keeps running. The fencer then makes no other.
+    FalseSuccess,
+}
+
+/// What the findings of one rule say about one scope.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+struct Fault {
+    rule: &'static str,
+    certain: Harm,
+    possible: Harm,
+}
+
+/// The findings that dispute the fencing of a cluster.
+pub(in crate::linter) struct Faults<'v, 'c> {
+    cluster: &'v Cluster<'c>,
+    /// Most clusters have no such finding, and need no index.
+    index: OnceCell<ScopeIndex>,
+    by_scope: HashMap<Scope, Vec<Fault>>,
+}
+
+impl<'v, 'c> Faults<'v, 'c> {
+    pub(in crate::linter) fn new(cluster: &'v Cluster<'c>) -> Self {
+        Self {
+            cluster,
+            index: OnceCell::new(),
+            by_scope: HashMap::default(),
+        }
+    }
+
+    /// Records a finding.
+    pub(in crate::linter) fn add(&mut self, rule: &Rule, finding: &Finding, meaning: Meaning) {
+        let possible = match meaning.effect {
+            FencingEffect::FalseSuccess | FencingEffect::SbdFails => Harm::FalseSuccess,
+            _ => Harm::Failure,
+        };
+
+        // The file of a libvirt daemon does not say which of several hosts it is from.
+        let is_host_unknown =
+            meaning.effect == FencingEffect::HypervisorFails && !self.cluster.has_one_hypervisor();
+        let certain = if meaning.impact != Impact::Fails || is_host_unknown {
+            Harm::None
+        } else if rule.category == Category::Safety
+            || finding.severity.unwrap_or(rule.severity) == Severity::Error
+        {
+            possible
+        } else {
+            // A device with an unknown domain does not stop the node, but only some agents then report success.
+            Harm::Failure
+        };
+
+        let fault = Fault {
+            rule: rule.id,
+            certain,
+            possible,
+        };
+        for scope in self.scopes(rule, finding, meaning) {
+            let known = self.by_scope.entry(scope).or_default();
+            if !known.contains(&fault) {
+                known.push(fault);
+            }
+        }
+    }
+
+    /// Returns what a finding disputes.
+    pub(super) fn scopes(&self, rule: &Rule, finding: &Finding, meaning: Meaning) -> Vec<Scope> {
+        if !meaning.effect.disputes_fencing() {
+            return Vec::new();
+        }
+
+        let index = self.index.get_or_init(|| ScopeIndex::new(self.cluster));
+        index.find(self.cluster, rule, finding, meaning.effect)
+    }
+
+    /// Returns the verdict on a node.
+    pub(in crate::linter) fn verdict(&self, fencing: &NodeFencing<'_, '_>) -> NodeVerdict {
+        let mut result = NodeVerdict::of_model(fencing);
+        if self.by_scope.is_empty() || result.verdict == Fenceability::Unused {
+            return result;
+        }
+
+        let mut faults = self.all_of(fencing);
+        if faults.is_empty() || self.surely_works(fencing) {
+            return result;
+        }
+
+        let is_certain = certain(&faults) != Harm::None;
+        if is_certain && !self.may_work(fencing) {
+            result.verdict = Fenceability::Broken;
+            faults.retain(|fault| fault.certain != Harm::None);
+        } else if result.verdict != Fenceability::Broken {
+            result.verdict = Fenceability::Disputed;
+        }
+
+        for fault in faults {
+            if !result.rules.contains(&fault.rule) {
+                result.rules.push(fault.rule);
+            }
+        }
+        result
+    }
+
+    /// Returns whether the node is stopped even if every suspicion is right.
+    fn surely_works(&self, fencing: &NodeFencing<'_, '_>) -> bool {
+        if fencing.verdict.can_be_fenced() != Some(true) || !self.of_node(fencing).is_empty() {
+            return false;
+        }
+
+        for step in &fencing.steps {
+            let harm = |device: &StepDevice<'_, '_>| possible(&self.of_device(device, fencing));
+            if reports_false_success(step, harm) {
+                return false;
+            }
+
+            let is_sound = |device: &StepDevice<'_, '_>| {
+                device.is_usable() == Some(true) && harm(device) == Harm::None
+            };
+            if fencing.verdict == FencingVerdict::Covered
+                && self.of_level(step).is_empty()
+                && stops_node(step, is_sound)
+            {
+                return true;
+            }
+        }
+
+        match fencing.verdict {
+            FencingVerdict::WithItsHost => true,
+            FencingVerdict::ByWatchdog => self.of(&Scope::Watchdog).is_empty(),
+            _ => false,
+        }
+    }
+
+    /// Returns whether the node is stopped if every suspicion is wrong, and all that is unknown works.
+    fn may_work(&self, fencing: &NodeFencing<'_, '_>) -> bool {
+        if fencing.verdict.can_be_fenced() == Some(false)
+            || certain(&self.of_node(fencing)) != Harm::None
+        {
+            return false;
+        }
+
+        for step in &fencing.steps {
+            let harm = |device: &StepDevice<'_, '_>| certain(&self.of_device(device, fencing));
+            if reports_false_success(step, harm) {
+                return false;
+            }
+
+            let may_succeed = |device: &StepDevice<'_, '_>| {
+                device.is_usable() != Some(false) && harm(device) == Harm::None
+            };
+            if certain(self.of_level(step)) == Harm::None && stops_node(step, may_succeed) {
+                return true;
+            }
+        }
+
+        // After all devices have failed, the fencer waits for the watchdog. A script may leave a device to another file.
+        let has_watchdog = self.cluster.is_fenced_by_watchdog(&fencing.node)
+            && certain(self.of(&Scope::Watchdog)) == Harm::None;
+        has_watchdog || !self.cluster.knows_fence_devices()
+    }
+
+    /// Returns the faults of all that the fencing of a node depends on, the most specific first.
+    fn all_of(&self, fencing: &NodeFencing<'_, '_>) -> Vec<Fault> {
+        let mut faults = Vec::new();
+        for step in &fencing.steps {
+            for device in &step.devices {
+                faults.extend(self.of_device(device, fencing));
+            }
+            faults.extend(self.of_level(step));
+        }
+
+        if fencing.verdict != FencingVerdict::WithItsHost
+            && self.cluster.is_fenced_by_watchdog(&fencing.node)
+        {
+            faults.extend(self.of(&Scope::Watchdog));
+        }
+        faults.extend(self.of_node(fencing));
+        faults
+    }
+
+    fn of(&self, scope: &Scope) -> &[Fault] {
+        self.by_scope.get(scope).map_or(&[], Vec::as_slice)
+    }
+
+    fn of_node(&self, fencing: &NodeFencing<'_, '_>) -> Vec<Fault> {
+        let own = self.of(&Scope::Node(fencing.node.name.to_string()));
+        // Pacemaker stops the resource of a guest node even without fence devices.
+        if fencing.verdict == FencingVerdict::WithItsHost {
+            return own.to_vec();
+        }
+        [own, self.of(&Scope::Cluster)].concat()
+    }
+
+    fn of_level(&self, step: &FencingStep<'_, '_>) -> &[Fault] {
+        Scope::level(step).map_or(&[], |level| self.of(&level))
+    }
+
+    fn of_device(&self, device: &StepDevice<'_, '_>, fencing: &NodeFencing<'_, '_>) -> Vec<Fault> {
+        if device.is_watchdog {
+            return self.of(&Scope::Watchdog).to_vec();
+        }
+
+        let for_node = self.of(&Scope::target(device.name, &fencing.node.name));
+        [for_node, self.of(&Scope::device(device.name))].concat()
+    }
+}
+
+fn certain(faults: &[Fault]) -> Harm {
+    faults
+        .iter()
+        .map(|fault| fault.certain)
+        .max()
+        .unwrap_or_default()
+}
+
+fn possible(faults: &[Fault]) -> Harm {
+    faults
+        .iter()
+        .map(|fault| fault.possible)
+        .max()
+        .unwrap_or_default()
+}
+
+/// Returns whether the fencer can end with this step although the node still runs.
+fn reports_false_success(
+    step: &FencingStep<'_, '_>,
+    harm: impl Fn(&StepDevice<'_, '_>) -> Harm,
+) -> bool {
+    if step.works() == Some(false) && step.devices.len() > 1 {
+        return false;
+    }
+
+    step.devices.iter().any(|device| {
+        // With a wrong key, a device for reservations cannot fence, but still reports success.
+        let is_tried =
+            device.is_usable() != Some(false) || device.device.is_some_and(uses_reservations);
+        is_tried && harm(device) == Harm::FalseSuccess
+    })
+}
+
+/// Returns whether a step stops the node if exactly these devices succeed. A level needs all its devices.
+fn stops_node(step: &FencingStep<'_, '_>, succeeds: impl Fn(&StepDevice<'_, '_>) -> bool) -> bool {
+    if step.level.is_some() && !step.devices.iter().all(&succeeds) {
+        return false;
+    }
+
+    step.devices
+        .iter()
+        .any(|device| succeeds(device) && !device.stops_nothing())
+}

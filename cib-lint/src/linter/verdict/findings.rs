@@ -1,0 +1,161 @@
+//! Runs the rules about fencing for a report other than the lint, whichever rules the user has selected.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use cib_model::Cluster;
+use cib_model::cluster::{FencingVerdict, NodeFencing};
+use cib_model::input::{Companions, HostFiles};
+use cib_model::internal::fencing_nodes;
+use cib_model::schema::ValidationReport;
+use cib_rules::finding::Finding;
+use cib_rules::internal::{FencingEffect, Meaning, meaning, traits};
+use cib_rules::{Area, Category, Context, Rule, Severity};
+
+use super::NodeVerdict;
+use super::faults::Faults;
+use super::scopes::Scope;
+use crate::linter::Config;
+use crate::linter::project::Project;
+
+/// The maximum number of findings shown for one device, level or node. The lint reports all of them.
+const MAX_PER_OBJECT: usize = 5;
+
+/// The findings about the fencing of a cluster, and the verdicts that follow from them.
+pub(crate) struct FencingFindings {
+    /// The verdict on each of the [`fencing_nodes`], in their order, with secrets masked.
+    pub(crate) verdicts: Vec<NodeVerdict>,
+    /// Each message ends with the id of its rule.
+    messages: BTreeMap<Scope, Vec<String>>,
+}
+
+impl FencingFindings {
+    pub(crate) fn of_project(project: &Project<'_>) -> Self {
+        Self::new(
+            project.cluster,
+            project.companions,
+            project.hosts,
+            project.config,
+        )
+    }
+
+    /// For callers that have neither the settings nor the files of the nodes.
+    pub(crate) fn of_cluster(cluster: &Cluster<'_>, companions: &Companions<'_>) -> Self {
+        Self::new(cluster, companions, HostFiles::NONE, &Config::default())
+    }
+
+    pub(crate) fn new<'c>(
+        cluster: &'c Cluster<'c>,
+        companions: &'c Companions<'c>,
+        hosts: &'c HostFiles<'c>,
+        config: &Config,
+    ) -> Self {
+        let validation = ValidationReport::new(cluster.parsed(), None, None);
+        let mut context = Context::new(cluster, &validation, companions);
+        context.hosts = hosts;
+        context.now = config.now;
+
+        let secrets = cluster.secrets();
+        let mut faults = Faults::new(cluster);
+        let mut messages: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for (rule, mut finding, meaning) in run_rules(&mut context, config) {
+            faults.add(rule, &finding, meaning);
+
+            let scopes = faults.scopes(rule, &finding, meaning);
+            let mut objects: BTreeSet<_> = scopes.into_iter().map(whole_object).collect();
+            if finds_weak_points(rule)
+                && finding.subject.kind == "primitive"
+                && cluster.fence_device(&finding.subject.id).is_some()
+            {
+                objects.insert(Scope::device(&finding.subject.id));
+            }
+
+            secrets.hide_in_message(&mut finding.message);
+            for object in objects {
+                let known = messages.entry(object).or_default();
+                if known.len() < MAX_PER_OBJECT {
+                    known.push(format!("{} ({})", finding.message, rule.id));
+                }
+            }
+        }
+
+        let mut verdicts = Vec::new();
+        for node in fencing_nodes(cluster).unwrap_or_default() {
+            let mut verdict = faults.verdict(&cluster.fencing_with(node, companions));
+            secrets.hide_in_value(&mut verdict.node);
+            verdicts.push(verdict);
+        }
+        Self { verdicts, messages }
+    }
+
+    /// Returns the messages about a node and about what its fencing depends on.
+    #[cfg_attr(
+        not(feature = "reports"),
+        expect(dead_code, reason = "only the fencing report shows them")
+    )]
+    pub(crate) fn messages(&self, fencing: &NodeFencing<'_, '_>) -> Vec<&String> {
+        let devices = fencing.steps.iter().flat_map(|step| &step.devices);
+        let mut objects: BTreeSet<_> = devices
+            .clone()
+            .map(|device| Scope::device(device.name))
+            .collect();
+
+        // Otherwise the model says why the node cannot be fenced, and only the devices add something.
+        if fencing.verdict.can_be_fenced() != Some(false) {
+            objects.extend([Scope::Cluster, Scope::Node(fencing.node.name.to_string())]);
+            objects.extend(fencing.steps.iter().filter_map(Scope::level));
+        }
+        if fencing.verdict == FencingVerdict::ByWatchdog
+            || devices.clone().any(|device| device.is_watchdog)
+        {
+            objects.insert(Scope::Watchdog);
+        }
+
+        let mut seen = BTreeSet::new();
+        let messages = objects
+            .iter()
+            .filter_map(|object| self.messages.get(object));
+        messages
+            .flatten()
+            .filter(|message| seen.insert(*message))
+            .collect()
+    }
+}
+
+/// Returns the warnings and errors of the rules that can find something about fencing.
+fn run_rules(context: &mut Context<'_>, config: &Config) -> Vec<(&'static Rule, Finding, Meaning)> {
+    let mut found = Vec::new();
+    for &rule in cib_rules::ALL {
+        if !finds_weak_points(rule) && traits(rule).effect == FencingEffect::None {
+            continue;
+        }
+
+        (rule.check)(context);
+        for finding in context.take_findings() {
+            let device = context.cluster.fence_device(&finding.subject.id);
+            let is_excused = traits(rule).uses_agent_metadata
+                && device.is_some_and(|device| config.shipped_agent(&device.resource).is_some());
+            if !is_excused && finding.severity.unwrap_or(rule.severity) != Severity::Info {
+                let meaning = meaning(context, rule, &finding);
+                found.push((rule, finding, meaning));
+            }
+        }
+    }
+    found
+}
+
+/// Widens one target of a device to the device.
+fn whole_object(scope: Scope) -> Scope {
+    match scope {
+        Scope::Device(id, _) => Scope::Device(id, None),
+        other => other,
+    }
+}
+
+/// Returns whether the report shows the findings of a rule about a device even if they do not change the verdict.
+fn finds_weak_points(rule: &Rule) -> bool {
+    let is_harmful = matches!(
+        rule.category,
+        Category::Safety | Category::Availability | Category::Correctness
+    );
+    (rule.area == Area::Fencing && is_harmful) || traits(rule).checks_any_resource
+}

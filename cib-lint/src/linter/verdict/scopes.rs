@@ -1,0 +1,184 @@
+//! Finds the devices, levels and nodes whose fencing a finding disputes.
+
+use std::collections::BTreeMap;
+
+use cib_model::cluster::{FenceDevice, FencingStep};
+use cib_model::input::FileId;
+use cib_model::internal::{fencing_nodes, switched_machines};
+use cib_model::{Cluster, Span};
+use cib_rules::Rule;
+use cib_rules::finding::{Finding, Label};
+use cib_rules::internal::{FencingEffect, traits};
+
+/// Something on which the fencing of a node can depend.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) enum Scope {
+    /// The device with this id, for one of its targets in lower case, or for all.
+    Device(String, Option<String>),
+    /// The level that starts at this offset.
+    Level(u32),
+    /// The node with this name.
+    Node(String),
+    /// The reset of a node by its own watchdog.
+    Watchdog,
+    /// The fencing of all nodes.
+    Cluster,
+}
+
+impl Scope {
+    pub(super) fn device(id: &str) -> Self {
+        Self::Device(id.to_owned(), None)
+    }
+
+    pub(super) fn target(id: &str, node: &str) -> Self {
+        Self::Device(id.to_owned(), Some(node.to_ascii_lowercase()))
+    }
+
+    pub(super) fn level(step: &FencingStep<'_, '_>) -> Option<Self> {
+        Some(Self::Level(step.level?.place.whole.start()))
+    }
+}
+
+/// The locations of the parts of a cluster that a finding can point to.
+#[derive(Default)]
+pub(super) struct ScopeIndex {
+    /// Each target and plug.
+    entries: BTreeMap<Span, Scope>,
+    /// The span and id of each device, by its start.
+    devices: BTreeMap<u32, (Span, String)>,
+    /// The name of each node.
+    nodes: BTreeMap<Span, String>,
+    /// The span of each level, by its start.
+    levels: BTreeMap<u32, Span>,
+}
+
+impl ScopeIndex {
+    pub(super) fn new(cluster: &Cluster<'_>) -> Self {
+        let mut index = Self::default();
+        for device in cluster.fence_devices() {
+            index.add_device(cluster, device);
+        }
+        for node in fencing_nodes(cluster).unwrap_or_default() {
+            index.nodes.insert(node.span, node.name.to_string());
+        }
+        for level in cluster.cib.fencing_levels() {
+            index
+                .levels
+                .insert(level.place.whole.start(), level.place.whole);
+        }
+        index
+    }
+
+    fn add_device<'c>(&mut self, cluster: &Cluster<'c>, device: &FenceDevice<'c>) {
+        let id = device.id();
+        let whole = device.resource.primitive.place.whole;
+        self.devices.insert(whole.start(), (whole, id.to_owned()));
+
+        for plug in cluster.plugs(device) {
+            self.entries.insert(plug.span, Scope::target(id, plug.node));
+        }
+
+        for machine in switched_machines(cluster, device) {
+            // A finding about `vm1:node1` stands for all reversed pairs, whose plugs the fencer accepts as targets.
+            let is_reversed = cluster.node(machine.node).is_none()
+                && machine.plug().is_some_and(|plug| {
+                    cluster.node(plug.name).is_some() && device.target(plug.name).is_none()
+                });
+            let scope = if is_reversed {
+                Scope::device(id)
+            } else {
+                Scope::target(id, machine.node)
+            };
+            self.entries.insert(machine.node_span, scope);
+        }
+    }
+
+    /// Returns what a finding with this effect disputes.
+    pub(super) fn find(
+        &self,
+        cluster: &Cluster<'_>,
+        rule: &Rule,
+        finding: &Finding,
+        effect: FencingEffect,
+    ) -> Vec<Scope> {
+        let devices = cluster.fence_devices().iter();
+        let all_targets = |device: &FenceDevice<'_>| Scope::device(device.id());
+        match effect {
+            FencingEffect::None | FencingEffect::Unreliable | FencingEffect::InVerdict => {
+                Vec::new()
+            }
+            FencingEffect::DeviceFails | FencingEffect::FalseSuccess => {
+                self.devices_of(rule, finding)
+            }
+            FencingEffect::LevelFails => Vec::from_iter(self.level_at(&finding.primary)),
+            FencingEffect::HypervisorFails => devices
+                .filter(|device| device.known.is_some_and(|agent| agent.libvirt))
+                .map(all_targets)
+                .collect(),
+            FencingEffect::SbdFails => {
+                let watchdogs = devices.filter(|device| device.agent() == "fence_watchdog");
+                let scopes = cluster
+                    .sbd_fence_devices()
+                    .chain(watchdogs)
+                    .map(all_targets);
+                scopes.chain([Scope::Watchdog]).collect()
+            }
+            FencingEffect::NodeUnfenced => self.nodes_of(finding),
+        }
+    }
+
+    /// Returns the targets whose entries a finding points to, or else all targets of the devices that it points to.
+    fn devices_of(&self, rule: &Rule, finding: &Finding) -> Vec<Scope> {
+        let mut scopes: Vec<_> = finding
+            .related
+            .iter()
+            .filter_map(|label| self.device_at(label))
+            .collect();
+        if finding.subject.kind == "primitive" {
+            let subject = &finding.subject.id;
+            scopes.push(match self.device_at(&finding.primary) {
+                Some(Scope::Device(id, target))
+                    if id == *subject && !traits(rule).concerns_whole_list =>
+                {
+                    Scope::Device(id, target)
+                }
+                _ => Scope::device(subject),
+            });
+        }
+        scopes
+    }
+
+    fn nodes_of(&self, finding: &Finding) -> Vec<Scope> {
+        if finding.subject.kind == "node" {
+            return vec![Scope::Node(finding.subject.id.clone())];
+        }
+
+        let labels = finding
+            .related
+            .iter()
+            .filter(|label| label.file == FileId::Cib);
+        let names = labels.filter_map(|label| self.nodes.get(&label.span));
+        let nodes: Vec<_> = names.cloned().map(Scope::Node).collect();
+        if nodes.is_empty() {
+            return vec![Scope::Cluster];
+        }
+        nodes
+    }
+
+    fn level_at(&self, label: &Label) -> Option<Scope> {
+        let (start, whole) = self.levels.range(..=label.span.start()).next_back()?;
+        (label.span.end() <= whole.end()).then_some(Scope::Level(*start))
+    }
+
+    fn device_at(&self, label: &Label) -> Option<Scope> {
+        if label.file != FileId::Cib {
+            return None;
+        }
+        if let Some(scope) = self.entries.get(&label.span) {
+            return Some(scope.clone());
+        }
+
+        let (_, (whole, id)) = self.devices.range(..=label.span.start()).next_back()?;
+        (label.span.end() <= whole.end()).then(|| Scope::device(id))
+    }
+}

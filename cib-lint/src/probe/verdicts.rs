@@ -1,0 +1,50 @@
+//! Combines the result of a probe with the verdicts from the configuration.
+
+use cib_model::cluster::FencingVerdict;
+use cib_model::text::quote_value;
+use foldhash::HashMap;
+
+use super::report::{Outcome, ProbeReport};
+use crate::linter::verdict::{Fenceability, NodeVerdict, list_rules};
+
+/// Gives each node the same answer in both. An answer of a device refutes no finding: a wrong machine is on too.
+pub(super) fn reconcile(report: &mut ProbeReport, verdicts: &mut [NodeVerdict]) {
+    let mut by_name: HashMap<_, _> = verdicts
+        .iter_mut()
+        .map(|node| (node.node.clone(), node))
+        .collect();
+
+    for probed in &mut report.nodes {
+        let Some(node) = by_name.get_mut(&probed.name) else {
+            continue;
+        };
+
+        if probed.result == Outcome::Failed && node.verdict != Fenceability::Broken {
+            node.verdict = Fenceability::Broken;
+            node.rules.clear();
+        }
+
+        // Of this node, the probe checks only the domain. Devices are probed before fencing is enabled, too.
+        if probed.result != Outcome::Passed
+            || probed.name == report.from
+            || node.model == FencingVerdict::Disabled
+        {
+            continue;
+        }
+
+        let (result, problem) = match node.verdict {
+            Fenceability::Broken => (Outcome::Failed, "is broken"),
+            Fenceability::Disputed => (Outcome::NotChecked, "may not work"),
+            _ => {
+                node.verdict = Fenceability::Fenceable;
+                continue;
+            }
+        };
+        probed.result = result;
+        report.notes.push(format!(
+            "the devices for {} answer, but its fencing {problem}: see {}",
+            quote_value(&probed.name),
+            list_rules(&node.rules)
+        ));
+    }
+}

@@ -1,0 +1,283 @@
+//! Every command gives the library's verdict on each node, and the exit status that belongs to it.
+//!
+//! With `CIB_OTHER_BUILD`, the commands are those of that program.
+
+#![expect(clippy::print_stdout, reason = "the test prints its figures")]
+
+use std::collections::BTreeMap;
+use std::env;
+use std::process::Command;
+
+use cib_lint::fencing::{FencingCheck, FencingOutcome};
+use cib_lint::{Config, Fenceability, Project, SourceFile};
+use cib_model::Version;
+use cib_rules::internal::traits;
+use cib_tests::differences::{Differences, Known};
+use cib_tests::sample_size::one_in;
+use cib_tests::{cases, corpus};
+use serde_json::{Value, json};
+
+use crate::sandbox::{RunResult, Sandbox};
+
+const DIFFERENT: &[Known] = &[];
+
+/// A cluster, and the answer of the library.
+struct Case {
+    name: String,
+    sandbox: Sandbox,
+    arguments: Vec<String>,
+    check: FencingCheck,
+    /// Whether there is no other node that would have to wait for fencing.
+    has_one_node: bool,
+}
+
+impl Case {
+    fn run(&self, command: &[&str]) -> RunResult {
+        let program =
+            env::var_os("CIB_OTHER_BUILD").unwrap_or_else(|| env!("CARGO_BIN_EXE_cib-lint").into());
+        let mut program = Command::new(program);
+        program
+            .args(command)
+            .args(&self.arguments)
+            .env_clear()
+            .current_dir(self.sandbox.path(""));
+        program.output().unwrap().into()
+    }
+
+    fn count(&self, verdict: Fenceability) -> usize {
+        self.check
+            .nodes
+            .iter()
+            .filter(|node| node.verdict == verdict)
+            .count()
+    }
+}
+
+#[derive(Default)]
+struct Comparison {
+    differences: Differences,
+    /// For each question, the number of answers that agree, and of all answers.
+    counts: BTreeMap<&'static str, (usize, usize)>,
+    verdicts: BTreeMap<String, usize>,
+}
+
+impl Comparison {
+    fn expect(&mut self, case: &Case, question: &'static str, agrees: bool, answer: impl ToString) {
+        let count = self.counts.entry(question).or_default();
+        *count = (count.0 + usize::from(agrees), count.1 + 1);
+        self.differences.add(
+            &format!("{question}: {}", case.name),
+            (!agrees).then(move || answer.to_string()),
+        );
+    }
+
+    fn add(&mut self, name: String, sources: &[SourceFile], pacemaker: Option<Version>) {
+        let mut config = Config::default();
+        config.pacemaker = pacemaker;
+        let Ok(check) = FencingCheck::new(sources, &config) else {
+            *self.verdicts.entry("no cluster".to_owned()).or_default() += 1;
+            return;
+        };
+
+        let sandbox = Sandbox::new(&[]);
+        let mut arguments =
+            Vec::from_iter(pacemaker.map(|release| format!("--pacemaker={release}")));
+        for source in sources {
+            let path = source.name().trim_start_matches('/');
+            sandbox.write(path, source.text());
+            arguments.push(path.to_owned());
+        }
+
+        let has_one_node =
+            Project::load(sources, &config, |project| project.cluster.has_one_node()).unwrap();
+        let case = Case {
+            name,
+            sandbox,
+            arguments,
+            check,
+            has_one_node,
+        };
+        self.compare_reports(&case);
+        self.compare_lint(&case);
+        self.compare_monitoring(&case);
+        self.compare_drill(&case);
+    }
+
+    fn compare_reports(&mut self, case: &Case) {
+        let fencing = case.run(&["fencing", "--format=json"]);
+        let is_broken = case.count(Fenceability::Broken) > 0;
+        self.expect(
+            case,
+            "exit status of fencing",
+            (fencing.code == 1) == is_broken,
+            fencing.code,
+        );
+
+        let report = parse(&fencing);
+        let export = parse(&case.run(&["export"]));
+        for (at, node) in case.check.nodes.iter().enumerate() {
+            *self
+                .verdicts
+                .entry(format!("{:?}", node.verdict))
+                .or_default() += 1;
+            let allowed: &[&str] = match node.verdict {
+                Fenceability::Fenceable => &["covered", "with-its-host", "by-watchdog"],
+                Fenceability::Broken => &["disabled", "uncovered", "only-by-itself"],
+                _ => &["undecided"],
+            };
+            for (question, nodes) in [
+                ("fencing", &report["nodes"]),
+                ("export", &export["fencing"]),
+            ] {
+                let coverage = nodes[at]["coverage"].as_str().unwrap_or_default();
+                self.expect(case, question, allowed.contains(&coverage), coverage);
+            }
+        }
+    }
+
+    fn compare_lint(&mut self, case: &Case) {
+        let lint = case.run(&["--format=json"]);
+        let report = parse(&lint);
+        let check = &report["core_checks"][0];
+        let result = check["result"].as_str().unwrap_or_default();
+
+        let agrees = match (case.check.outcome, result) {
+            (_, "not-applicable") => case.has_one_node,
+            (FencingOutcome::Failed, "failed")
+            | (FencingOutcome::Unknown, "not-checked")
+            | (FencingOutcome::Passed, "passed") => true,
+            // The check also asks whether the cluster waits for fencing, and whether fencing endangers data.
+            (_, "failed") => cib_rules::ALL.iter().any(|rule| {
+                rule.category == cib_rules::Category::Safety
+                    && check["help"].to_string().contains(rule.id)
+            }),
+            _ => false,
+        };
+        self.expect(
+            case,
+            "closing line",
+            agrees,
+            format!("{:?}, but {check}", case.check.outcome),
+        );
+
+        for node in &case.check.nodes {
+            if node.verdict == Fenceability::Broken && !case.has_one_node {
+                let has_finding = node
+                    .rules
+                    .iter()
+                    .any(|rule| lint.stdout.contains(&json!(rule).to_string()));
+                self.expect(
+                    case,
+                    "finding and exit status of the lint",
+                    has_finding && lint.code == 1,
+                    json!(node),
+                );
+            }
+        }
+    }
+
+    fn compare_monitoring(&mut self, case: &Case) {
+        let run = case.run(&["status", "--format=nagios"]);
+        let Some((_, gauge)) = run.stdout.split_once(" nodes_unfenceable=") else {
+            return self.expect(case, "monitoring without a status", run.code == 3, run.code);
+        };
+
+        let broken = if case.has_one_node {
+            0
+        } else {
+            case.count(Fenceability::Broken)
+        };
+        let needs_warning = broken + case.count(Fenceability::Disputed) > 0;
+        let agrees = gauge.starts_with(&format!("{broken};"))
+            && (!needs_warning || matches!(run.code, 1 | 2));
+        self.expect(
+            case,
+            "monitoring",
+            agrees,
+            format!("{broken} broken, but {}", run.stdout.trim()),
+        );
+    }
+
+    fn compare_drill(&mut self, case: &Case) {
+        for node in &case.check.nodes {
+            let event = format!("--event=node {} fails", node.node);
+            let run = case.run(&["drill", "--fail-on=harm", &event]);
+            let text = run.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
+            let says = |what: &str| text.contains(&what.replace('@', &node.node));
+
+            let agrees =
+                if says("@ CANNOT BE FENCED") || says("@ is NOT FENCED: fencing is disabled") {
+                    node.verdict == Fenceability::Broken && run.code == 1
+                } else if says("the fencing of @ may not work") {
+                    node.verdict == Fenceability::Disputed && run.code != 0
+                } else {
+                    // Without quorum, or if the node is down already, the drill fences nothing.
+                    let is_all_clear = says("fences @") || says("fence @") || run.code == 0;
+                    !is_all_clear
+                        || !matches!(node.verdict, Fenceability::Broken | Fenceability::Disputed)
+                };
+            let question = if text.is_empty() {
+                "drill without this event"
+            } else {
+                "drill"
+            };
+            self.expect(
+                case,
+                question,
+                agrees,
+                format!("{:?}, but {}: {text}", node.verdict, run.code),
+            );
+        }
+    }
+
+    fn finish(self) {
+        println!("{:?}\n{:?}", self.verdicts, self.counts);
+        self.differences.assert_known(DIFFERENT);
+    }
+}
+
+fn parse(run: &RunResult) -> Value {
+    serde_json::from_str(&run.stdout).unwrap_or_default()
+}
+
+#[test]
+fn commands_agree_on_examples() {
+    let rules = cib_rules::ALL
+        .iter()
+        .filter(|rule| traits(rule).core_check.is_some());
+    let examples = rules.flat_map(|rule| cases::all(rule).map(move |example| (rule, example)));
+
+    let mut comparison = Comparison::default();
+    for (rule, example) in one_in(10, 0, examples) {
+        comparison.add(
+            format!("{}: {}", rule.id, example.title),
+            &cases::completed(example),
+            example.pacemaker,
+        );
+    }
+    comparison.finish();
+}
+
+#[test]
+#[ignore = "corpus: needs the corpus"]
+fn commands_agree_on_corpus() {
+    let Some(files) = corpus::files("the verdicts on real CIBs").unwrap() else {
+        return;
+    };
+
+    let mut comparison = Comparison::default();
+    for file in one_in(20, 0, files) {
+        let name = file
+            .path
+            .file_stem()
+            .unwrap()
+            .to_string_lossy()
+            .into_owned();
+        comparison.add(
+            name,
+            &[SourceFile::from_bytes("cib.xml", file.bytes).unwrap()],
+            None,
+        );
+    }
+    comparison.finish();
+}

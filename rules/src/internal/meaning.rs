@@ -1,0 +1,113 @@
+//! Decides which core check a finding belongs to, and what it does to that check.
+
+use cib_model::input::FileId;
+
+use super::traits;
+use crate::context::Context;
+use crate::finding::Finding;
+use crate::rule::{Area, Category, Rule};
+use crate::severity::Severity;
+use crate::traits::{CoreCheck, FencingEffect, Impact, Meaning};
+
+/// Returns what a finding means: what its rule declares, unless the rule has marked this finding. That of a general rule
+/// belongs to the core check of the setting that it points to.
+pub fn meaning(cx: &Context<'_>, rule: &Rule, finding: &Finding) -> Meaning {
+    let severity = finding.severity.unwrap_or(rule.severity);
+    if severity == Severity::Info {
+        return Meaning::NOT_CORE;
+    }
+
+    let mut by_location = None;
+    if is_general(rule) && finding.primary.file == FileId::Cib {
+        by_location = cx.core_parts().check_at(cx.cluster, finding.primary.span);
+    }
+
+    let (declared_check, effect) = declaration(cx, rule, finding);
+    let (check, impact) = match (declared_check, by_location) {
+        (None, None) => return Meaning::NOT_CORE,
+        (None, Some(check)) => (check, general_impact(check, severity)),
+        (Some(CoreCheck::Fencing), Some(check @ CoreCheck::Connections)) | (Some(check), _) => {
+            (check, declared_impact(rule, finding, check, effect))
+        }
+    };
+    Meaning {
+        core_check: Some(check),
+        effect,
+        impact,
+    }
+}
+
+/// Returns whether a finding of a rule can belong to a core check.
+pub fn may_concern_core_check(rule: &Rule) -> bool {
+    traits(rule).core_check.is_some() || is_general(rule)
+}
+
+/// Returns whether a rule finds settings of any kind that Pacemaker rejects, ignores or misinterprets.
+fn is_general(rule: &Rule) -> bool {
+    matches!(rule.category, Category::Schema | Category::Correctness)
+        && matches!(
+            rule.area,
+            Area::Schema | Area::ClusterOptions | Area::Primitives | Area::Location | Area::Rules
+        )
+        && !rule.requires_profile()
+}
+
+/// Returns the core check and the effect that the rule gives a finding.
+fn declaration(
+    cx: &Context<'_>,
+    rule: &Rule,
+    finding: &Finding,
+) -> (Option<CoreCheck>, FencingEffect) {
+    let traits = traits(rule);
+    let subject = &finding.subject;
+    if traits.checks_any_resource
+        && (subject.kind != "primitive" || cx.cluster.fence_device(&subject.id).is_none())
+    {
+        return (None, FencingEffect::None);
+    }
+
+    finding
+        .meaning
+        .unwrap_or((traits.core_check, traits.effect))
+}
+
+fn declared_impact(
+    rule: &Rule,
+    finding: &Finding,
+    check: CoreCheck,
+    effect: FencingEffect,
+) -> Impact {
+    if finding.severity.unwrap_or(rule.severity) == Severity::Error {
+        return Impact::Fails;
+    }
+
+    // A rule lowers its error to a warning if it is not sure, as for a domain that is only named after another node.
+    let is_lowered = rule.severity == Severity::Error && effect.disputes_fencing();
+    if is_lowered
+        || finding.is_suspicion
+        || (traits(rule).warns_on_suspicion && effect == traits(rule).effect)
+    {
+        return Impact::LeavesOpen;
+    }
+
+    match (check, rule.category, effect) {
+        (CoreCheck::SelfFencing | CoreCheck::Quorum, ..) | (_, Category::Safety, _) => {
+            Impact::Fails
+        }
+        (_, Category::Security, _) | (.., FencingEffect::None) => Impact::Warns,
+        _ => Impact::Fails,
+    }
+}
+
+/// Returns the impact of a finding whose rule does not know what the setting is for.
+fn general_impact(check: CoreCheck, severity: Severity) -> Impact {
+    match check {
+        // The cluster does not have the policy that is written.
+        CoreCheck::Quorum => Impact::Fails,
+        CoreCheck::SelfFencing | CoreCheck::Connections if severity == Severity::Error => {
+            Impact::Fails
+        }
+        // The verdict of each node already ignores what Pacemaker ignores.
+        _ => Impact::Warns,
+    }
+}
