@@ -103,7 +103,7 @@ impl From<Finding> for finding::Finding {
         Self {
             correction: Vec::new(),
             meaning: None,
-            is_suspicion: false,
+            is_suspicion: None,
             safety_of_changes: None,
             plural: None,
             message: finding.message,

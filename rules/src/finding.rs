@@ -55,8 +55,8 @@ pub struct Finding {
     pub plural: Option<Cow<'static, str>>,
     /// The core check and the effect, if they differ from the traits of the rule.
     pub(crate) meaning: Option<(Option<CoreCheck>, FencingEffect)>,
-    /// Whether the cluster may still work, depending on what its files do not show.
-    pub(crate) is_suspicion: bool,
+    /// Whether the cluster may still work, depending on what its files do not show. `None` leaves that to the rule.
+    pub(crate) is_suspicion: Option<bool>,
     /// The safety of the fix that the changes become. `None` if they are a decision, which has only a command.
     pub(crate) safety_of_changes: Option<Safety>,
 }
@@ -100,7 +100,7 @@ impl Finding {
             correction: Vec::new(),
             plural: None,
             meaning: None,
-            is_suspicion: false,
+            is_suspicion: None,
             safety_of_changes: None,
         }
     }
@@ -237,7 +237,14 @@ impl Finding {
     /// Declares that the cluster may still work, although it does not with other findings of this rule.
     #[must_use]
     pub(crate) fn suspected(mut self) -> Self {
-        self.is_suspicion = true;
+        self.is_suspicion = Some(true);
+        self
+    }
+
+    /// Declares that the cluster does not work, although it may with other warnings of this rule.
+    #[must_use]
+    pub(crate) fn evident(mut self) -> Self {
+        self.is_suspicion = Some(false);
         self
     }
 

@@ -118,13 +118,13 @@ fn faulty_configuration_fails_job_and_uploads_report() {
     let [annotated, scanned, gitlab, security] = documented_jobs();
     let (succeeds, uploaded, log) = run_github_job(&annotated, FAULTY);
     assert_eq!((succeeds, uploaded), (false, None));
-    assert_eq!(log.matches(" file=cib.xml,line=").count(), 3, "{log}");
+    assert_eq!(log.matches(" file=cib.xml,line=").count(), 4, "{log}");
     let permissions = &scanned["permissions"];
     assert_eq!(permissions["security-events"].as_str(), Some("write"));
-    // Annotations show a consequence with its cause; SARIF has all findings.
+    // Annotations show a consequence with its cause, and the undecided quorum; SARIF has all findings.
     for ((succeeds, uploaded, log), expected) in [
         (run_github_job(&scanned, FAULTY), 4),
-        (run_gitlab_job(&gitlab["cib-lint"], FAULTY), 3),
+        (run_gitlab_job(&gitlab["cib-lint"], FAULTY), 4),
     ] {
         assert_eq!((succeeds, uploaded), (false, Some(expected)));
         assert!(
@@ -137,16 +137,19 @@ fn faulty_configuration_fails_job_and_uploads_report() {
 }
 
 #[test]
-fn clean_configuration_passes_with_empty_report() {
+fn clean_configuration_passes_with_only_a_notice() {
     let [annotated, scanned, gitlab, security] = documented_jobs();
     let (succeeds, _, log) = run_github_job(&annotated, CLEAN);
-    assert_eq!((succeeds, &*log), (true, ""));
-    for (succeeds, uploaded, log) in [
-        run_github_job(&scanned, CLEAN),
-        run_gitlab_job(&gitlab["cib-lint"], CLEAN),
-        run_gitlab_job(&security["cib-lint-security"], CLEAN),
+    assert!(
+        succeeds && log.starts_with("::notice ") && log.lines().count() == 1,
+        "{log}"
+    );
+    for ((succeeds, uploaded, log), notices) in [
+        (run_github_job(&scanned, CLEAN), 0),
+        (run_gitlab_job(&gitlab["cib-lint"], CLEAN), 1),
+        (run_gitlab_job(&security["cib-lint-security"], CLEAN), 0),
     ] {
-        assert_eq!((succeeds, uploaded, &*log), (true, Some(0), ""));
+        assert_eq!((succeeds, uploaded, &*log), (true, Some(notices), ""));
     }
 }
 
@@ -187,7 +190,7 @@ fn github_action_annotates_and_fails() {
         let [(true, _), (true, _), (succeeds, log)] = ran.as_slice() else {
             panic!("{ran:?}");
         };
-        let annotations = if is_fine { 0 } else { 3 };
+        let annotations = if is_fine { 1 } else { 4 };
         assert_eq!(
             (*succeeds, log.matches(" file=cib.xml,line=").count()),
             (is_fine, annotations)
@@ -216,7 +219,7 @@ fn gitlab_component_behaves_like_documented_job() {
     assert!(!job.contains("$[["), "{job}");
     let job = Yaml::load_from_str(&job).unwrap().remove(0);
     let (succeeds, uploaded, _) = run_gitlab_job(&job["cib-lint"], FAULTY);
-    assert_eq!((succeeds, uploaded), (false, Some(3)));
+    assert_eq!((succeeds, uploaded), (false, Some(4)));
 }
 
 #[test]
@@ -272,7 +275,7 @@ fn gitlab_report_has_relative_paths() {
     let sandbox = Sandbox::new(&[("cib.xml", FAULTY.as_bytes())]);
     let absolute = sandbox.path("cib.xml").canonicalize().unwrap();
     let result = sandbox.run(&["--format", "gitlab", absolute.to_str().unwrap()]);
-    assert_eq!(result.stdout.matches(r#""path": "cib.xml""#).count(), 3);
+    assert_eq!(result.stdout.matches(r#""path": "cib.xml""#).count(), 4);
 }
 
 /// The combined action `actions/cache` saves only if the job succeeds, so findings would cause a build in every run.

@@ -113,22 +113,25 @@ fn missing_input_is_not_checked() {
 
 #[test]
 fn hidden_finding_still_fails_its_check() {
-    let racing = HEALTHY.replace(" pcmk_delay_base=5s", "");
-    let sandbox = cluster(&racing);
-    sandbox.write("old.crm", &racing);
+    let risky = HEALTHY.replace("enabled=true", "enabled=true startup-fencing=false");
+    let sandbox = cluster(&risky);
+    sandbox.write("old.crm", &risky);
     sandbox.write(
         "allow.toml",
-        "[[allow]]\nrule = \"fence-race\"\nsubject = \"*\"\nreason = \"lab\"\n",
+        "[[allow]]\nrule = \"startup-fencing-disabled\"\nsubject = \"*\"\nreason = \"lab\"\n",
     );
     for (flag, value, reason) in [
-        ("--ignore", "fence-race", "ignored"),
+        ("--ignore", "startup-fencing-disabled", "ignored"),
         ("--baseline", "old.crm", "known from the baseline"),
         ("--config", "allow.toml", "accepted"),
     ] {
         let args = [flag, value, "cib.crm"];
         let check = &json(&sandbox, &args)["core_checks"][0];
         assert_eq!(check["result"], "failed");
-        assert_eq!(check["reason"], format!("`fence-race` is {reason}"));
+        assert_eq!(
+            check["reason"],
+            format!("`startup-fencing-disabled` is {reason}")
+        );
         assert_eq!(sandbox.run(&args).code, 0);
     }
 }
@@ -283,7 +286,7 @@ fn fencing_names_a_broken_chain_of_timeouts() {
     sandbox.write("dump.txt", "==Dumping header on disk /dev/mapper/sbd\nTimeout (watchdog) : 60\nTimeout (msgwait)  : 120\n==Header on disk /dev/mapper/sbd is dumped\n");
     let text = sandbox.run(&["fencing", "cib.crm", "dump.txt"]).stdout;
     assert!(
-        text.ends_with("2 unknown; the chain of timeouts is broken\n"),
+        text.ends_with("2 CANNOT BE FENCED (a and b); the chain of timeouts is broken\n"),
         "{text}"
     );
 }

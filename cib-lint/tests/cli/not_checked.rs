@@ -152,7 +152,8 @@ fn healthy_cib_leaves_only_quorum_unchecked() {
     let summary = "\
 No problems found in cib.xml.
   passed       every node has fencing; no device fences itself; addresses and URIs are valid
-  not checked  votes and quorum: also pass corosync.conf
+  not checked  votes and quorum: only `no-quorum-policy` was checked, and two nodes need `two_node`
+               or a quorum device; also pass corosync.conf
 ";
     let expected = (0, summary, "");
     assert_eq!((result.code, &*result.stdout, &*result.stderr), expected);

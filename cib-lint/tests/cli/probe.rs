@@ -58,7 +58,7 @@ fn combines_devices_by_level() {
     let ping = device(
         "ping",
         "fence_heuristics_ping",
-        &[("ping_targets", "192.0.2.7")],
+        &[("ping_targets", "192.0.2.7"), ("pcmk_host_list", "node2")],
     );
     let devices = [bmc("bmc"), pdu("pdu", &[]), kdump, ping].concat();
     for (topology, bmc_answer, code, result) in [
@@ -151,9 +151,32 @@ fn device_that_cannot_be_probed_never_passes() {
 #[test]
 fn answer_does_not_refute_a_finding() {
     let node = Node::new(&pdu("f", &[("pcmk_host_map", "node2:2;node3:2")]));
-    let (_, probed) = node.probe();
+    let (code, probed) = node.probe();
     assert_eq!(probed["devices"][0]["result"], "passed");
-    assert_eq!(probed["result"], "not-checked");
+    assert_eq!((code, &probed["result"]), (1, &"failed".into()));
+}
+
+#[test]
+fn decides_node_without_host_list() {
+    for (listed, summary, broken) in [("node2", "3 of 3", 0), ("other", "2 of 3", 1)] {
+        let script = format!("has action=list && echo {listed},; true");
+        let node = Node::new(&device("f", "fence_vbox", &LOGIN)).answers("fence_vbox", &script);
+
+        let text = node.run(&["fencing", "--live", "--probe"]).stdout;
+        assert!(
+            text.contains(&format!("{summary} nodes can be fenced")),
+            "{text}"
+        );
+
+        let line = node
+            .run(&["status", "--live", "--probe", "--format=nagios"])
+            .stdout;
+        assert!(
+            line.contains(&format!(" nodes_unfenceable={broken};")),
+            "{line}"
+        );
+        assert!(!line.contains("does not show"), "{line}");
+    }
 }
 
 #[test]
@@ -188,7 +211,8 @@ fn text_has_cause_and_remedy() {
         "Probe from node1 node2 FAILED level 1, bmc: FAILED: the node is online, but",
         "help: correct the address or the plug of the device",
         "level 2, pdu: passed: the plug `2` is on",
-        "The probe passed for 1 of 2 nodes; FAILED: node2",
+        "2 of 3 nodes can be fenced, 1 CANNOT BE FENCED (node2)",
+        "The probe FAILED for node2; passed for 1 of 2 nodes",
     ] {
         assert!(text.contains(part), "{part}: {}", ran.stdout);
     }

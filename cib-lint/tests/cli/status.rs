@@ -233,7 +233,9 @@ fn one_resource_shows_only_its_chain() {
     assert_eq!(result.code, 1);
     let result = run(START_FAILED, &["fs-data"]);
     assert!(
-        result.stdout.starts_with("fs-data runs on pg2\n\nWhy: "),
+        result.stdout.starts_with(
+            "fs-data runs on pg2, but the failure of a node can cause an outage\n\nWhy: "
+        ),
         "{}",
         result.stdout
     );

@@ -4,6 +4,8 @@
 
 #![expect(clippy::print_stdout, reason = "the test prints its figures")]
 
+mod mistakes;
+
 use std::collections::BTreeMap;
 use std::env;
 use std::process::Command;

@@ -83,10 +83,8 @@ fn declared_impact(
 
     // A rule lowers its error to a warning if it is not sure, as for a domain that is only named after another node.
     let is_lowered = rule.severity == Severity::Error && effect.disputes_fencing();
-    if is_lowered
-        || finding.is_suspicion
-        || (traits(rule).warns_on_suspicion && effect == traits(rule).effect)
-    {
+    let is_declared = traits(rule).warns_on_suspicion && effect == traits(rule).effect;
+    if finding.is_suspicion.unwrap_or(is_lowered || is_declared) {
         return Impact::LeavesOpen;
     }
 

@@ -46,7 +46,7 @@ impl EventRow<'_> {
 /// Returns the events that add information to the overview.
 pub(in crate::drill) fn informative(report: &DrillReport) -> Vec<&PlayedEvent> {
     // Every event would repeat the placement, or the reason why it is unknown.
-    if report.doubt.is_some() || report.runs_nothing() {
+    if report.doubt.is_some() || (report.runs_nothing() && report.start().is_some()) {
         return Vec::new();
     }
     let events = report.events.iter().filter(|event| match event.event {

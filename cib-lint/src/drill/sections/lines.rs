@@ -23,6 +23,8 @@ pub(super) fn of_outcome(outcome: &Outcome<'_>, node: Option<&str>, detail: Deta
     let is_ignored = is_unnoticed || outcome.has(Kind::LeftAlone) || outcome.has(Kind::Unmanaged);
     let condition = if is_unnoticed {
         "with a monitor, "
+    } else if outcome.has(Kind::FencingCause) {
+        "once it counts as fenced, "
     } else if outcome.has(Kind::Unfenceable) {
         "then "
     } else {

@@ -6,12 +6,8 @@ use super::{LOGIN, assert_failed, pdu};
 fn inputs(agent: &str, parameters: &[(&str, &str)]) -> Vec<String> {
     let node = Node::new(&device("f", agent, parameters))
         .answers(agent, "has action=list && echo vm2,; true");
-    let (code, probed) = node.probe();
-    assert_eq!(
-        (code, &probed["devices"][0]["result"]),
-        (0, &"passed".into()),
-        "{probed}"
-    );
+    let (_, probed) = node.probe();
+    assert_eq!(probed["devices"][0]["result"], "passed", "{probed}");
     node.calls()
         .into_iter()
         .map(|call| call.stdin.trim().replace('\n', " "))

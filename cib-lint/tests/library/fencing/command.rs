@@ -279,8 +279,8 @@ fn svg_counts_nodes_that_can_run_device() {
     for (hosts, banned, words) in [
         ("n1 n2", "n1", "runs on 5 of 6 nodes"),
         ("n1 n2", "n2", "runs on 5 of 6 nodes"),
-        ("n1 n2", "n7", "runs on all nodes"),
-        ("n1", "n1", "runs on all other nodes"),
+        ("n1 n2", "n7", "usable from all nodes"),
+        ("n1", "n1", "usable from all other nodes"),
     ] {
         let ban = format!(
             r#"<constraints><rsc_location id="l" rsc="f" node="{banned}" score="-INFINITY"/></constraints>"#

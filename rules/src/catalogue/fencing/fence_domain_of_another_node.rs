@@ -187,6 +187,7 @@ fn check_domains(cx: &mut Context<'_>) {
     machines.retain(|machine| cluster.node(machine.node).is_some() || cluster.nodes().is_none());
     // A domain may well be named after its hypervisor, so only the names of guests count as part of a name.
     let guests = NodeNames::new(machines.iter().map(|machine| machine.node));
+    let guest_names: foldhash::HashSet<_> = machines.iter().map(|machine| machine.node).collect();
     for machine in &machines {
         if machine.domain.eq_ignore_ascii_case(machine.node) {
             continue;
@@ -196,7 +197,14 @@ fn check_domains(cx: &mut Context<'_>) {
             continue;
         };
         cx.report_if(if cx.companions.domains.is_empty() {
-            Some(finding_from_names(machine, other))
+            // `node1:node2` leaves no doubt if `node2` is a guest too.
+            let is_evident = exact.is_some_and(|name| guest_names.contains(name));
+            let finding = finding_from_names(machine, other);
+            Some(if is_evident {
+                finding.evident()
+            } else {
+                finding
+            })
         } else {
             finding(cx, machine, other)
         });

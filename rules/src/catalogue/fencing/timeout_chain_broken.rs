@@ -145,15 +145,15 @@ fn finding(link: &TimeoutLink<'_>, location: (FileId, Span)) -> Finding {
     );
     let mut finding = Finding::on_host(link.inequality.id, location, message);
     // `msgwait` should be twice the watchdog timeout. With less, but more than once, only the safety margin is too small.
-    let outlasts_each_term = link.terms.iter().all(|term| longer.value > term.value);
+    let lacks_only_margin = link.terms.iter().all(|term| longer.value > term.value);
+    let waits_for_sbd = match longer.timer {
+        Timer::MessageWait | Timer::WatchdogWait | Timer::AgentLimit => true,
+        Timer::DeviceFencing => link.terms.iter().any(|term| term.timer == Timer::Delivery),
+        _ => false,
+    };
     finding = match longer.timer {
-        Timer::MessageWait | Timer::WatchdogWait | Timer::AgentLimit if outlasts_each_term => {
-            finding.suspected()
-        }
-        Timer::MessageWait | Timer::WatchdogWait | Timer::AgentLimit => finding,
-        Timer::DeviceFencing if link.terms.iter().any(|term| term.timer == Timer::Delivery) => {
-            finding
-        }
+        _ if waits_for_sbd && lacks_only_margin => finding.suspected(),
+        _ if waits_for_sbd => finding,
         // The agent usually finishes long before its own timeout.
         Timer::DeviceFencing => finding.means(CoreCheck::Fencing, FencingEffect::None),
         Timer::Watchdog => finding.means(CoreCheck::Quorum, FencingEffect::None),
