@@ -22,7 +22,7 @@
 //!
 //! | item | what it is |
 //! |---|---|
-//! | [`Spec`], [`Hypervisor`], [`Guest`] | the nodes to fence, and where they run |
+//! | [`Spec`], [`SpecBuilder`], [`Hypervisor`], [`Guest`] | the nodes to fence, and where they run |
 //! | [`ClusterContext`] | the existing configuration, if there is one |
 //! | [`generate_reviewed`], [`Reviewed`] | the command's answer: the result, its [`Safety`] and its findings |
 //! | [`generate()`], [`Generated`] | only the new configuration, with its edits and [`Note`]s |
@@ -65,4 +65,7 @@ pub use plan::{ClusterOption, Device, Level, Parameter, Plan, Target};
 pub use probe::command::Call;
 pub use recover::{Recovered, recover};
 pub use review::{LintMessage, ReviewOptions, Reviewed, Safety, generate, generate_reviewed};
-pub use spec::{DELAY, Encryption, Guest, Hypervisor, Monitor, Sbd, SecondLevel, Spec};
+pub use spec::{
+    DELAY, Encryption, Guest, GuestBuilder, Hypervisor, Monitor, Sbd, SecondLevel, Spec,
+    SpecBuilder,
+};

@@ -1,8 +1,10 @@
 //! Reviews a result with cib-lint before the caller gets it, and refuses one that does harm.
 
+mod fencing;
 pub(crate) mod findings;
 
 use cib_lint::compare::{CompareError, DiffReport};
+use cib_lint::fencing::FencingReport;
 use cib_lint::hazards::{ChangeReview, Hazard, HazardKind};
 use cib_lint::{Config, Linter};
 use cib_model::SourceFile;
@@ -48,6 +50,8 @@ pub struct Reviewed {
     pub findings: Vec<LintMessage>,
     /// The changes to the base, and the actions that they cause. `None` if nothing changes, or there is no base to compare with.
     pub comparison: Option<DiffReport>,
+    /// The report of `cib-lint fencing` for the result. If that lists no nodes, they are assumed to be the guests.
+    pub fencing: Option<FencingReport>,
     /// The refusal that [`ReviewOptions::force`] has overridden.
     pub overridden: Option<Problem>,
 }
@@ -118,14 +122,22 @@ pub fn generate_reviewed(
         .filter(|hazard| is_refused(hazard, spec))
         .cloned()
         .collect();
-    let overridden = match (!harms.is_empty()).then_some(Problem::Harmful(harms)) {
+    let fencing = fencing::fencing_report(&generated, context.corosync);
+    let refusal = match &fencing {
+        _ if !harms.is_empty() => Some(Problem::Harmful(harms)),
+        // A new configuration has only what the specification states, so its findings are warnings.
+        Some(report) if context.base.is_some() => fencing::broken_guest(report, spec),
+        _ => None,
+    };
+    let overridden = match refusal {
         Some(problem) if !options.force => return Err(problem.in_spec(None)),
         refusal => refusal,
     };
 
-    let safety = if hazards
-        .iter()
-        .any(|hazard| hazard.kind != HazardKind::Unpredicted)
+    let safety = if overridden.is_some()
+        || hazards
+            .iter()
+            .any(|hazard| hazard.kind != HazardKind::Unpredicted)
     {
         Safety::NeedsAttention
     } else if hazards.is_empty() && context.base.is_some() {
@@ -142,6 +154,7 @@ pub fn generate_reviewed(
         safety,
         findings,
         comparison,
+        fencing,
         overridden,
     })
 }

@@ -1,5 +1,6 @@
 //! The specification: the guests, their hypervisors and the fencing settings. A [`Spec`] is always valid.
 
+mod builder;
 mod default_agent;
 mod file;
 mod guest;
@@ -14,6 +15,7 @@ pub(crate) mod time;
 
 use std::collections::HashSet;
 
+pub use builder::{GuestBuilder, SpecBuilder};
 use cib_model::Span;
 use cib_model::value::{Duration, Scalar as _};
 use default_agent::AgentChoice;
@@ -111,7 +113,7 @@ impl Spec {
         Ok(spec)
     }
 
-    /// Creates a specification like [`Spec::new`], with a custom agent and layout.
+    /// Creates a specification like [`Spec::new`], with a custom agent and layout. [`Spec::builder`] has all settings.
     ///
     /// ```
     /// use cib_gen::{Agent, Encryption, Hypervisor, Layout, Spec};
@@ -135,17 +137,7 @@ impl Spec {
         let monitor = hypervisor.monitor.clone();
         let hypervisor = spec.add_hypervisor(hypervisor, encryption, None)?;
         for guest in guests {
-            let (node, domain) = name::split_node_and_domain(guest);
-            spec.add(Guest {
-                node: node.to_owned(),
-                domain: domain.unwrap_or(node).to_owned(),
-                domain_is_default: domain.is_none(),
-                hypervisor,
-                monitor: monitor.clone(),
-                delay: None,
-                migrates: false,
-                span: None,
-            })?;
+            spec.add(GuestBuilder::new(guest).build(hypervisor, &monitor))?;
         }
         spec.finish(None)
     }

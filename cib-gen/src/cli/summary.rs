@@ -3,16 +3,14 @@
 pub(super) mod effects;
 
 use cib_lint::fencing::{Coverage, FencingReport, Outcome, Split};
-use cib_model::input::Companions;
-use cib_model::text::apply_edits;
 use cib_model::{Cluster, SourceFile, Version, parse};
 
 use crate::agent::Agent;
 use crate::base::context::ClusterContext;
 use crate::diagnostic::text::quoted_list;
-use crate::generate::output::Generated;
 use crate::plan::devices::ban::is_banned;
 use crate::plan::{Device, Plan};
+use crate::review::Reviewed;
 
 /// The maximum number of names listed in one line.
 const MAX_NAMES: usize = 4;
@@ -24,13 +22,14 @@ const NEEDS_PYTHON_MODULE: Version = Version::new(2, 1, 6);
 pub(super) type Line = (&'static str, String);
 
 /// Returns the summary. It is empty if nothing changes, because a note already reports that.
-pub(super) fn summary_lines(generated: &Generated, context: &ClusterContext<'_>) -> Vec<Line> {
+pub(super) fn summary_lines(reviewed: &Reviewed, context: &ClusterContext<'_>) -> Vec<Line> {
+    let generated = &reviewed.generated;
     let plan = &generated.plan;
     if context.base.is_some() && generated.edits.is_empty() {
         return Vec::new();
     }
     let mut lines = vec![("changes", describe_changes(plan, context.base))];
-    if let Some(report) = fencing_report(generated, context.corosync) {
+    if let Some(report) = &reviewed.fencing {
         lines.push(("fencing", report.summary()));
         lines.extend(
             report
@@ -40,7 +39,7 @@ pub(super) fn summary_lines(generated: &Generated, context: &ClusterContext<'_>)
                 .map(|text| ("split", text)),
         );
         lines.extend(
-            host_risks(&report, plan)
+            host_risks(report, plan)
                 .into_iter()
                 .map(|text| ("risk", text)),
         );
@@ -133,35 +132,6 @@ fn describe_devices(devices: &[&Device]) -> String {
 fn pluralize(number: usize, noun: &str) -> String {
     let plural = if number == 1 { "" } else { "s" };
     format!("{number} {noun}{plural}")
-}
-
-/// Returns what `cib-lint fencing` shows for the result once its nodes have joined.
-fn fencing_report(generated: &Generated, corosync: Option<&SourceFile>) -> Option<FencingReport> {
-    let companions = Companions::read(corosync.map_or(&[], std::slice::from_ref));
-    let source = SourceFile::new("the result", generated.document.as_str());
-    let parsed = parse(&source).ok()?;
-    let cluster = Cluster::new(&parsed, Some(generated.plan.version));
-    if cluster.nodes().is_some() {
-        return FencingReport::for_display(&cluster, &companions);
-    }
-    let source = source.with_text(with_guests_as_nodes(&cluster, &generated.plan)?);
-    let parsed = parse(&source).ok()?;
-    let cluster = Cluster::new(&parsed, Some(generated.plan.version));
-    FencingReport::for_display(&cluster, &companions)
-}
-
-/// Returns the text of a cluster that lists no nodes, with the guests as its nodes.
-fn with_guests_as_nodes(cluster: &Cluster<'_>, plan: &Plan) -> Option<String> {
-    let section = cluster.cib.configuration.as_ref()?.nodes.as_ref()?;
-    let mut edits = cluster.edits();
-    for (id, name) in plan.nodes().iter().enumerate() {
-        // The specification allows only names that need no escaping.
-        edits.append(
-            section.place,
-            format!(r#"<node id="{id}" uname="{name}"/>"#),
-        );
-    }
-    Some(apply_edits(cluster.parsed().source.text(), &edits.finish()))
 }
 
 fn describe_survivor(split: &Split) -> Option<String> {

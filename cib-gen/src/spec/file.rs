@@ -16,7 +16,7 @@ use table::{MonitorOverride, span_from_range, validate_optional_value, validate_
 use toml::Spanned;
 
 use super::hypervisor::second_level;
-use super::{Encryption, Guest, Hypervisor, Monitor, Policy, Spec, name, sbd, time};
+use super::{Encryption, Guest, GuestBuilder, Hypervisor, Monitor, Policy, Spec, name, sbd, time};
 use crate::agent::{Agent, Layout};
 use crate::diagnostic::error::{Error, Problem};
 use crate::diagnostic::text::redact_uri;
@@ -238,19 +238,10 @@ fn parse_guest(
 ) -> Result<Guest, Error> {
     let place = span_from_range(&entry.span());
     match entry.into_inner() {
-        Entry::Text(text) => {
-            let (node, domain) = name::split_node_and_domain(&text);
-            Ok(Guest {
-                node: node.to_owned(),
-                domain: domain.unwrap_or(node).to_owned(),
-                domain_is_default: domain.is_none(),
-                hypervisor,
-                monitor: monitor.clone(),
-                delay: None,
-                migrates: false,
-                span: Some(place),
-            })
-        }
+        Entry::Text(text) => Ok(Guest {
+            span: Some(place),
+            ..GuestBuilder::new(text).build(hypervisor, monitor)
+        }),
         Entry::Table(table) => {
             table.check_monitor(layout)?;
             from_table(*table, hypervisor, monitor)

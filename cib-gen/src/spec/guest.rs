@@ -2,6 +2,9 @@
 
 use cib_model::Span;
 
+use super::time;
+use crate::diagnostic::error::Problem;
+
 /// A cluster node and the libvirt domain that it runs in. Equality ignores its location in the file.
 #[derive(Debug, Clone, Eq)]
 pub struct Guest {
@@ -52,6 +55,13 @@ pub struct Monitor {
     pub interval: String,
     /// The time limit for one monitor run.
     pub timeout: String,
+}
+
+impl Monitor {
+    pub(super) fn check(&self) -> Result<(), Problem> {
+        time::check_interval(&self.interval)?;
+        time::check_timeout(&self.timeout)
+    }
 }
 
 impl Default for Monitor {

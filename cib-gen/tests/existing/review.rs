@@ -199,3 +199,12 @@ fn refuses_restart_for_first_unfencing() {
         assert_refused(&spec(&["a", "b"]), &base, HazardKind::ServiceStops);
     }
 }
+
+#[test]
+fn refuses_merge_whose_fencing_is_broken() {
+    let error = reviewed(&spec(&["a:b", "b:a"]), &running(ON, "", "")).unwrap_err();
+    assert!(
+        error.to_string().contains("fence-domain-of-another-node"),
+        "{error}"
+    );
+}

@@ -8,6 +8,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cib_gen::{Agent, ClusterContext, Encryption, Hypervisor, Note, Problem, Spec, recover};
+use cib_lint::fencing::FencingCheck;
 use cib_model::text::{Edit, apply_edits};
 use cib_model::{Cluster, SourceFile, parse};
 use cib_tests::{cases, corpus};
@@ -44,11 +45,27 @@ fn virsh_spec(guests: &str) -> Spec {
     ))
 }
 
-/// Runs `cib-gen spec`, and merges its output with `--adopt`.
+/// Runs `cib-gen spec`, and merges its output with `--adopt`. Its verdicts must be those of `cib-lint fencing`.
 fn take_over(base: &str) -> Result<String, cib_gen::Error> {
     let text = recover(&SourceFile::new("base", base), None)?.to_toml();
     let spec = Spec::from_toml(&text, Encryption::Optional)?;
-    Ok(reviewed(&spec.adopting(), base)?.generated.document)
+    let result = reviewed(&spec.adopting(), base)?;
+
+    let document = result.generated.document;
+    let mut config = cib_lint::Config::default();
+    config.pacemaker = Some(result.generated.plan.version);
+    let check =
+        FencingCheck::new(&[SourceFile::new("cib.xml", document.as_str())], &config).unwrap();
+    for (ours, theirs) in result
+        .fencing
+        .unwrap()
+        .nodes
+        .iter()
+        .zip(&check.report.nodes)
+    {
+        assert_eq!(ours.coverage, theirs.coverage, "{document}");
+    }
+    Ok(document)
 }
 
 fn with_cluster<T>(document: &str, read: impl FnOnce(&Cluster<'_>) -> T) -> Option<T> {
@@ -206,7 +223,7 @@ fn defaults_keep_every_kind_of_delay() {
     };
     let cases: [[Parameters<'_>; 2]; 7] = [
         [&[("pcmk_delay_base", "5s")], &[]],
-        [&[], &[("pcmk_delay_base", "90")]],
+        [&[], &[("pcmk_delay_base", "30")]],
         [&[], &[("delay", "10")]],
         [&[], &[("pcmk_delay_max", "15")]],
         [&[("pcmk_delay_base", "5s")], &[("delay", "15")]],

@@ -3,6 +3,7 @@
 mod agents;
 #[path = "../bases/mod.rs"]
 mod bases;
+mod builder;
 mod checklist;
 mod delays;
 mod fencing;

@@ -82,7 +82,7 @@ fn summary_lines(
     reviewed: &Reviewed,
     context: &ClusterContext<'_>,
 ) -> Vec<summary::Line> {
-    let mut lines = summary::summary_lines(&reviewed.generated, context);
+    let mut lines = summary::summary_lines(reviewed, context);
     if context.base.is_none() {
         let note = arguments.output.note_without_base();
         lines.extend(note.map(|note| ("note", note.to_owned())));

@@ -44,20 +44,41 @@ impl SecondLevel {
         plug: Option<String>,
         monitor: Monitor,
     ) -> Result<Self, Problem> {
-        check_agent(agent)?;
-        for (name, value) in &parameters {
-            check_name(name, agent)?;
-            check_value(agent, name, value)?;
-        }
-        check_required(agent, &parameters)?;
-        plug.as_deref().map_or(Ok(()), check_plug)?;
-        Ok(Self {
-            agent: agent.to_owned(),
-            parameters,
+        let second = Self {
             plug,
             monitor,
+            ..Self::with_agent(agent, parameters)
+        };
+        second.check()?;
+        Ok(second)
+    }
+
+    /// Creates a second level without a plug, and with the default monitor. The specification validates it.
+    pub fn with_agent(
+        agent: &str,
+        parameters: impl IntoIterator<Item = (impl Into<String>, impl Into<String>)>,
+    ) -> Self {
+        Self {
+            agent: agent.to_owned(),
+            parameters: parameters
+                .into_iter()
+                .map(|(name, value)| (name.into(), value.into()))
+                .collect(),
+            plug: None,
+            monitor: Monitor::default(),
             span: None,
-        })
+        }
+    }
+
+    pub(super) fn check(&self) -> Result<(), Problem> {
+        check_agent(&self.agent)?;
+        for (name, value) in &self.parameters {
+            check_name(name, &self.agent)?;
+            check_value(&self.agent, name, value)?;
+        }
+        check_required(&self.agent, &self.parameters)?;
+        self.plug.as_deref().map_or(Ok(()), check_plug)?;
+        self.monitor.check()
     }
 
     /// Whether both have the same agent, parameters and plug.

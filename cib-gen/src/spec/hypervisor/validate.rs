@@ -15,6 +15,8 @@ pub(crate) const LOCAL_TRANSPORTS: [&str; 3] = ["channel_address", "serial_devic
 
 /// Checks that a hypervisor's parameters are valid and consistent with its URI. Returns any warnings.
 pub(in crate::spec) fn check_parameters(hypervisor: &Hypervisor) -> Result<Vec<Note>, Problem> {
+    hypervisor.monitor.check()?;
+
     let mut notes = Vec::new();
     for (name, value) in &hypervisor.parameters {
         notes.extend(check_name(hypervisor.agent, name)?);
@@ -29,6 +31,7 @@ pub(in crate::spec) fn check_parameters(hypervisor: &Hypervisor) -> Result<Vec<N
         }
     }
     if let Some(second) = &hypervisor.second_level {
+        second.check()?;
         for (name, _) in &second.parameters {
             notes.extend(check_known(&second.agent, name)?);
         }
