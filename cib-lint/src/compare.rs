@@ -3,22 +3,23 @@
 //! [`DiffReport`] is plain data with secrets redacted. Each format has its own file.
 //!
 //! ```
-//! use cib_lint::compare::DiffReport;
-//! use cib_lint::{Config, Linter};
+//! use cib_lint::compare::{DiffGate, DiffReport};
+//! use cib_lint::{Config, Linter, Outcome};
 //! use cib_model::SourceFile;
 //!
 //! let old = "node 1: a\nprimitive web systemd:nginx\nproperty cib-bootstrap-options: stonith-enabled=false\n";
 //! let new = old.replace("nginx", "nginx meta target-role=Stopped");
 //! let (old, new) = (SourceFile::new("old.crm", old), SourceFile::new("new.crm", new));
-//! let report = DiffReport::new(&[old], &[new], &Linter::new(Config::default()))?;
+//! let report = DiffReport::new(&[old], &[new], &Linter::new(Config::standard()))?;
 //! assert_eq!(report.actions[0].action, "stop");
-//! assert!(report.is_disruptive());
+//! assert_eq!(report.outcome(&DiffGate::default()), Outcome::Failed);
 //! # Ok::<(), cib_lint::compare::CompareError>(())
 //! ```
 
 pub(crate) mod build;
 mod error;
 mod files;
+mod gate;
 mod harms;
 mod json;
 pub(crate) mod machines;
@@ -30,6 +31,7 @@ mod script;
 mod terminal;
 
 pub use error::CompareError;
+pub use gate::{DiffGate, DiffResult};
 pub use json::json;
 pub use markdown::markdown;
 pub use plan::plan;
@@ -239,21 +241,25 @@ impl DiffReport {
         !self.changes.is_empty() || (self.is_script && has_actions)
     }
 
-    /// Returns whether applying the change stops, moves or demotes something that runs, now or through a trap.
+    /// Returns whether applying the change stops, moves or demotes something that runs, now or through a trap, or may
+    /// do so because the actions are not [`known`](Self::known). [`outcome`](Self::outcome) is the complete answer.
     pub fn is_disruptive(&self) -> bool {
+        self.shows_disruption() || !self.known
+    }
+
+    fn shows_disruption(&self) -> bool {
         self.actions.iter().any(|it| it.disruptive)
             || !self.fencing.is_empty()
             || !self.traps.is_empty()
     }
 
-    /// Returns whether a script may act, although its actions could not be predicted.
-    #[cfg(feature = "cli")]
-    pub(crate) fn is_unpredicted_script(&self) -> bool {
-        self.is_script && !self.known
+    /// Returns whether anything gets worse, or may do so because the actions are not [`known`](Self::known). A new
+    /// finding of the severity `info` does not count. [`outcome`](Self::outcome) is the complete answer.
+    pub fn is_regression(&self) -> bool {
+        self.shows_regression() || !self.known
     }
 
-    /// Returns whether anything gets worse. A new finding of the severity `info` does not count.
-    pub fn is_regression(&self) -> bool {
+    fn shows_regression(&self) -> bool {
         self.worse.iter().any(|it| it.severity != Some("info"))
     }
 }

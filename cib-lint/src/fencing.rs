@@ -3,8 +3,8 @@
 //! [`FencingCheck`] is the answer of `cib-lint fencing`. Its [`FencingReport`] is plain data, which each output format renders.
 //!
 //! ```
-//! use cib_lint::fencing::{self, FencingCheck, FencingOutcome};
-//! use cib_lint::{Config, Fenceability, SourceFile};
+//! use cib_lint::fencing::{self, FencingCheck};
+//! use cib_lint::{Config, Fenceability, Outcome, SourceFile};
 //!
 //! let text = r#"
 //! node 1: web1
@@ -12,8 +12,8 @@
 //! primitive fence stonith:external/libvirt params hostlist="web1,web2" hypervisor_uri="lxc:///"
 //! property cib-bootstrap-options: dc-version=2.1.5 cluster-infrastructure=corosync
 //! "#;
-//! let check = FencingCheck::new(&[SourceFile::new("cib.crm", text)], &Config::default())?;
-//! assert_eq!(check.outcome, FencingOutcome::Failed);
+//! let check = FencingCheck::new(&[SourceFile::new("cib.crm", text)], &Config::standard())?;
+//! assert_eq!(check.outcome, Outcome::Failed);
 //! assert_eq!(check.nodes[0].verdict, Fenceability::Broken);
 //! assert_eq!(check.nodes[0].rules, ["hypervisor-uri-local"]);
 //! assert!(fencing::mermaid(&check.report).starts_with("flowchart LR\n"));
@@ -37,7 +37,7 @@ use serde::Serialize;
 
 pub(crate) use build::ListDetail;
 pub use build::of_files;
-pub use check::{FencingCheck, FencingError, FencingOutcome};
+pub use check::{FencingCheck, FencingError};
 pub use dot::dot;
 #[cfg(feature = "html")]
 pub(crate) use html::verdict_and_picture;

@@ -1,7 +1,7 @@
 //! Finds mistakes in the configuration of Pacemaker clusters, offline, and shows where they are and how to fix them.
 //!
 //! ```
-//! use cib_lint::{Config, Linter, SourceFile};
+//! use cib_lint::{Config, Gate, Linter, Outcome, SourceFile};
 //!
 //! let source = SourceFile::new(
 //!     "cib.xml",
@@ -11,9 +11,8 @@
 //!   </cluster_property_set>
 //! </crm_config>"#,
 //! );
-//! let review = Linter::new(Config::default()).review(&[source]);
-//! // Without this, a report with no findings can also mean that nothing could be read.
-//! assert!(review.is_complete(), "{:?}", review.not_checked);
+//! let review = Linter::new(Config::standard()).review(&[source]);
+//! assert_eq!(review.outcome(Gate::default()), Outcome::Failed);
 //! let finding = review.report.findings().next().unwrap();
 //! assert_eq!(finding.rule.id, "fencing-disabled");
 //! assert_eq!(finding.primary.start.line, 3);
@@ -25,6 +24,7 @@
 //! |---|---|
 //! | [`Config`], [`Linter`] | the rules and the release to check for; runs the rules, and applies fixes |
 //! | [`Review`], [`Report`], [`ReportedFinding`] | the result, with what was accepted or not checked; its findings |
+//! | [`Review::outcome`], [`Gate`] | whether the lint has passed, as the command decides it |
 //! | [`Review::core_checks`] | whether fencing, self-fencing, connections and quorum have passed |
 //! | `fencing::FencingCheck`, [`NodeVerdict`] | the answer of `cib-lint fencing`, and its verdict on each node |
 //! | [`Allow`], [`Baseline`] | ways to accept findings |
@@ -37,6 +37,7 @@
 //! |---|---|
 //! | `reports` | the modules `fencing`, `show`, `status`, `compare`, `hazards` and `export` |
 //! | `settings` | `Settings`, which reads `cib-lint.toml` with its own checks |
+//! | `miette` | `render::diagnostics`, for the caller's own miette |
 //! | `html` | the HTML report |
 //! | `archives` | the module `input`, which sorts files and support archives into clusters |
 //! | `cli` (default) | the command, and all other features |
@@ -77,16 +78,17 @@ mod text;
 pub use cib_model::SourceFile;
 pub use cib_rules::{Area, CoreCheck, Rule, Safety, Severity};
 pub use compat::*;
-pub use linter::fix::{Attempt, FixRejection, Fixed};
+pub use linter::fix::{Attempt, FixEffect, FixError, FixRejection, Fixed};
 pub use linter::project::{LoadError, Project};
 pub use linter::selector::{RuleSelector, UnknownChoice};
 pub use linter::suppress::allow::Allow;
 pub use linter::suppress::baseline::{Baseline, BaselineError};
-pub use linter::suppress::review::{Allowed, CoreResult, Review};
+pub use linter::suppress::review::{Allowed, CoreResult, Gate, Review};
 pub use linter::verdict::{Fenceability, NodeVerdict};
 pub use linter::{Config, Linter};
 pub use report::core_checks::{Outcome as CoreOutcome, Status as CoreStatus};
 pub use report::not_checked::{Cause, NotChecked};
+pub use report::outcome::Outcome;
 pub use report::{Counts, FileReport, Location, Report, ReportedFinding, ReportedFix};
 #[cfg(feature = "settings")]
 pub use settings::{Settings, SettingsError};

@@ -119,7 +119,8 @@ impl Linter {
         &self.config
     }
 
-    /// Lints one source. Never fails: a text that cannot be parsed produces a finding.
+    /// Lints one source. Never fails: a text that cannot be parsed produces a finding. Only
+    /// [`review`](Self::review) also tells what was not checked.
     pub fn lint(&self, source: &SourceFile) -> Report {
         self.lint_cluster(std::slice::from_ref(source))
     }
@@ -143,6 +144,8 @@ impl Linter {
 
     /// Lints the files of one cluster like [`lint_cluster`](Self::lint_cluster), and also returns the findings accepted
     /// by [`Config::allows`] or by comments in the files.
+    ///
+    /// With [`Config::standard`], this is the lint of the command. [`Review::outcome`] tells whether it has passed.
     pub fn review(&self, sources: &[SourceFile]) -> Review {
         self.review_with_play(sources, None)
     }

@@ -23,6 +23,8 @@ mod common;
 #[cfg(feature = "html")]
 mod compat;
 mod concise;
+#[cfg(feature = "miette")]
+mod diagnostics;
 #[cfg(feature = "cli")]
 mod fancy;
 mod github;
@@ -44,6 +46,8 @@ pub(crate) use closing::not_checked_line;
 #[cfg(feature = "html")]
 pub use compat::*;
 pub use concise::concise;
+#[cfg(feature = "miette")]
+pub use diagnostics::diagnostics;
 #[cfg(feature = "cli")]
 #[doc(hidden)]
 pub use fancy::TerminalOptions as Look;

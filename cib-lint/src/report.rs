@@ -7,6 +7,7 @@ mod fix;
 pub(crate) mod hints;
 pub(crate) mod identity;
 pub(crate) mod not_checked;
+pub(crate) mod outcome;
 pub(crate) mod profile_hint;
 pub(crate) mod record;
 pub(crate) mod suggestion;
@@ -20,7 +21,7 @@ use cib_rules::{Rule, Severity, Subject};
 pub use fix::ReportedFix;
 
 /// The findings for one or several files.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Report {
     /// The files, in the order in which they were linted.
     pub files: Vec<FileReport>,
@@ -29,7 +30,7 @@ pub struct Report {
 }
 
 /// The findings for one file.
-#[derive(Debug)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FileReport {
     /// The name of the source.
     pub name: String,
@@ -38,7 +39,7 @@ pub struct FileReport {
 }
 
 /// A finding with resolved positions and redacted secrets.
-#[derive(Debug)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ReportedFinding {
     /// The rule that produced the finding.
     pub rule: &'static Rule,
@@ -59,7 +60,7 @@ pub struct ReportedFinding {
 }
 
 /// A span in a source, with its positions and a label.
-#[derive(Debug)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Location {
     /// The name of the file, if it differs from the file of the finding.
     pub elsewhere: Option<String>,
@@ -74,7 +75,7 @@ pub struct Location {
 }
 
 /// The number of findings for each severity.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Counts {
     /// The number of errors.
     pub errors: usize,

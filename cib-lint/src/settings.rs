@@ -22,9 +22,11 @@ pub(crate) use values::{exclusion, selector, severity};
 use crate::drill::known_case::KnownCase;
 use crate::linter::Config;
 use crate::linter::checks::Check;
+use crate::linter::config::system_time;
 use crate::linter::selector::RuleSelection;
 use crate::linter::selector::{OWN, RuleSelector};
 use crate::linter::suppress::allow::Allow;
+use crate::linter::suppress::review::Gate;
 use crate::text::sanitize::plain;
 
 /// A `cib-lint.toml`, with the own checks that it defines or names.
@@ -166,9 +168,23 @@ impl Settings {
         Ok(Config {
             rules: selection.rules(&self.config.checks),
             agents: agents.into_values().collect(),
+            now: Some(system_time()),
             ..self.config.clone()
         }
         .running_on(self.config.current_platform))
+    }
+
+    /// Returns the gate that `fail-on` and `strict` specify.
+    pub fn gate(&self) -> Gate {
+        Gate {
+            fail_on: self.fail_on.or(Gate::default().fail_on),
+            strict: self.strict,
+        }
+    }
+
+    /// Returns the path of the [`Baseline`](crate::linter::suppress::baseline::Baseline) that the command applies.
+    pub fn baseline(&self) -> Option<&Path> {
+        self.baseline.as_deref()
     }
 }
 

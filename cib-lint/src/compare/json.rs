@@ -32,8 +32,8 @@ pub fn json(report: &DiffReport, out: &mut dyn Write) -> io::Result<()> {
             version: TOOL.1,
         },
         report,
-        disruption: report.is_disruptive(),
-        regression: report.is_regression(),
+        disruption: report.shows_disruption(),
+        regression: report.shows_regression(),
     };
     serde_json::to_writer_pretty(&mut *out, &document)?;
     writeln!(out)

@@ -3,7 +3,6 @@
 use std::io::{self, Write};
 
 use cib_model::SourceFile;
-use serde::Serialize;
 
 use super::{FencingReport, ListDetail, Timeouts, json, table_with_timeouts};
 use crate::linter::Config;
@@ -11,14 +10,15 @@ use crate::linter::project::{LoadError, Project};
 use crate::linter::verdict::{Fenceability, FencingFindings, NodeVerdict};
 use crate::probe::report::{Outcome as ProbeOutcome, ProbeReport};
 use crate::report::not_checked::{Cause, NotChecked, unjudged};
+use crate::report::outcome::Outcome;
 use crate::text::sanitize::plain;
 
 /// Whether every node of a cluster can be fenced, according to its configuration, its related files and the findings about both.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct FencingCheck {
-    /// The answer for the whole cluster.
-    pub outcome: FencingOutcome,
+    /// The answer for the whole cluster. It has failed if a node is broken, or a device has failed the probe.
+    pub outcome: Outcome,
     /// The verdict on each node, in the order of the nodes of the report.
     pub nodes: Vec<NodeVerdict>,
     /// The devices and weak points of each node.
@@ -28,19 +28,6 @@ pub struct FencingCheck {
     /// What could not be read or checked.
     pub not_checked: Vec<NotChecked>,
     pub(super) probe: Option<ProbeReport>,
-}
-
-/// The answer of a [`FencingCheck`] for the whole cluster.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize)]
-#[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
-pub enum FencingOutcome {
-    /// Every node can be fenced.
-    Passed,
-    /// No node is known to be broken, but a node, a file or a device could not be checked, or a warning disputes it.
-    Unknown,
-    /// A node is broken, or a device has failed the probe. The command exits with 1.
-    Failed,
 }
 
 /// The reason why there is no [`FencingCheck`]. The command exits with 2.
@@ -137,11 +124,11 @@ impl FencingCheck {
                 .iter()
                 .any(|entry| entry.cause == Cause::Nodes || entry.leaves_cluster_open());
         let outcome = match outcome(&findings.verdicts, probe.as_ref()) {
-            FencingOutcome::Passed if !is_complete => FencingOutcome::Unknown,
+            Outcome::Passed if !is_complete => Outcome::Unknown,
             outcome => outcome,
         };
         Ok(Self {
-            outcome,
+            outcome: outcome.with_unread(&project.unread),
             nodes: findings.verdicts,
             report,
             timeouts: Timeouts::new(cluster, companions, hosts),
@@ -179,16 +166,16 @@ impl FencingCheck {
     }
 }
 
-fn outcome(nodes: &[NodeVerdict], probe: Option<&ProbeReport>) -> FencingOutcome {
+fn outcome(nodes: &[NodeVerdict], probe: Option<&ProbeReport>) -> Outcome {
     let has = |verdict| nodes.iter().any(|node| node.verdict == verdict);
     if has(Fenceability::Broken) || probe.is_some_and(ProbeReport::has_failure) {
-        return FencingOutcome::Failed;
+        return Outcome::Failed;
     }
 
     let has_unprobed_node =
         probe.is_some_and(|probe| !probe.nodes_with(ProbeOutcome::NotChecked).is_empty());
     if has(Fenceability::Unknown) || has(Fenceability::Disputed) || has_unprobed_node {
-        return FencingOutcome::Unknown;
+        return Outcome::Unknown;
     }
-    FencingOutcome::Passed
+    Outcome::Passed
 }

@@ -4,10 +4,11 @@ use std::io::{self, Write};
 
 use serde::Serialize;
 
-use super::{FencingCheck, FencingOutcome, FencingReport, Tally, Timeouts};
+use super::{FencingCheck, FencingReport, Tally, Timeouts};
 use crate::linter::verdict::NodeVerdict;
 use crate::probe::report::ProbeReport;
 use crate::report::not_checked::NotChecked;
+use crate::report::outcome::Outcome;
 use crate::text::sanitize::TOOL;
 
 #[derive(Serialize)]
@@ -23,7 +24,7 @@ struct Document<'r> {
     #[serde(skip_serializing_if = "Option::is_none")]
     verdicts: Option<&'r [NodeVerdict]>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    outcome: Option<FencingOutcome>,
+    outcome: Option<Outcome>,
     summary: Tally,
     not_checked: &'r [NotChecked],
 }

@@ -119,6 +119,12 @@ impl Config {
         self
     }
 
+    /// Returns the rules that run, and the team's checks that do not. An allow may also name the rest of the catalogue.
+    pub(crate) fn known_rules(&self) -> Vec<&'static Rule> {
+        let checks = self.checks.iter().map(|check| check.rule);
+        self.rules.iter().copied().chain(checks).collect()
+    }
+
     /// Returns the release of Pacemaker that the cluster will be upgraded to.
     pub(crate) fn target_release(&self) -> Option<Version> {
         self.target

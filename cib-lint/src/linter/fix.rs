@@ -5,8 +5,10 @@ mod verify;
 
 use std::fmt;
 
-use cib_model::{SourceFile, parse};
+use cib_model::input::{FileKind, OtherFormat, Translation};
+use cib_model::{SourceFile, Span, parse};
 use cib_rules::{Rule, Safety};
+use foldhash::HashSet;
 use overlap::partition_disjoint;
 use verify::FixVerifier;
 
@@ -14,27 +16,57 @@ use crate::linter::Linter;
 use crate::linter::preview::Previews;
 use crate::linter::related::RelatedFiles;
 use crate::linter::trial::Original;
+use crate::report::effect::Effect;
 use crate::report::{Report, ReportedFinding, ReportedFix};
+use crate::text::sanitize::plain;
 
 /// The maximum number of rounds of linting and fixing.
 const MAX_ROUNDS: usize = 10;
 
 /// The result of fixing a text.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 #[non_exhaustive]
 pub struct Fixed {
     /// The fixed text, under the original name. Only the spans that the fixes name have changed.
     pub source: SourceFile,
-    /// The findings that remain in the fixed text.
+    /// The findings that remain in the fixed text. A fix that no safety would apply is [`Safety::Manual`] here.
     pub report: Report,
     /// The applied fixes, in order of application.
     pub applied: Vec<Attempt>,
     /// The fixes that were rejected as harmful or ineffective, each with the reason.
     pub refused: Vec<(Attempt, FixRejection)>,
+    /// The effect of all applied fixes on the running cluster.
+    pub effect: FixEffect,
+    /// The effect in words, such as "this restarts `db`". `None` if nothing has changed, or the text is no cluster.
+    pub effect_description: Option<String>,
+}
+
+/// The effect of fixes on the running cluster.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum FixEffect {
+    /// No service and no node is affected.
+    Harmless,
+    /// The effect could not be simulated.
+    Unknown,
+    /// Pacemaker acts on a service or a node, or is likely to.
+    Disruptive,
+}
+
+/// The refusal to fix crm or pcs text: fixes edit XML.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error(
+    "cannot fix {name}: it is not XML; correct the cluster with `{change}`, or fix the output of `{export}`"
+)]
+pub struct FixError {
+    name: String,
+    change: &'static str,
+    export: &'static str,
 }
 
 /// A fix that was tried.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Attempt {
     /// The rule that offered the fix.
@@ -46,6 +78,8 @@ pub struct Attempt {
     /// What a fix that was rejected as [`FixRejection::Disruptive`] or [`FixRejection::Harmful`] would do, such as
     /// "restarts `db`".
     pub effect: Option<String>,
+    /// The span of its finding.
+    span: Span,
 }
 
 /// The reason why a fix was not applied.
@@ -82,6 +116,8 @@ impl Linter {
     /// enable fencing that is broken. With [`Safety::Safe`], the fixes together must also leave every service and node
     /// alone. Never fails: a text that cannot be parsed is returned unchanged.
     ///
+    /// [`fix_in_cluster`](Self::fix_in_cluster) is the complete call, which also takes the related files.
+    ///
     /// ```
     /// use cib_lint::{Config, Linter, Safety};
     /// use cib_model::SourceFile;
@@ -109,13 +145,38 @@ impl Linter {
         self.fix_beside(source, &[], least)
     }
 
-    /// Like [`fix`](Self::fix), and judges each fix together with `corosync.conf` and the other related files of a CIB.
-    pub(crate) fn fix_beside(
+    /// Fixes one file as `--fix` does: like [`fix`](Self::fix), but a CIB is judged together with `corosync.conf` and the
+    /// other related files. `files` has all files of the cluster, with or without `source`.
+    pub fn fix_in_cluster<'f>(
         &self,
         source: &SourceFile,
-        related: &[SourceFile],
+        files: impl IntoIterator<Item = &'f SourceFile>,
         least: Safety,
-    ) -> Fixed {
+    ) -> Result<Fixed, FixError> {
+        if Translation::reads(source) {
+            let (change, export) = match OtherFormat::of(source) {
+                Some(OtherFormat::Pcs | OtherFormat::PcsCommands) => ("pcs", "pcs cluster cib"),
+                _ => ("crm configure edit", "crm configure show xml"),
+            };
+            return Err(FixError {
+                name: plain(source.name()).into_owned(),
+                change,
+                export,
+            });
+        }
+
+        // Nothing tells to which of several CIBs the other files belong.
+        let (cibs, others): (Vec<_>, Vec<_>) = files
+            .into_iter()
+            .partition(|file| FileKind::is_read_as_cib(file));
+        let mut related = Vec::new();
+        if FileKind::is_read_as_cib(source) && cibs.len() <= 1 {
+            related.extend(others.into_iter().cloned());
+        }
+        Ok(self.fix_beside(source, &related, least))
+    }
+
+    fn fix_beside(&self, source: &SourceFile, related: &[SourceFile], least: Safety) -> Fixed {
         // Without previews, each fix has the safety that its rule claims. The verifier checks that claim.
         let plain = self.without_previews();
 
@@ -124,6 +185,8 @@ impl Linter {
             report: plain.lint_beside(source, related),
             applied: Vec::new(),
             refused: Vec::new(),
+            effect: FixEffect::Harmless,
+            effect_description: None,
         };
         let is_endless = (0..MAX_ROUNDS).all(|_| {
             let Some(next) = fixed.apply_round(self, source, related, least) else {
@@ -140,6 +203,21 @@ impl Linter {
         }
         if self.previews != Previews::None {
             fixed.report = self.lint_beside(&fixed.source, related);
+        }
+
+        let held_back: HashSet<_> = fixed.held_back().collect();
+        if let Some(file) = fixed.report.files.first_mut() {
+            mark_as_manual(&mut file.findings, |finding| held_back.contains(&finding));
+        }
+
+        if !fixed.applied.is_empty() {
+            let effect = self.effect_between(source, &fixed.source, related);
+            fixed.effect_description = effect.as_ref().map(describe_effect);
+            fixed.effect = match effect {
+                Some(effect) if effect.is_disruptive => FixEffect::Disruptive,
+                Some(effect) if effect.reason.is_none() => FixEffect::Harmless,
+                _ => FixEffect::Unknown,
+            };
         }
         fixed
     }
@@ -158,7 +236,40 @@ impl Linter {
     }
 }
 
+/// Marks the fixes of some findings as manual. `is_held_back` gets the id of the rule, and the span.
+pub(crate) fn mark_as_manual(
+    findings: &mut [ReportedFinding],
+    is_held_back: impl Fn((&'static str, Span)) -> bool,
+) {
+    for finding in findings {
+        if let Some(fix) = &mut finding.fix
+            && is_held_back((finding.rule.id, finding.primary.span))
+        {
+            fix.safety = Safety::Manual;
+        }
+    }
+}
+
+fn describe_effect(effect: &Effect) -> String {
+    match (&effect.summary, &effect.reason) {
+        (Some(summary), None) => format!("this {summary}"),
+        (None, None) => "this starts, stops and moves no service".to_owned(),
+        (Some(summary), Some(reason)) => {
+            format!("this {summary} (not simulated, because {reason})")
+        }
+        (None, Some(reason)) => format!("the effect was not simulated, because {reason}"),
+    }
+}
+
 impl Fixed {
+    /// Returns the rule and the span of each finding whose fix would be rejected with any safety.
+    pub(crate) fn held_back(&self) -> impl Iterator<Item = (&'static str, Span)> {
+        self.refused
+            .iter()
+            .filter(|(_, reason)| *reason != FixRejection::Disruptive)
+            .map(|(attempt, _)| (attempt.rule.id, attempt.span))
+    }
+
     /// Applies one round of non-overlapping fixes. Returns the new text, or `None` if no fix could be applied.
     fn apply_round(
         &mut self,
@@ -225,6 +336,7 @@ impl Candidate<'_> {
             title: self.fix.title.clone(),
             line: self.finding.primary.start.line,
             effect: None,
+            span: self.finding.primary.span,
         }
     }
 }

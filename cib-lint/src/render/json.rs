@@ -72,6 +72,17 @@ impl Serialize for Report {
     }
 }
 
+impl Serialize for ReportedFinding {
+    /// Serializes the finding as in the report, without what only the review knows: its file, cause, command and effect.
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        JsonFinding {
+            file: None,
+            ..JsonFinding::new("", self, None)
+        }
+        .serialize(serializer)
+    }
+}
+
 #[derive(Serialize)]
 struct JsonReport<'a> {
     schema: u32,
@@ -139,13 +150,16 @@ struct JsonFile<'a> {
 
 #[derive(Serialize)]
 struct JsonFinding<'a> {
-    file: &'a str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    file: Option<&'a str>,
     rule: &'static str,
     area: &'static str,
     category: &'static str,
     severity: &'static str,
     message: &'a str,
     help: Option<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    command: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     effect: Option<&'a Effect>,
     subject: JsonSubject<'a>,
@@ -222,6 +236,9 @@ fn findings<S: Serializer>(
                 rule: entries[index].finding.rule.id,
                 index,
             }),
+            command: entry
+                .suggestion
+                .and_then(|suggestion| suggestion.command.as_deref()),
             effect: entry
                 .suggestion
                 .and_then(|suggestion| suggestion.effect.as_ref()),
@@ -277,13 +294,14 @@ impl<'a> JsonFile<'a> {
 impl<'a> JsonFinding<'a> {
     fn new(file: &'a str, finding: &'a ReportedFinding, origin: Option<&Origin>) -> Self {
         Self {
-            file,
+            file: Some(file),
             rule: finding.rule.id,
             area: finding.rule.area.name(),
             category: finding.rule.category.name(),
             severity: finding.severity.name(),
             message: &finding.message,
             help: finding.help.as_deref(),
+            command: None,
             effect: None,
             subject: JsonSubject {
                 kind: finding.subject.kind,

@@ -8,7 +8,7 @@ use cib_rules::{Fix, Safety};
 use super::Location;
 
 /// A fix for a finding.
-#[derive(Debug)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ReportedFix {
     /// A short description of the fix.
     pub title: String,

@@ -31,7 +31,7 @@ pub(crate) enum State {
 }
 
 /// The identity, state, cause and suggestion of one finding.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(crate) struct Record {
     pub(crate) id: FindingId,
     pub(crate) rule: &'static Rule,
@@ -113,7 +113,7 @@ impl Key {
 }
 
 /// The records of one file, sorted by key.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub(crate) struct Records(Vec<Record>);
 
 impl Records {

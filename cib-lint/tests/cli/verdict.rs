@@ -10,8 +10,8 @@ use std::collections::BTreeMap;
 use std::env;
 use std::process::Command;
 
-use cib_lint::fencing::{FencingCheck, FencingOutcome};
-use cib_lint::{Config, Fenceability, Project, SourceFile};
+use cib_lint::fencing::FencingCheck;
+use cib_lint::{Config, Fenceability, Outcome, Project, SourceFile};
 use cib_model::Version;
 use cib_rules::internal::traits;
 use cib_tests::differences::{Differences, Known};
@@ -145,9 +145,9 @@ impl Comparison {
 
         let agrees = match (case.check.outcome, result) {
             (_, "not-applicable") => case.has_one_node,
-            (FencingOutcome::Failed, "failed")
-            | (FencingOutcome::Unknown, "not-checked")
-            | (FencingOutcome::Passed, "passed") => true,
+            (Outcome::Failed, "failed")
+            | (Outcome::Unknown, "not-checked")
+            | (Outcome::Passed, "passed") => true,
             // The check also asks whether the cluster waits for fencing, and whether fencing endangers data.
             (_, "failed") => cib_rules::ALL.iter().any(|rule| {
                 rule.category == cib_rules::Category::Safety

@@ -8,6 +8,7 @@ mod control_flow;
 mod crm;
 mod documents;
 mod drill;
+mod embedding;
 mod fencing;
 mod fix;
 mod html;

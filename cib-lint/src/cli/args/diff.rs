@@ -6,6 +6,7 @@ use clap::ValueEnum;
 
 use super::SettingsArgs;
 use super::report::ReportArgs;
+use crate::compare::DiffResult;
 
 #[derive(Debug, clap::Args)]
 pub(in crate::cli) struct DiffArgs {
@@ -55,20 +56,6 @@ pub(in crate::cli) enum DiffFormat {
     Crm,
     /// A plan: XML for `cibadmin --patch`
     Patch,
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub(in crate::cli) enum DiffResult {
-    /// Any change, apart from the state that agents write
-    Change,
-    /// A running resource stops, restarts, moves or is demoted, or the change has a hidden side effect
-    Disruption,
-    /// A service goes down or is left unmanaged, a node loses fencing, a failure has a worse outcome, or there is a new error or warning
-    Regression,
-    /// The actions cannot be predicted; `disruption` and `regression` include this
-    Unknown,
-    /// None
-    Never,
 }
 
 #[derive(Debug, clap::Args)]

@@ -1,4 +1,4 @@
-//! The default command: checks the clusters, writes the reports, and decides the exit status.
+//! The default command: checks the clusters, writes the reports, and exits with their outcome.
 
 mod results;
 
@@ -9,18 +9,17 @@ use results::lint_all;
 
 use super::coverage::Coverage;
 use super::fix::{self, HeldBack, WriteBackError};
-use crate::cli::args::{Color, FailOn, Format, LintArgs};
+use crate::cli::args::{Color, Format, LintArgs};
 use crate::cli::input::{self, Input, InputError, InputFile};
 use crate::cli::output::cluster_reports::{ClusterReports, releases_and_fencing};
 use crate::cli::output::{self, ReportData, Stream, overwrite};
 use crate::cli::settings::scope::{self, ClusterJob, SettingsScope};
 use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS, baseline};
 use crate::input::{Note, multiple_cibs_note};
-use crate::linter::fix::Fixed;
+use crate::linter::fix::{FixEffect, Fixed};
 use crate::linter::project;
-use crate::linter::suppress::review::Review;
+use crate::linter::suppress::review::{Gate, Review};
 use crate::render;
-use crate::report::core_checks::{Outcome, Status, Words};
 use crate::report::not_checked::{Cause, NotChecked, lines};
 use crate::text::phrases::count;
 use crate::text::sanitize::plain;
@@ -79,8 +78,9 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     coverage.pass_partial_files(&scopes, &mut checked);
     checked.add_previews(&scopes);
     held_back.mark_as_manual(&mut checked.review.report);
-    let status = exit_status(&scopes, &checked, args.report.exit_zero);
-    let undecided = undecided_if_strict(&scopes, &checked);
+    let gate_of = |file: usize| gate(&scopes[checked.scopes[file]].args);
+    let status = checked.review.outcome_by_file(gate_of).exit_status();
+    let undecided = describe_strict_failure(&checked.review, gate_of);
     let reported = ReportData {
         review: checked.review,
         sources: checked.sources,
@@ -109,11 +109,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     }
     // Skip the destructors: the process is about to exit.
     std::mem::forget((reported, scopes));
-    Ok(if is_written && undecided.is_none() {
-        status
-    } else {
-        EXIT_ERROR
-    })
+    Ok(if is_written { status } else { EXIT_ERROR })
 }
 
 /// Builds the reports that accompany the findings, and the release and fencing of each file, as far as a format shows them.
@@ -173,23 +169,23 @@ fn prepare_sources(
     held_back: &mut HeldBack,
 ) -> ClusterJob<SourceFile> {
     let scope = &scopes[job.scope];
-    let related: Vec<_> = job
+    let results: Vec<_> = job
         .files
         .iter()
         .map(|read| {
             (scope.args.fixes.fix && fix::is_wanted(read))
-                .then(|| fix::related_to(&read.source, &job.files))
+                .then(|| fix_file(read, &job.files, scope, stream))
         })
         .collect();
     let files = job
         .files
         .into_iter()
-        .zip(related)
-        .filter_map(|(read, related)| {
-            let Some(related) = related else {
+        .zip(results)
+        .filter_map(|(read, result)| {
+            let Some(result) = result else {
                 return Some(read.source);
             };
-            let fixed = fix_file(&read, &related, scope, stream).inspect_err(|error| {
+            let fixed = result.inspect_err(|error| {
                 output::print_message(error);
                 not_checked.push(NotChecked::new(Cause::Input, read.source.name(), error));
             });
@@ -206,83 +202,38 @@ fn prepare_sources(
 
 fn fix_file(
     read: &InputFile,
-    related: &[SourceFile],
+    cluster: &[InputFile],
     scope: &SettingsScope,
     stream: Stream,
 ) -> Result<Fixed, WriteBackError> {
     fix::ensure_fixable(read)?;
-    let fixed = scope
-        .linter
-        .fix_beside(&read.source, related, scope.args.fixes.min_safety());
+    let fixed = fix::apply(&read.source, cluster, scope)?;
     fix::write_back(read, &fixed)?;
     // Do not mix messages into a report on stderr, which a program may parse.
     if stream == Stream::Stdout && !scope.args.quiet {
         fix::print_applied(&fixed);
-        if !fixed.applied.is_empty()
-            && let Some(effect) = scope
-                .linter
-                .effect_between(&read.source, &fixed.source, related)
-            && effect.is_disruptive
-        {
-            output::print_message(&fix::describe_effect(&read.source, &effect));
+        if fixed.effect == FixEffect::Disruptive {
+            output::print_messages(fix::describe_effect(&fixed).as_slice());
         }
     }
     fix::print_rejected(&fixed);
     Ok(fixed)
 }
 
-/// Computes the exit status. Input that could not be read never passes. A syntax error is also a finding, so it gives 1
-/// unless that finding is suppressed.
-fn exit_status(scopes: &[SettingsScope], checked: &LintResults, exit_zero: bool) -> u8 {
-    let review = &checked.review;
-    let mut files = review.report.files.iter().zip(&checked.scopes);
-    let has_failed = files.any(|(file, scope)| {
-        let fail_on = scopes[*scope].args.fail_on.unwrap_or(FailOn::Warning);
-        file.findings.iter().any(|it| it.severity >= fail_on.into())
-    });
-    if review.not_checked.iter().any(|it| it.cause == Cause::Input) {
-        EXIT_ERROR
-    } else if has_failed && !exit_zero {
-        EXIT_FINDINGS
-    } else if review.is_complete() {
-        EXIT_CLEAN
-    } else {
-        EXIT_ERROR
+fn gate(args: &LintArgs) -> Gate {
+    let fail_on = args.fail_on.map(Into::into).or(Gate::default().fail_on);
+    Gate {
+        fail_on: if args.report.exit_zero { None } else { fail_on },
+        strict: args.strict,
     }
 }
 
 /// Describes the first check that was not decided in a cluster with `--strict` or its setting.
-fn undecided_if_strict(scopes: &[SettingsScope], checked: &LintResults) -> Option<String> {
-    let review = &checked.review;
-    let is_strict = |file: usize| scopes[checked.scopes[file]].args.strict;
-    let mut undecided = Vec::new();
-    for result in review.core_checks() {
-        let Outcome {
-            status,
-            reason,
-            help,
-        } = result.outcome;
-        if status == Status::NotChecked && is_strict(result.file) {
-            let (file, title) = (
-                &review.report.files[result.file].name,
-                Words::of(result.check).title,
-            );
-            let details: Vec<_> = reason.into_iter().chain(help).collect();
-            undecided.push(format!(
-                "{file}: not checked: {title}: {}",
-                details.join("; ")
-            ));
-        }
-    }
-    for entry in &review.not_checked {
-        if entry.cause == Cause::Check && entry.main_file.is_some_and(is_strict) {
-            undecided.push(entry.to_string());
-        }
-    }
-    let (first, checks) = (
-        undecided.first()?,
-        count(undecided.len(), "undecided check"),
-    );
+fn describe_strict_failure(review: &Review, gate_of: impl Fn(usize) -> Gate) -> Option<String> {
+    let mut undecided = review.undecided();
+    undecided.retain(|(file, _)| gate_of(*file).strict);
+    let (_, first) = undecided.first()?;
+    let checks = count(undecided.len(), "undecided check");
     Some(format!("--strict fails with {checks}; {}", plain(first)))
 }
 

@@ -8,15 +8,15 @@ use cib_model::plan::{Plan, PlanFormat};
 
 use super::report;
 use crate::cli::args::Color;
-use crate::cli::args::diff::{DiffArgs, DiffFormat, DiffResult};
+use crate::cli::args::diff::{DiffArgs, DiffFormat};
 use crate::cli::input::{self, Input, InputFile, Inputs};
 use crate::cli::output;
 use crate::cli::parallel;
 use crate::cli::settings::scope::{self, SettingsScope};
 use crate::cli::{CommandResult, EXIT_ERROR};
-use crate::compare::{self, DiffReport};
+use crate::compare::{self, DiffGate, DiffReport};
 use crate::linter::Linter;
-use crate::report::not_checked::Cause;
+use crate::report::not_checked::lines;
 use crate::system::git;
 use crate::text::phrases::count;
 use crate::text::sanitize::plain;
@@ -61,7 +61,10 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
         let plan = parallel::with_progress("planning", || {
             compare::plan(&old, &new, &linter, format, args.prune)
         })?;
-        if is_strict && fails_strict(&DiffReport::new(&old, &new, &linter)?) {
+        if is_strict
+            && let Some(message) = describe_strict_failure(&DiffReport::new(&old, &new, &linter)?)
+        {
+            output::print_message(&message);
             return Ok(EXIT_ERROR);
         }
         return print_plan(args, plan, &old, &linter);
@@ -79,39 +82,36 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
             _ => compare::text(&report, terminal.color, terminal.width, out),
         },
     )?;
-    let defaults = [
-        DiffResult::Disruption,
-        DiffResult::Regression,
-        DiffResult::Unknown,
-    ];
-    let results = if args.fail_on.is_empty() {
-        &defaults[..]
-    } else {
-        &args.fail_on
+    let gate = DiffGate {
+        strict: is_strict,
+        ..DiffGate::default()
     };
-    let has_problem = has_any(&report, results) && !args.report.exit_zero;
-    let status = report::exit_status(has_problem, &report.not_checked);
-    Ok(if is_strict && fails_strict(&report) {
-        EXIT_ERROR
-    } else {
-        status
-    })
+    Ok(exit_status(&report, args, gate))
 }
 
-/// Returns whether a script has commands that are neither followed nor accepted, and says so.
-fn fails_strict(report: &DiffReport) -> bool {
-    let mut entries = report
-        .not_checked
-        .iter()
-        .filter(|it| it.cause == Cause::Partial && it.leaves_cluster_open());
-    let Some(first) = entries.next() else {
-        return false;
-    };
+/// Returns the exit status for a gate that the flags can override, and prints why a report is incomplete.
+fn exit_status(report: &DiffReport, args: &DiffArgs, mut gate: DiffGate) -> u8 {
+    if args.report.exit_zero {
+        gate.fail_on.clear();
+    } else if !args.fail_on.is_empty() {
+        gate.fail_on.clone_from(&args.fail_on);
+    }
+
+    output::print_messages(&lines::unread_lines(&report.not_checked));
+    if gate.strict {
+        output::print_messages(describe_strict_failure(report).as_slice());
+    }
+    report.outcome(&gate).exit_status()
+}
+
+/// Describes the commands of a script that are neither followed nor accepted.
+fn describe_strict_failure(report: &DiffReport) -> Option<String> {
+    let mut entries = report.open_commands();
+    let first = entries.next()?;
     let commands = count(1 + entries.count(), "command");
-    output::print_message(&format_args!(
+    Some(format!(
         "--strict fails with {commands} not followed; {first}"
-    ));
-    true
+    ))
 }
 
 /// Prints a plan, and on stderr its notes and what it makes worse.
@@ -135,21 +135,11 @@ fn print_plan(args: &DiffArgs, plan: Plan, old: &[SourceFile], linter: &Linter) 
         Color::Never,
         |_, _, out| out.write_all(plan.text.as_bytes()),
     )?;
-    Ok(report::exit_status(
-        has_any(&report, &args.fail_on) && !args.report.exit_zero,
-        &report.not_checked,
-    ))
-}
-
-/// Returns whether a report has one of these results, or may have it because the actions are not known.
-fn has_any(report: &DiffReport, results: &[DiffResult]) -> bool {
-    results.iter().any(|result| match result {
-        DiffResult::Change => report.has_changes() || report.is_unpredicted_script(),
-        DiffResult::Disruption => report.is_disruptive() || !report.known,
-        DiffResult::Regression => report.is_regression() || !report.known,
-        DiffResult::Unknown => !report.known,
-        DiffResult::Never => false,
-    })
+    let gate = DiffGate {
+        fail_on: Vec::new(),
+        strict: false,
+    };
+    Ok(exit_status(&report, args, gate))
 }
 
 /// Reads the new side. Unlike the lint, this accepts a script that only changes objects, such as `pcs node standby a`.

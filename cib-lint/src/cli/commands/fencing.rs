@@ -4,8 +4,9 @@ use super::report;
 use crate::cli::CommandResult;
 use crate::cli::args::{Color, FencingArgs, FencingFormat};
 use crate::cli::{output, parallel};
-use crate::fencing::{self, FencingCheck, FencingOutcome, ListDetail};
+use crate::fencing::{self, FencingCheck, ListDetail};
 use crate::report::not_checked::lines;
+use crate::report::outcome::Outcome;
 
 /// Runs `cib-lint fencing`. A failed check gives exit status 1.
 pub(in crate::cli) fn run(args: &FencingArgs, color: Color) -> CommandResult {
@@ -44,6 +45,6 @@ pub(in crate::cli) fn run(args: &FencingArgs, color: Color) -> CommandResult {
             output::print_messages(&check.probe_failures());
         }
 
-        Ok(check.outcome == FencingOutcome::Failed && !args.report.exit_zero)
+        Ok(check.outcome == Outcome::Failed && !args.report.exit_zero)
     })
 }

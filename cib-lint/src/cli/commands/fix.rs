@@ -2,9 +2,9 @@
 
 use std::borrow::Cow;
 
-use cib_model::SourceFile;
-use cib_model::input::{EncodingError, FileKind, OtherFormat, Translation};
+use cib_model::input::{EncodingError, FileKind, Translation};
 use cib_model::text::shell_word;
+use cib_model::{SourceFile, Span};
 use cib_rules::Safety;
 use foldhash::HashSet;
 
@@ -13,11 +13,10 @@ use crate::cli::input::{Input, InputFile};
 use crate::cli::output::{self, OutputError, Stream};
 use crate::cli::settings::scope::{ClusterJob, SettingsScope};
 use crate::cli::{EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS};
-use crate::linter::fix::{Attempt, FixRejection, Fixed};
-use crate::report::Report;
-use crate::report::effect::Effect;
+use crate::linter::fix::{Attempt, FixError, FixRejection, Fixed, mark_as_manual};
 use crate::report::hints::{DIFF, FIX, UNSAFE_FIXES};
 use crate::report::not_checked::lines;
+use crate::report::{FileReport, Report};
 use crate::system::atomic_write::{self, WriteError};
 use crate::system::diff;
 use crate::text::sanitize::plain;
@@ -33,25 +32,18 @@ pub(in crate::cli) enum WriteBackError {
     Compressed { name: String, command: String },
     #[error("cannot fix {name}: it is part of another file; save it as a file of its own first")]
     Part { name: String },
-    #[error(
-        "cannot fix {name}: it is not XML; correct the cluster with `{change}`, or fix the output of `{export}`"
-    )]
-    Translated {
-        name: String,
-        change: &'static str,
-        export: &'static str,
-    },
+    #[error(transparent)]
+    NotXml(#[from] FixError),
     #[error(transparent)]
     Stdout(#[from] OutputError),
 }
 
-/// Rejects input that cannot be written back: archive members, crm or pcs text, and compressed files.
+/// Rejects input that cannot be written back: archive members and compressed files.
 pub(in crate::cli) fn ensure_fixable(read: &InputFile) -> Result<(), WriteBackError> {
     if let Input::Part(_) = read.input {
         let name = plain(read.source.name()).into_owned();
         return Err(WriteBackError::Part { name });
     }
-    ensure_xml(&read.source)?;
     let Some(compression) = read.source.compression() else {
         return Ok(());
     };
@@ -75,38 +67,16 @@ pub(in crate::cli) fn is_wanted(read: &InputFile) -> bool {
     !matches!(read.input, Input::Found(_)) || !Translation::reads(&read.source)
 }
 
-/// Returns copies of the other files of a cluster, if `source` is its only CIB.
-pub(in crate::cli) fn related_to(source: &SourceFile, files: &[InputFile]) -> Vec<SourceFile> {
-    if !FileKind::is_read_as_cib(source) {
-        return Vec::new();
-    }
-    let (cibs, others): (Vec<_>, Vec<_>) = files
-        .iter()
-        .map(|file| &file.source)
-        .partition(|file| FileKind::is_read_as_cib(file));
-    if cibs.len() != 1 {
-        return Vec::new();
-    }
-    others
-        .iter()
-        .map(|file| file.with_text(file.text()))
-        .collect()
-}
-
-/// Rejects crm and pcs text: fixes edit the translated XML, which exists only in memory.
-fn ensure_xml(source: &SourceFile) -> Result<(), WriteBackError> {
-    if Translation::reads(source) {
-        let (change, export) = match OtherFormat::of(source) {
-            Some(OtherFormat::Pcs | OtherFormat::PcsCommands) => ("pcs", "pcs cluster cib"),
-            _ => ("crm configure edit", "crm configure show xml"),
-        };
-        return Err(WriteBackError::Translated {
-            name: plain(source.name()).into_owned(),
-            change,
-            export,
-        });
-    }
-    Ok(())
+/// Fixes one file of a cluster.
+pub(in crate::cli) fn apply(
+    source: &SourceFile,
+    cluster: &[InputFile],
+    scope: &SettingsScope,
+) -> Result<Fixed, FixError> {
+    let files = cluster.iter().map(|file| &file.source);
+    scope
+        .linter
+        .fix_in_cluster(source, files, scope.args.fixes.min_safety())
 }
 
 /// Writes the fixed text back to its file. Standard input is always copied to stdout, even if unchanged.
@@ -135,36 +105,29 @@ pub(in crate::cli) fn write_back(read: &InputFile, fixed: &Fixed) -> Result<(), 
     }
 }
 
-/// The fixes that no flag would apply, as the file, the rule, the line and the title.
+/// The findings whose fixes no flag would apply, as the file, the rule and the span.
 #[derive(Default)]
-pub(in crate::cli) struct HeldBack(HashSet<(String, &'static str, u32, String)>);
+pub(in crate::cli) struct HeldBack(HashSet<(String, &'static str, Span)>);
 
 impl HeldBack {
     pub(in crate::cli) fn add(&mut self, fixed: &Fixed) {
-        for (attempt, reason) in &fixed.refused {
-            if *reason != FixRejection::Disruptive {
-                let (file, title) = (fixed.source.name().to_owned(), attempt.title.clone());
-                self.0.insert((file, attempt.rule.id, attempt.line, title));
-            }
-        }
+        let name = fixed.source.name();
+        self.0.extend(
+            fixed
+                .held_back()
+                .map(|(rule, span)| (name.to_owned(), rule, span)),
+        );
     }
 
-    /// Keeps the report from recommending the command that has just rejected these fixes.
+    /// Keeps the report of all files from recommending the command that has just rejected these fixes.
     pub(in crate::cli) fn mark_as_manual(&self, report: &mut Report) {
         if self.0.is_empty() {
             return;
         }
-        for file in &mut report.files {
-            for finding in &mut file.findings {
-                let (rule, line) = (finding.rule.id, finding.primary.start.line);
-                if let Some(fix) = &mut finding.fix
-                    && self
-                        .0
-                        .contains(&(file.name.clone(), rule, line, fix.title.clone()))
-                {
-                    fix.safety = Safety::Manual;
-                }
-            }
+        for FileReport { name, findings } in &mut report.files {
+            mark_as_manual(findings, |(rule, span)| {
+                self.0.contains(&(name.clone(), rule, span))
+            });
         }
     }
 }
@@ -211,13 +174,14 @@ pub(in crate::cli) fn diff(
     for job in jobs {
         let SettingsScope { linter, args, .. } = &scopes[job.scope];
         for InputFile { source: before, .. } in job.files.iter().filter(|it| is_wanted(it)) {
-            if let Err(error) = ensure_xml(before) {
-                output::print_message(&error);
-                is_complete = false;
-                continue;
-            }
-            let related = related_to(before, &job.files);
-            let fixed = linter.fix_beside(before, &related, args.fixes.min_safety());
+            let fixed = match apply(before, &job.files, &scopes[job.scope]) {
+                Ok(fixed) => fixed,
+                Err(error) => {
+                    output::print_message(&error);
+                    is_complete = false;
+                    continue;
+                }
+            };
             print_rejected(&fixed);
             let review = linter
                 .without_previews()
@@ -229,9 +193,8 @@ pub(in crate::cli) fn diff(
             has_unsafe |= args.fixes.min_safety() == Safety::Safe
                 && left.any(|it| it.safety == Safety::Unsafe);
             cibs += usize::from(FileKind::is_read_as_cib(before));
-            if before.text() != fixed.source.text() && !is_quiet {
-                let effect = linter.effect_between(before, &fixed.source, &related);
-                effects.extend(effect.map(|it| describe_effect(before, &it)));
+            if !is_quiet {
+                effects.extend(describe_effect(&fixed));
             }
             differences.push_str(&diff::unified(before, &fixed.source, color));
         }
@@ -253,16 +216,9 @@ pub(in crate::cli) fn diff(
 }
 
 /// Describes what all fixes of a file do to the running cluster.
-pub(in crate::cli) fn describe_effect(file: &SourceFile, effect: &Effect) -> String {
-    let text = match (&effect.summary, &effect.reason) {
-        (Some(summary), None) => format!("this {summary}"),
-        (None, None) => "this starts, stops and moves no service".to_owned(),
-        (Some(summary), Some(reason)) => {
-            format!("this {summary} (not simulated, because {reason})")
-        }
-        (None, Some(reason)) => format!("the effect was not simulated, because {reason}"),
-    };
-    plain(&format!("{}: {text}", file.name())).into_owned()
+pub(in crate::cli) fn describe_effect(fixed: &Fixed) -> Option<String> {
+    let text = fixed.effect_description.as_ref()?;
+    Some(plain(&format!("{}: {text}", fixed.source.name())).into_owned())
 }
 
 /// Explains an empty diff, which otherwise reads as "the files do not differ" or "there are no problems".

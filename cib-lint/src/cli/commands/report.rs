@@ -11,10 +11,11 @@ use crate::cli::args::{Color, SettingsArgs};
 use crate::cli::input::Inputs;
 use crate::cli::output::{Stream, overwrite};
 use crate::cli::settings::scope::{self, SettingsScope};
-use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS, input, output};
+use crate::cli::{CommandResult, EXIT_ERROR, input, output};
 use crate::linter::project::Project;
 use crate::render::TerminalOptions;
 use crate::report::not_checked::{Cause, NotChecked, lines};
+use crate::report::outcome::Outcome;
 
 /// Loads the cluster with its settings, and calls `report`, which prints a report and returns whether it shows a problem.
 /// `report` also gets the record of what was not checked.
@@ -69,17 +70,13 @@ pub(super) fn load<T>(
 
 /// Returns the exit status of a report, and prints the text that could not be read, which never passes.
 pub(super) fn exit_status(has_problem: bool, not_checked: &[NotChecked]) -> u8 {
-    let unread = lines::unread_lines(not_checked);
-    output::print_messages(&unread);
-    if not_checked.iter().any(|it| it.cause == Cause::Input) {
-        EXIT_ERROR
-    } else if has_problem {
-        EXIT_FINDINGS
-    } else if unread.is_empty() {
-        EXIT_CLEAN
+    output::print_messages(&lines::unread_lines(not_checked));
+    let outcome = if has_problem {
+        Outcome::Failed
     } else {
-        EXIT_ERROR
-    }
+        Outcome::Passed
+    };
+    outcome.with_unread(not_checked).exit_status()
 }
 
 /// Writes a report to the files of `--output`, none of which may be one of the `inputs`, and to standard output.

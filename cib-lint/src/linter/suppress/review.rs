@@ -1,6 +1,7 @@
 //! Separates open findings from those that the user accepts.
 
 mod core_checks;
+mod gate;
 mod index;
 mod origin;
 #[cfg(feature = "cli")]
@@ -17,6 +18,7 @@ use cib_rules::finding::Finding;
 use cib_rules::{Rule, Severity, reading};
 pub use core_checks::CoreResult;
 use foldhash::HashSet;
+pub use gate::Gate;
 use index::{CommentSweep, SettingsIndex};
 pub(crate) use origin::Origin;
 #[cfg(feature = "cli")]
@@ -31,7 +33,7 @@ use crate::report::{FileReport, Report, ReportedFinding};
 use crate::text::mask::MaskedText;
 
 /// The result of a lint: the open findings, the accepted ones, and the record of what was not checked.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 #[non_exhaustive]
 pub struct Review {
     /// The open findings.
@@ -54,7 +56,7 @@ pub struct Review {
 }
 
 /// A finding that an allow accepts.
-#[derive(Debug)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Allowed {
     /// The index of its file in the report.
@@ -67,6 +69,7 @@ pub struct Allowed {
 
 impl Review {
     /// Returns whether all input could be read. If not, a report without findings does not mean that there are no problems.
+    /// [`outcome`](Self::outcome) is the complete answer.
     pub fn is_complete(&self) -> bool {
         !self.not_checked.iter().any(|it| it.cause.is_unread())
     }
@@ -309,7 +312,7 @@ impl<'c> AllowFilter<'c> {
         linter: &Linter,
     ) {
         let Directives { allows, mistakes } =
-            Directives::parse(source, play, &linter.config().checks);
+            Directives::parse(source, play, &linter.config().known_rules());
         let Some(report) = report.files.get_mut(file) else {
             return;
         };

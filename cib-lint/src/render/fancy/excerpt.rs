@@ -1,6 +1,6 @@
 //! Source excerpts for findings, with secrets masked, control characters replaced and lines cut to the terminal's width.
 //!
-//! Only this file uses miette. It gets one prepared line at a time, because it hides a label at the end of a text, panics on
+//! miette gets one prepared line at a time, because it hides a label at the end of a text, panics on
 //! one past the end, and never shortens a line.
 
 use std::borrow::Cow;

@@ -7,8 +7,6 @@ use cib_model::{SourceFile, Span};
 use cib_rules::finding::Finding;
 use cib_rules::{Rule, Subject};
 
-use crate::linter::checks::Check;
-
 /// The prefix of comments addressed to cib-lint.
 const PREFIX: &str = "cib-lint:";
 
@@ -32,8 +30,8 @@ pub(crate) struct CommentAllow {
 }
 
 impl Directives {
-    pub(crate) fn parse(source: &SourceFile, play: Option<&Play>, checks: &[Check]) -> Self {
-        Self::among(source, comments_of(source, play, PREFIX), checks)
+    pub(crate) fn parse(source: &SourceFile, play: Option<&Play>, known: &[&'static Rule]) -> Self {
+        Self::among(source, comments_of(source, play, PREFIX), known)
     }
 
     /// Parses the comments of a script. Each applies to the next line, whichever program that runs.
@@ -41,18 +39,18 @@ impl Directives {
         Self::among(source, comments_above_lines(source), &[])
     }
 
-    fn among(source: &SourceFile, comments: Vec<Comment<'_>>, checks: &[Check]) -> Self {
+    fn among(source: &SourceFile, comments: Vec<Comment<'_>>, known: &[&'static Rule]) -> Self {
         let mut directives = Self::default();
         for comment in comments {
             // A comment may also just mention cib-lint further on.
             if comment.text.trim_start().starts_with(PREFIX) {
-                directives.read(source, &comment, checks);
+                directives.read(source, &comment, known);
             }
         }
         directives
     }
 
-    fn read(&mut self, source: &SourceFile, comment: &Comment<'_>, checks: &[Check]) {
+    fn read(&mut self, source: &SourceFile, comment: &Comment<'_>, known: &[&'static Rule]) {
         let directive = comment.text.trim();
         let whole = span_of(source, directive);
         let Some((rules, reason)) = split_directive(directive) else {
@@ -68,7 +66,7 @@ impl Directives {
             let message = "this comment gives no reason: it allows nothing";
             return self.report_invalid(whole, message, "write the reason after the `)`");
         }
-        let own = checks.iter().map(|check| check.rule);
+        let own = known.iter().copied();
         for name in rules.split(',').map(str::trim) {
             let place = span_of(source, name);
             if let Some(rule) =

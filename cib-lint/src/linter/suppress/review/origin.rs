@@ -15,7 +15,7 @@ use crate::text::stable_hash;
 const MAX_VALUE_BYTES: usize = 1000;
 
 /// The cluster and the value hashes of one file in a report.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub(crate) struct Origin {
     /// The report index of the main file of its cluster: the CIB, if there is one.
     pub(crate) main_file: usize,

@@ -1,0 +1,81 @@
+//! Decides whether a lint has passed.
+
+use cib_rules::Severity;
+
+use super::Review;
+use crate::report::core_checks::{Status, Words};
+use crate::report::not_checked::Cause;
+use crate::report::outcome::Outcome;
+
+/// The conditions under which a lint fails. The default has those of the command.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Gate {
+    /// The lowest severity that fails, like `--fail-on`. With `None`, no finding fails, like `--exit-zero`.
+    pub fail_on: Option<Severity>,
+    /// Whether an undecided check makes the lint incomplete, like `--strict`.
+    pub strict: bool,
+}
+
+impl Default for Gate {
+    fn default() -> Self {
+        Self {
+            fail_on: Some(Severity::Warning),
+            strict: false,
+        }
+    }
+}
+
+impl Review {
+    /// Returns the answer of the command, from which its exit status follows.
+    pub fn outcome(&self, gate: Gate) -> Outcome {
+        self.outcome_by_file(|_| gate)
+    }
+
+    /// Like [`outcome`](Self::outcome), for files that have different settings.
+    pub(crate) fn outcome_by_file(&self, gate_of: impl Fn(usize) -> Gate) -> Outcome {
+        let undecided = self.undecided();
+        if undecided.iter().any(|(file, _)| gate_of(*file).strict) {
+            return Outcome::Incomplete;
+        }
+
+        let has_failed = self.report.files.iter().enumerate().any(|(index, file)| {
+            let worst = file.findings.iter().map(|finding| finding.severity).max();
+            gate_of(index)
+                .fail_on
+                .is_some_and(|lowest| worst >= Some(lowest))
+        });
+        let outcome = if has_failed {
+            Outcome::Failed
+        } else if self.report.files.is_empty() {
+            Outcome::Incomplete
+        } else if undecided.is_empty() {
+            Outcome::Passed
+        } else {
+            Outcome::Unknown
+        };
+        outcome.with_unread(&self.not_checked)
+    }
+
+    /// Describes each check that was not decided, with the index of its cluster's main file.
+    pub(crate) fn undecided(&self) -> Vec<(usize, String)> {
+        let mut undecided = Vec::new();
+        for result in self.core_checks() {
+            if result.outcome.status == Status::NotChecked {
+                let name = &self.report.files[result.file].name;
+                let title = Words::of(result.check).title;
+                undecided.push((
+                    result.file,
+                    format!("{name}: not checked: {title}: {}", result.outcome.details()),
+                ));
+            }
+        }
+
+        for entry in &self.not_checked {
+            if let (Cause::Check, Some(file)) = (entry.cause, entry.main_file) {
+                undecided.push((file, entry.to_string()));
+            }
+        }
+        undecided
+    }
+}
