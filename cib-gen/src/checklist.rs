@@ -52,7 +52,7 @@ pub struct Checklist {
 ///
 /// # Errors
 ///
-/// As for [`generate`](crate::generate::generate).
+/// As for [`generate`](crate::review::generate).
 pub fn checklist(spec: &Spec, context: &ClusterContext<'_>) -> Result<Checklist, Error> {
     let (checklist, _) = with_prepared_inputs(spec, context, plan_checklist)?;
     Ok(checklist)
