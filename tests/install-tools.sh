@@ -9,7 +9,7 @@ packages=(pacemaker pacemaker-cli-utils corosync cluster-glue resource-agents
     libvirt-daemon libvirt-daemon-driver-lxc libvirt-clients crmsh pcs fence-agents fence-virt fence-virtd
     booth-pacemaker resource-agents-paf sbd drbd-utils
     openssh-client openssh-server netcat-openbsd libxml2-utils iproute2 procps util-linux graphviz jq chromium gcc libc6-dev valgrind
-    git openssl ipmitool openipmi shellcheck sudo libvirt-l10n python3-libvirt ansible-core)
+    git openssl ipmitool openipmi shellcheck sudo libvirt-l10n python3-libvirt ansible-core iputils-ping)
 policy=/usr/sbin/policy-rc.d
 scratch=$(mktemp -d)
 made_policy=
@@ -28,7 +28,7 @@ missing() {
     local program
     for program in pacemakerd crm_verify corosync stonith libvirtd virsh crm pcs fence_virsh fence_xvm fence_virtd xmllint \
         ip pgrep unshare ssh sshd nc dot chromium cc sbd drbdadm boothd valgrind jq git openssl ipmitool ipmi_sim shellcheck sudo \
-        ansible-playbook; do
+        ansible-playbook ping pacemaker-remoted; do
         command -v "$program" >/dev/null || printf '%s ' "$program"
     done
     [[ -e /usr/lib/libvirt/libvirt_lxc ]] || printf 'libvirt-daemon-driver-lxc '
@@ -53,6 +53,13 @@ forbid_services() {
     fi
 }
 
+# The package pacemaker-remote conflicts with pacemaker, so only its daemon is installed.
+install_remote_daemon() {
+    (cd "$scratch" && apt-get -q download pacemaker-remote) &&
+        dpkg-deb --extract "$scratch"/pacemaker-remote_*.deb "$scratch/remote" &&
+        install "$scratch/remote/usr/sbin/pacemaker-remoted" /usr/local/sbin
+}
+
 install_packages() {
     local log=$scratch/apt.log daemon services=()
     # Disable only newly installed services, because the user may want those that were already there.
@@ -63,7 +70,8 @@ install_packages() {
     say "installs ${packages[*]}"
     export DEBIAN_FRONTEND=noninteractive
     if ! { apt-get -q -o DPkg::Lock::Timeout=300 update &&
-        apt-get -q -o DPkg::Lock::Timeout=300 install -y --no-install-recommends "${packages[@]}"; } >"$log" 2>&1; then
+        apt-get -q -o DPkg::Lock::Timeout=300 install -y --no-install-recommends "${packages[@]}" &&
+        install_remote_daemon; } >"$log" 2>&1; then
         cat "$log" >&2
         say "could not install the packages: see above"
         return 1

@@ -22,8 +22,10 @@ others=(
     drill:: diff::agrees_on crm_text::installed commands::suggested rejections:: status::commands::
     formats::patch_and formats::patch::patch_ formats::changes:: formats::versions:: live::live_cluster_accepts_patch
 )
+states=containers::states::
 if [[ ${1:-} = --sample ]]; then
     others=()
+    states=containers::states::keeps_granted_tickets
     shift
 fi
 (($#)) || set -- trixie bullseye
@@ -37,14 +39,23 @@ for release; do
     if [[ $release = *=* ]]; then root=${release#*=}; fi
     echo "Testing against Debian $suite"
     "$tests/releases/unpack.sh" "$suite" "$root"
-    # `drill::` also matches a test with libvirt's containers, which are not part of these releases.
-    if ! "$tests/releases/with.sh" "$root" "$tests/with-real-tools.sh" "${programs[@]}" -- --skip=containers:: \
-        "${sample[@]}" "${others[@]}" | tee "$log"; then
+    filters=("${sample[@]}" "${others[@]}")
+    # In a container, cib-gen runs with the C library of the release, and that of bullseye is too old.
+    if [[ $suite != bullseye ]]; then
+        if [[ ! -e $root/usr/sbin/pacemaker-remoted ]]; then
+            failures+=("$suite: $root lacks pacemaker-remoted; unpack the release again")
+            continue
+        fi
+        filters+=("$states")
+    fi
+    # `drill::` also matches a test with containers that is written for the installed release.
+    if ! "$tests/releases/with.sh" "$root" "$tests/with-real-tools.sh" "${programs[@]}" -- --skip=containers::drill:: \
+        "${filters[@]}" | tee "$log"; then
         failures+=("$suite failed")
         continue
     fi
     # A renamed test must not drop out unnoticed.
-    for filter in "${sample[@]}" "${others[@]}"; do
+    for filter in "${filters[@]}"; do
         grep -q "^test .*$filter" "$log" || failures+=("$suite: no test matches $filter")
     done
 done

@@ -4,7 +4,7 @@
 #   tests/releases/unpack.sh SUITE ROOT        trixie has Pacemaker 3.0, bullseye 2.0.5, and sid the newest
 #
 # Downloads from the Debian mirror that apt uses. Nothing is installed, and no package script runs: the tests need
-# only ROOT/usr, and unpacking takes a fraction of the time.
+# little more than ROOT/usr, and unpacking takes a fraction of the time.
 set -euo pipefail
 suite=${1:?usage: unpack.sh SUITE ROOT}
 root=$(realpath -m -- "${2:?usage: unpack.sh SUITE ROOT}")
@@ -15,7 +15,8 @@ fail() {
     exit 1
 }
 
-packages=('?essential' mawk procps libxml2-utils pacemaker pacemaker-cli-utils corosync cluster-glue crmsh pcs)
+packages=('?essential' mawk procps libxml2-utils pacemaker pacemaker-cli-utils corosync cluster-glue crmsh pcs
+    iproute2 iputils-ping libvirt-clients mount)
 case $suite in
 # The package fence-agents would add a gigabyte of cloud libraries.
 trixie | sid) packages+=(python3-pacemaker resource-agents fence-agents-{virsh,ipmilan,sbd} fence-virt) ;;
@@ -40,8 +41,10 @@ apt=(apt-get --quiet --yes -o Acquire::Retries=3 -o Acquire::Languages=none -o A
     -o Dir::State="$work" -o Dir::State::Lists="$work/lists" -o Dir::State::status="$work/status"
     -o Dir::Cache="$work" -o Dir::Cache::Archives="$work/archives")
 touch "$work/status"
+# pacemaker-remote conflicts with pacemaker, so it needs its own download.
 if ! { "${apt[@]}" update --error-on=any &&
-    "${apt[@]}" install --download-only --no-install-recommends "${packages[@]}"; } >"$work/log" 2>&1; then
+    "${apt[@]}" install --download-only --no-install-recommends "${packages[@]}" &&
+    (cd "$work/archives" && "${apt[@]}" download pacemaker-remote); } >"$work/log" 2>&1; then
     cat "$work/log" >&2
     fail "the download failed; see above"
 fi
@@ -51,7 +54,8 @@ for package in "$work"/archives/*.deb; do
     dpkg-deb --fsys-tarfile "$package" |
         tar --extract --directory "$work/root" --keep-directory-symlink --exclude=./usr/share/{doc,man,locale,info}
 done
-# Package scripts would create these links.
+# Package scripts would create these links, and the library cache.
 ln -s mawk "$work/root/usr/bin/awk"
 [[ -e $work/root/usr/bin/which ]] || ln -s which.debianutils "$work/root/usr/bin/which"
+/sbin/ldconfig -r "$work/root"
 mv -T "$work/root" "$root"

@@ -15,6 +15,7 @@ mod moves;
 mod page;
 mod plans;
 mod repair;
+mod states;
 mod two_guests;
 pub(crate) mod user;
 mod verdicts;

@@ -17,7 +17,7 @@ use cib_tests::tools::Tool;
 use crate::common::{CIB_GEN, URI, configuration, generated, version_numbers};
 
 /// The exit status of `cibadmin` for "Update was older than existing configuration".
-const OLD: i32 = 103;
+pub(crate) const OLD: i32 = 103;
 
 /// The command that loads crmsh definitions. crmsh needs a log folder, which the cluster's private tmpfs lacks.
 const CRM: &str = "mkdir -p /var/log/crmsh && HOME=/run crm configure load update -";
@@ -36,6 +36,19 @@ fn gen_live(cluster: &OneNodeCluster) -> RunOutput {
 fn replace(cluster: &OneNodeCluster, document: &str) -> i32 {
     let args = ["--replace", "--xml-pipe"];
     cluster.run("cibadmin", &args, document).unwrap().code
+}
+
+/// Generates and replaces, and repeats both if the status changes in between.
+fn apply(cluster: &OneNodeCluster) {
+    let is_accepted = |cluster: &OneNodeCluster| {
+        let code = replace(cluster, &gen_live(cluster).stdout);
+        assert!(matches!(code, 0 | OLD), "cibadmin exited with {code}");
+        Ok(code == 0)
+    };
+    let limit = Duration::from_secs(300);
+    cluster
+        .wait_until("the result is accepted", limit, is_accepted)
+        .unwrap();
 }
 
 /// Waits until the node is back in the status section and the controller is idle.
@@ -82,21 +95,26 @@ fn live_cluster_accepts_merge_without_concurrent_change() {
     };
     wait_until_idle(&cluster);
 
-    // The result is accepted even after a status update.
+    // The cluster has no state to lose, so the result is accepted even after a status update.
     let document = gen_live(&cluster).stdout;
-    update_status(&cluster, "first");
+    update_status(&cluster, "#internal");
     assert_eq!(replace(&cluster, &document), 0);
     wait_until_idle(&cluster);
     let first = cluster.cib().unwrap();
     assert!(first.contains(&format!("fence-{NODE}")), "{first}");
 
-    // A second run changes nothing, and is accepted too.
+    // With a transient attribute, a status update makes the cluster reject the result.
+    update_status(&cluster, "first");
     let again = gen_live(&cluster);
     assert!(again.stderr.contains("nothing to change"), "{again:?}");
     update_status(&cluster, "second");
-    assert_eq!(replace(&cluster, &again.stdout), 0);
+    assert_eq!(replace(&cluster, &again.stdout), OLD);
+
+    // A new run is accepted, and changes nothing.
+    apply(&cluster);
     wait_until_idle(&cluster);
     let second = cluster.cib().unwrap();
+    assert!(second.contains(r#"name="second""#), "{second}");
     assert_eq!(configuration(&second), configuration(&first));
     assert_eq!(version_numbers(&second)[..2], version_numbers(&first)[..2]);
 
@@ -110,7 +128,7 @@ fn live_cluster_accepts_merge_without_concurrent_change() {
     assert!(cluster.cib().unwrap().contains("somebody-theirs"));
 
     // A new run includes that change.
-    assert_eq!(replace(&cluster, &gen_live(&cluster).stdout), 0);
+    apply(&cluster);
     assert!(cluster.cib().unwrap().contains("somebody-theirs"));
 }
 

@@ -61,6 +61,8 @@ const ISOLATE: &str = concat!(
 /// device with the URI `lxc+tcp://10.77.0.1/` stops and starts the nodes on the first hypervisor. Inside a node,
 /// `fence_ipmilan` with a hypervisor's name (`h1`) as `ip` switches the power of that hypervisor. Nothing is left on
 /// the host: all processes, domains and networks end with the namespaces, however the test ends.
+///
+/// The nodes run the [release](crate::release) under test, and the hypervisors always the installed libvirt.
 #[derive(Debug)]
 pub struct Containers {
     site: Site,
@@ -176,11 +178,11 @@ impl Containers {
             .unwrap_or_else(|| self.site.hypervisor_of(node))
     }
 
-    /// Returns whether every node sees all nodes as online.
+    /// Returns whether every cluster node sees all cluster nodes as online.
     pub fn is_whole(&self) -> Result<bool, ClusterError> {
-        let all: Vec<_> = self.nodes().collect();
-        let all = format!("Online: [ {} ]", all.join(" "));
-        for node in self.nodes() {
+        let members: Vec<_> = self.site.members().map(|(node, _)| node).collect();
+        let all = format!("Online: [ {} ]", members.join(" "));
+        for node in members {
             if !self.status(node)?.contains(&all) {
                 return Ok(false);
             }
@@ -277,10 +279,16 @@ impl Containers {
         }
     }
 
-    /// Shuts a node down cleanly if it runs, and starts it on another hypervisor. The old one keeps its definition.
-    pub fn move_node(&mut self, node: &str, hypervisor: &str) -> Result<(), ClusterError> {
+    /// Stops Pacemaker on a node cleanly if it runs. The container keeps running.
+    pub fn stop_pacemaker(&self, node: &str) -> Result<(), RunError> {
         let shutdown = "pkill -x pacemakerd; while pgrep -x pacemakerd; do sleep 0.2; done";
         self.on(node, "sh").args(["-c", shutdown]).run()?;
+        Ok(())
+    }
+
+    /// Shuts a node down cleanly if it runs, and starts it on another hypervisor. The old one keeps its definition.
+    pub fn move_node(&mut self, node: &str, hypervisor: &str) -> Result<(), ClusterError> {
+        self.stop_pacemaker(node)?;
         self.virsh("destroy", node)?;
         let definition = self.virsh("dumpxml", node)?.stdout;
         let define = self.on_host(hypervisor, "virsh").args([

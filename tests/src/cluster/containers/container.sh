@@ -4,7 +4,8 @@
 #   container.sh NODE
 #
 # Reads corosync.conf, cib.xml and fence_ipmilan from its own folder, and logs there. A fenced node restarts with no
-# state.
+# state. If that folder has a link `usr` to another release, the node runs that release. A node that is not in
+# corosync.conf is a remote node, and starts only pacemaker-remoted.
 set -eu
 
 dir=${0%/*} node=$1 state=/run/cib-tests
@@ -14,6 +15,19 @@ export PATH
 # libvirt sends SIGTERM first. An init process ignores every signal that it does not trap.
 trap 'exit 0' TERM
 
+reap_forever() {
+    while :; do
+        wait
+        # A foreground sleep would delay the signal handler.
+        sleep 1 &
+    done
+}
+
+if [ -e "$dir/usr" ]; then
+    mount --no-mtab --bind "$dir/usr" /usr
+    # fence_legacy looks up the version of Pacemaker's library in this cache.
+    mount --no-mtab --bind "$dir/usr/../etc/ld.so.cache" /etc/ld.so.cache
+fi
 hostname "$node"
 mkdir -p /dev/shm
 for place in /var/lib/pacemaker /var/lib/corosync /var/log /run /dev/shm; do mount -t tmpfs cib-tests "$place"; done
@@ -34,6 +48,12 @@ if [ -e /usr/sbin/fence_ipmilan ]; then
 fi
 # Like a real machine, take longer to boot than the fence agent takes to report success.
 sleep 1
+export PCMK_logfacility=none PCMK_logfile=$state/pacemaker.log PCMK_stderr=1 PCMK_authkey_location=$state/authkey
+echo cib-tests >"$PCMK_authkey_location"
+if ! grep -q " name: $node\$" "$state/corosync.conf"; then
+    pacemaker-remoted &
+    reap_forever
+fi
 while :; do
     corosync -f -c "$state/corosync.conf" &
     tries=200
@@ -42,7 +62,7 @@ while :; do
         if [ "$tries" = 0 ]; then exit 1; fi
         sleep 0.05
     done
-    PCMK_logfacility=none PCMK_logfile=$state/pacemaker.log PCMK_stderr=1 pacemakerd &
+    pacemakerd &
     code=0
     wait "$!" || code=$?
     # On a slow machine the agent can still be slower. A node that learns of its own fencing exits with code 100 and
@@ -50,8 +70,4 @@ while :; do
     if [ "$code" != 100 ]; then break; fi
     wait
 done
-while :; do
-    wait
-    # A foreground sleep would delay the signal handler.
-    sleep 1 &
-done
+reap_forever

@@ -1,13 +1,16 @@
 //! The layout of nodes on hypervisors, and the configuration files for it.
 
 use std::fmt::Write as _;
+use std::os::unix::fs::symlink;
+use std::path::Path;
 use std::time::Duration;
-use std::{fs, io};
+use std::{env, fs, io};
 
 use tempfile::TempDir;
 
 use super::super::{ClusterError, seed};
 use crate::cib_file::CibFile;
+use crate::release;
 
 /// The nodes of [`Site::two_nodes`].
 pub const NODES: [&str; 2] = ["node1", "node2"];
@@ -23,6 +26,7 @@ const LIBVIRTD_CONF: &str = include_str!("libvirtd.conf");
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Site {
     hypervisors: Vec<Vec<String>>,
+    remote_node: Option<String>,
     token: Duration,
 }
 
@@ -32,6 +36,7 @@ impl Site {
         let owned = |nodes: &&[&str]| nodes.iter().map(|node| (*node).to_owned()).collect();
         Self {
             hypervisors: hypervisors.iter().map(owned).collect(),
+            remote_node: None,
             token: Duration::from_secs(1),
         }
     }
@@ -42,6 +47,13 @@ impl Site {
         Self { token, ..self }
     }
 
+    /// Makes one of the nodes a remote node, which joins once the test configures its connection.
+    #[must_use]
+    pub fn with_remote_node(mut self, node: &str) -> Self {
+        self.remote_node = Some(node.to_owned());
+        self
+    }
+
     /// Returns a site with [`NODES`] on one hypervisor.
     pub fn two_nodes() -> Self {
         Self::new(&[&NODES])
@@ -50,6 +62,12 @@ impl Site {
     /// Returns the node names in the order of their ids.
     pub fn nodes(&self) -> impl Iterator<Item = &str> {
         self.hypervisors.iter().flatten().map(String::as_str)
+    }
+
+    /// Returns the nodes that run corosync, each with its id.
+    pub(super) fn members(&self) -> impl Iterator<Item = (&str, u32)> {
+        let nodes = self.nodes().zip(1..);
+        nodes.filter(|(node, _)| self.remote_node.as_deref() != Some(node))
     }
 
     /// Returns the name of the hypervisor that hosts a node.
@@ -82,14 +100,14 @@ impl Site {
     /// the half with the last node does.
     fn corosync_conf(&self) -> String {
         let mut nodes = String::new();
-        for (node, id) in self.nodes().zip(1..) {
+        for (node, id) in self.members() {
             let address = node_address(id);
             let _ = write!(
                 nodes,
                 "  node {{\n    ring0_addr: {address}\n    name: {node}\n    nodeid: {id}\n  }}\n"
             );
         }
-        let quorum = match self.nodes().count() {
+        let quorum = match self.members().count() {
             2 => "two_node: 1",
             _ => "auto_tie_breaker: 1\n  auto_tie_breaker_node: highest",
         };
@@ -114,6 +132,9 @@ impl Site {
         write("libvirtd.conf", LIBVIRTD_CONF)?;
         write("site", &self.lines())?;
         write("site.sh", include_str!("site.sh"))?;
+        if let Some(release) = env::var_os(release::LOCATION) {
+            symlink(Path::new(&release).join("usr"), dir.path().join("usr"))?;
+        }
         Ok(dir)
     }
 }
