@@ -95,16 +95,6 @@ impl Comparison {
         for consequence in worse.iter_mut().chain(&mut better) {
             new.secrets.hide_in_message(&mut consequence.message);
         }
-        let traps = diff
-            .traps
-            .iter()
-            .filter(|trap| trap.change < changes.len())
-            .map(|trap| Trap {
-                kind: trap.kind.name(),
-                change: trap.change,
-                message: builder.redact(&trap.message),
-                help: builder.redact(&trap.help),
-            });
         let report = DiffReport {
             old: old.source.name().to_owned(),
             new: new.source.name().to_owned(),
@@ -136,7 +126,7 @@ impl Comparison {
             fencing: effects
                 .map(|it| builder.node_actions(it))
                 .unwrap_or_default(),
-            traps: traps.collect(),
+            traps: builder.traps(&diff),
             worse,
             better,
             notes: notes.iter().map(|it| builder.redact(it)).collect(),
@@ -260,6 +250,19 @@ impl Builder<'_, '_, '_> {
         } else {
             self.new.line(span)
         }
+    }
+
+    fn traps(&self, diff: &Diff) -> Vec<Trap> {
+        diff.traps
+            .iter()
+            .filter(|trap| trap.change < self.changes)
+            .map(|trap| Trap {
+                kind: trap.kind.name(),
+                change: trap.change,
+                message: self.redact(&trap.message),
+                help: self.redact(&trap.help),
+            })
+            .collect()
     }
 
     fn node_actions(&self, effects: &diff::Effects) -> Vec<NodeAction> {
