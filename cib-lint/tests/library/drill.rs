@@ -139,6 +139,8 @@ fn json_matches_schema() {
         {"resource": "report", "node": null, "role": "stopped"},
         {"resource": "shop", "node": "web1", "role": "started"},
         {"resource": "vip", "node": "web1", "role": "started"},
+    ], "fencing": [
+        {"node": "web2", "verdict": "fenceable", "rules": []},
     ], "harms": [
         {"kind": "runs-nowhere", "subject": "report", "cause": "`report-apart-from-shop`", "line": 61},
     ]}]});

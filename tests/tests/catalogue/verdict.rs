@@ -19,7 +19,30 @@ use cib_tests::differences::{Differences, Known};
 
 use crate::examples::config;
 
-const DIFFERENT: &[Known] = &[];
+const DIFFERENT: &[Known] = &[
+    Known {
+        reason: "only the entry of another target is wrong",
+        release: "",
+        cases: &[
+            "fence-domain-of-another-node: The domain has the name of the other node",
+            "fence-domain-of-another-node: `node2` is mapped to the domain of `node1`",
+            "fence-target-unknown: A name in a map",
+            "fence-target-unknown: The full name of a node",
+            "fence-target-unknown: `node2.example.com` instead of `node2`",
+        ],
+    },
+    Known {
+        reason: "another level of the node works",
+        release: "",
+        cases: &[
+            "fencing-level-device-spent: The same again",
+            "fencing-level-unknown-device: A slip",
+            "fencing-level-unknown-device: No watchdog",
+            "fencing-level-wrong-device: Nodes that a pattern names",
+            "fencing-level-wrong-device: The device of the other node",
+        ],
+    },
+];
 
 /// Returns the findings of a rule that concern a core check.
 fn core_findings(

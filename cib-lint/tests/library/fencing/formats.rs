@@ -68,7 +68,8 @@ fn no_format_emits_terminal_control_characters() {
     let name = "a\u{85}b\u{202e}";
     let only = device(name, "external/ssh", &[("hostlist", "n1")]);
     let weak = report(&cib(&["n1", "n2"], &only, ""));
-    assert!(weak.nodes[0].weaknesses[0].text.contains(name));
+    let mut weaknesses = weak.nodes[0].weaknesses.iter();
+    assert!(weaknesses.any(|weakness| weakness.text.contains(name)));
     for (format, text) in render_all(&report_with_hostile_names())
         .into_iter()
         .chain(render_all(&weak))
