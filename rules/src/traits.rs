@@ -1,7 +1,10 @@
 //! What the findings of a rule mean to the reports. Each rule declares this as `TRAITS`, beside its `RULE`.
 
 /// One of the four questions that every report answers.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize, serde::Deserialize,
+)]
+#[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum CoreCheck {
     /// Is every failed node fenced before its resources are recovered?

@@ -5,7 +5,10 @@ use cib_rules::internal::CoreCheck;
 pub(crate) use cib_rules::internal::Words;
 
 /// The result of a core check, in the order of the reports.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize,
+)]
+#[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum Status {
     /// Something does not work, or endangers data.
@@ -42,7 +45,7 @@ impl Status {
 }
 
 /// The result of one core check for one cluster.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[non_exhaustive]
 pub struct Outcome {
     /// Whether the check has passed.

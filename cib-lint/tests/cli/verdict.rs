@@ -5,6 +5,7 @@
 #![expect(clippy::print_stdout, reason = "the test prints its figures")]
 
 mod mistakes;
+mod three_nodes;
 
 use std::collections::BTreeMap;
 use std::env;

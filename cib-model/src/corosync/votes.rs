@@ -14,6 +14,8 @@ pub(crate) struct Votes {
     pub(crate) device_host: Option<String>,
     /// Whether the quorum device gives its votes to the partition.
     pub(crate) device_answers: bool,
+    /// The value of `expected_votes`, or 0. It can exceed the votes of the listed nodes.
+    stated: u64,
     split: EvenSplit,
     tie_breaker: Option<u64>,
     /// Whether `last_man_standing` lowers the expected votes after nodes have left.
@@ -39,7 +41,11 @@ impl Votes {
                 .fold(self.device, u64::saturating_add)
         };
         let all: Vec<_> = (0..self.members.len()).collect();
-        let expected = sum(if self.shrinks { before } else { &all });
+        let expected = if self.shrinks {
+            sum(before)
+        } else {
+            sum(&all).max(self.stated)
+        };
         let missing = if self.device_answers { 0 } else { self.device };
         let present = sum(after).saturating_sub(missing);
         match (present.saturating_mul(2).cmp(&expected), self.split) {
@@ -69,6 +75,7 @@ impl<'c> CorosyncConf<'c> {
             device_answers: true,
             members: self.members().iter().map(voter).collect(),
             device: self.counted_votes()? - self.node_votes()?,
+            stated: self.timeout("quorum.expected_votes").unwrap_or_default(),
             split: self.even_split()?,
             tie_breaker: self.tie_breaker_id(),
             shrinks: self.is_on("quorum.last_man_standing"),

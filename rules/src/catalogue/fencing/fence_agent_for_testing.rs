@@ -60,9 +60,17 @@ fn check(cx: &mut Context<'_>) {
         let message = format!(
             "the fence device {id} uses the test agent {agent}: it does not reliably stop a node"
         );
-        cx.report(
-            Finding::for_device(device, span, message)
-                .help("fence through the hypervisor, a BMC, a power supply, or SBD"),
-        );
+        let finding = Finding::for_device(device, span, message)
+            .help("fence through the hypervisor, a BMC, a power supply, or SBD");
+
+        // After a success, the fencer tries no real device.
+        let mode = cluster.first_parameter(device, &["mode", "type"]);
+        let only_pretends = matches!(device.agent(), "fence_dummy" | "null")
+            && mode.is_none_or(|mode| mode.value.as_str() != "fail");
+        cx.report(if only_pretends {
+            finding.means(CoreCheck::Fencing, FencingEffect::FalseSuccess)
+        } else {
+            finding
+        });
     }
 }

@@ -2,6 +2,7 @@
 
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
+use std::net::IpAddr;
 
 use cib_model::cluster::{FenceDevice, FencedDomain};
 use cib_model::facts::Through;
@@ -63,7 +64,9 @@ fn check(cx: &mut Context<'_>) {
     for device in cluster.fence_devices() {
         if !fences_guests_only(cluster, device) {
             findings.extend(
-                check_loopback(cx, device).or_else(|| check_guest_endpoint(cx, device, &guests)),
+                check_loopback(cx, device)
+                    .or_else(|| check_guest_endpoint(cx, device, &guests))
+                    .or_else(|| check_board_address(cx, device)),
             );
         }
     }
@@ -129,4 +132,35 @@ fn check_guest_endpoint<'c>(
         );
         Finding::for_device(device, endpoint.span(), message)
     })
+}
+
+/// Returns a finding if the address of a BMC is that of another node in `corosync.conf`.
+fn check_board_address<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Option<Finding> {
+    // A port of its own can be a virtual BMC on that node.
+    if cx.companions.corosync.is_empty() || cx.cluster.device_parameter(device, "ipport").is_some()
+    {
+        return None;
+    }
+    let endpoint = cx.cluster.endpoint(device)?;
+    if endpoint.through != Through::Board || endpoint.host.parse::<IpAddr>().is_err() {
+        return None;
+    }
+
+    let members = cx.cluster.members()?;
+    let node = members
+        .iter()
+        .find(|node| endpoint.is_node(&node.name, cx.companions))?;
+    if device.can_fence(&node.name) != Some(false) {
+        return None;
+    }
+    let message = format!(
+        "the fence device {} connects to an address of the node {}: a BMC has its own address",
+        quote_value(device.id()),
+        quote_value(&node.name)
+    );
+    Some(
+        Finding::for_device(device, endpoint.span(), message)
+            .severity(Severity::Warning)
+            .suspected(),
+    )
 }

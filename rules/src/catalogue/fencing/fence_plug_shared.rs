@@ -5,6 +5,7 @@ use cib_model::cluster::{FenceDevice, Plug, host_name};
 use cib_model::facts::{FenceAgent, Through};
 use cib_model::internal::{SwitchedMachine, disks_of, switched_machines, uses_reservations};
 use foldhash::{HashMap, HashMapExt as _};
+use std::cell::LazyCell;
 
 use crate::host_lists::evidence::may_switch_host;
 use crate::prelude::*;
@@ -71,7 +72,9 @@ fn check(cx: &mut Context<'_>) {
             report_prefixes(cx, device);
         }
         let switches = plug_namespaces(cluster, device);
-        for plug in cx.intact_plugs(device) {
+        let plugs_of_device = cx.intact_plugs(device);
+        let switches_guests = LazyCell::new(|| separates_guests(cluster, &plugs_of_device));
+        for &plug in &plugs_of_device {
             if cluster.nodes().is_some() && cluster.node(plug.node).is_none() {
                 continue;
             }
@@ -85,7 +88,8 @@ fn check(cx: &mut Context<'_>) {
                 let plugs = seen.entry(outlet).or_default();
                 let of_other_node = plugs.iter().copied().find(|(_, taken)| {
                     host_name(plug.node) != host_name(taken.node)
-                        && !switches_shared_host(cluster, device, [plug.node, taken.node])
+                        && (!switches_shared_host(cluster, device, [plug.node, taken.node])
+                            || *switches_guests)
                 });
                 if plugs.iter().all(|(_, taken)| taken.node != plug.node) {
                     plugs.push((number, plug));
@@ -203,6 +207,14 @@ fn switches_shared_host<'c>(
 ) -> bool {
     (device.known.is_none() || may_switch_host(cluster, device, nodes[0]))
         && cluster.are_guests_of_one_host(&nodes)
+}
+
+/// Returns whether two guests of one host have different plugs, as in `a:1;b:2;c:2`. No plug is then that of the host.
+fn separates_guests(cluster: &Cluster<'_>, plugs: &[Plug<'_>]) -> bool {
+    let mut neighbours = plugs.iter().zip(plugs.iter().skip(1));
+    neighbours.any(|(one, next)| {
+        one.name != next.name && cluster.are_guests_of_one_host(&[one.node, next.node])
+    })
 }
 
 /// Identifies the account of a cloud device by its agent and sorted parameters, excluding the plug and targets.

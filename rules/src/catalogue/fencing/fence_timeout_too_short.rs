@@ -1,6 +1,6 @@
 //! `fence-timeout-too-short`: a fence device needs more time than its timeout allows
 
-use std::collections::HashSet;
+use std::collections::BTreeMap;
 
 use cib_model::Cluster;
 use cib_model::cib::Setting;
@@ -72,20 +72,19 @@ pub(crate) const TRAITS: Traits = Traits {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let mut reported = HashSet::new();
+    let mut by_limit: BTreeMap<_, Finding> = BTreeMap::new();
     let mut advice = None;
     for device in cluster.fence_devices() {
         if let Some((finding, limit)) = check_minimum_timeout(cluster, device) {
             // A cluster option is reported once, not for every device.
-            if reported.insert(finding.primary.span) {
+            let span = finding.primary.span;
+            let finding = if let Some(first) = by_limit.remove(&span) {
+                first.related(device.span(), "has the same timeout")
+            } else {
                 let advice = advice.get_or_insert_with(|| TimeoutAdvice::new(cx));
-                cx.report(advice.raise_limit(
-                    finding,
-                    Some(device),
-                    Some(limit),
-                    advice.usual_limit,
-                ));
-            }
+                advice.raise_limit(finding, Some(device), Some(limit), advice.usual_limit)
+            };
+            by_limit.insert(span, finding);
             continue;
         }
         if !device.agent().starts_with("fence_") {
@@ -98,6 +97,10 @@ fn check(cx: &mut Context<'_>) {
         for finding in found.into_iter().flatten() {
             cx.report(finding);
         }
+    }
+
+    for finding in by_limit.into_values() {
+        cx.report(finding);
     }
 }
 

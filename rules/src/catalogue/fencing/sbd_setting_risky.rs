@@ -100,12 +100,17 @@ fn findings(config: &OnHost<'_, SbdConfig<'_>>) -> Vec<Finding> {
         if config.value("SBD_SYNC_RESOURCE_STARTUP").is_none() {
             message.push_str(", and sbd 1.5.2 and later usually refuse to start");
         }
-        at(
+        let finding = at(
             "pacemaker",
             word,
             &message,
             "set `SBD_PACEMAKER=yes`, and remove each `-P`",
-        )
+        );
+        if devices.is_empty() {
+            finding.evident()
+        } else {
+            finding
+        }
     });
     let corosync = config.corosync_off().map(|word| {
         let message = "sbd does not watch corosync: a node keeps running when corosync hangs";

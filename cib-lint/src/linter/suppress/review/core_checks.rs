@@ -13,7 +13,7 @@ use crate::report::not_checked::{Cause, NotChecked};
 use crate::report::record::{Record, State};
 
 /// The result of one core check for one cluster. See [`Review::core_checks`].
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
 #[non_exhaustive]
 pub struct CoreResult {
     /// The index of the main file of the cluster, in the files of the report.
