@@ -157,8 +157,8 @@ impl DeviceBox<'_> {
     pub(super) fn caption(&self) -> String {
         let runs = match self.nodes.len() {
             _ if self.device.is_watchdog => "the node resets itself".to_owned(),
-            0 | 1 => format!("usable from {}", self.device.describe_runs_on()),
-            _ => format!("usable from {}", self.describe_runners()),
+            0 | 1 => format!("from {}", self.device.describe_runs_on()),
+            _ => format!("from {}", self.describe_runners()),
         };
         let runs = self.fault().map_or(runs, str::to_owned);
         match self.describe_delay() {

@@ -10,10 +10,12 @@ mod three_nodes;
 use std::collections::BTreeMap;
 use std::env;
 use std::process::Command;
+use std::time::UNIX_EPOCH;
 
 use cib_lint::fencing::FencingCheck;
 use cib_lint::{Config, Fenceability, Outcome, Project, SourceFile};
 use cib_model::Version;
+use cib_model::value::DateTime;
 use cib_rules::internal::traits;
 use cib_tests::differences::{Differences, Known};
 use cib_tests::sample_size::one_in;
@@ -22,7 +24,32 @@ use serde_json::{Value, json};
 
 use crate::sandbox::{RunResult, Sandbox};
 
-const DIFFERENT: &[Known] = &[];
+const DIFFERENT: &[Known] = &[
+    Known {
+        reason: "the finding is about a level that Pacemaker ignores, so the verdict does not name it",
+        release: "",
+        cases: &[
+            "finding and exit status of the lint: fencing-level-heuristic-late: Another level that the fencer does not take",
+        ],
+    },
+    Known {
+        reason: "the drill says that the node cannot be fenced, but exits with 2 because it cannot simulate the present state",
+        release: "",
+        cases: &["drill: monitor-onfail-stop", "drill: remote-orphaned"],
+    },
+    Known {
+        reason: "monitoring also counts the nodes whose devices have failed according to the status section",
+        release: "",
+        cases: &[
+            "monitoring: bug-5025-2",
+            "monitoring: bug-5025-3",
+            "monitoring: bundle-order-stop-on-remote",
+            "monitoring: order-expired-failure",
+            "monitoring: remote-connection-shutdown",
+            "monitoring: year-2038",
+        ],
+    },
+];
 
 /// A cluster, and the answer of the library.
 struct Case {
@@ -77,6 +104,9 @@ impl Comparison {
     fn add(&mut self, name: String, sources: &[SourceFile], pacemaker: Option<Version>) {
         let mut config = Config::default();
         config.pacemaker = pacemaker;
+        config.now = Some(DateTime::from_epoch_seconds(
+            UNIX_EPOCH.elapsed().unwrap().as_secs().cast_signed(),
+        ));
         let Ok(check) = FencingCheck::new(sources, &config) else {
             *self.verdicts.entry("no cluster".to_owned()).or_default() += 1;
             return;

@@ -41,6 +41,8 @@ pub(in crate::linter) struct Faults<'v, 'c> {
     /// Most clusters have no such finding, and need no index.
     index: OnceCell<ScopeIndex>,
     by_scope: HashMap<Scope, Vec<Fault>>,
+    /// Whether a level selects its targets by an attribute, which the nodes lack because they are not listed.
+    hides_levels: bool,
 }
 
 impl<'v, 'c> Faults<'v, 'c> {
@@ -49,6 +51,11 @@ impl<'v, 'c> Faults<'v, 'c> {
             cluster,
             index: OnceCell::new(),
             by_scope: HashMap::default(),
+            hides_levels: cluster.nodes().is_none()
+                && cluster
+                    .cib
+                    .fencing_levels()
+                    .any(|level| level.target_attribute.is_some()),
         }
     }
 
@@ -99,6 +106,12 @@ impl<'v, 'c> Faults<'v, 'c> {
     /// Returns the verdict on a node.
     pub(in crate::linter) fn verdict(&self, fencing: &NodeFencing<'_, '_>) -> NodeVerdict {
         let mut result = NodeVerdict::of_model(fencing);
+        if self.hides_levels
+            && fencing.verdict == FencingVerdict::Covered
+            && fencing.steps.iter().all(|step| step.level.is_none())
+        {
+            result.verdict = Fenceability::Unknown;
+        }
         if self.by_scope.is_empty() || result.verdict == Fenceability::Unused {
             return result;
         }
@@ -163,7 +176,18 @@ impl<'v, 'c> Faults<'v, 'c> {
         }
 
         for step in &fencing.steps {
-            let harm = |device: &StepDevice<'_, '_>| certain(&self.of_device(device, fencing));
+            // `fence_dummy` stops nothing, but may let the real device of its level do that.
+            let has_real_device = step.level.is_some()
+                && step
+                    .devices
+                    .iter()
+                    .any(|device| !is_for_tests(device) && !device.stops_nothing());
+            let harm = |device: &StepDevice<'_, '_>| {
+                if has_real_device && is_for_tests(device) {
+                    return Harm::None;
+                }
+                certain(&self.of_device(device, fencing))
+            };
             if reports_false_success(step, harm) {
                 return false;
             }
@@ -226,6 +250,11 @@ impl<'v, 'c> Faults<'v, 'c> {
         let for_node = self.of(&Scope::target(device.name, &fencing.node.name));
         [for_node, self.of(&Scope::device(device.name))].concat()
     }
+}
+
+fn is_for_tests(device: &StepDevice<'_, '_>) -> bool {
+    let agent = device.device.and_then(|device| device.known);
+    agent.is_some_and(|agent| agent.testing)
 }
 
 fn certain(faults: &[Fault]) -> Harm {

@@ -226,3 +226,40 @@ property cib-bootstrap-options: dc-version=2.1.5 cluster-infrastructure=corosync
         assert_eq!(report["outcome"], outcome, "{wrong}");
     }
 }
+
+#[test]
+fn doubtful_setup_is_neither_broken_nor_fenceable() {
+    let devices = "primitive real stonith:fence_xvm params pcmk_host_list=\"a b\"
+primitive dummy stonith:fence_dummy params pcmk_host_list=a\n";
+    let alias = "primitive real stonith:fence_xvm params pcmk_host_map=\"a:b;b:b2\"\n".to_owned();
+    for (text, verdict) in [
+        (
+            format!("node 1: a\nnode 2: b\n{devices}fencing_topology a: dummy,real\n"),
+            "disputed",
+        ),
+        (
+            format!("{devices}fencing_topology attr:rack=1 dummy\n"),
+            "unknown",
+        ),
+        (alias, "disputed"),
+    ] {
+        let text = text
+            + "property cib-bootstrap-options: dc-version=2.1.5 cluster-infrastructure=corosync\n";
+        let sandbox = Sandbox::new(&[("cib.crm", text.as_bytes())]);
+        let report = parse(&sandbox.run(&["fencing", "--format=json", "cib.crm"]));
+        assert_eq!(report["verdicts"][0]["verdict"], verdict, "{text}");
+    }
+}
+
+#[test]
+fn node_with_only_kdump_fails_the_lint() {
+    let text = "node 1: a\nnode 2: b
+primitive kdump stonith:fence_kdump params pcmk_host_list=\"a b\"
+primitive real stonith:fence_xvm params pcmk_host_list=a
+fencing_topology a: kdump real
+property cib-bootstrap-options: dc-version=2.1.5 cluster-infrastructure=corosync\n";
+    let report = Sandbox::new(&[("cib.crm", text.as_bytes())])
+        .run(&["cib.crm"])
+        .stdout;
+    assert!(report.contains("error[node-without-fencing]"), "{report}");
+}

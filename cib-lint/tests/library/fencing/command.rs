@@ -277,10 +277,10 @@ fn corosync_conf_determines_quorum_after_split() {
 fn svg_counts_nodes_that_can_run_device() {
     let nodes = ["n1", "n2", "n3", "n4", "n5", "n6"];
     for (hosts, banned, words) in [
-        ("n1 n2", "n1", "usable from 5 of 6 nodes"),
-        ("n1 n2", "n2", "usable from 5 of 6 nodes"),
-        ("n1 n2", "n7", "usable from all nodes"),
-        ("n1", "n1", "usable from all other nodes"),
+        ("n1 n2", "n1", "from 5 of 6 nodes"),
+        ("n1 n2", "n2", "from 5 of 6 nodes"),
+        ("n1 n2", "n7", "from all nodes"),
+        ("n1", "n1", "from all other nodes"),
     ] {
         let ban = format!(
             r#"<constraints><rsc_location id="l" rsc="f" node="{banned}" score="-INFINITY"/></constraints>"#

@@ -1,6 +1,6 @@
 //! `fence-domain-of-another-node`: a fence device stops the machine of another node
 
-use cib_model::cluster::{FenceDevice, FencedDomain, Plug, host_name};
+use cib_model::cluster::{FenceDevice, FencedDomain, NodeKind, Plug, host_name};
 use cib_model::facts::TargetSyntax;
 use cib_model::internal::{PlugSource, fencing_node, switched_machines};
 
@@ -197,8 +197,12 @@ fn check_domains(cx: &mut Context<'_>) {
             continue;
         };
         cx.report_if(if cx.companions.domains.is_empty() {
-            // `node1:node2` leaves no doubt if `node2` is a guest too.
-            let is_evident = exact.is_some_and(|name| guest_names.contains(name));
+            // `node1:node2` leaves no doubt if `node2` is a guest too. A remote or unlisted node can be another name for it.
+            let is_member = cluster.nodes().is_some()
+                && cluster
+                    .node(machine.node)
+                    .is_some_and(|node| node.kind == NodeKind::Member);
+            let is_evident = is_member && exact.is_some_and(|name| guest_names.contains(name));
             let finding = finding_from_names(machine, other);
             Some(if is_evident {
                 finding.evident()

@@ -83,7 +83,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(fencing) = &cluster.unfenceable_unless(node, cx.companions, is_one_of_many) else {
             continue;
         };
-        if node.kind == NodeKind::Leftover || has_only_heuristics(fencing) {
+        if node.kind == NodeKind::Leftover || has_only_heuristics(cluster, fencing) {
             continue;
         }
         let name = quote_value(&node.name);
@@ -153,10 +153,14 @@ fn check(cx: &mut Context<'_>) {
 }
 
 /// Returns whether the node has devices, and all are heuristics that stop nothing. Another rule reports that.
-fn has_only_heuristics(fencing: &NodeFencing<'_, '_>) -> bool {
+fn has_only_heuristics<'c>(cluster: &Cluster<'c>, fencing: &NodeFencing<'_, 'c>) -> bool {
     let mut devices = fencing.steps.iter().flat_map(|step| &step.devices);
-    !fencing.steps.is_empty()
-        && devices.all(|device| device.is_heuristic() && device.is_usable() != Some(false))
+
+    // No other rule sees a node without levels whose `fence_kdump` is in the levels of other nodes.
+    let has_levels = fencing.steps.iter().any(|step| step.level.is_some());
+    let mut configured = devices.clone().filter_map(|device| device.device);
+    let is_reported = has_levels || configured.any(|device| !cluster.is_in_topology(device));
+    is_reported && devices.all(|device| device.is_heuristic() && device.is_usable() != Some(false))
 }
 
 /// Returns the id of a constraint without which another node could use the device that runs only on its target.
@@ -217,6 +221,8 @@ fn unusable_device_help(
         format!("enable {id}: set its `target-role` to `Started`")
     } else if missing.is_some_and(|missing| missing.is_fatal) {
         format!("give {id} an agent that the distribution ships")
+    } else if device.is_heuristic() && device.is_usable() != Some(false) {
+        format!("give {name} fencing levels with a device that stops it: {id} does not")
     } else if device.connection == Connection::Refused || device.stops_nothing() {
         format!("correct the parameters of {id}")
     } else if device.connects_to(node, cx.companions) {
