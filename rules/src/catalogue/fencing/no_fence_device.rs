@@ -1,6 +1,7 @@
 //! `no-fence-device`: fencing is enabled, but there is no fence device
 
 use cib_model::change::Change;
+use cib_model::value::{Boolean, Scalar as _};
 
 use crate::prelude::*;
 use crate::shared::single_node::is_single_node;
@@ -52,7 +53,7 @@ fn check(cx: &mut Context<'_>) {
     else {
         return;
     };
-    let needed = cluster.fencing_enabled() == Some(true) && !cluster.has_watchdog_fencing();
+    let needed = is_fencing_enabled(cx) && !cluster.has_watchdog_fencing();
     if !needed || !cluster.knows_fence_devices() || !cluster.fence_devices().is_empty() {
         return;
     }
@@ -83,4 +84,21 @@ fn check(cx: &mut Context<'_>) {
         finding = finding.related(unread.value.span(), words);
     }
     cx.report(finding);
+}
+
+/// Returns whether fencing is enabled, also if a rule that no longer applies has disabled it.
+fn is_fencing_enabled(cx: &Context<'_>) -> bool {
+    let cluster = cx.cluster;
+    if let Some(is_enabled) = cluster.fencing_enabled() {
+        return is_enabled;
+    }
+
+    let has_rule = cluster
+        .option("fencing-enabled")
+        .is_some_and(|setting| setting.conditional);
+    let current = cluster.option_at("fencing-enabled", cx.now);
+    has_rule
+        && current.is_none_or(|setting| {
+            !setting.conditional && Boolean::read(setting.value.as_str()) == Ok(true)
+        })
 }
