@@ -111,6 +111,7 @@ impl<'v, 'c> Faults<'v, 'c> {
             && fencing.steps.iter().all(|step| step.level.is_none())
         {
             result.verdict = Fenceability::Unknown;
+            return result;
         }
         if self.by_scope.is_empty() || result.verdict == Fenceability::Unused {
             return result;
