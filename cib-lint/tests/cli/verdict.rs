@@ -10,12 +10,11 @@ mod three_nodes;
 use std::collections::BTreeMap;
 use std::env;
 use std::process::Command;
-use std::time::UNIX_EPOCH;
 
-use cib_lint::fencing::FencingCheck;
-use cib_lint::{Config, Fenceability, Outcome, Project, SourceFile};
+use cib_lint::fencing::{FencingCheck, Kind};
+use cib_lint::hazards::{ChangeReview, HazardKind};
+use cib_lint::{Config, Fenceability, Gate, Linter, Outcome, Project, SourceFile};
 use cib_model::Version;
-use cib_model::value::DateTime;
 use cib_rules::internal::traits;
 use cib_tests::differences::{Differences, Known};
 use cib_tests::sample_size::one_in;
@@ -102,11 +101,8 @@ impl Comparison {
     }
 
     fn add(&mut self, name: String, sources: &[SourceFile], pacemaker: Option<Version>) {
-        let mut config = Config::default();
+        let mut config = Config::standard();
         config.pacemaker = pacemaker;
-        config.now = Some(DateTime::from_epoch_seconds(
-            UNIX_EPOCH.elapsed().unwrap().as_secs().cast_signed(),
-        ));
         let Ok(check) = FencingCheck::new(sources, &config) else {
             *self.verdicts.entry("no cluster".to_owned()).or_default() += 1;
             return;
@@ -131,7 +127,9 @@ impl Comparison {
             has_one_node,
         };
         self.compare_reports(&case);
-        self.compare_lint(&case);
+        let linter = Linter::new(config);
+        self.compare_lint(&case, linter.review(sources).outcome(Gate::default()));
+        self.compare_diff(&case, sources, pacemaker);
         self.compare_monitoring(&case);
         self.compare_drill(&case);
     }
@@ -168,8 +166,15 @@ impl Comparison {
         }
     }
 
-    fn compare_lint(&mut self, case: &Case) {
+    fn compare_lint(&mut self, case: &Case, outcome: Outcome) {
         let lint = case.run(&["--format=json"]);
+        self.expect(
+            case,
+            "outcome of the lint",
+            lint.code == i32::from(outcome.exit_status()),
+            lint.code,
+        );
+
         let report = parse(&lint);
         let check = &report["core_checks"][0];
         let result = check["result"].as_str().unwrap_or_default();
@@ -206,6 +211,52 @@ impl Comparison {
                     json!(node),
                 );
             }
+        }
+    }
+
+    /// Disables fencing in a copy. The comparison must then name exactly the cluster nodes that were not broken.
+    fn compare_diff(&mut self, case: &Case, sources: &[SourceFile], pacemaker: Option<Version>) {
+        const OFF: &str = r#"<crm_config><cluster_property_set id="off"><nvpair id="off-1" name="stonith-enabled" value="false"/></cluster_property_set>"#;
+        let text = sources[0]
+            .text()
+            .replace("<crm_config/>", "<crm_config></crm_config>");
+        let text = text
+            .replace("stonith-enabled\"", "former\"")
+            .replace("fencing-enabled\"", "former-2\"");
+        let new = sources[0].with_text(text.replace("<crm_config>", OFF));
+
+        let mut config = Config::standard();
+        config.pacemaker = pacemaker;
+        config.rules.clear();
+        let review = ChangeReview::new(sources, &[new], &Linter::new(config));
+        let (Ok(review), true) = (
+            review,
+            text.contains("<crm_config>") && text.contains("<node "),
+        ) else {
+            *self
+                .verdicts
+                .entry("no whole XML to compare".to_owned())
+                .or_default() += 1;
+            return;
+        };
+
+        let lost = review
+            .hazards
+            .iter()
+            .find(|hazard| hazard.kind == HazardKind::FencingLost);
+        let message = lost.map_or("", |hazard| &hazard.message);
+        let has_word = |word: &str| message.split([' ', ',']).any(|own| own == word);
+        for (node, shown) in case.check.nodes.iter().zip(&case.check.report.nodes) {
+            let agrees = match node.verdict {
+                Fenceability::Broken => !has_word(&node.node),
+                // A long list ends with "and 3 more". A guest node needs no fencing.
+                _ => {
+                    has_word(&node.node)
+                        || has_word("more")
+                        || matches!(shown.kind, Kind::Guest | Kind::Leftover)
+                }
+            };
+            self.expect(case, "diff", agrees, format!("{node:?}, but {message}"));
         }
     }
 

@@ -24,11 +24,11 @@ const LAYERS: [(&str, &str); 5] = [
     ),
     (
         "cib-lint/src",
-        "text picture report linter system probe explain fencing export drill settings needs compare status show input render cli compat",
+        "text picture report linter system probe explain fencing export drill settings needs compare status hazards show input render cli compat",
     ),
     (
         "cib-gen/src",
-        "agent diagnostic spec inventory base plan generate recover emit probe checklist cli compat",
+        "agent diagnostic spec inventory base plan generate review recover emit probe checklist cli compat",
     ),
 ];
 
