@@ -57,6 +57,8 @@ fn placement(text: &str) -> Vec<PlacedInstance> {
 fn report(nodes: &str, services: &str, running: &str, events: &[(&str, &str)]) -> DrillReport {
     let running = placement(running);
     let start = PlayedEvent {
+        to_fence: None,
+        fencing: Vec::new(),
         event: EventKind::Start,
         subject: None,
         instance: None,
