@@ -231,6 +231,7 @@ struct Agent {
     #[serde(default)]
     confirms: bool,
     plug: Option<String>,
+    exclusive: Option<Vec<String>>,
     node: Option<String>,
     #[serde(default)]
     hypervisor: Vec<String>,
@@ -563,10 +564,13 @@ fn write_fence_agents(code: &mut String) -> Result<(), Box<dyn Error>> {
 
 /// Writes the parameters that name the target or its hypervisor. The public `FenceAgent` has no fields for them.
 fn write_agent_roles(code: &mut String, agents: &[Agent]) -> Result<(), Box<dyn Error>> {
-    let (mut nodes, mut hypervisors) = (Vec::new(), Vec::new());
+    let (mut nodes, mut hypervisors, mut exclusive) = (Vec::new(), Vec::new(), Vec::new());
     for agent in agents {
         for name in std::iter::once(&agent.name).chain(&agent.also) {
             nodes.extend(agent.node.as_ref().map(|parameter| (name, parameter)));
+            if let Some(names) = &agent.exclusive {
+                exclusive.push(format!("({name:?}, &{names:?})"));
+            }
             if !agent.hypervisor.is_empty() {
                 hypervisors.push(format!(
                     "HypervisorParameters {{ agent: {name:?}, names: &{:?}, searches: &{:?} }}",
@@ -579,6 +583,11 @@ fn write_agent_roles(code: &mut String, agents: &[Agent]) -> Result<(), Box<dyn 
         code,
         "static NODE_PARAMETERS: &[(&str, &str)] = &{nodes:?};\nstatic HYPERVISOR_PARAMETERS: &[HypervisorParameters] = &[{}];",
         hypervisors.join(", ")
+    )?;
+    writeln!(
+        code,
+        "static EXCLUSIVE_PLUG_NAMES: &[(&str, &[&str])] = &[{}];",
+        exclusive.join(", ")
     )?;
     Ok(())
 }

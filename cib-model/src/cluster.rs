@@ -35,6 +35,7 @@
 //! |---|---|
 //! | whether Pacemaker manages a resource | `resources/management` |
 //! | whether a rule applies | `rules` |
+//! | what the fencer sends to an agent | `fencing/device/arguments` |
 //! | which machine a device switches for a node | `fencing/device/machines` |
 //! | the nodes of a document that lists none | `fencing/named_nodes` |
 //! | the state after the recorded operations | `status/replay` |
@@ -72,7 +73,9 @@ pub use fencing::device::host_list::{
     HostEntry, host_domain_entries, host_list_entries, host_map_entries, host_map_has_escapes,
     is_host_list_character,
 };
-pub(crate) use fencing::device::{host_list as host_lists, machines, plug_defect, shipping};
+pub(crate) use fencing::device::{
+    arguments, host_list as host_lists, machines, plug_conflict, plug_defect, shipping,
+};
 pub use fencing::libvirt::daemons::UrisTo;
 pub use fencing::libvirt::domains::FencedDomain;
 pub use fencing::{

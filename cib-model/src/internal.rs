@@ -22,17 +22,21 @@ pub use crate::change::{
 pub use crate::cib::gap::{
     assumption, has_uncertain_devices, hides_capacities, hides_node_attributes, hides_set_order,
 };
+pub use crate::cluster::arguments::{
+    Argument, PREFERS_PLUG_SINCE, PREFERS_PORT_UNTIL, agent_arguments, is_passed_to_agent,
+};
 pub use crate::cluster::durations::exceeded_timeout;
 pub use crate::cluster::fencing::attempt::left_out_of_levels;
 pub use crate::cluster::fencing::is_connection_parameter;
 pub use crate::cluster::fencing::named_nodes::{fencing_members, fencing_node, fencing_nodes};
-pub use crate::cluster::host_lists::host_machine_entries;
+pub use crate::cluster::host_lists::{host_machine_entries, mapped_plug};
 pub use crate::cluster::machines::{PlugSource, SwitchedMachine, switched_machines};
 pub use crate::cluster::management::{Management, ManagementSwitch, management};
 pub use crate::cluster::node_files::{with_files_of, with_votes};
 pub use crate::cluster::platform::set_corosync_release;
 #[cfg(feature = "readers")]
 pub use crate::cluster::platform::tool_releases;
+pub use crate::cluster::plug_conflict::{PlugConflict, PlugReading, plug_conflict};
 pub use crate::cluster::plug_defect::{PlugDefect, plug_defect};
 pub use crate::cluster::recorded_failures::ignored_failures;
 pub use crate::cluster::replication::{broken_replication, doubtful_drbd_score};
@@ -58,7 +62,9 @@ pub use crate::facts::agent::catalogue::newest_package_of_agent;
 pub use crate::facts::agent::suggestion::similar_fence_agents;
 #[cfg(feature = "readers")]
 pub use crate::facts::command_forms::ToolReleases;
-pub use crate::facts::fence_parameters::{later_release_of_fence_parameter, node_parameter};
+pub use crate::facts::fence_parameters::{
+    later_release_of_fence_parameter, node_parameter, plug_names,
+};
 pub use crate::facts::fence_values::{ValueCheck, has_machine_list};
 pub use crate::facts::replication::is_drbd_constraint;
 pub use crate::facts::synonyms::parameter_synonyms;

@@ -18,6 +18,7 @@ pub(crate) mod nmi;
 pub(crate) mod no_quorum;
 pub(crate) mod node_modes;
 pub(crate) mod parameters;
+pub(crate) mod plug_conflicts;
 pub(crate) mod profiles;
 mod retired;
 pub(crate) mod schema;

@@ -442,6 +442,12 @@ fn no_effect_reason(device: &StepDevice<'_, '_>) -> String {
         Some(action) if device.connection != Connection::Pretended => {
             format!("its action is {action}")
         }
+        _ if device
+            .device
+            .is_some_and(|device| device.agent().starts_with("fence_")) =>
+        {
+            "it takes a missing machine for off".to_owned()
+        }
         _ => "it uses the test driver of libvirt".to_owned(),
     }
 }

@@ -1,15 +1,16 @@
 //! Resolves what the fencer would pass to the agent of a device, for one node.
 //!
-//! Sources: `make_args` in Pacemaker's `lib/fencing/st_actions.c`, `pcmk_stonith_param` in `lib/common/agents.c`, and
-//! `target_list_type` in `daemons/fenced/fenced_commands.c`; read in 2.1.5 and 3.0.1.
+//! Source: `target_list_type` in Pacemaker's `daemons/fenced/fenced_commands.c`; read in 2.1.5 and 3.0.1.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
-use cib_model::cluster::{FenceDevice, Targets, host_map_entries, host_map_has_escapes};
+use cib_model::cluster::{FenceDevice, Targets, host_map_has_escapes};
 use cib_model::facts::{self, Agent, FenceAgent, Through};
-use cib_model::internal::mask_log_message;
+use cib_model::internal::{
+    Argument, agent_arguments, is_passed_to_agent, mapped_plug, mask_log_message,
+};
 use cib_model::libvirt::LibvirtUri;
 use cib_model::secrets::{has_secret, password_in_uri};
 use cib_model::{Cluster, Version};
@@ -20,8 +21,6 @@ use super::claims::Claims;
 const DEFAULT_LIMIT: Duration = Duration::from_secs(20);
 /// The longest time limit that `pcmk_status_timeout` can set.
 const MAX_LIMIT: Duration = Duration::from_secs(60);
-/// The first release that passes the target in `plug` if the agent also has `port`.
-const PREFERS_PLUG_SINCE: Version = Version::new(3, 0, 1);
 /// The value of a parameter that `cibsecret` stores.
 const STORED: &str = "lrm://";
 /// The parameters that select a machine, as opposed to those of the connection.
@@ -63,12 +62,12 @@ pub struct Check {
 }
 
 /// The features of an agent that decide how it is called.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone)]
 pub(super) struct Interface {
     pub(super) has_status: bool,
     pub(super) has_list: bool,
-    /// The parameter for the target, if `pcmk_host_argument` names none.
-    host_argument: &'static str,
+    /// The pairs that the fencer adds to name the target.
+    pub(super) target: Vec<(String, String)>,
 }
 
 /// Whether the fencer asks the agent for its targets before it uses the device.
@@ -82,36 +81,17 @@ pub(super) enum HostCheck {
     DynamicList,
 }
 
-impl Interface {
-    /// The features to assume for an agent that was not asked for its metadata.
-    pub(super) const USUAL: Self = Self {
-        has_status: true,
-        has_list: false,
-        host_argument: "port",
-    };
-
-    pub(super) fn of(agent: &Agent, version: Version) -> Self {
-        let has = |name| agent.parameter(name).is_some();
-        let uses_plug = has("plug") && (version >= PREFERS_PLUG_SINCE || !has("port"));
-        Self {
-            has_status: agent.can("status"),
-            has_list: agent.can("list"),
-            host_argument: if uses_plug { "plug" } else { "port" },
-        }
-    }
-}
-
 impl Check {
     /// Resolves the parameters of a device for a node. Values that `cibsecret` stores remain `lrm://`.
     pub fn new<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>, node: &str) -> Self {
         let value = |name| Some(cluster.device_parameter(device, name)?.value.as_str());
         let settings = cluster.parameters_of(device);
         let names: BTreeSet<_> = settings.iter().map(|setting| setting.name).collect();
-        let passed = names.into_iter().filter(|name| is_passed(name));
+        let passed = names.into_iter().filter(|name| is_passed_to_agent(name));
         let passed = passed.filter_map(|name| Some((name.to_owned(), value(name)?.to_owned())));
         let undecided = settings.iter().find(|setting| {
             let selects_target = setting.name.starts_with("pcmk_host_");
-            (setting.conditional && is_passed(setting.name))
+            (setting.conditional && is_passed_to_agent(setting.name))
                 || (selects_target && (setting.conditional || setting.is_hidden()))
         });
         let alias = alias(value("pcmk_host_map"), node, cluster.version);
@@ -120,9 +100,7 @@ impl Check {
         let machine = match cluster.plug(device, node) {
             Some(plug) if cluster.fixed_plug(device).is_some() => plug,
             plug if device.resource.is_of_cluster_glue() => plug.unwrap_or(&lower_case),
-            _ => value("domain")
-                .filter(|_| device.known.is_some_and(|agent| agent.libvirt))
-                .unwrap_or(&alias),
+            _ => &alias,
         };
         let limit = value("pcmk_status_timeout").and_then(|text| cluster.device_timeout(text));
         let limit = limit.map(|limit| Duration::from_millis(limit.milliseconds()));
@@ -137,7 +115,7 @@ impl Check {
             claims: None,
             uses_sudo: cluster.agent_flag(device, &["use_sudo", "sudo"]).is_some(),
             known: device.known,
-            interface: metadata.map(|agent| Interface::of(agent, cluster.version)),
+            interface: None,
             listing: host_check(device, value("pcmk_host_check")),
             alias,
             undecided: undecided.map(|setting| setting.name.to_owned()),
@@ -149,6 +127,7 @@ impl Check {
                 .map_or_else(|| device.agent().to_owned(), |endpoint| endpoint.host),
             secrets: BTreeSet::new(),
         };
+        check.interface = metadata.map(|agent| check.interface_of(Some(agent)));
         check.secrets = check.secret_values();
         check.libvirt_uri = super::libvirt::uri_of(&check);
         check
@@ -207,24 +186,27 @@ impl Check {
         parameters.filter(|(name, _)| !TARGET_PARAMETERS.contains(&name.as_str()))
     }
 
-    /// Returns the pairs with which the fencer names the target. A configured parameter of the same name replaces each.
-    pub(super) fn target_pairs(&self, interface: Interface) -> Vec<(String, String)> {
-        let mut pairs = vec![("nodename".to_owned(), self.node.clone())];
-        let argument = match self.host_argument.as_deref() {
-            // A configured `port` is the plug in every release.
-            None if self.parameter(&["port"]).is_some() => "port",
-            None => interface.host_argument,
-            Some(argument) => argument,
-        };
-        if !argument.eq_ignore_ascii_case("none") && argument != "nodename" {
-            pairs.push((argument.to_owned(), self.alias.clone()));
-        }
-        pairs.retain(|(name, _)| self.parameter(&[name]).is_none());
-        pairs
-    }
+    /// Returns the features of the agent. Without its metadata, these are the usual ones.
+    pub(super) fn interface_of(&self, metadata: Option<&Agent>) -> Interface {
+        let names: Vec<_> = self.parameters.iter().map(|(name, _)| &**name).collect();
+        let host_argument = self.host_argument.as_deref();
 
-    pub(super) fn interface_of(&self, agent: &Agent) -> Interface {
-        Interface::of(agent, self.version)
+        let mut target = Vec::new();
+        for (name, value) in
+            agent_arguments(&self.agent, metadata, &names, host_argument, self.version)
+        {
+            match value {
+                Argument::NodeName => target.push((name.to_owned(), self.node.clone())),
+                Argument::MappedName => target.push((name.to_owned(), self.alias.clone())),
+                _ => {}
+            }
+        }
+
+        Interface {
+            has_status: metadata.is_none_or(|agent| agent.can("status")),
+            has_list: metadata.is_some_and(|agent| agent.can("list")),
+            target,
+        }
     }
 
     /// Returns a key that is equal for all checks that log in to the same host and port.
@@ -277,23 +259,8 @@ impl Check {
     }
 }
 
-/// Returns whether the fencer passes a parameter to the agent, instead of using or dropping it.
-fn is_passed(name: &str) -> bool {
-    let is_dropped = ["action", "crm_feature_set"]
-        .iter()
-        .any(|dropped| name.eq_ignore_ascii_case(dropped));
-    !(is_dropped
-        || name.starts_with("pcmk_")
-        || name.contains("CRM_meta")
-        || matches!(name, "provides" | "stonith-timeout"))
-}
-
 fn alias(host_map: Option<&str>, node: &str, version: Version) -> String {
-    let entries = host_map_entries(host_map.unwrap_or_default(), version);
-    let entry = entries
-        .iter()
-        .rfind(|entry| entry.host.eq_ignore_ascii_case(node));
-    match entry.and_then(|entry| entry.plug) {
+    match host_map.and_then(|map| mapped_plug(map, node, version)) {
         Some(plug) if host_map_has_escapes(version) => plug.replace('\\', ""),
         Some(plug) => plug.to_owned(),
         None => node.to_owned(),

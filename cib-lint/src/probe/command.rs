@@ -99,14 +99,18 @@ impl Command {
     /// Builds the command for a query.
     ///
     /// Fails if the device has a name or a parameter that could make the program do anything else.
-    pub(super) fn new(check: &Check, interface: Interface, query: Query) -> Result<Self, Obstacle> {
+    pub(super) fn new(
+        check: &Check,
+        interface: &Interface,
+        query: Query,
+    ) -> Result<Self, Obstacle> {
         if !is_safe_agent_name(&format!("stonith:{}", check.agent)) {
             let agent = quote_value(&check.agent);
             return Err(Obstacle::not_checked(format!(
                 "{agent} is not a valid name of a fence agent"
             )));
         }
-        let target = check.target_pairs(interface);
+        let target = interface.target.clone();
         for (name, value) in target.iter().chain(&check.parameters) {
             validate(check, name, value)?;
         }
@@ -125,7 +129,7 @@ impl Command {
     }
 
     fn agent(check: &Check, mut pairs: Vec<(String, String)>, action: &str) -> Self {
-        // An agent uses the last of `port` and `plug`, and the fencer's order puts `plug` there.
+        // An agent uses the last of `port` and `plug`, and a device is probed only if the fencer puts `plug` there.
         pairs.sort_by_key(|(name, _)| name == "plug");
         pairs.push(("action".to_owned(), action.to_owned()));
         let lines = pairs

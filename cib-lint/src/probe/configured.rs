@@ -2,12 +2,13 @@
 
 use cib_model::Cluster;
 use cib_model::cluster::{Connection, FenceDevice, StepDevice};
-use cib_model::internal::{PlugDefect, plug_defect};
+use cib_model::internal::{PlugDefect, PlugReading, plug_conflict, plug_defect};
 use cib_model::text::{prose_list, quote_value};
 
 use super::obstacle::Obstacle;
 
 const SEE_FINDINGS: &str = "correct the device: `cib-lint --live` shows what is wrong";
+const USE_HOST_MAP: &str = "name the machine only in `pcmk_host_map`: `cib-lint --live` shows how";
 
 /// Returns the device of an entry, unless the configuration shows that it cannot fence the node. Its agent is then not
 /// started, so it never runs with incomplete parameters.
@@ -33,7 +34,13 @@ pub(super) fn usable_device<'v, 'c>(
             SEE_FINDINGS,
         )),
         Some(_) if entry.is_usable() == Some(false) => failure("no other node may run the device"),
-        Some(device) => Ok(device),
+        Some(device) => match plug_conflict(cluster, device, node) {
+            Some(conflict) if conflict.reading == PlugReading::UsesEither => {
+                let message = "the agent gets both `port` and `plug`, and may use either";
+                Err(Obstacle::not_checked(message).with_help(USE_HOST_MAP))
+            }
+            _ => Ok(device),
+        },
     }
 }
 
@@ -44,6 +51,15 @@ fn refusal<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>, node: &str) -> O
         return Obstacle::failure(
             format!("the parameter {names} is missing"),
             format!("set {names}"),
+        );
+    }
+    if let Some(conflict) =
+        plug_conflict(cluster, device, node).filter(|conflict| conflict.is_fatal)
+    {
+        let (name, other) = (conflict.setting.name, conflict.other);
+        return Obstacle::failure(
+            format!("the agent does not use `{name}`, because it also gets `{other}`"),
+            USE_HOST_MAP,
         );
     }
     let defects = cluster.connection_defects(device);

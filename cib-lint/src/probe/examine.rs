@@ -37,7 +37,10 @@ pub fn examine<'a>(check: &'a Check, ask: Ask<'a>) -> Result<Machine, Obstacle> 
     }
     let mut examination = Examination {
         check,
-        interface: check.interface.unwrap_or(Interface::USUAL),
+        interface: check
+            .interface
+            .clone()
+            .unwrap_or_else(|| check.interface_of(None)),
         ask,
     };
     if check.agent == "external/libvirt" {
@@ -117,7 +120,7 @@ impl Examination<'_> {
         check: &Check,
         query: Query,
     ) -> Result<Option<Reply>, Obstacle> {
-        let command = Command::new(check, self.interface, query)?;
+        let command = Command::new(check, &self.interface, query)?;
         Ok((self.ask)(query, &command))
     }
 
@@ -151,7 +154,7 @@ impl Examination<'_> {
                 "{agent} prints no metadata, so its actions are unknown"
             )));
         };
-        self.interface = self.check.interface_of(&metadata);
+        self.interface = self.check.interface_of(Some(&metadata));
         Ok(())
     }
 

@@ -227,8 +227,8 @@ fn other_definition_of_device_withholds_all_clear() {
 fn two_devices(nodes: [&str; 2], bans: [&str; 2], delay: &str) -> SourceFile {
     let [one, other] = nodes;
     script(&[&format!(
-        "pcs stonith create f1 fence_xvm port=vm1 pcmk_host_list=\"{one}\" {delay}\n\
-         pcs stonith create f2 fence_xvm port=vm2 pcmk_host_list=\"{other}\"\n\
+        "pcs stonith create f1 fence_xvm port=vm1 pcmk_host_argument=port pcmk_host_list=\"{one}\" {delay}\n\
+         pcs stonith create f2 fence_xvm port=vm2 pcmk_host_argument=port pcmk_host_list=\"{other}\"\n\
          pcs constraint location f1 avoids \"{}\"\npcs constraint location f2 avoids \"{}\"\n",
         bans[0], bans[1]
     )])

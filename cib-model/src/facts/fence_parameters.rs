@@ -1,6 +1,6 @@
 //! The parameters of fence devices that have a special role, and the releases that read them.
 
-use super::{FENCE_PARAMETERS_SINCE, HYPERVISOR_PARAMETERS, NODE_PARAMETERS};
+use super::{EXCLUSIVE_PLUG_NAMES, FENCE_PARAMETERS_SINCE, HYPERVISOR_PARAMETERS, NODE_PARAMETERS};
 use crate::value::Version;
 
 /// The parameters with which a fence agent names the host that runs its target.
@@ -22,6 +22,19 @@ pub(crate) fn hypervisor_parameters(agent: &str) -> Option<&'static HypervisorPa
 pub fn node_parameter(agent: &str) -> Option<&'static str> {
     let (_, parameter) = NODE_PARAMETERS.iter().find(|(name, _)| *name == agent)?;
     Some(parameter)
+}
+
+/// Returns the names under which an agent reads its plug, if it exits when it receives two of them.
+pub(crate) fn exclusive_plug_names(agent: &str) -> Option<&'static [&'static str]> {
+    let (_, names) = EXCLUSIVE_PLUG_NAMES
+        .iter()
+        .find(|(name, _)| *name == agent)?;
+    Some(names)
+}
+
+/// Returns the names under which a `fence_*` agent reads its plug, in the order in which it usually receives them.
+pub fn plug_names(agent: &str) -> &'static [&'static str] {
+    exclusive_plug_names(agent).unwrap_or(&["port", "plug"])
 }
 
 /// Returns the first release that reads a `pcmk_` parameter, if `release` is too old for it.

@@ -3,6 +3,7 @@
 use cib_model::Cluster;
 use cib_model::cib::{Attr, Setting};
 use cib_model::cluster::{FenceDevice, base_delay, host_list_entries};
+use cib_model::internal::plug_names;
 use cib_model::secrets::has_secret;
 use cib_model::value::{Duration, Scalar as _};
 
@@ -159,8 +160,11 @@ fn contradicts(setting: &Setting<'_>, device: &Device, spec: &Spec) -> bool {
         return false;
     }
     match name {
-        // A fixed plug wins over the map: `port=vm1 pcmk_host_map=node1:vm2` fences vm1.
-        "domain" | "plug" | "port" => device.targets.iter().any(|target| target.domain != value),
+        // Even the right value conflicts with the one that some release of the fencer adds. The map works in all.
+        _ if plug_names(&device.agent).contains(&name) => true,
+        "domain" => device.targets.iter().any(|target| target.domain != value),
+        // This replaces the target of a cluster-glue agent.
+        "nodename" => true,
         "pcmk_host_argument" => !matches!(value, "plug" | "port"),
         "pcmk_host_check" => value == "none",
         "missing_as_off" => spec.adopt,

@@ -1,6 +1,8 @@
 //! The properties of one fence device: targets, action, delay and connection.
 
 pub(super) mod action;
+mod argument_order;
+pub(crate) mod arguments;
 pub(super) mod condition;
 pub(super) mod connection;
 pub(super) mod delay;
@@ -9,6 +11,7 @@ pub(crate) mod host_list;
 pub(crate) mod machines;
 pub(super) mod own_target;
 mod parameters;
+pub(crate) mod plug_conflict;
 pub(crate) mod plug_defect;
 pub(super) mod plugs;
 pub(crate) mod shipping;

@@ -1,6 +1,7 @@
 //! Checks whether a device is usable against a node, regardless of its action and timing.
 
 use super::attempt::all;
+use super::device::plug_conflict::plug_conflict;
 use super::device::plug_defect::plug_defect;
 use super::{Connection, FenceDevice, WATCHDOG};
 use crate::cib::FencingLevel;
@@ -38,6 +39,20 @@ impl<'c> Cluster<'c> {
         })
     }
 
+    /// Like [`Cluster::connection`], and also checks the plug that the agent receives for `node`.
+    fn connection_for(&self, device: &FenceDevice<'c>, node: &str) -> Connection {
+        let connection = self.connection(device);
+        if connection == Connection::Refused
+            || plug_defect(self, device, node).is_some_and(|defect| defect.is_fatal())
+        {
+            return Connection::Refused;
+        }
+        match plug_conflict(self, device, node) {
+            Some(conflict) if conflict.is_fatal => conflict.result(self, device),
+            _ => connection,
+        }
+    }
+
     /// Checks whether the device called `name` is usable against `node`. `device` is `None` if there is no such device.
     pub(super) fn eligibility(
         &self,
@@ -58,9 +73,9 @@ impl<'c> Cluster<'c> {
         };
         let can_fence = self.can_be_fenced_by(&node.name, device);
         let is_stopped = self.is_stopped(&device.resource).is_some();
-        let connection = match plug_defect(self, device, &node.name) {
-            Some(defect) if defect.is_fatal() && can_fence != Some(false) => Connection::Refused,
-            _ => self.connection(device),
+        let connection = match can_fence {
+            Some(false) => self.connection(device),
+            _ => self.connection_for(device, &node.name),
         };
         let reaches = match connection {
             Connection::Refused => Some(false),

@@ -1,4 +1,4 @@
-//! `fence-plug-fixed`: a fence device for several nodes always switches the same plug
+//! `fence-plug-fixed`: a fixed plug makes a fence device miss its target
 
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, Target, Targets, host_name};
@@ -7,6 +7,7 @@ use cib_model::internal::{fencing_members, node_parameter, switched_machines};
 
 use crate::host_lists::evidence::may_switch_host;
 use crate::prelude::*;
+use crate::shared::plug_conflicts::conflict_finding;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-plug-fixed",
@@ -14,13 +15,13 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Safety,
     severity: Severity::Error,
     since: "0.1.0",
-    summary: "A fence device for several nodes always switches the same plug",
-    why: "Pacemaker passes the target as `plug` or `port` only if the parameter is not set. With a fixed \
-          value, the device stops the same machine for every target: a healthy node can go down, while the \
-          failed node keeps running and its resources start elsewhere. A fixed value also overrides the plug in \
-          `pcmk_host_map`, even if there is only one target.",
-    remedy: "Remove the parameter, and map each node to its plug: `pcmk_host_map=\"node1:plug1;node2:plug2\"`. Or \
-          create one device per node, each with its plug and its node in `pcmk_host_list`.",
+    summary: "A fixed plug makes a fence device miss its target",
+    why: "With a fixed `plug` or `port`, a device stops the same machine for every target, whatever `pcmk_host_map` \
+          says. Pacemaker also passes the target itself: as `port` up to 3.0.0, and as `plug` in 3.0.1 and later. \
+          `fence_xvm` and `fence_virt` reject two such parameters, and other agents use the last, usually `plug`. \
+          The monitor still succeeds.",
+    remedy: "Remove the parameter, and map each node to its plug: `pcmk_host_map=\"node1:plug1;node2:plug2\"`. This \
+          works in every release. For a device with one target, `cib-lint --fix --unsafe-fixes` does it.",
     references: &[references::FENCING],
     bad: &[Example::new(
         "One plug for two nodes",
@@ -50,71 +51,76 @@ pub(crate) const RULE: Rule = Rule {
     check,
 };
 
-pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::FalseSuccess);
+pub(crate) const TRAITS: Traits = Traits {
+    has_fix: true,
+    ..Traits::core(CoreCheck::Fencing, FencingEffect::FalseSuccess)
+};
 
 fn check(cx: &mut Context<'_>) {
-    let cluster = cx.cluster;
-    for device in cluster.fence_devices() {
-        let Some(plug) = cluster.fixed_plug(device) else {
-            continue;
-        };
-        let id = quote_value(device.id());
-        let does = if plug.name == "key" {
-            // This value is a key, so keep it out of the message.
-            format!("uses the same {}", quote_value(plug.name))
-        } else {
-            format!("switches {}", quote_value(plug.value.as_str()))
-        };
-        let (message, help) = if has_several_machines(cluster, device) {
-            (
-                format!("the fence device {id} always {does}, whichever node must be fenced"),
-                if device.resource.is_of_cluster_glue() || node_parameter(device.agent()).is_some()
-                {
-                    format!(
-                        "remove `{}`, so that the agent uses the name of the node",
-                        plug.name
-                    )
-                } else {
-                    format!(
-                        "remove `{}` and map each node to its plug in `pcmk_host_map`",
-                        plug.name
-                    )
-                },
-            )
-        } else if has_no_target(cluster, device)
-            && !fences_only_peer(cluster, device, plug.value.as_str())
-        {
-            (
-                format!(
-                    "the fence device {id} has no target list and always {does}, whichever node must be fenced"
-                ),
-                format!(
-                    "keep `{}`, and set `pcmk_host_list` to the node that it belongs to",
-                    plug.name
-                ),
-            )
-        } else if let Some(target) = contradicting_target(device, plug.value.as_str())
-            .filter(|_| !plug.is_hidden() && !cx.has_broken_list(device))
-        {
-            let node = quote_value(target.name);
-            (
-                format!(
-                    "the fence device {id} always {does}, although `pcmk_host_map` has another plug for {node}: Pacemaker ignores the plug in the map"
-                ),
-                format!(
-                    "check which plug belongs to {node}, write it in `pcmk_host_map`, and remove `{}`",
-                    plug.name
-                ),
-            )
-        } else {
-            continue;
-        };
-        let mut finding = Finding::for_device(device, plug.value.span(), message).help(help);
-        for target in device.known_targets().iter().take(3) {
-            finding = finding.related(target.span, "a target");
-        }
-        cx.report(finding);
+    for device in cx.cluster.fence_devices() {
+        cx.report_if(wrong_machine_finding(cx, device).or_else(|| conflict_finding(cx, device)));
     }
+}
+
+/// Returns the finding for a fixed plug that does not belong to each target.
+fn wrong_machine_finding<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Option<Finding> {
+    let cluster = cx.cluster;
+    let plug = cluster.fixed_plug(device)?;
+    let id = quote_value(device.id());
+    let does = if plug.name == "key" {
+        // This value is a key, so keep it out of the message.
+        format!("uses the same {}", quote_value(plug.name))
+    } else {
+        format!("switches {}", quote_value(plug.value.as_str()))
+    };
+    let (message, help) = if has_several_machines(cluster, device) {
+        (
+            format!("the fence device {id} always {does}, whichever node must be fenced"),
+            if device.resource.is_of_cluster_glue() || node_parameter(device.agent()).is_some() {
+                format!(
+                    "remove `{}`, so that the agent uses the name of the node",
+                    plug.name
+                )
+            } else {
+                format!(
+                    "remove `{}` and map each node to its plug in `pcmk_host_map`",
+                    plug.name
+                )
+            },
+        )
+    } else if has_no_target(cluster, device)
+        && !fences_only_peer(cluster, device, plug.value.as_str())
+    {
+        (
+            format!(
+                "the fence device {id} has no target list and always {does}, whichever node must be fenced"
+            ),
+            format!(
+                "keep `{}`, and set `pcmk_host_list` to the node that it belongs to",
+                plug.name
+            ),
+        )
+    } else if let Some(target) = contradicting_target(device, plug.value.as_str())
+        .filter(|_| !plug.is_hidden() && !cx.has_broken_list(device))
+    {
+        let node = quote_value(target.name);
+        (
+            format!(
+                "the fence device {id} always {does}, although `pcmk_host_map` has another plug for {node}: Pacemaker ignores the plug in the map"
+            ),
+            format!(
+                "check which plug belongs to {node}, write it in `pcmk_host_map`, and remove `{}`",
+                plug.name
+            ),
+        )
+    } else {
+        return None;
+    };
+    let mut finding = Finding::for_device(device, plug.value.span(), message).help(help);
+    for target in device.known_targets().iter().take(3) {
+        finding = finding.related(target.span, "a target");
+    }
+    Some(finding)
 }
 
 /// Returns whether the targets of a device, from its lists or else its levels, need different plugs.

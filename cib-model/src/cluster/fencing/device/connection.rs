@@ -30,7 +30,7 @@ pub enum Connection {
     Refused,
     /// The URI is a libvirt session, which sees only one user's domains. The node may be one of them.
     OfOneUser,
-    /// The URI uses libvirt's `test` driver: the agent reports success but stops nothing.
+    /// The agent reports success but stops nothing, as with libvirt's `test` driver.
     Pretended,
 }
 

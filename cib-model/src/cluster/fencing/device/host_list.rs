@@ -98,6 +98,14 @@ const ESCAPES_SINCE: Version = Version::new(2, 1, 2);
 /// last.
 const NEW_PARSER_SINCE: Version = Version::new(3, 0, 2);
 
+/// Returns the plug that a `pcmk_host_map` has for a node, with its escapes.
+pub fn mapped_plug<'t>(map: &'t str, node: &str, version: Version) -> Option<&'t str> {
+    let mut entries = host_map_entries(map, version).into_iter();
+    entries
+        .rfind(|entry| entry.host.eq_ignore_ascii_case(node))?
+        .plug
+}
+
 /// Returns whether this release treats a backslash in `pcmk_host_map` as an escape character.
 pub fn host_map_has_escapes(version: Version) -> bool {
     (ESCAPES_SINCE..NEW_PARSER_SINCE).contains(&version)

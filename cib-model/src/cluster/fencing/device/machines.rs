@@ -8,7 +8,7 @@ use super::host_list::{self, HostEntry};
 use crate::cib::Setting;
 use crate::cluster::Cluster;
 use crate::cluster::fencing::{FenceDevice, Plug, Targets};
-use crate::facts::fence_parameters::node_parameter;
+use crate::facts::fence_parameters::{node_parameter, plug_names};
 use crate::facts::fence_values::has_machine_list;
 use crate::facts::{TargetSyntax, plug_parameter};
 use crate::text::Span;
@@ -77,7 +77,7 @@ impl<'c> PlugTable<'c> {
         cluster: &Cluster<'c>,
         device: &FenceDevice<'c>,
     ) -> Self {
-        // A fixed plug wins over the map: `port=vm1 pcmk_host_map=node1:vm2` fences vm1.
+        // A fixed plug wins over the map: `plug=vm1 pcmk_host_map=node1:vm2` fences vm1.
         if let Some(fixed) = cluster.fixed_plug(device) {
             return Self::uniform(PlugSource::Fixed(fixed));
         }
@@ -85,12 +85,16 @@ impl<'c> PlugTable<'c> {
             return Self::of_cluster_glue(cluster, device);
         }
         let mut settings = device.resource.all_parameters().iter();
-        let deciding = ["pcmk_host_argument", "pcmk_host_map", "plug", "port"];
+        let deciding = ["pcmk_host_argument", "pcmk_host_map"];
         let own = [
             plug_parameter(device.agent()),
             node_parameter(device.agent()),
         ];
-        let decides = |name| deciding.contains(&name) || own.contains(&Some(name));
+        let decides = |name| {
+            deciding.contains(&name)
+                || plug_names(device.agent()).contains(&name)
+                || own.contains(&Some(name))
+        };
         if settings.any(|setting| decides(setting.name) && !is_certain(setting)) {
             return Self::uniform(PlugSource::Unknown);
         }

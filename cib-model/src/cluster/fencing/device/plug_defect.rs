@@ -5,6 +5,7 @@ use crate::cib::Setting;
 use crate::cluster::Cluster;
 use crate::cluster::fencing::FenceDevice;
 use crate::facts;
+use crate::facts::fence_parameters::plug_names;
 use crate::facts::fence_values::{PlugOrigin, ValueCheck, plug_checks};
 
 /// The reason why an agent does not find the machine of a node.
@@ -97,10 +98,18 @@ fn unread_host_argument<'c>(
 ) -> Option<Setting<'c>> {
     let argument = cluster.device_parameter(device, "pcmk_host_argument")?;
     let name = argument.value.as_str();
-    let is_read =
-        matches!(name, "plug" | "port") || facts::plug_parameter(device.agent()) == Some(name);
-    // `fence_scsi` and the agents of fence-virt have other ways to learn the target.
+    let is_read = plug_names(device.agent()).contains(&name)
+        || facts::plug_parameter(device.agent()) == Some(name);
+    // Some agents, such as `fence_scsi`, have other ways to learn the target.
     let is_required = plug_checks(device.agent()).any(|check| check.origin == PlugOrigin::Any)
-        || matches!(device.agent(), "fence_virsh" | "fence_wti");
+        || matches!(
+            device.agent(),
+            "fence_virsh" | "fence_virt" | "fence_wti" | "fence_xvm"
+        )
+        || (cluster
+            .agent_flag(device, &["port_as_ip", "port-as-ip"])
+            .is_some()
+            && !matches!(name, "ip" | "ipaddr")
+            && cluster.first_parameter(device, &["ip", "ipaddr"]).is_none());
     (is_required && !is_read).then_some(argument)
 }

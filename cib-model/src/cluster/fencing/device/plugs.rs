@@ -1,11 +1,12 @@
 //! Determines the plug (outlet, port or machine) that a device switches to fence a node.
 
+use super::arguments::{Argument, PREFERS_PORT_UNTIL, device_arguments};
 use super::machines::{PlugSource, SwitchedMachine, switched_machines};
 use crate::cib::Setting;
 use crate::cluster::Cluster;
 use crate::cluster::fencing::FenceDevice;
 use crate::facts;
-use crate::facts::fence_parameters::node_parameter;
+use crate::facts::fence_parameters::{exclusive_plug_names, node_parameter, plug_names};
 use crate::text::Span;
 
 /// The outlet, port or machine that a device switches to fence a node.
@@ -50,33 +51,78 @@ impl<'c> Cluster<'c> {
 
     /// Returns the plug parameter that a device uses regardless of the target.
     ///
-    /// Pacemaker passes the target in `port`, or in the parameter that `pcmk_host_argument` names, unless that
-    /// parameter is already set. With `none`, it passes nothing. Of `port` and `plug`, an agent uses the one that it
-    /// reads last, which is `plug` (tested with a live 2.1.5 fencer and fence-agents 4.12.1). The value `dynamic` is a
-    /// placeholder for the target. Some agents have their own parameter that overrides both.
+    /// Pacemaker passes the target in `port`, in `plug` with release 3.0.1 and later, or in the parameter that
+    /// `pcmk_host_argument` names, unless that parameter is set. Of `port` and `plug`, most agents use `plug`. Some have
+    /// their own parameter that overrides both. If the release is unknown, a configured `port` counts.
     pub fn fixed_plug(&self, device: &FenceDevice<'c>) -> Option<Setting<'c>> {
-        let own = facts::plug_parameter(device.agent());
-        let own = own.and_then(|name| self.device_parameter(device, name));
-        if !device.agent().starts_with("fence_") {
-            return own.filter(|setting| !setting.conditional);
+        let own = [
+            facts::plug_parameter(device.agent()),
+            node_parameter(device.agent()),
+        ];
+        let mut setting = own
+            .into_iter()
+            .find_map(|name| self.device_parameter(device, name?));
+
+        if setting.is_none()
+            && device.agent().starts_with("fence_")
+            && node_parameter(device.agent()).is_none()
+        {
+            setting = self.configured_plug(device);
         }
-        if let Some(name) = node_parameter(device.agent()) {
-            let setting = own.or_else(|| self.device_parameter(device, name))?;
-            return (setting.value.as_str() != "dynamic" && !setting.conditional)
-                .then_some(setting);
-        }
-        let argument = self.device_parameter(device, "pcmk_host_argument");
-        if argument.is_some_and(|argument| argument.conditional || argument.is_hidden()) {
-            return None;
-        }
-        let argument = argument.map_or("port", |argument| argument.value.as_str());
-        let fixing = match argument {
-            "plug" => &["plug"][..],
-            "port" => &["plug", "port"],
-            none if none.eq_ignore_ascii_case("none") => &["plug", "port"],
-            other => &[other, "plug", "port"],
-        };
-        let setting = own.or_else(|| self.first_parameter(device, fixing))?;
-        (setting.value.as_str() != "dynamic" && !setting.conditional).then_some(setting)
+        setting.filter(|setting| !setting.conditional)
     }
+
+    /// Returns the configured plug of a `fence_*` agent, unless the one from the fencer overrides it.
+    fn configured_plug(&self, device: &FenceDevice<'c>) -> Option<Setting<'c>> {
+        let names = plug_names(device.agent());
+
+        // `pcmk_host_argument=uuid uuid=1234` names a parameter of the agent that selects the machine.
+        if let Some(argument) = self.device_parameter(device, "pcmk_host_argument")
+            && let Some(setting) = self.device_parameter(device, argument.value.as_str())
+            && !argument.conditional
+            && !matches!(setting.name, "plug" | "port" | "domain" | "nodename")
+        {
+            return Some(setting);
+        }
+
+        let first = self.first_parameter(device, names)?;
+        let release = self.known_version.unwrap_or(PREFERS_PORT_UNTIL);
+        let arguments = device_arguments(self, device, release)?;
+        if exclusive_plug_names(device.agent()).is_some() {
+            return Some(first);
+        }
+
+        let (last, _) = received_plugs(device, &arguments).pop()?;
+        self.device_parameter(device, last)
+    }
+}
+
+/// Returns the arguments that the agent reads as its plug, in the order of [`plug_names`].
+pub(super) fn received_plugs<'c>(
+    device: &FenceDevice<'c>,
+    arguments: &[(&'c str, Argument)],
+) -> Vec<(&'c str, Argument)> {
+    let names = plug_names(device.agent()).iter();
+    names
+        .filter_map(|name| arguments.iter().find(|(sent, _)| sent == name).copied())
+        .collect()
+}
+
+/// Returns whether the agent is known to select the machine by `port` or `plug`.
+pub(super) fn uses_plug<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> bool {
+    let metadata = device.resource.known_agent();
+    let has = |name| metadata.is_some_and(|agent| agent.parameter(name).is_some());
+
+    // An agent for one machine, such as that of a BMC, reads the plug only as its address.
+    if has("port_as_ip") {
+        return cluster
+            .agent_flag(device, &["port_as_ip", "port-as-ip"])
+            .is_some();
+    }
+
+    let own = facts::plug_parameter(device.agent());
+    has("port")
+        && has("plug")
+        && node_parameter(device.agent()).is_none()
+        && own.is_none_or(|name| cluster.device_parameter(device, name).is_none())
 }

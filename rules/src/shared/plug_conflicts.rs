@@ -1,0 +1,123 @@
+//! Describes a fixed plug beside which the agent receives a second one, and moves it into `pcmk_host_map`.
+
+use cib_model::Cluster;
+use cib_model::change::{Change, ChangeTarget};
+use cib_model::cluster::{Connection, FenceDevice};
+use cib_model::internal::{
+    PREFERS_PLUG_SINCE, PlugConflict, PlugReading, fencing_members, plug_conflict, plug_names,
+    switched_machines,
+};
+
+use crate::prelude::*;
+
+/// Returns the finding for the first target of a device for which its plugs conflict.
+pub(crate) fn conflict_finding<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Option<Finding> {
+    let cluster = cx.cluster;
+    cluster.first_parameter(device, plug_names(device.agent()))?;
+    if cx.has_broken_list(device) {
+        return None;
+    }
+
+    let machines = switched_machines(cluster, device);
+    let mut nodes: Vec<_> = machines.iter().map(|machine| machine.node).collect();
+    if nodes.is_empty() {
+        // The device is used for any node, and its plug is the name of one at most.
+        nodes.extend(
+            fencing_members(cluster)?
+                .into_iter()
+                .take(2)
+                .map(|node| &*node.name),
+        );
+    }
+    let conflict = nodes
+        .iter()
+        .find_map(|node| plug_conflict(cluster, device, node))?;
+
+    let effect = match conflict.result(cluster, device) {
+        Connection::Pretended => FencingEffect::FalseSuccess,
+        _ => FencingEffect::DeviceFails,
+    };
+    let name = conflict.setting.name;
+    let finding = Finding::for_device(device, conflict.setting.value.span(), message(cluster, device, &conflict))
+        .means(CoreCheck::Fencing, effect)
+        .help(format!("remove `{name}`, and map each node to its plug in `pcmk_host_map`, which works in every release"))
+        .fix_by_all(move_into_map(cluster, device, &conflict).unwrap_or_default());
+
+    Some(if conflict.is_fatal {
+        finding
+    } else {
+        finding.severity(Severity::Warning)
+    })
+}
+
+fn message<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+    conflict: &PlugConflict<'c>,
+) -> String {
+    let (id, name, other) = (
+        quote_value(device.id()),
+        conflict.setting.name,
+        conflict.other,
+    );
+    let result = match conflict.only_in {
+        Some(PREFERS_PLUG_SINCE) => format!("may fail on Pacemaker {PREFERS_PLUG_SINCE} and later"),
+        Some(release) => format!("may fail on Pacemaker {release} and earlier"),
+        None if conflict.is_fatal => "cannot fence".to_owned(),
+        None => "may fail".to_owned(),
+    };
+    let cause = match cluster.device_parameter(device, other) {
+        Some(_) => format!("it also sets `{other}`"),
+        None => format!("the fencer passes the target as `{other}`"),
+    };
+    let reading = match conflict.reading {
+        PlugReading::Rejects => format!("which the agent rejects beside `{name}`"),
+        PlugReading::UsesOther => format!("which overrides `{name}`"),
+        _ => format!("which can override `{name}`"),
+    };
+    format!("the fence device {id} {result}: {cause}, {reading}")
+}
+
+/// Returns the changes that map the only target to the fixed plug, unless the device also has another plug for it.
+fn move_into_map<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+    conflict: &PlugConflict<'c>,
+) -> Option<Vec<Change>> {
+    let target = device.only_target()?;
+    let plug = conflict.setting.value.as_str();
+    let names = plug_names(device.agent());
+
+    // Not every release reads escapes in a host map.
+    let is_plain = |c: char| c.is_ascii_alphanumeric() || "._-".contains(c);
+    if matches!(plug, "" | "dynamic")
+        || !plug.chars().all(is_plain)
+        || device.resource.primitive.template.is_some()
+    {
+        return None;
+    }
+
+    let parameters = || ChangeTarget::Parameters(device.id().to_owned());
+    let mut changes = Vec::new();
+    match target.plug {
+        Some(mapped) if mapped != plug => return None,
+        Some(_) => {}
+        None => changes.push(Change::set(
+            parameters(),
+            "pcmk_host_map",
+            format!("{}:{plug}", target.name),
+        )),
+    }
+
+    for setting in cluster.parameters_of(device) {
+        let value = setting.value.as_str();
+        let is_plug = names.contains(&setting.name);
+        if is_plug && value != plug {
+            return None;
+        }
+        if is_plug || (setting.name == "pcmk_host_argument" && !names.contains(&value)) {
+            changes.push(Change::unset(parameters(), setting.name));
+        }
+    }
+    Some(changes)
+}
