@@ -14,6 +14,8 @@ pub mod crm_resource;
 #[cfg(feature = "text-diff")]
 pub mod diff;
 #[cfg(feature = "cli")]
+pub(crate) mod fencer;
+#[cfg(feature = "cli")]
 pub(crate) mod git;
 #[cfg(feature = "live")]
 pub mod identity;

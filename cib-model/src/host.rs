@@ -17,7 +17,7 @@ pub(crate) mod disk_name;
 mod drbd;
 mod fstab;
 mod lvm;
-mod sbd;
+pub(crate) mod sbd;
 mod sbd_dump;
 mod unit;
 mod unit_states;

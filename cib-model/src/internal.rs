@@ -69,6 +69,7 @@ pub use crate::facts::fence_values::{ValueCheck, has_machine_list};
 pub use crate::facts::replication::is_drbd_constraint;
 pub use crate::facts::synonyms::parameter_synonyms;
 pub use crate::host::disk_name::DiskName;
+pub use crate::host::sbd::environment_file;
 pub use crate::input::companions::GENERATED_COROSYNC;
 #[cfg(feature = "readers")]
 pub use crate::input::translation::{

@@ -68,6 +68,16 @@ pub struct Invocation {
     limit: Duration,
 }
 
+/// Returns the words before a command that make it see itself as root, without any rights of root.
+pub fn as_root() -> &'static [&'static str] {
+    use std::os::unix::fs::MetadataExt as _;
+
+    match std::fs::metadata("/proc/self") {
+        Ok(process) if process.uid() != 0 => &["unshare", "--map-root-user"],
+        _ => &[],
+    }
+}
+
 impl Invocation {
     /// Creates an invocation with no arguments, empty stdin, and the time limit [`LIMIT`].
     pub fn new(program: impl AsRef<OsStr>) -> Self {

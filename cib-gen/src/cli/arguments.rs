@@ -84,7 +84,7 @@ pub(super) struct ChecklistArguments {
 /// Check whether this node can fence each guest, without fencing it
 ///
 /// Asks each planned fence device for the state of its guests, and compares the devices with those of the cluster. Each
-/// command takes at most 20 seconds. Run it on every node as root, because the cluster fences with root's keys.
+/// command may take as long as fencing. Run it on every node as root, because the cluster fences with root's keys.
 #[derive(Debug, Args)]
 #[command(
     after_help = "Examples:\n  cib-gen probe cluster.toml\n\nExit status: 0 this node can fence every guest, 1 a guest cannot be fenced or checked, a second fencing level fails, or the devices of the cluster differ, 2 error (nothing is printed to stdout)"

@@ -10,6 +10,8 @@ use crate::diagnostic::text::quoted_list;
 use crate::plan::{Device, Plan};
 use crate::spec::Spec;
 
+/// The start of the problem of a guest whose planned device works, but is not the one in the cluster.
+pub(crate) const DIFFERS: &str = "differs from the specification: ";
 const HELP: &str = "apply the specification, or correct it; `cib-lint fencing --live --probe` tests the devices as the cluster has them";
 
 /// The fencing that a cluster has, and the fencing that it would have with the specification.
@@ -49,7 +51,7 @@ impl<'c> Installed<'_, 'c> {
                 .or_else(|| self.second_level_difference(&verdict.node));
             verdict.problem = difference.map(|mut says| {
                 self.cluster.secrets().hide_in_message(&mut says);
-                Obstacle::new(says, HELP)
+                Obstacle::new(format!("{DIFFERS}{says}"), HELP)
             });
         }
         if let Some(tested) = tested
@@ -107,9 +109,8 @@ impl<'c> Installed<'_, 'c> {
                 .connection_parameters()
                 .eq(own.connection_parameters())
         };
-        (!tested.iter().any(is_equal)).then(|| {
-            format!("the cluster's device {id} has other parameters than the specification")
-        })
+        (!tested.iter().any(is_equal))
+            .then(|| format!("the cluster's device {id} has other parameters"))
     }
 
     fn second_level_difference(&self, node: &str) -> Option<String> {
@@ -142,8 +143,7 @@ impl<'c> Installed<'_, 'c> {
             }
         }
         let (id, names) = (quote_value(device.id()), quoted_list(&changed));
-        (!changed.is_empty())
-            .then(|| format!("the cluster's device {id} differs from the specification in {names}"))
+        (!changed.is_empty()).then(|| format!("the cluster's device {id} differs in {names}"))
     }
 
     /// Returns the nodes of the cluster that need a fence device, but are not in the specification.

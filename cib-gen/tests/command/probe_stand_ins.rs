@@ -10,7 +10,7 @@ use std::os::unix::fs::PermissionsExt as _;
 
 use cib_gen::{ClusterContext, Encryption, Spec, generate};
 use cib_model::SourceFile;
-use cib_tests::run::{Invocation, RunOutput};
+use cib_tests::run::{Invocation, RunOutput, as_root};
 
 use crate::common::CIB_GEN;
 
@@ -43,7 +43,7 @@ fn probe(spec: &str, cib: &str, scripts: &[(&str, &str)]) -> RunOutput {
         ("cibadmin", "cat cib.xml"),
         ("crm_node", "echo a"),
         ("virsh", "printf 'State: running\\nPersistent: yes\\n'"),
-        ("stonith", ""),
+        ("fence_legacy", ""),
         ("fence_virsh", ""),
         ("fence_ipmilan", ""),
     ];
@@ -52,7 +52,10 @@ fn probe(spec: &str, cib: &str, scripts: &[(&str, &str)]) -> RunOutput {
         fs::write(&path, format!("#!/bin/sh\n{script}\n")).unwrap();
         fs::set_permissions(path, fs::Permissions::from_mode(0o755)).unwrap();
     }
-    let probe = Invocation::new(CIB_GEN).args(["probe", "-"]).stdin(spec);
+    let probe = Invocation::new("/usr/bin/env")
+        .args(as_root())
+        .args([CIB_GEN, "probe", "-"])
+        .stdin(spec);
     let probe = probe.env("PATH", format!("{}:/bin:/usr/bin", folder.path().display()));
     probe.current_dir(folder.path()).run().unwrap()
 }
@@ -105,12 +108,9 @@ fn fails_if_the_devices_of_the_cluster_differ() {
         ),
         (
             applied(&spec.replace("=/k", "=/old")),
-            "differs from the specification in `identity_file`",
+            "fence-b  differs from the specification: the cluster's device `fence-b` differs in `identity_file`",
         ),
-        (
-            applied(&spec.replace("2.1/", "2.2/")),
-            "differs from the specification in `ip`",
-        ),
+        (applied(&spec.replace("2.1/", "2.2/")), "differs in `ip`"),
         (applied(SPEC), "uses another agent, `external/libvirt`"),
     ] {
         assert_result(&probe(&spec, &cib, &[]), 1, difference);

@@ -17,10 +17,8 @@ use cib_model::{Cluster, Version};
 
 use super::claims::Claims;
 
-/// The time limit for one command: the timeout that agents recommend for `status`.
-const DEFAULT_LIMIT: Duration = Duration::from_secs(20);
-/// The longest time limit that `pcmk_status_timeout` can set.
-const MAX_LIMIT: Duration = Duration::from_secs(60);
+/// The default of `stonith-timeout`.
+const DEFAULT_LIMIT: Duration = Duration::from_secs(60);
 /// The value of a parameter that `cibsecret` stores.
 const STORED: &str = "lrm://";
 /// The parameters that select a machine, as opposed to those of the connection.
@@ -102,8 +100,6 @@ impl Check {
             plug if device.resource.is_of_cluster_glue() => plug.unwrap_or(&lower_case),
             _ => &alias,
         };
-        let limit = value("pcmk_status_timeout").and_then(|text| cluster.device_timeout(text));
-        let limit = limit.map(|limit| Duration::from_millis(limit.milliseconds()));
         let metadata = device.resource.known_agent();
         let mut check = Self {
             device: device.id().to_owned(),
@@ -119,7 +115,7 @@ impl Check {
             listing: host_check(device, value("pcmk_host_check")),
             alias,
             undecided: undecided.map(|setting| setting.name.to_owned()),
-            limit: limit.map_or(DEFAULT_LIMIT, |limit| limit.min(MAX_LIMIT)),
+            limit: time_limit(cluster, device),
             host_argument: value("pcmk_host_argument").map(str::to_owned),
             version: cluster.version,
             endpoint: cluster
@@ -128,7 +124,7 @@ impl Check {
             secrets: BTreeSet::new(),
         };
         check.interface = metadata.map(|agent| check.interface_of(Some(agent)));
-        check.secrets = check.secret_values();
+        check.add_secrets(&check.parameters.clone());
         check.libvirt_uri = super::libvirt::uri_of(&check);
         check
     }
@@ -149,7 +145,7 @@ impl Check {
                 self.machine.clone_from(value);
             }
         }
-        self.secrets.extend(self.secret_values());
+        self.add_secrets(&self.parameters.clone());
         self.libvirt_uri = super::libvirt::uri_of(self);
         Ok(())
     }
@@ -161,15 +157,15 @@ impl Check {
         hidden.map(|(name, _)| name.as_str())
     }
 
-    fn secret_values(&self) -> BTreeSet<String> {
-        let mut secrets = BTreeSet::new();
-        for (name, value) in &self.parameters {
+    /// Makes all messages mask the secrets among these parameters or variables.
+    pub(super) fn add_secrets(&mut self, pairs: &[(String, String)]) {
+        let secrets = &mut self.secrets;
+        for (name, value) in pairs {
             match password_in_uri(value) {
                 Some(range) if !facts::is_secret(name) => secrets.insert(value[range].to_owned()),
                 _ => has_secret(name, value) && secrets.insert(value.clone()),
             };
         }
-        secrets
     }
 
     /// Returns the value of the first of these parameters that is set.
@@ -226,6 +222,20 @@ impl Check {
         self.known.is_some_and(|agent| agent.libvirt)
     }
 
+    /// Returns whether the agent is one of cluster-glue.
+    pub(super) fn is_of_cluster_glue(&self) -> bool {
+        !self.agent.starts_with("fence_")
+    }
+
+    /// Returns the program that the fencer runs for the device.
+    pub(super) fn program(&self) -> &str {
+        if self.is_of_cluster_glue() {
+            "fence_legacy"
+        } else {
+            &self.agent
+        }
+    }
+
     /// Returns whether the agent sends its requests to `fence_virtd`.
     pub(super) fn uses_virtd(&self) -> bool {
         matches!(self.agent.as_str(), "fence_virt" | "fence_xvm")
@@ -257,6 +267,19 @@ impl Check {
         let reveals = parts.any(|part| part.len() >= MIN_PART_LENGTH && masked.contains(part));
         (!reveals).then_some(masked)
     }
+}
+
+/// Returns how long the fencer waits for a `status`, or else for the fencing, which starts with the same question.
+fn time_limit<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Duration {
+    let limit = cluster
+        .device_parameter(device, "pcmk_status_timeout")
+        .and_then(|setting| cluster.device_timeout(setting.value.as_str()))
+        .or_else(|| cluster.uniform_requested_action(device)?.timeout)
+        .or_else(|| cluster.fencing_timeout());
+
+    limit.map_or(DEFAULT_LIMIT, |limit| {
+        Duration::from_millis(limit.milliseconds())
+    })
 }
 
 fn alias(host_map: Option<&str>, node: &str, version: Version) -> String {

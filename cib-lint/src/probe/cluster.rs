@@ -1,5 +1,6 @@
 //! Selects the checks with which one node of a running cluster probes the fencing of the others.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use cib_model::Cluster;
@@ -16,7 +17,7 @@ use super::obstacle::{Obstacle, ObstacleKind};
 use super::report::{ProbeReport, ProbedNode};
 use crate::linter::verdict::NodeVerdict;
 use crate::system::cibsecret::{self, SecretError};
-use crate::system::identity;
+use crate::system::{fencer, identity};
 
 /// A function that runs checks, and returns their results in the same order.
 pub(crate) type RunChecks = fn(&[Check]) -> Vec<Result<Machine, Obstacle>>;
@@ -48,6 +49,8 @@ pub(crate) fn probe(
 struct Probe<'v, 'c> {
     cluster: &'v Cluster<'c>,
     this_node: &'v ClusterNode<'c>,
+    /// The devices that the fencer of this node has, if it answers.
+    registered: Option<BTreeSet<String>>,
     own_uuid: Option<String>,
     claims: Arc<Claims>,
     checks: Vec<Check>,
@@ -76,6 +79,7 @@ impl<'v, 'c> Probe<'v, 'c> {
         let mut probe = Self {
             cluster,
             this_node,
+            registered: fencer::registered_devices(),
             own_uuid: identity::uuid(),
             claims: Arc::new(Claims::of(cluster)),
             checks: Vec::new(),
@@ -233,6 +237,15 @@ impl<'v, 'c> Probe<'v, 'c> {
         result: &Result<Machine, Obstacle>,
     ) -> Finding {
         let judge = || {
+            // The error of an agent also explains why its device is not registered.
+            if result
+                .as_ref()
+                .err()
+                .is_none_or(|obstacle| obstacle.kind == ObstacleKind::NotChecked)
+            {
+                self.require_registered(entry, check)?;
+            }
+
             let machine = result.clone()?;
             if let Some(uuid) = &self.own_uuid {
                 machine.require_identity(check, &self.this_node.name, uuid)?;
@@ -252,6 +265,38 @@ impl<'v, 'c> Probe<'v, 'c> {
         judge().map_or_else(Finding::Obstacle, Finding::Machine)
     }
 
+    /// Fails if the fencer of this node lacks a device that it needs against another node.
+    fn require_registered(
+        &self,
+        entry: &StepDevice<'v, 'c>,
+        check: &Check,
+    ) -> Result<(), Obstacle> {
+        let is_missing = self
+            .registered
+            .as_ref()
+            .is_some_and(|ids| !ids.contains(&check.device));
+        // Some releases register no device while fencing is disabled.
+        if !is_missing
+            || self.this_node.is_named(&check.node)
+            || self.cluster.fencing_enabled() == Some(false)
+        {
+            return Ok(());
+        }
+
+        let message = "the fencer of this node has not registered the device";
+        match entry
+            .device
+            .and_then(|device| self.cluster.may_use(device, self.this_node))
+        {
+            Some(true) => Err(Obstacle::failure(
+                message,
+                "find out with `cib-lint status --live` why the device has not started, and clean up its failures",
+            )),
+            // A rule may keep it away from this node.
+            _ => Err(Obstacle::not_checked(message)),
+        }
+    }
+
     /// Returns whether the node is a member now, which proves that its machine runs.
     fn is_online(&self, node: &ClusterNode<'c>) -> Option<bool> {
         let statuses = self.cluster.node_statuses();
@@ -264,6 +309,9 @@ impl<'v, 'c> Probe<'v, 'c> {
     fn add_notes(&self, report: &mut ProbeReport) {
         if !identity::is_root() {
             report.notes.push(identity::NOT_ROOT.to_owned());
+        }
+        if self.registered.is_none() {
+            report.notes.push("not checked whether the fencer has the devices: `stonith_admin --list-registered` fails".to_owned());
         }
         if self.cluster.fencing_enabled() == Some(false) {
             report

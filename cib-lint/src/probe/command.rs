@@ -21,11 +21,11 @@ const MAX_VIRTD_LINE: usize = 255;
 pub enum Query {
     /// The agent's `metadata` action.
     Metadata,
-    /// The agent's `list` action, or `stonith -l`.
+    /// The agent's `list` action.
     List,
     /// The agent's `status` action.
     Status,
-    /// `stonith -S`, which checks the connection of a cluster-glue agent.
+    /// The `status` of a cluster-glue agent, which checks only the connection.
     Connection,
     /// `virsh list`.
     Domains,
@@ -51,7 +51,7 @@ pub struct Command {
 pub enum Reply {
     /// The program could not be run, for this reason.
     NotRun(String),
-    /// The program was not started, for this reason. That tells nothing about the device.
+    /// The program was not started or not awaited, for this reason. That tells nothing about the device.
     Skipped(String),
     /// The program did not finish within this number of seconds.
     TimedOut(u64),
@@ -114,12 +114,10 @@ impl Command {
         for (name, value) in target.iter().chain(&check.parameters) {
             validate(check, name, value)?;
         }
-        let is_glue = !check.agent.starts_with("fence_");
         Ok(match query {
             Query::Domains => Self::virsh(check, &["list", "--all", "--name"]),
             Query::Domain => Self::virsh(check, &["dominfo", &check.machine]),
-            Query::List if is_glue => Self::stonith(check, "-l"),
-            Query::Connection => Self::stonith(check, "-S"),
+            Query::Connection => Self::agent(check, check.parameters.clone(), "status"),
             Query::Metadata => Self::agent(check, Vec::new(), "metadata"),
             Query::List => Self::agent(check, check.parameters.clone(), "list"),
             Query::Status => {
@@ -131,26 +129,19 @@ impl Command {
     fn agent(check: &Check, mut pairs: Vec<(String, String)>, action: &str) -> Self {
         // An agent uses the last of `port` and `plug`, and a device is probed only if the fencer puts `plug` there.
         pairs.sort_by_key(|(name, _)| name == "plug");
+        if check.is_of_cluster_glue() {
+            pairs.push(("plugin".to_owned(), check.agent.clone()));
+        }
         pairs.push(("action".to_owned(), action.to_owned()));
         let lines = pairs
             .iter()
             .map(|(name, value)| format!("{name}={value}\n"));
         Self {
-            program: check.agent.clone(),
+            program: check.program().to_owned(),
             args: Vec::new(),
             // The agents in Python recognize the fencer by this variable, and then disable their own timeouts.
             environment: vec![("PCMK_service".to_owned(), "pacemaker-fenced".to_owned())],
             stdin: lines.collect(),
-        }
-    }
-
-    /// Builds the command that Pacemaker's `fence_legacy` runs for a cluster-glue agent.
-    fn stonith(check: &Check, action: &str) -> Self {
-        Self {
-            program: "stonith".to_owned(),
-            args: ["-t", &check.agent, "-E", action].map(str::to_owned).into(),
-            environment: check.parameters.clone(),
-            stdin: String::new(),
         }
     }
 
@@ -159,12 +150,15 @@ impl Command {
         let mut command = Self {
             program: "virsh".to_owned(),
             args: vec!["-q".to_owned()],
-            ..Self::default()
+            environment: vec![("LC_ALL".to_owned(), "C".to_owned())],
+            stdin: String::new(),
         };
         if uri.is_empty() || check.mask(uri) != uri || has_secret("uri", uri) {
             // The first variable takes precedence, but is deprecated.
             let names = ["VIRSH_DEFAULT_CONNECT_URI", "LIBVIRT_DEFAULT_URI"];
-            command.environment = names.map(|name| (name.to_owned(), uri.to_owned())).into();
+            command
+                .environment
+                .extend(names.map(|name| (name.to_owned(), uri.to_owned())));
         } else {
             command.args.extend(["-c".to_owned(), uri.to_owned()]);
         }
@@ -187,6 +181,8 @@ fn validate(check: &Check, name: &str, value: &str) -> Result<(), Obstacle> {
         "has an invalid name"
     } else if replaces_action(name) {
         "could replace the action"
+    } else if check.is_of_cluster_glue() && matches!(name, "plugin" | "stonith" | "PATH") {
+        "would make `fence_legacy` run another program"
     } else if value.contains(is_line_break) {
         "contains a line break or another control character"
     } else if is_virtd && name.len() + value.len() + 2 > MAX_VIRTD_LINE {

@@ -42,6 +42,16 @@ const NOTHING_LISTENS: &str = "nothing listens on this port";
 /// The known error messages. The first match wins.
 const KNOWN_ERRORS: &[KnownError] = &[
     KnownError {
+        words: "No module named 'pacemaker",
+        says: "Pacemaker runs this agent through `fence_legacy`, which lacks a Python module",
+        help: "on every node, install the package `python3-pacemaker`",
+    },
+    KnownError {
+        words: "No such file or directory: 'stonith'",
+        says: "`stonith` is not installed on this node",
+        help: "on every node, install the package `cluster-glue`",
+    },
+    KnownError {
         words: "REMOTE HOST IDENTIFICATION HAS CHANGED",
         says: "the SSH host key of the hypervisor has changed",
         help: "find out why; if the new key is genuine, replace the old one in root's `known_hosts` on every node",
@@ -231,14 +241,19 @@ fn explain_reply(check: &Check, query: Query, reply: &Reply) -> Obstacle {
         _ => quote_value(&check.agent),
     };
     match reply {
-        Reply::Skipped(reason) => Obstacle::not_checked(format!("{subject} was not run: {reason}")),
+        Reply::Skipped(reason) => {
+            Obstacle::not_checked(format!("{subject} has not answered: {reason}"))
+        }
         Reply::NotRun(reason) if is_virsh => {
             missing_program("virsh", reason, "`libvirt-clients` or `libvirt-client`")
         }
+        Reply::NotRun(reason) if check.is_of_cluster_glue() => missing_program(
+            check.program(),
+            reason,
+            "`pacemaker`, in a build that supports cluster-glue",
+        ),
         Reply::NotRun(reason) => {
-            let is_glue = !check.agent.starts_with("fence_");
-            let program = if is_glue { "stonith" } else { &check.agent };
-            missing_program(program, reason, &packages_with_agent(&check.agent))
+            missing_program(&check.agent, reason, &packages_with_agent(&check.agent))
         }
         Reply::TimedOut(seconds) => Obstacle::failure(
             format!(
@@ -335,7 +350,12 @@ fn explain_unknown_failure(
     printed: &str,
 ) -> Obstacle {
     let is_noise = |line: &&str| {
-        line.is_empty() || line.contains("Please use '-h'") || line.contains("logd is not running")
+        // `fence_legacy` prints its command and the exit status around the output of the agent.
+        line.starts_with("Performing: stonith")
+            || line.starts_with("failed:  ")
+            || line.is_empty()
+            || line.contains("Please use '-h'")
+            || line.contains("logd is not running")
     };
     let last = printed.lines().map(str::trim).rfind(|line| !is_noise(line));
     let end = code.map_or("a signal".to_owned(), |code| format!("exit status {code}"));
@@ -419,6 +439,11 @@ mod tests {
         assert!(text.contains("sshpass -p ****"), "{text}");
         let escaped = of(("password", "hun@ter2"), "ERROR: no page /hun%40ter2/");
         assert!(escaped.contains("exit status 1 /"), "{escaped}");
+        let quoted = of(
+            ("password", "a1'b2"),
+            r#"ERROR: ipmitool -P 'a1'"'"'b2' failed"#,
+        );
+        assert!(!quoted.contains("a1") && !quoted.contains("b2"), "{quoted}");
         let from_script = of(("password_script", "/bin/p"), "ERROR: hunter2 is wrong");
         assert!(from_script.contains("exit status 1 /"), "{from_script}");
     }

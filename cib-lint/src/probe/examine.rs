@@ -46,7 +46,7 @@ pub fn examine<'a>(check: &'a Check, ask: Ask<'a>) -> Result<Machine, Obstacle> 
     if check.agent == "external/libvirt" {
         return libvirt::examine_external(&mut examination);
     }
-    if !check.agent.starts_with("fence_") {
+    if check.is_of_cluster_glue() {
         return examination.cluster_glue();
     }
     if check.interface.is_none() {
@@ -198,16 +198,19 @@ impl Examination<'_> {
 
     /// Examines a cluster-glue agent, whose status is that of the connection and not of a machine.
     fn cluster_glue(&mut self) -> Result<Machine, Obstacle> {
+        // The list of a disk shows the node's slot. The status of `external/sbd` can change `stonith-timeout`.
+        if self.check.through() == Some(Through::Disk) {
+            let list = self.output(Query::List)?;
+            self.find_in_list(&list)?;
+            return Ok(Machine::new(Power::Unreported, "reachable"));
+        }
+
         self.output(Query::Connection)?;
-        let through = self.check.through();
-        if self.check.listing != HostCheck::NoList || through == Some(Through::Disk) {
+        if self.check.listing != HostCheck::NoList {
             let list = self.output(Query::List)?;
             self.find_in_list(&list)?;
         }
-        // A BMC has only one machine, and the list of a disk shows the node's slot.
-        if matches!(through, Some(Through::Board | Through::Disk)) {
-            return Ok(Machine::new(Power::Unreported, "reachable"));
-        }
+
         let agent = quote_value(&self.check.agent);
         Err(Obstacle::not_checked(format!(
             "{agent} can connect, but cannot report the state of a machine"

@@ -69,7 +69,7 @@ pub fn run_as_daemon<A: AsRef<OsStr>>(
     })
 }
 
-/// Like [`run_as_daemon`], with further variables. The program starts only after all of `stdin` is in its pipe, so it
+/// Like [`run`], with only these variables. The program starts only after all of `stdin` is in its pipe, so it
 /// cannot read a part of it, even if this process is killed.
 #[cfg(feature = "cli")]
 pub(crate) fn run_with_complete_input(
@@ -85,14 +85,19 @@ pub(crate) fn run_with_complete_input(
         let message = format!("its input is longer than {MAX_INPUT_BYTES} bytes");
         return Err(io::Error::new(io::ErrorKind::InvalidInput, message));
     }
+
+    // The name would otherwise be searched in the `PATH` of the new environment.
+    let path = std::env::var_os("PATH").unwrap_or_default();
+    let found = std::env::split_paths(&path)
+        .map(|folder| folder.join(program))
+        .find(|file| file.is_file());
+    let program = found.as_deref().and_then(Path::to_str).unwrap_or(program);
+
     run_with(program, args, limit, |mut command| {
         let (reader, mut writer) = io::pipe()?;
         writer.write_all(stdin)?;
         drop(writer);
-        set_daemon_environment(&mut command);
-        // With another `PATH`, the name would mean another program.
-        let variables = environment.iter().filter(|(name, _)| name != "PATH");
-        command.envs(variables.cloned());
+        command.env_clear().envs(environment.iter().cloned());
         spawn(command, reader.into())
     })
 }
@@ -151,15 +156,12 @@ pub(crate) fn kill_all() -> MutexGuard<'static, BTreeSet<u32>> {
 const INTERACTIVE_VARIABLES: [&str; 4] =
     ["SSH_AUTH_SOCK", "SSH_ASKPASS", "DISPLAY", "WAYLAND_DISPLAY"];
 
-fn set_daemon_environment(command: &mut Command) {
+fn spawn_as_daemon(mut command: Command, stdin: &[u8]) -> io::Result<Box<dyn ChildWrapper>> {
     for name in INTERACTIVE_VARIABLES {
         command.env_remove(name);
     }
     command.env("LC_ALL", "C");
-}
 
-fn spawn_as_daemon(mut command: Command, stdin: &[u8]) -> io::Result<Box<dyn ChildWrapper>> {
-    set_daemon_environment(&mut command);
     if stdin.is_empty() {
         return spawn(command, Stdio::null());
     }

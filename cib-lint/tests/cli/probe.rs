@@ -6,6 +6,7 @@ mod inputs;
 mod libvirt;
 mod node;
 mod remedies;
+mod service;
 
 use node::{Node, device, levels};
 use serde_json::Value;

@@ -52,6 +52,14 @@ pub enum StartDelay {
     Fixed(Duration),
 }
 
+/// Returns the variables that systemd reads from a file in the format of SBD's, such as `/etc/sysconfig/pacemaker`.
+pub fn environment_file(source: &SourceFile) -> Vec<(String, String)> {
+    let settings = SbdConfig::parse(source).settings.into_iter();
+    settings
+        .map(|Assignment { key, value }| (key.text.to_owned(), value.text.to_owned()))
+        .collect()
+}
+
 impl<'c> SbdConfig<'c> {
     /// Parses the file. Lines that are not assignments are skipped, as systemd does.
     pub fn parse(source: &'c SourceFile) -> Self {

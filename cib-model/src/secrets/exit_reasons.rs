@@ -83,6 +83,12 @@ pub fn mask_log_message(message: &str, secrets: &BTreeSet<String>) -> String {
         .filter(|it| !it.trim_matches(['*', ' ']).is_empty())
     {
         ranges.extend(occurrences(message, written));
+        // An agent may print its command line, in which each apostrophe is quoted for the shell.
+        if written.contains('\'') {
+            for quoted in [r#"'"'"'"#, r"'\''", r"\'"] {
+                ranges.extend(occurrences(message, &written.replace('\'', quoted)));
+            }
+        }
         ranges.extend(
             super::tag::decode_entities(written)
                 .iter()

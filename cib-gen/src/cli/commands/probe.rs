@@ -18,7 +18,7 @@ use crate::cli::message::{Failure, Messages, input_secrets};
 use crate::cli::{input, table};
 use crate::diagnostic::text::abbreviated_list;
 use crate::generate::plan;
-use crate::probe::installed::Installed;
+use crate::probe::installed::{DIFFERS, Installed};
 use crate::probe::verdict::{Examined, NOT_CHECKED, PlannedChecks};
 use crate::probe::{self, Obstacle, Verdict};
 use crate::spec::Spec;
@@ -123,7 +123,11 @@ const HEAD: [&str; 4] = ["NODE", "DOMAIN", "DEVICE", "FROM THIS NODE"];
 
 fn verdict_row(verdict: &Verdict) -> [String; 4] {
     let said = match (&verdict.problem, &verdict.state) {
-        (Some(problem), _) if problem.says.starts_with(NOT_CHECKED) => problem.says.clone(),
+        (Some(problem), _)
+            if problem.says.starts_with(NOT_CHECKED) || problem.says.starts_with(DIFFERS) =>
+        {
+            problem.says.clone()
+        }
         (Some(problem), _) => format!("CANNOT be fenced: {}", problem.says),
         (None, Some(state)) => format!("can be fenced ({state})"),
         (None, None) => "can be fenced".to_owned(),

@@ -145,7 +145,9 @@ fn assert_only_asks(call: &Call) {
             args[..],
             ["-q", "-c", _, "list" | "dominfo", ..] | ["-q", "list" | "dominfo", ..]
         ),
-        "stonith" => matches!(args[..], ["-t", _, "-E", "-S" | "-l"]),
+        "fence_legacy" if call.stdin.lines().any(|line| line.starts_with("stonith=")) => false,
+        // Its status can change the CIB.
+        "fence_legacy" if call.stdin.contains("plugin=external/sbd\n") => actions(call) == ["list"],
         _ => {
             let mut plugs = call
                 .stdin
@@ -183,9 +185,10 @@ fn asks_every_agent_that_has_a_status() {
     let calls = calls_with(Vec::new);
     calls.iter().for_each(assert_only_asks);
     let is_asked = |agent: &str| {
-        calls
-            .iter()
-            .any(|call| call.program == agent || call.args.starts_with(&format!("-t {agent} ")))
+        calls.iter().any(|call| match &*call.program {
+            "fence_legacy" => call.stdin.contains(&format!("plugin={agent}\n")),
+            program => program == agent,
+        })
     };
     let unasked: BTreeSet<_> = known_agents().filter(|agent| !is_asked(agent)).collect();
     let expected = [

@@ -128,7 +128,10 @@ fn no_output_or_command_line_has_a_secret() {
     ];
     let node = Node::new(&devices.concat())
         .answers("fence_apc", "echo refused $input >&2; exit 1")
-        .answers("stonith", "echo refused $passwd >&2; exit 1")
+        .answers(
+            "fence_legacy",
+            r#"echo refused $(echo "$input" | sed -n s/^passwd=//p) >&2; exit 1"#,
+        )
         .answers("virsh", "echo refused $LIBVIRT_DEFAULT_URI >&2; exit 1");
     let mut printed = String::new();
     for (command, formats) in [

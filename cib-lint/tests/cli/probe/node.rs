@@ -6,6 +6,7 @@ use std::os::unix::fs::{PermissionsExt as _, symlink};
 use std::process::Command;
 
 use cib_model::facts;
+use cib_tests::run::as_root;
 use serde_json::Value;
 
 use crate::sandbox::{RunResult, Sandbox};
@@ -21,6 +22,16 @@ $input" in *"
 $1
 "*) ;; *) return 1 ;; esac; }
 if [ -f "$name.sh" ]; then . "./$name.sh"; fi
+"#;
+
+/// A fencer without a history, which has registered every device but `unregistered`.
+const STONITH_ADMIN: &str = r#"#!/bin/sh
+if [ "$1" = --list-registered ]; then
+    grep -o '<primitive id="[^"]*' cib.xml | cut -d '"' -f 2 | grep -vx unregistered
+    echo '2 fence devices found'
+else
+    echo '<pacemaker-result><fence_history/><status code="0"/></pacemaker-result>'
+fi
 "#;
 
 /// The node `node1` of a cluster with three nodes, of which `node3` is offline.
@@ -113,10 +124,7 @@ impl Node {
             ("recorder", RECORDER),
             ("cibadmin", "#!/bin/sh\ncat cib.xml\n"),
             ("crm_node", "#!/bin/sh\necho node1\n"),
-            (
-                "stonith_admin",
-                "#!/bin/sh\necho '<pacemaker-result><fence_history/><status code=\"0\"/></pacemaker-result>'\n",
-            ),
+            ("stonith_admin", STONITH_ADMIN),
         ] {
             let path = format!("bin/{name}");
             node.0.write(&path, script);
@@ -124,7 +132,7 @@ impl Node {
         }
         // Without a stand-in, the installed program would run.
         let agents = known_agents().filter(|name| name.starts_with("fence_"));
-        for name in agents.chain(["virsh", "stonith", "fence_own"]) {
+        for name in agents.chain(["virsh", "fence_own"]) {
             symlink("recorder", node.0.path(&format!("bin/{name}"))).unwrap();
         }
         node
@@ -141,7 +149,17 @@ impl Node {
     }
 
     pub(super) fn command(&self, args: &[&str]) -> Command {
-        let mut command = self.0.command(args);
+        self.command_through(as_root(), args)
+    }
+
+    /// Prepares to run cib-lint through another command, such as `unshare`.
+    pub(super) fn command_through(&self, wrapper: &[&str], args: &[&str]) -> Command {
+        let mut command = Command::new("env");
+        command
+            .args(wrapper)
+            .arg(env!("CARGO_BIN_EXE_cib-lint"))
+            .args(args);
+        command.env_clear().current_dir(self.0.path(""));
         command.env("PATH", self.path_variable());
         command
     }
