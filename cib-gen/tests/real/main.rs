@@ -4,6 +4,7 @@ mod agents;
 #[path = "../common/mod.rs"]
 mod common;
 mod containers;
+mod fencings;
 mod live;
 mod status;
 mod thousand;

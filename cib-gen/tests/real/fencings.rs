@@ -1,0 +1,16 @@
+//! Lets the real fencer and the real agents judge the verdicts of cib-lint, and the devices of cib-gen.
+
+#![expect(
+    clippy::print_stdout,
+    clippy::unwrap_used,
+    reason = "this module has only tests and their helpers, and prints its figures"
+)]
+
+mod cases;
+mod known;
+mod lab;
+#[path = "../../../tests/tests/pacemaker/random.rs"]
+#[expect(dead_code, reason = "other test programs use the rest")]
+mod random;
+mod verdicts;
+mod written;
