@@ -36,7 +36,9 @@ pub use crate::cluster::node_files::{with_files_of, with_votes};
 pub use crate::cluster::platform::set_corosync_release;
 #[cfg(feature = "readers")]
 pub use crate::cluster::platform::tool_releases;
-pub use crate::cluster::plug_conflict::{PlugConflict, PlugReading, plug_conflict};
+pub use crate::cluster::plug_conflict::{
+    CONFLICTING_NAMES, PlugConflict, PlugReading, plug_conflict,
+};
 pub use crate::cluster::plug_defect::{PlugDefect, plug_defect};
 pub use crate::cluster::recorded_failures::ignored_failures;
 pub use crate::cluster::replication::{broken_replication, doubtful_drbd_score};

@@ -56,11 +56,9 @@ fn refusal<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>, node: &str) -> O
     if let Some(conflict) =
         plug_conflict(cluster, device, node).filter(|conflict| conflict.is_fatal)
     {
-        let (name, other) = (conflict.setting.name, conflict.other);
-        return Obstacle::failure(
-            format!("the agent does not use `{name}`, because it also gets `{other}`"),
-            USE_HOST_MAP,
-        );
+        let name = conflict.setting.name;
+        let message = format!("`{name}` conflicts with the target that the fencer passes");
+        return Obstacle::failure(message, USE_HOST_MAP);
     }
     let defects = cluster.connection_defects(device);
     let message = match (

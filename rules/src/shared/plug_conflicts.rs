@@ -4,20 +4,43 @@ use cib_model::Cluster;
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cluster::{Connection, FenceDevice};
 use cib_model::internal::{
-    PREFERS_PLUG_SINCE, PlugConflict, PlugReading, fencing_members, plug_conflict, plug_names,
-    switched_machines,
+    CONFLICTING_NAMES, PREFERS_PLUG_SINCE, PlugConflict, PlugReading, fencing_members,
+    plug_conflict, plug_names, switched_machines,
 };
 
 use crate::prelude::*;
 
-/// Returns the finding for the first target of a device for which its plugs conflict.
-pub(crate) fn conflict_finding<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Option<Finding> {
+/// Returns the finding for a device whose plugs conflict now, or will in the `upgraded` cluster.
+pub(crate) fn conflict_finding<'c>(
+    cx: &Context<'c>,
+    device: &FenceDevice<'c>,
+    upgraded: Option<&Cluster<'c>>,
+) -> Option<Finding> {
     let cluster = cx.cluster;
-    cluster.first_parameter(device, plug_names(device.agent()))?;
+    cluster.first_parameter(device, &CONFLICTING_NAMES)?;
     if cx.has_broken_list(device) {
         return None;
     }
 
+    let current = first_conflict(cluster, device);
+    if current.is_none_or(|conflict| conflict.only_in == Some(PREFERS_PLUG_SINCE))
+        && let Some(upgraded) = upgraded
+        && let Some(conflict) = first_conflict(upgraded, upgraded.fence_device(device.id())?)
+    {
+        let when = format!(" after the upgrade to Pacemaker {}", upgraded.version);
+        return Some(finding(cluster, device, &conflict, &when).not_core());
+    }
+
+    let conflict = current?;
+    let when = match conflict.only_in {
+        Some(PREFERS_PLUG_SINCE) => format!(" on Pacemaker {PREFERS_PLUG_SINCE} and later"),
+        Some(release) => format!(" on Pacemaker {release} and earlier"),
+        None => String::new(),
+    };
+    Some(finding(cluster, device, &conflict, &when))
+}
+
+fn first_conflict<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<PlugConflict<'c>> {
     let machines = switched_machines(cluster, device);
     let mut nodes: Vec<_> = machines.iter().map(|machine| machine.node).collect();
     if nodes.is_empty() {
@@ -29,43 +52,62 @@ pub(crate) fn conflict_finding<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -
                 .map(|node| &*node.name),
         );
     }
-    let conflict = nodes
+    nodes
         .iter()
-        .find_map(|node| plug_conflict(cluster, device, node))?;
+        .find_map(|node| plug_conflict(cluster, device, node))
+}
 
+fn finding<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+    conflict: &PlugConflict<'c>,
+    when: &str,
+) -> Finding {
     let effect = match conflict.result(cluster, device) {
         Connection::Pretended => FencingEffect::FalseSuccess,
         _ => FencingEffect::DeviceFails,
     };
-    let name = conflict.setting.name;
-    let finding = Finding::for_device(device, conflict.setting.value.span(), message(cluster, device, &conflict))
+    let help = match conflict.setting.name {
+        "nodename" => "remove `nodename`, so that the agent gets the name of its target".to_owned(),
+        name => format!(
+            "remove `{name}`, and map each node to its plug in `pcmk_host_map`, which works in every release"
+        ),
+    };
+    let message = message(cluster, device, conflict, when);
+    let finding = Finding::for_device(device, conflict.setting.value.span(), message)
         .means(CoreCheck::Fencing, effect)
-        .help(format!("remove `{name}`, and map each node to its plug in `pcmk_host_map`, which works in every release"))
-        .fix_by_all(move_into_map(cluster, device, &conflict).unwrap_or_default());
+        .help(help)
+        .fix_by_all(move_into_map(cluster, device, conflict).unwrap_or_default());
 
-    Some(if conflict.is_fatal {
+    if conflict.is_fatal {
         finding
     } else {
         finding.severity(Severity::Warning)
-    })
+    }
 }
 
 fn message<'c>(
     cluster: &Cluster<'c>,
     device: &FenceDevice<'c>,
     conflict: &PlugConflict<'c>,
+    when: &str,
 ) -> String {
     let (id, name, other) = (
         quote_value(device.id()),
         conflict.setting.name,
         conflict.other,
     );
-    let result = match conflict.only_in {
-        Some(PREFERS_PLUG_SINCE) => format!("may fail on Pacemaker {PREFERS_PLUG_SINCE} and later"),
-        Some(release) => format!("may fail on Pacemaker {release} and earlier"),
-        None if conflict.is_fatal => "cannot fence".to_owned(),
-        None => "may fail".to_owned(),
+    let result = if conflict.is_fatal {
+        "cannot fence"
+    } else {
+        "may fail"
     };
+    if conflict.reading == PlugReading::UsesConfigured {
+        return format!(
+            "the fence device {id} {result}{when}: its agent gets the value of `{name}` instead of the target"
+        );
+    }
+
     let cause = match cluster.device_parameter(device, other) {
         Some(_) => format!("it also sets `{other}`"),
         None => format!("the fencer passes the target as `{other}`"),
@@ -75,7 +117,7 @@ fn message<'c>(
         PlugReading::UsesOther => format!("which overrides `{name}`"),
         _ => format!("which can override `{name}`"),
     };
-    format!("the fence device {id} {result}: {cause}, {reading}")
+    format!("the fence device {id} {result}{when}: {cause}, {reading}")
 }
 
 /// Returns the changes that map the only target to the fixed plug, unless the device also has another plug for it.
@@ -91,6 +133,7 @@ fn move_into_map<'c>(
     // Not every release reads escapes in a host map.
     let is_plain = |c: char| c.is_ascii_alphanumeric() || "._-".contains(c);
     if matches!(plug, "" | "dynamic")
+        || device.resource.is_of_cluster_glue()
         || !plug.chars().all(is_plain)
         || device.resource.primitive.template.is_some()
     {
@@ -111,7 +154,7 @@ fn move_into_map<'c>(
 
     for setting in cluster.parameters_of(device) {
         let value = setting.value.as_str();
-        let is_plug = names.contains(&setting.name);
+        let is_plug = names.contains(&setting.name) || setting.name == conflict.setting.name;
         if is_plug && value != plug {
             return None;
         }

@@ -15,7 +15,7 @@ const CASES: [&[(&str, &str)]; 9] = [
     &[],
     &[("plug", "own")],
     &[("port", "own")],
-    &[("port", "dynamic")],
+    &[("port", "own"), ("pcmk_host_argument", "port")],
     &[("pcmk_host_argument", "plug")],
     &[("pcmk_host_argument", "none"), ("plug", "own")],
     &[

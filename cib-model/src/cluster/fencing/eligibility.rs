@@ -39,6 +39,29 @@ impl<'c> Cluster<'c> {
         })
     }
 
+    /// Returns whether the fencer asks the agent about the node's plug in `pcmk_host_map`. Fencing needs that plug to
+    /// exist with a static list too.
+    fn asks_for_mapped_plug(&self, device: &FenceDevice<'c>, node: &str) -> bool {
+        let check = self
+            .device_parameter(device, "pcmk_host_check")
+            .filter(|check| !check.conditional);
+        let action = match check.map(|check| check.value.as_str()) {
+            Some("status") => "status",
+            Some("dynamic-list") => "list",
+            _ => return false,
+        };
+
+        device
+            .resource
+            .known_agent()
+            .is_some_and(|agent| agent.can(action))
+            && device
+                .known
+                .is_some_and(|agent| agent.libvirt && agent.targets.is_none())
+            && self.fixed_plug(device).is_none()
+            && self.plug(device, node).is_some()
+    }
+
     /// Like [`Cluster::connection`], and also checks the plug that the agent receives for `node`.
     fn connection_for(&self, device: &FenceDevice<'c>, node: &str) -> Connection {
         let connection = self.connection(device);
@@ -82,7 +105,9 @@ impl<'c> Cluster<'c> {
             Connection::OfOneUser => None,
             Connection::Possible | Connection::Pretended => Some(true),
         };
-        let is_presumed = can_fence.is_none() && self.target_condition(device).is_some();
+        let is_presumed = can_fence.is_none()
+            && (self.target_condition(device).is_some()
+                || self.asks_for_mapped_plug(device, &node.name));
         let is_target = can_fence.or(is_presumed.then_some(true));
         let has_open_role = self.parsed().is_script
             && self

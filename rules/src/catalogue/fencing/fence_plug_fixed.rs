@@ -57,8 +57,15 @@ pub(crate) const TRAITS: Traits = Traits {
 };
 
 fn check(cx: &mut Context<'_>) {
+    let upgraded = cx
+        .upgrade
+        .map(|upgrade| Cluster::new(cx.cluster.parsed(), Some(upgrade.target)));
+
     for device in cx.cluster.fence_devices() {
-        cx.report_if(wrong_machine_finding(cx, device).or_else(|| conflict_finding(cx, device)));
+        cx.report_if(
+            wrong_machine_finding(cx, device)
+                .or_else(|| conflict_finding(cx, device, upgraded.as_ref())),
+        );
     }
 }
 

@@ -173,7 +173,7 @@ impl<'c> PlugTable<'c> {
     }
 }
 
-fn is_certain(setting: &Setting<'_>) -> bool {
+pub(super) fn is_certain(setting: &Setting<'_>) -> bool {
     !setting.conditional && !setting.is_hidden()
 }
 

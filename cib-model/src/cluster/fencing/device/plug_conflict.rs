@@ -1,15 +1,20 @@
-//! Finds a configured plug that the agent does not use, because it receives a second one.
+//! Finds a configured plug that the agent does not use, because it receives a second one, or that replaces the target.
 
 use super::argument_order::plug_comes_last;
-use super::arguments::{Argument, PREFERS_PLUG_SINCE, PREFERS_PORT_UNTIL, device_arguments};
+use super::arguments::{PREFERS_PLUG_SINCE, PREFERS_PORT_UNTIL, device_arguments};
 use super::host_list::mapped_plug;
+use super::machines::is_certain;
 use super::plugs::{received_plugs, uses_plug};
 use crate::cib::Setting;
 use crate::cluster::Cluster;
 use crate::cluster::fencing::{Connection, FenceDevice};
+use crate::facts::Through;
 use crate::facts::fence_parameters::exclusive_plug_names;
 use crate::libvirt::is_readable_uuid;
 use crate::value::Version;
+
+/// The parameters that can be in a [`PlugConflict`].
+pub const CONFLICTING_NAMES: [&str; 4] = ["plug", "port", "domain", "nodename"];
 
 /// A configured plug, and a second one that the agent receives.
 #[derive(Debug, Clone, Copy)]
@@ -38,6 +43,8 @@ pub enum PlugReading {
     UsesOther,
     /// It uses the last that it reads, which may be either.
     UsesEither,
+    /// It uses the configured value, which has replaced the target: `dynamic`, or the `nodename` of another node.
+    UsesConfigured,
 }
 
 /// Returns the conflict between the plugs that the agent of a device receives for `node`.
@@ -46,7 +53,10 @@ pub fn plug_conflict<'c>(
     device: &FenceDevice<'c>,
     node: &str,
 ) -> Option<PlugConflict<'c>> {
-    cluster.first_parameter(device, &["plug", "port", "domain"])?;
+    cluster.first_parameter(device, &CONFLICTING_NAMES)?;
+    if device.resource.is_of_cluster_glue() {
+        return replaced_node_name(cluster, device, node);
+    }
     if !uses_plug(cluster, device) {
         return None;
     }
@@ -71,6 +81,26 @@ pub fn plug_conflict<'c>(
     })
 }
 
+/// Returns the conflict of a cluster-glue agent, which takes a configured `nodename` for its target.
+fn replaced_node_name<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+    node: &str,
+) -> Option<PlugConflict<'c>> {
+    let setting = cluster
+        .device_parameter(device, "nodename")
+        .filter(is_certain)?;
+    if device.known?.through? == Through::Board || setting.value.as_str().eq_ignore_ascii_case(node)
+    {
+        return None;
+    }
+    Some(PlugConflict::new(
+        setting,
+        setting.name,
+        PlugReading::UsesConfigured,
+    ))
+}
+
 fn conflict_in<'c>(
     cluster: &Cluster<'c>,
     device: &FenceDevice<'c>,
@@ -79,66 +109,95 @@ fn conflict_in<'c>(
 ) -> Option<PlugConflict<'c>> {
     let arguments = device_arguments(cluster, device, release)?;
     let plugs = received_plugs(device, &arguments);
-    let (name, _) = plugs
+    let configured: Vec<_> = plugs
         .iter()
-        .find(|(_, value)| *value == Argument::Configured)?;
-    let &(other, other_value) = plugs.iter().find(|(other, _)| other != name)?;
-
-    let setting = cluster.device_parameter(device, name)?;
-    let second = match other_value {
-        Argument::Configured => cluster.device_parameter(device, other),
-        _ => cluster.device_parameter(device, "pcmk_host_map"),
-    };
-    if setting.conditional || second.is_some_and(|second| second.conditional) {
+        .filter_map(|(name, _)| cluster.device_parameter(device, name))
+        .collect();
+    if configured.iter().any(|setting| setting.conditional) {
         return None;
     }
 
-    // A set that the text does not show may have a host map, or `pcmk_host_argument`.
-    let is_complete = !cluster.hides_parameters(&device.resource);
-    let conflict = |reading, is_fatal| PlugConflict {
-        setting,
-        other,
-        reading,
-        is_fatal: is_fatal && is_complete,
-        only_in: None,
-    };
-    if exclusive_plug_names(device.agent()).is_some() {
-        return Some(conflict(PlugReading::Rejects, true));
+    // `fence_virsh` ignores `domain`, which is the plug of the other agents for libvirt.
+    let domain = cluster
+        .device_parameter(device, "domain")
+        .filter(|_| device.known.is_some_and(|agent| agent.libvirt));
+    let setting = configured.first().copied().or(domain)?;
+    let other = plugs
+        .iter()
+        .map(|(name, _)| *name)
+        .find(|name| *name != setting.name);
+    let last = cluster.device_parameter(device, plugs.last()?.0);
+
+    if let Some(other) = other
+        && exclusive_plug_names(device.agent()).is_some()
+    {
+        return Some(
+            PlugConflict::new(setting, other, PlugReading::Rejects).fatal(cluster, device),
+        );
     }
-    if setting.is_hidden() || second.is_some_and(|second| second.is_hidden()) {
+    if let Some(last) = last.filter(|last| last.value.as_str() == "dynamic") {
+        return Some(
+            PlugConflict::new(last, last.name, PlugReading::UsesConfigured).fatal(cluster, device),
+        );
+    }
+
+    let other = other?;
+    let second = cluster.first_parameter(device, &[other, "pcmk_host_map"]);
+    if !is_certain(&setting) || !second.iter().all(is_certain) {
         return None;
     }
+    let second_plug = second.and_then(|second| match second.name {
+        "pcmk_host_map" => mapped_plug(second.value.as_str(), node, release),
+        _ => Some(second.value.as_str()),
+    });
 
     let plug = setting.value.as_str();
-    let second_plug = match other_value {
-        Argument::Configured => second.map(|second| second.value.as_str()),
-        _ => second.and_then(|map| mapped_plug(map.value.as_str(), node, release)),
-    };
     let node = cluster.node(node).map_or(node, |node| &node.name);
     if second_plug.unwrap_or(node).replace('\\', "") == plug {
         return None;
     }
-    if !plug_comes_last(&arguments) {
-        return Some(conflict(PlugReading::UsesEither, false));
+    if plugs.len() > 1 && !plug_comes_last(&arguments) {
+        return Some(PlugConflict::new(setting, other, PlugReading::UsesEither));
     }
-    if setting.name == "plug" || other_value == Argument::Configured {
+    // The agent uses a configured plug, or the map of a device for several nodes.
+    if last.is_some() || (second_plug.is_some() && device.fences_several()) {
         return None;
     }
 
     // With `port=vm1 pcmk_host_list=node1`, the machine is not called `node1`. With a UUID as the port, it may be.
+    let conflict = PlugConflict::new(setting, other, PlugReading::UsesOther);
     let has_other_name =
         device.only_target().is_some() && !is_readable_uuid(plug) && plug != "dynamic";
-    Some(conflict(
-        PlugReading::UsesOther,
-        second_plug.is_none() && has_other_name,
-    ))
+    Some(if second_plug.is_none() && has_other_name {
+        conflict.fatal(cluster, device)
+    } else {
+        conflict
+    })
 }
 
 impl<'c> PlugConflict<'c> {
+    fn new(setting: Setting<'c>, other: &'c str, reading: PlugReading) -> Self {
+        Self {
+            setting,
+            other,
+            reading,
+            is_fatal: false,
+            only_in: None,
+        }
+    }
+
+    /// Makes the conflict fatal, unless a set that the text does not show may have a host map or `pcmk_host_argument`.
+    fn fatal(mut self, cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Self {
+        self.is_fatal = !cluster.hides_parameters(&device.resource);
+        self
+    }
+
     /// Returns the result of a request that misses the machine.
     pub fn result(&self, cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Connection {
         let ignores_missing = cluster.agent_flag(device, &["missing_as_off", "missing-as-off"]);
-        if ignores_missing.is_some() && self.reading != PlugReading::Rejects {
+        if self.setting.name == "nodename"
+            || (ignores_missing.is_some() && self.reading != PlugReading::Rejects)
+        {
             Connection::Pretended
         } else {
             Connection::Refused
