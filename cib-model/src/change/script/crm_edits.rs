@@ -51,7 +51,17 @@ pub(crate) fn commands(edit: &Edit<'_>, difference: &Difference<'_>) -> Result<V
         Edit::Update(pair) => return update(pair, difference),
     };
     let words: Vec<_> = words.into_iter().map(shell_word).collect();
-    Ok(vec![format!("crm $force configure {}", words.join(" "))])
+    let words = words.join(" ");
+    let mut commands = vec![format!("crm $force configure {words}")];
+
+    // crmsh 4.4.2 and later add `interleave` and `promotable` to a new clone. One with settings is loaded later anyway.
+    if let Edit::Create(new) = *edit
+        && new.tag() == "clone"
+        && new.children().count() == members(new).count()
+    {
+        commands.push(load(&format!("{words}\n")));
+    }
+    Ok(commands)
 }
 
 fn load(definition: &str) -> String {

@@ -220,6 +220,29 @@ fn crm_accepts_tickets_alerts_sets_and_rules() {
 }
 
 #[test]
+#[ignore = "crm-pcs: needs crm and pcs"]
+fn new_clone_gets_only_its_own_settings() {
+    if !skip::require(
+        "plans for a new clone",
+        &[Tool::Crm, Tool::Pcs, Tool::FenceVirsh],
+    ) {
+        return;
+    }
+    let member = r#"<primitive id="cache" class="ocf" provider="pacemaker" type="Dummy"><operations><op id="c-m" name="monitor" interval="10s"/></operations></primitive>"#;
+    let limit = r#"<meta_attributes id="c-s"><nvpair id="c-max" name="clone-max" value="1"/></meta_attributes>"#;
+
+    for (settings, format) in [
+        ("", PlanFormat::Crm),
+        (limit, PlanFormat::Crm),
+        ("", PlanFormat::Pcs),
+    ] {
+        let clone = format!(r#"<clone id="cache-clone">{settings}{member}</clone></resources>"#);
+        let new = OLD.replace("</resources>", &clone);
+        assert_applies(&plan(&new, format), &new);
+    }
+}
+
+#[test]
 #[ignore = "offline: needs shellcheck"]
 fn plans_pass_shellcheck() {
     if !skip::require("the shell code of plans", &[Tool::Shellcheck]) {
