@@ -21,7 +21,7 @@ mod drbd;
 pub(crate) mod fence_parameters;
 pub(crate) mod fence_values;
 mod libvirt;
-mod pacemaker;
+pub(crate) mod pacemaker;
 mod platforms;
 mod profiles;
 pub(crate) mod replication;

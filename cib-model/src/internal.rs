@@ -68,6 +68,7 @@ pub use crate::facts::fence_parameters::{
     later_release_of_fence_parameter, node_parameter, plug_names,
 };
 pub use crate::facts::fence_values::{ValueCheck, has_machine_list};
+pub use crate::facts::pacemaker::NEWEST_TESTED_RELEASE;
 pub use crate::facts::replication::is_drbd_constraint;
 pub use crate::facts::synonyms::parameter_synonyms;
 pub use crate::host::disk_name::DiskName;

@@ -148,7 +148,7 @@ pub(super) struct LintArgs {
     /// Exit with 2 if a core check or a custom check could not be decided
     ///
     /// The core checks are: fencing of every node, self-fencing, connections and URIs, votes and quorum. The last one needs
-    /// corosync.conf.
+    /// corosync.conf. A Pacemaker release that is newer than cib-lint fails too.
     #[arg(long, help_heading = REPORT)]
     pub(super) strict: bool,
     /// Report only findings that are not in this earlier JSON report or configuration

@@ -16,7 +16,7 @@ use super::suppress::review::Review;
 use super::{Config, Linter};
 use crate::report::core_checks::Outcomes;
 use crate::report::identity::Identity;
-use crate::report::not_checked::{Cause, NotChecked, syntax, unjudged};
+use crate::report::not_checked::{Cause, NotChecked, Topic, syntax, unjudged};
 use crate::report::profile_hint::profile_hint;
 use crate::report::suggestion::Document;
 
@@ -198,9 +198,17 @@ impl CibInfo {
                 .insert(rule.id);
         }
         for ((reason, help), rules) in by_reason {
-            let rules = prose_list(rules.into_iter().map(quote_value), "and");
-            let mut entry =
-                NotChecked::new(Cause::Rule, file, format!("{rules}, because {reason}"));
+            let mut entry = if rules.contains(ids::SCHEMA_UNKNOWN) {
+                NotChecked::new(
+                    Cause::Rule,
+                    file,
+                    format!("recent changes, because {reason}"),
+                )
+                .about(Topic::NewerRelease)
+            } else {
+                let rules = prose_list(rules.into_iter().map(quote_value), "and");
+                NotChecked::new(Cause::Rule, file, format!("{rules}, because {reason}"))
+            };
             entry.help = Some(help.to_owned());
             self.unjudged.push(entry);
         }

@@ -76,6 +76,8 @@ pub(crate) enum Topic {
     IdleTasks,
     Variables,
     Upgrade,
+    /// A release or schema that is newer than this program.
+    NewerRelease,
     Template,
     QuotedFile,
     ShippedAgent,

@@ -230,3 +230,25 @@ proptest! {
         prop_assert!(result.stdout.contains("[fencing-disabled]") || is_named, "{}", result.stderr);
     }
 }
+
+#[test]
+fn newer_release_or_schema_fails_only_strict() {
+    for schema in ["pacemaker-4.0", "pacemaker-4.9"] {
+        let cib = format!(
+            r#"<cib validate-with="{schema}" admin_epoch="0" epoch="1" num_updates="0"><configuration><crm_config>
+<cluster_property_set id="o"><nvpair id="v" name="dc-version" value="3.9.0-1a2b3c"/></cluster_property_set>
+</crm_config><nodes/><resources/><constraints/></configuration><status/></cib>"#
+        );
+        let sandbox = Sandbox::new(&[("cib.xml", cib.as_bytes())]);
+        let run = |more: &[&str]| {
+            sandbox.run(&[&["--select", "schema-unknown", "cib.xml"], more].concat())
+        };
+
+        let ran = run(&[]);
+        assert!(
+            ran.code == 0 && format!("{ran:?}").contains("newer"),
+            "{ran:?}"
+        );
+        assert_ne!(run(&["--strict"]).code, 0);
+    }
+}

@@ -16,4 +16,5 @@ pub const QUORUM_DEPENDS_ON_ONE_HYPERVISOR: &str =
     quorum::quorum_depends_on_one_hypervisor::RULE.id;
 pub const RESOURCE_FAILED: &str = status::resource_failed::RULE.id;
 pub const SCHEMA_MISSING: &str = schema::schema_missing::RULE.id;
+pub const SCHEMA_UNKNOWN: &str = schema::schema_unknown::RULE.id;
 pub const SERVICE_WITHOUT_FAILOVER: &str = location::service_without_failover::RULE.id;

@@ -1,7 +1,8 @@
 //! `schema-unknown`: a schema that Pacemaker does not know
 
-use cib_model::facts;
+use cib_model::internal::NEWEST_TESTED_RELEASE;
 use cib_model::text::{quote_value, suggest};
+use cib_model::{Version, facts};
 
 use crate::prelude::*;
 use crate::shared::schema;
@@ -64,25 +65,31 @@ pub(crate) const TRAITS: Traits = Traits {
     ..Traits::NOT_CORE
 };
 
+const UPDATE: &str = "update cib-lint, or also run `crm_verify`";
+
 fn check(cx: &mut Context<'_>) {
+    let release = stated_release(cx);
+    let schema = cx.cluster.cib.validate_with.as_ref();
+    if let Some(schema) = schema.filter(|schema| is_from_newer_release(cx, schema.as_str())) {
+        let reason = format!(
+            "Pacemaker {release} and the schema {} are newer than cib-lint",
+            quote_value(schema.as_str())
+        );
+        return cx.skip(reason, UPDATE);
+    }
+    if release > NEWEST_TESTED_RELEASE {
+        cx.skip(
+            format!("Pacemaker {release} is newer than cib-lint"),
+            UPDATE,
+        );
+    }
+
     let Some(named) = &cx.cluster.cib.validate_with else {
         return;
     };
     let (version, value) = (cx.cluster.version, named.as_str());
     if !cx.judgement.is_open() || schema::disables_validation(value) {
         return;
-    }
-    if is_from_newer_release(cx, value) {
-        let message = format!(
-            "cib-lint is too old for the schema {}: the structure of the configuration is not checked",
-            quote_value(value)
-        );
-        let finding = Finding::new(Subject::new("document", ""), named.span(), message);
-        return cx.report(
-            finding
-                .severity(Severity::Warning)
-                .help("update cib-lint, or also run `crm_verify`"),
-        );
     }
     let mut former = facts::former_schemas().iter();
     let former = former.find(|former| former.validate_with == value);
@@ -127,19 +134,20 @@ fn check(cx: &mut Context<'_>) {
 
 /// Returns whether a schema is newer than all known ones, and so is the Pacemaker that wrote the CIB.
 fn is_from_newer_release(cx: &Context<'_>, schema: &str) -> bool {
-    let read = |text: &str| {
-        text.split(['-', '+'])
-            .next()?
-            .parse::<cib_model::Version>()
-            .ok()
-    };
-    let number = schema.strip_prefix("pacemaker-").and_then(read);
-    let release = cx
-        .cluster
-        .option("dc-version")
-        .and_then(|build| read(build.value.as_str()));
+    let number = schema.strip_prefix("pacemaker-").and_then(read_version);
     facts::schemas()
         .iter()
         .all(|known| Some(known.version) < number)
-        && release.max(Some(cx.cluster.version)) > Some(facts::newest_release())
+        && stated_release(cx) > facts::newest_release()
+}
+
+/// Returns the release of the check, or that in `dc-version` if it is newer.
+fn stated_release(cx: &Context<'_>) -> Version {
+    let build = cx.cluster.option("dc-version");
+    let writer = build.and_then(|build| read_version(build.value.as_str()));
+    writer.map_or(cx.cluster.version, |writer| writer.max(cx.cluster.version))
+}
+
+fn read_version(text: &str) -> Option<Version> {
+    text.split(['-', '+']).next()?.parse().ok()
 }

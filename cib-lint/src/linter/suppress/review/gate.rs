@@ -4,7 +4,7 @@ use cib_rules::Severity;
 
 use super::Review;
 use crate::report::core_checks::{Status, Words};
-use crate::report::not_checked::Cause;
+use crate::report::not_checked::{Cause, Topic};
 use crate::report::outcome::Outcome;
 
 /// The conditions under which a lint fails. The default has those of the command.
@@ -72,7 +72,9 @@ impl Review {
         }
 
         for entry in &self.not_checked {
-            if let (Cause::Check, Some(file)) = (entry.cause, entry.main_file) {
+            if let Some(file) = entry.main_file
+                && (entry.cause == Cause::Check || entry.topic == Topic::NewerRelease)
+            {
                 undecided.push((file, entry.to_string()));
             }
         }
