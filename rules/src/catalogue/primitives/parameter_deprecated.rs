@@ -92,7 +92,9 @@ fn deprecated_settings<'v, 'c>(
         .filter(|(setting, written)| {
             let is_ignored = primitive.class() == "stonith"
                 && facts::ignored_fence_parameter(setting.name, agent).is_some();
-            written.deprecated && !is_ignored
+            // Renaming `port` can break a device, because the fencer then adds its own: see `fence-plug-fixed`.
+            let is_plug = primitive.class() == "stonith" && setting.name == "port";
+            written.deprecated && !is_ignored && !is_plug
         });
     let mut old: Vec<_> = old.collect();
     old.sort_by_key(|(setting, _)| name_span(setting).start());
