@@ -111,6 +111,8 @@ pub struct Traits {
     pub warns_on_suspicion: bool,
     /// Whether a finding points to the first wrong entry of a host list, but concerns all.
     pub concerns_whole_list: bool,
+    /// Whether a finding about a fixed plug for several targets spares the target that the plug belongs to.
+    pub spares_owner_of_plug: bool,
     /// Whether the rule sees its problem only while the fence devices work. The linter repairs them in a copy.
     pub needs_working_devices: bool,
     /// Whether an option or device with this problem defeats other devices, such as those that cib-gen adds.
@@ -135,6 +137,7 @@ impl Traits {
         checks_any_resource: false,
         warns_on_suspicion: false,
         concerns_whole_list: false,
+        spares_owner_of_plug: false,
         needs_working_devices: false,
         defeats_other_devices: false,
         uses_agent_metadata: false,

@@ -26,6 +26,7 @@ const DIFFERENT: &[Known] = &[
         cases: &[
             "fence-domain-of-another-node: The domain has the name of the other node",
             "fence-domain-of-another-node: `node2` is mapped to the domain of `node1`",
+            "fence-plug-fixed: The old name of the parameter",
             "fence-target-unknown: A name in a map",
             "fence-target-unknown: The full name of a node",
             "fence-target-unknown: `node2.example.com` instead of `node2`",

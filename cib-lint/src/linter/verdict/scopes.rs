@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use cib_model::cluster::{FenceDevice, FencingStep};
+use cib_model::cluster::{FenceDevice, FencingStep, Target, host_name};
 use cib_model::input::FileId;
-use cib_model::internal::{fencing_nodes, switched_machines};
+use cib_model::internal::{fencing_nodes, plug_conflict, switched_machines};
 use cib_model::{Cluster, Span};
 use cib_rules::Rule;
 use cib_rules::finding::{Finding, Label};
@@ -82,7 +82,9 @@ impl ScopeIndex {
             // A finding about `vm1:node1` stands for all reversed pairs, whose plugs the fencer accepts as targets.
             let is_reversed = cluster.node(machine.node).is_none()
                 && machine.plug().is_some_and(|plug| {
-                    cluster.node(plug.name).is_some() && device.target(plug.name).is_none()
+                    cluster.node(plug.name).is_some()
+                        && device.target(plug.name).is_none()
+                        && host_name(machine.node) != host_name(plug.name)
                 });
             let scope = if is_reversed {
                 Scope::device(id)
@@ -108,7 +110,12 @@ impl ScopeIndex {
                 Vec::new()
             }
             FencingEffect::DeviceFails | FencingEffect::FalseSuccess => {
-                self.devices_of(rule, finding)
+                let device = cluster
+                    .fence_device(&finding.subject.id)
+                    .filter(|_| traits(rule).spares_owner_of_plug);
+                device
+                    .and_then(|device| targets_beside_owner(cluster, device))
+                    .unwrap_or_else(|| self.devices_of(rule, finding))
             }
             FencingEffect::LevelFails => Vec::from_iter(self.level_at(&finding.primary)),
             FencingEffect::HypervisorFails => devices
@@ -181,4 +188,25 @@ impl ScopeIndex {
         let (_, (whole, id)) = self.devices.range(..=label.span.start()).next_back()?;
         (label.span.end() <= whole.end()).then(|| Scope::device(id))
     }
+}
+
+/// Returns the targets that a fixed plug misses, if the host list or map shows that it belongs to exactly one other.
+fn targets_beside_owner<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Vec<Scope>> {
+    let plug = cluster.fixed_plug(device)?.value.as_str();
+    let is_owner = |target: &&Target<'_>| target.plug.unwrap_or(target.name) == plug;
+    let (owners, others): (Vec<&Target<'_>>, Vec<_>) =
+        device.known_targets().iter().partition(is_owner);
+
+    let [owner] = owners[..] else {
+        return None;
+    };
+    if others.is_empty() || plug_conflict(cluster, device, owner.name).is_some() {
+        return None;
+    }
+    Some(
+        others
+            .iter()
+            .map(|target| Scope::target(device.id(), target.name))
+            .collect(),
+    )
 }
