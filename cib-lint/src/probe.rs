@@ -50,3 +50,5 @@ pub use machine::{Machine, Power};
 pub use obstacle::{Obstacle, ObstacleKind};
 #[cfg(feature = "cli")]
 pub use run::run;
+#[cfg(feature = "cli")]
+pub(crate) use run::run_within;

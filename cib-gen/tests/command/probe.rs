@@ -190,7 +190,7 @@ fn probe_checks_time_out_in_parallel() {
     let (ran, at_once) = host.with_peak_process_count("virsh", || probe(&host, &spec));
     assert_eq!(ran.code, 1, "{ran:?}");
     for (node, uri) in guests.iter().zip(uris) {
-        let expected = format!("CANNOT be fenced: `{uri}` does not answer within 20 seconds");
+        let expected = format!("CANNOT be fenced: `{uri}` does not answer within 60 seconds");
         assert_eq!(verdict(&ran, node), expected);
     }
     assert_eq!(at_once, uris.len());

@@ -48,9 +48,9 @@ pub(super) fn with_count<R>(
 }
 
 /// Runs the checks of a probe, and counts those that are done.
-pub(super) fn probe(checks: &[Check]) -> Vec<Result<Machine, Obstacle>> {
+pub(super) fn probe(checks: &[Check], seconds: Option<u64>) -> Vec<Result<Machine, Obstacle>> {
     with_count(checks.len(), "checks done", |advance| {
-        crate::probe::run(checks, advance)
+        crate::probe::run_within(checks, seconds.map(Duration::from_secs), advance)
     })
 }
 

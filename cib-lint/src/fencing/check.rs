@@ -71,7 +71,7 @@ impl FencingCheck {
         Project::load(sources, config, |project| {
             Self::run(
                 project,
-                Some(|checks| crate::probe::run(checks, &|| ())),
+                Some(&|checks| crate::probe::run(checks, &|| ())),
                 ListDetail::Whole,
             )
         })?
@@ -81,7 +81,7 @@ impl FencingCheck {
     #[cfg(feature = "cli")]
     pub(crate) fn run(
         project: &Project<'_>,
-        ask: Option<crate::probe::cluster::RunChecks>,
+        ask: Option<crate::probe::cluster::RunChecks<'_>>,
         lists: ListDetail,
     ) -> Result<Self, FencingError> {
         let mut findings = FencingFindings::of_project(project);

@@ -20,13 +20,13 @@ use crate::system::cibsecret::{self, SecretError};
 use crate::system::{fencer, identity};
 
 /// A function that runs checks, and returns their results in the same order.
-pub(crate) type RunChecks = fn(&[Check]) -> Vec<Result<Machine, Obstacle>>;
+pub(crate) type RunChecks<'r> = &'r dyn Fn(&[Check]) -> Vec<Result<Machine, Obstacle>>;
 
 /// Probes the fencing of each node from this one, and updates their verdicts. `cluster` must be the one that runs here.
 pub(crate) fn probe(
     cluster: &Cluster<'_>,
     verdicts: &mut [NodeVerdict],
-    run: RunChecks,
+    run: RunChecks<'_>,
 ) -> Result<ProbeReport, String> {
     if identity::has_other_cib() {
         return Err("--probe needs the running cluster of this machine; unset CIB_file, CIB_shadow, CIB_server and CIB_port".into());

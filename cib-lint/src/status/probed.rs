@@ -8,7 +8,7 @@ impl super::StatusReport {
     pub(crate) fn with_probe(
         project: &crate::linter::project::Project<'_>,
         options: &super::StatusOptions,
-        run: crate::probe::cluster::RunChecks,
+        run: crate::probe::cluster::RunChecks<'_>,
     ) -> Result<Self, String> {
         let cluster = project.cluster;
         let mut verdicts = crate::linter::verdict::FencingFindings::of_project(project).verdicts;
@@ -28,6 +28,9 @@ impl super::StatusReport {
             let names = super::wording::names(&unchecked);
             let caveat = self.health.caveat.get_or_insert_default();
             *caveat = format!("{caveat}; the probe cannot check the fencing of {names}");
+            if !crate::system::identity::is_root() {
+                caveat.push_str(" without root: run it with sudo");
+            }
             self.health.is_known = false;
         }
         self.probe = Some(probe);

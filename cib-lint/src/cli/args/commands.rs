@@ -231,6 +231,9 @@ pub(in crate::cli) struct FencingArgs {
     /// Ask each fence device for the state of its nodes, from this node. Nothing is switched
     #[arg(long, requires = "live", conflicts_with = "paths")]
     pub(in crate::cli) probe: bool,
+    /// Stop asking devices after this time; the rest is not checked [default: 120]
+    #[arg(long, value_name = "SECONDS", requires = "probe", value_parser = clap::value_parser!(u64).range(1..))]
+    pub(in crate::cli) probe_timeout: Option<u64>,
     /// Output format
     #[arg(long, default_value = "text")]
     pub(in crate::cli) format: FencingFormat,

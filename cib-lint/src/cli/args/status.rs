@@ -22,6 +22,10 @@ pub(in crate::cli) struct StatusArgs {
     #[arg(long, requires = "live", conflicts_with_all = ["paths", "history"])]
     pub(in crate::cli) probe: bool,
 
+    /// Stop asking devices after this time; the rest is not checked [default: 120]
+    #[arg(long, value_name = "SECONDS", requires = "probe", value_parser = clap::value_parser!(u64).range(1..))]
+    pub(in crate::cli) probe_timeout: Option<u64>,
+
     /// First explain past incidents, from the pe-input files and logs of a folder, an archive or this node
     #[arg(long, conflicts_with = "installed_agents")]
     pub(in crate::cli) history: bool,

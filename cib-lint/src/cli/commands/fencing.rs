@@ -20,7 +20,8 @@ pub(in crate::cli) fn run(args: &FencingArgs, color: Color) -> CommandResult {
         } else {
             ListDetail::Short
         };
-        let mut check = FencingCheck::run(project, args.probe.then_some(parallel::probe), lists)?;
+        let probe = |checks: &[_]| parallel::probe(checks, args.probe_timeout);
+        let mut check = FencingCheck::run(project, args.probe.then_some(&probe), lists)?;
 
         // Only the command knows which files it has left out.
         of_input.retain(|entry| !project.unread.contains(entry));

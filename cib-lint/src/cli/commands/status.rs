@@ -122,7 +122,9 @@ fn diagnose(
         report::load(&args.cluster, inputs, |project, not_checked, _| {
             let options = options(project.config);
             let mut report = if args.probe {
-                StatusReport::with_probe(project, &options, parallel::probe)?
+                StatusReport::with_probe(project, &options, &|checks| {
+                    parallel::probe(checks, args.probe_timeout)
+                })?
             } else {
                 parallel::with_progress("simulating", || {
                     StatusReport::of_project(project, &options)

@@ -74,6 +74,12 @@ fn failure_without_root_is_unknown_and_names_sudo() {
         return;
     }
     let node = Node::new(&pdu("f", &[])).answers("fence_apc", "exit 1");
+    let offline = r#"in_ccm="false" crmd="offline" join="down" expected="down""#;
+    let online = r#"in_ccm="true" crmd="online" join="member" expected="member""#;
+    let cib = std::fs::read_to_string(node.0.path("cib.xml")).unwrap();
+    node.0
+        .write("cib.xml", cib.replace(offline, online).as_str());
+
     let run = |args: &[&str]| {
         RunResult::from(
             node.command_through(&["unshare", "--user"], args)
@@ -81,6 +87,9 @@ fn failure_without_root_is_unknown_and_names_sudo() {
                 .unwrap(),
         )
     };
+
+    let ran = run(&["status", "--live", "--probe", "--format", "nagios"]);
+    assert!(ran.code == 3 && ran.stdout.contains("sudo"), "{ran:?}");
 
     let ran = run(&PROBE);
     assert!(
@@ -112,4 +121,14 @@ fn agent_has_the_time_limit_of_fencing() {
     let node =
         Node::new(&pdu("f", &[("pcmk_reboot_timeout", "1")])).answers("fence_apc", "sleep 10000");
     assert_failed(&node.probe().1, "within 1 second", "firewall");
+}
+
+#[test]
+fn overall_limit_leaves_a_slow_device_unchecked() {
+    let node = Node::new(&pdu("f", &[])).answers("fence_apc", "sleep 10000");
+    let ran = node.run(&[&PROBE[..], &["--probe-timeout", "1"]].concat());
+    assert!(
+        ran.code == 0 && ran.stdout.contains("f: not checked"),
+        "{ran:?}"
+    );
 }
