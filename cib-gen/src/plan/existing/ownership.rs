@@ -76,13 +76,16 @@ pub(crate) fn is_named_for_host(device: &FenceDevice<'_>, cluster: &Cluster<'_>)
             .endpoint(device)
             .is_some_and(|endpoint| ids::is_device_id(device.id(), &endpoint.host)),
         // No parameter of these agents names the host. A user's `fence-vm1` with a fixed plug is named for its domain,
-        // even after `--adopt` has given it a ban.
+        // even after `--adopt` has given it a ban, and moved the plug into the map.
         Some(Agent::Xvm | Agent::Virt) => {
-            let mut plugs = ["domain", "plug", "port"].into_iter();
-            let has_fixed_plug = plugs.any(|name| cluster.device_parameter(device, name).is_some());
+            let only_of_users = ["domain", "plug", "port", "pcmk_host_list"];
+            let domain = device.only_target().and_then(|target| target.plug);
+            let is_users = cluster.first_parameter(device, &only_of_users).is_some()
+                || domain.is_some_and(|domain| ids::is_device_id(device.id(), domain));
+
             ids::name_of_device_id(device.id()).is_some()
                 && (has_generated_nvset(device)
-                    || (!has_fixed_plug && has_generated_parts(device, cluster)))
+                    || (!is_users && has_generated_parts(device, cluster)))
         }
     }
 }
