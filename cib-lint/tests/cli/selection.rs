@@ -305,3 +305,16 @@ fn clean_upgrade_check_says_what_it_left_out() {
     assert!(summary(&["--target", "3.0"]).contains("checks only the upgrade"));
     assert!(!summary(&[]).contains("checks only the upgrade"));
 }
+
+#[test]
+fn target_reports_a_port_that_the_upgrade_breaks() {
+    let resources = r#"<resources><primitive id="f" class="stonith" type="fence_xvm"><instance_attributes id="p">
+        <nvpair id="l" name="pcmk_host_list" value="node1"/><nvpair id="v" name="port" value="vm1"/>
+        </instance_attributes></primitive></resources>"#;
+
+    for (target, is_broken) in [("3.0.0", false), ("el-10", true)] {
+        let result = lint(resources, &["--pacemaker", "2.1.10", "--target", target]);
+        let has_error = result.stdout.contains("error[fence-plug-fixed]");
+        assert_eq!(has_error, is_broken, "{result:?}");
+    }
+}

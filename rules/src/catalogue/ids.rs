@@ -9,6 +9,7 @@ pub const FENCE_RACE: &str = fencing::fence_race::RULE.id;
 pub const FENCE_VIRSH_DEFAULT_DRIVER: &str = fencing::fence_virsh_default_driver::RULE.id;
 pub const FENCING_DISABLED: &str = fencing::fencing_disabled::RULE.id;
 pub const HYPERVISOR_URI_IMPLICIT_TLS: &str = fencing::hypervisor_uri_implicit_tls::RULE.id;
+pub const FENCE_PLUG_FIXED: &str = fencing::fence_plug_fixed::RULE.id;
 pub const HYPERVISOR_URI_UNENCRYPTED: &str = fencing::hypervisor_uri_unencrypted::RULE.id;
 pub const NODE_WITHOUT_FENCING: &str = fencing::node_without_fencing::RULE.id;
 pub const PARAMETER_UNKNOWN: &str = primitives::parameter_unknown::RULE.id;
