@@ -3,9 +3,9 @@
 #
 #   tests/releases/run.sh [--sample] [SUITE[=ROOT]]...
 #
-# SUITE is trixie (Pacemaker 3.0), bullseye (Pacemaker 2.0.5) or sid (the newest tools). The default is the first two,
-# because sid changes. Each is unpacked once into target/releases, unless ROOT names an existing one; delete the folder
-# to update it. --sample omits the slowest comparisons, and CIB_FULL=1 enlarges all.
+# SUITE is trixie (Pacemaker 3.0), bullseye (Pacemaker 2.0.5) or sid (the newest tools). The default is all three.
+# Each is unpacked once into target/releases, unless ROOT names an existing one; delete the folder to update it.
+# --sample omits the slowest comparisons, and CIB_FULL=1 enlarges all.
 set -euo pipefail
 tests=$(realpath -- "$(dirname -- "${BASH_SOURCE[0]}")/..")
 
@@ -16,7 +16,7 @@ sample=(
     drill::random_cluster diff::agrees_on_random_changes_of_random
     status::histories:: rules::random_rules
     crm_text::installed_crmsh_output_matches pcs_text::installed
-    formats::all_formats live::live_cluster_accepts_merge
+    formats::all_formats live::live_cluster_accepts_merge fencings::
 )
 others=(
     drill:: diff::agrees_on crm_text::installed commands::suggested rejections:: status::commands::
@@ -28,7 +28,10 @@ if [[ ${1:-} = --sample ]]; then
     states=containers::states::keeps_granted_tickets
     shift
 fi
-(($#)) || set -- trixie bullseye
+(($#)) || set -- sid trixie bullseye
+
+# The fencings and the plans run cib-lint, which cargo builds only for a test of its own package.
+programs+=(--test cli)
 
 log=$(mktemp)
 trap 'rm -f "$log"' EXIT
@@ -46,7 +49,7 @@ for release; do
             failures+=("$suite: $root lacks pacemaker-remoted; unpack the release again")
             continue
         fi
-        filters+=("$states")
+        filters+=("$states" two_guests::generated_devices_pass_lint plans::tools::new_clone)
     fi
     # `drill::` also matches a test with containers that is written for the installed release.
     if ! "$tests/releases/with.sh" "$root" "$tests/with-real-tools.sh" "${programs[@]}" -- --skip=containers::drill:: \
