@@ -9,6 +9,7 @@ pub const FENCE_RACE: &str = fencing::fence_race::RULE.id;
 pub const FENCE_VIRSH_DEFAULT_DRIVER: &str = fencing::fence_virsh_default_driver::RULE.id;
 pub const FENCING_DISABLED: &str = fencing::fencing_disabled::RULE.id;
 pub const HYPERVISOR_URI_IMPLICIT_TLS: &str = fencing::hypervisor_uri_implicit_tls::RULE.id;
+pub const FENCE_PLUG_FIXED: &str = fencing::fence_plug_fixed::RULE.id;
 pub const HYPERVISOR_URI_UNENCRYPTED: &str = fencing::hypervisor_uri_unencrypted::RULE.id;
 pub const NODE_WITHOUT_FENCING: &str = fencing::node_without_fencing::RULE.id;
 pub const PARAMETER_UNKNOWN: &str = primitives::parameter_unknown::RULE.id;
@@ -16,4 +17,5 @@ pub const QUORUM_DEPENDS_ON_ONE_HYPERVISOR: &str =
     quorum::quorum_depends_on_one_hypervisor::RULE.id;
 pub const RESOURCE_FAILED: &str = status::resource_failed::RULE.id;
 pub const SCHEMA_MISSING: &str = schema::schema_missing::RULE.id;
+pub const SCHEMA_UNKNOWN: &str = schema::schema_unknown::RULE.id;
 pub const SERVICE_WITHOUT_FAILOVER: &str = location::service_without_failover::RULE.id;

@@ -1,6 +1,7 @@
 //! Checks whether a device is usable against a node, regardless of its action and timing.
 
 use super::attempt::all;
+use super::device::plug_conflict::plug_conflict;
 use super::device::plug_defect::plug_defect;
 use super::{Connection, FenceDevice, WATCHDOG};
 use crate::cib::FencingLevel;
@@ -38,6 +39,43 @@ impl<'c> Cluster<'c> {
         })
     }
 
+    /// Returns whether the fencer asks the agent about the node's plug in `pcmk_host_map`. Fencing needs that plug to
+    /// exist with a static list too.
+    fn asks_for_mapped_plug(&self, device: &FenceDevice<'c>, node: &str) -> bool {
+        let check = self
+            .device_parameter(device, "pcmk_host_check")
+            .filter(|check| !check.conditional);
+        let action = match check.map(|check| check.value.as_str()) {
+            Some("status") => "status",
+            Some("dynamic-list") => "list",
+            _ => return false,
+        };
+
+        device
+            .resource
+            .known_agent()
+            .is_some_and(|agent| agent.can(action))
+            && device
+                .known
+                .is_some_and(|agent| agent.libvirt && agent.targets.is_none())
+            && self.fixed_plug(device).is_none()
+            && self.plug(device, node).is_some()
+    }
+
+    /// Like [`Cluster::connection`], and also checks the plug that the agent receives for `node`.
+    fn connection_for(&self, device: &FenceDevice<'c>, node: &str) -> Connection {
+        let connection = self.connection(device);
+        if connection == Connection::Refused
+            || plug_defect(self, device, node).is_some_and(|defect| defect.is_fatal())
+        {
+            return Connection::Refused;
+        }
+        match plug_conflict(self, device, node) {
+            Some(conflict) if conflict.is_fatal => conflict.result(self, device),
+            _ => connection,
+        }
+    }
+
     /// Checks whether the device called `name` is usable against `node`. `device` is `None` if there is no such device.
     pub(super) fn eligibility(
         &self,
@@ -58,16 +96,18 @@ impl<'c> Cluster<'c> {
         };
         let can_fence = self.can_be_fenced_by(&node.name, device);
         let is_stopped = self.is_stopped(&device.resource).is_some();
-        let connection = match plug_defect(self, device, &node.name) {
-            Some(defect) if defect.is_fatal() && can_fence != Some(false) => Connection::Refused,
-            _ => self.connection(device),
+        let connection = match can_fence {
+            Some(false) => self.connection(device),
+            _ => self.connection_for(device, &node.name),
         };
         let reaches = match connection {
             Connection::Refused => Some(false),
             Connection::OfOneUser => None,
             Connection::Possible | Connection::Pretended => Some(true),
         };
-        let is_presumed = can_fence.is_none() && self.target_condition(device).is_some();
+        let is_presumed = can_fence.is_none()
+            && (self.target_condition(device).is_some()
+                || self.asks_for_mapped_plug(device, &node.name));
         let is_target = can_fence.or(is_presumed.then_some(true));
         let has_open_role = self.parsed().is_script
             && self
