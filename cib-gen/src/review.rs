@@ -122,19 +122,18 @@ pub fn generate_reviewed(
         .filter(|hazard| is_refused(hazard, spec))
         .cloned()
         .collect();
-    let fencing = fencing::fencing_report(&generated, context.corosync);
-    let refusal = match &fencing {
-        _ if !harms.is_empty() => Some(Problem::Harmful(harms)),
-        // A new configuration has only what the specification states, so its findings are warnings.
-        Some(report) if context.base.is_some() => fencing::broken_guest(report, spec),
-        _ => None,
-    };
-    let overridden = match refusal {
+    let overridden = match (!harms.is_empty()).then_some(Problem::Harmful(harms)) {
         Some(problem) if !options.force => return Err(problem.in_spec(None)),
         refusal => refusal,
     };
 
-    let safety = if overridden.is_some()
+    let fencing = fencing::fencing_report(&generated, context.corosync);
+    let broken = fencing
+        .as_ref()
+        .map(|report| fencing::note_broken_guests(report, spec))
+        .unwrap_or_default();
+
+    let safety = if !broken.is_empty()
         || hazards
             .iter()
             .any(|hazard| hazard.kind != HazardKind::Unpredicted)
@@ -148,7 +147,7 @@ pub fn generate_reviewed(
     generated
         .plan
         .notes
-        .extend(hazards.into_iter().map(to_note));
+        .extend(hazards.into_iter().map(to_note).chain(broken));
     Ok(Reviewed {
         generated,
         safety,

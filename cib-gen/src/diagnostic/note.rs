@@ -394,6 +394,14 @@ pub enum Note {
         /// The id of the fence device.
         device: String,
     },
+    /// According to `cib-lint fencing`, a guest cannot be fenced in the result.
+    #[non_exhaustive]
+    FencingBroken {
+        /// The node name of the guest.
+        node: String,
+        /// A phrase that names the findings.
+        reason: String,
+    },
 }
 
 impl Note {
@@ -447,6 +455,7 @@ impl Note {
                 | Self::LanguageNotSet { .. }
                 | Self::Hazard(_)
                 | Self::StatusMissing
+                | Self::FencingBroken { .. }
                 | Self::UnlistedDeviceStays { .. }
                 | Self::NoSchema
                 | Self::Unguarded
@@ -543,6 +552,7 @@ impl Note {
             Self::GuestsAssumed { guests } => format!("the guests are the cluster nodes, with these domains: {}; if one differs, name all guests as `NODE:DOMAIN`", abbreviated_list(guests)),
             Self::StatusMissing => "the base has no status: replacing the CIB of a running cluster would erase its tickets, shutdown locks or remote node states; use `--live`, or `--format patch`".to_owned(),
             Self::UnlistedDeviceStays { device } => format!("`{device}` has no host list, so Pacemaker may use it for any guest, with its own domain and delay: give it a `pcmk_host_map`, and run cib-gen again"),
+            Self::FencingBroken { node, reason } => format!("`{node}` cannot be fenced, {reason}"),
             Self::NothingToChange => "nothing to change: do not run `cibadmin --replace`".to_owned(),
         }
     }

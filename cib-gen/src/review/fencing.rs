@@ -1,40 +1,31 @@
 //! Gets the verdict of `cib-lint fencing` on the result.
 
-use cib_lint::fencing::{FencingReport, Kind};
+use cib_lint::fencing::FencingReport;
 use cib_model::input::Companions;
 use cib_model::text::apply_edits;
 use cib_model::{Cluster, SourceFile, parse};
 
-use crate::diagnostic::error::Problem;
+use crate::diagnostic::note::Note;
 use crate::generate::output::Generated;
 use crate::plan::Plan;
 use crate::spec::Spec;
 
-/// Returns the problem of the first guest whose fencing is broken. The only node of a cluster gets a note instead.
-pub(super) fn broken_guest(report: &FencingReport, spec: &Spec) -> Option<Problem> {
-    report
-        .nodes
-        .iter()
-        .filter(|node| node.kind == Kind::Member)
-        .nth(1)?;
-    let node = report.gaps().find(|node| spec.has_guest(&node.name))?;
-    let findings: Vec<_> = node
-        .weaknesses
-        .iter()
-        .filter(|weakness| weakness.kind == "finding")
-        .map(|weakness| weakness.text.as_str())
-        .collect();
-
-    Some(Problem::Unfenceable {
-        node: node.name.clone(),
-        reason: if findings.is_empty() {
-            "no fence device works for it".to_owned()
-        } else {
-            findings.join("; ")
-        },
-        help: "correct this first, as `cib-lint` advises; `--force` writes the result anyway"
-            .to_owned(),
-    })
+/// Returns a warning for each guest whose fencing a finding shows to be broken.
+pub(super) fn note_broken_guests(report: &FencingReport, spec: &Spec) -> Vec<Note> {
+    let mut notes = Vec::new();
+    for node in report.gaps().filter(|node| spec.has_guest(&node.name)) {
+        if let Some(reason) = node
+            .weaknesses
+            .iter()
+            .find(|weakness| weakness.kind == "verdict")
+        {
+            notes.push(Note::FencingBroken {
+                node: node.name.clone(),
+                reason: reason.text.clone(),
+            });
+        }
+    }
+    notes
 }
 
 /// Returns what `cib-lint fencing` shows for the result once its nodes have joined.

@@ -303,10 +303,7 @@ fn prints_notes_to_stderr() {
     let ran = cib_gen(&args, BASE);
     assert_eq!(ran.code, 0);
     let expected = "note: fencing is now enabled: `stonith-enabled` was `false` in `x`\n\
-                    warning: no fence device can fence `c`\n\
-                    warning: the hypervisor `192.168.122.1` runs `a` and `b`: if it fails, the other nodes lose \
-                    quorum (quorum-depends-on-one-hypervisor)\n\
-                    help: distribute the nodes over three hosts, or evenly over two with a quorum device on a third\n";
+                    warning: no fence device can fence `c`\n";
     assert_eq!(ran.stderr, expected);
     let again = cib_gen(&args, &ran.stdout);
     assert_eq!(again.code, 0);

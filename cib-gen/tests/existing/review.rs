@@ -201,10 +201,15 @@ fn refuses_restart_for_first_unfencing() {
 }
 
 #[test]
-fn refuses_merge_whose_fencing_is_broken() {
-    let error = reviewed(&spec(&["a:b", "b:a"]), &running(ON, "", "")).unwrap_err();
+fn broken_fencing_is_refused_if_it_worked_before() {
+    let swapped = spec(&["a:b", "b:a"]);
+    let first = reviewed(&swapped, &running(ON, "", "")).unwrap();
+    assert_eq!(first.safety, Safety::NeedsAttention);
     assert!(
-        error.to_string().contains("fence-domain-of-another-node"),
-        "{error}"
+        note_text(&first.generated)
+            .contains("`a` cannot be fenced, because of fence-domain-of-another-node")
     );
+
+    let working = merged(&running(ON, "", ""), &["a", "b"]).document;
+    assert_refused(&swapped, &working, HazardKind::FencingLost);
 }

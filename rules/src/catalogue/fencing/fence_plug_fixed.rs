@@ -3,7 +3,7 @@
 use cib_model::Cluster;
 use cib_model::cluster::{FenceDevice, Target, Targets, host_name};
 use cib_model::facts::{FenceAgent, Through};
-use cib_model::internal::{fencing_members, node_parameter, switched_machines};
+use cib_model::internal::{fencing_members, node_parameter, plug_names, switched_machines};
 
 use crate::host_lists::evidence::may_switch_host;
 use crate::prelude::*;
@@ -103,10 +103,17 @@ fn wrong_machine_finding<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Opti
             format!(
                 "the fence device {id} has no target list and always {does}, whichever node must be fenced"
             ),
-            format!(
-                "keep `{}`, and set `pcmk_host_list` to the node that it belongs to",
-                plug.name
-            ),
+            if plug_names(device.agent()).contains(&plug.name) {
+                format!(
+                    "remove `{}`, and map the node that it belongs to in `pcmk_host_map`, which works in every release",
+                    plug.name
+                )
+            } else {
+                format!(
+                    "keep `{}`, and set `pcmk_host_list` to the node that it belongs to",
+                    plug.name
+                )
+            },
         )
     } else if let Some(target) = contradicting_target(device, plug.value.as_str())
         .filter(|_| !plug.is_hidden() && !cx.has_broken_list(device))
