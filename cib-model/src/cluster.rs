@@ -40,6 +40,8 @@
 //! | the nodes of a document that lists none | `fencing/named_nodes` |
 //! | the state after the recorded operations | `status/replay` |
 
+#[cfg(feature = "simulation")]
+pub(crate) mod changed;
 mod constraints;
 pub(crate) mod effective;
 pub(crate) mod fencing;
@@ -252,14 +254,6 @@ impl<'c> Cluster<'c> {
     /// ([`facts::agent`]).
     pub fn with_agents(parsed: &'c Parsed<'c>, version: Option<Version>, agents: &[Agent]) -> Self {
         Self::with_layout(parsed, version, agents, || Layout::of(&parsed.cib))
-    }
-
-    /// Interprets a changed configuration of this cluster, for the same release. An assumed release stays assumed.
-    #[cfg(feature = "simulation")]
-    pub(crate) fn changed_to<'n>(&self, parsed: &'n Parsed<'n>, agents: &[Agent]) -> Cluster<'n> {
-        let mut changed = Cluster::with_agents(parsed, Some(self.version), agents);
-        changed.known_version = self.known_version;
-        changed
     }
 
     /// Like [`Cluster::with_agents`], but lets another thread compute the document's [`Layout`]. `layout` is called as

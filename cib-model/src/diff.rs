@@ -61,6 +61,7 @@ pub use traps::{Trap, TrapKind};
 use crate::cib::Parsed;
 use crate::cib::gap::assumption;
 use crate::cluster::Cluster;
+use crate::cluster::changed::changed_cluster;
 use crate::cluster::node_files::NodeFiles;
 use crate::drill::reconfigure::Reconfiguration;
 use crate::drill::reconfigure::checkpoint::Checkpoint;
@@ -151,7 +152,7 @@ impl Diff {
     ) -> Result<Self, Fragment> {
         let mut old_cluster = Cluster::with_agents(old, options.pacemaker, &options.agents);
         old_cluster.node_files = options.node_files[0].clone();
-        let new_cluster = old_cluster.changed_to(new, &options.agents);
+        let new_cluster = changed_cluster(&old_cluster, new, &options.agents);
         let mut comparison = changes::compare(&old_cluster, &new_cluster);
         // A script changes state on purpose.
         if !new.is_script {
@@ -181,7 +182,7 @@ impl Diff {
             return Ok(diff);
         }
         let applied = sections::apply(old, new);
-        let mut applied = old_cluster.changed_to(&applied, &options.agents);
+        let mut applied = changed_cluster(&old_cluster, &applied, &options.agents);
         applied.node_files = options.node_files[1].clone();
         let at_once = Reconfiguration::start(&old_cluster, options.now)
             .and_then(|mut it| it.apply(&applied, None).map(|()| it));

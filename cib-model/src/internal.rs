@@ -25,6 +25,8 @@ pub use crate::cib::gap::{
 pub use crate::cluster::arguments::{
     Argument, PREFERS_PLUG_SINCE, PREFERS_PORT_UNTIL, agent_arguments, is_passed_to_agent,
 };
+#[cfg(feature = "simulation")]
+pub use crate::cluster::changed::changed_cluster;
 pub use crate::cluster::durations::exceeded_timeout;
 pub use crate::cluster::fencing::attempt::left_out_of_levels;
 pub use crate::cluster::fencing::is_connection_parameter;

@@ -45,6 +45,7 @@ use crate::change::patch::render_patch;
 use crate::cib::gap::is_pcs_output;
 use crate::cib::{Parsed, parse};
 use crate::cluster::Cluster;
+use crate::cluster::changed::changed_cluster;
 use crate::diff::{Diff, DiffOptions};
 use crate::facts::{self, Schema};
 use crate::schema::is_valid;
@@ -259,7 +260,7 @@ impl Planner<'_> {
     }
 
     fn cluster<'c>(&self, parsed: &'c Parsed<'c>) -> Cluster<'c> {
-        self.old.changed_to(parsed, &self.options.diff.agents)
+        changed_cluster(self.old, parsed, &self.options.diff.agents)
     }
 
     fn schema(&self) -> Option<&'static Schema> {

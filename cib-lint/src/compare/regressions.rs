@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use cib_model::diff::{ChangeKind, Diff, DiffOptions, EventChange, Harm, Scenario};
 use cib_model::input::FileKind;
+use cib_model::internal::changed_cluster;
 use cib_model::text::prose_list;
-use cib_model::{Cluster, SourceFile, Version};
+use cib_model::{Cluster, SourceFile};
 use cib_rules::internal::traits;
 use cib_rules::{Area, Category};
 use foldhash::{HashMap, HashSet};
@@ -71,7 +72,7 @@ impl<'s, 'p> Side<'s, 'p> {
     fn check(
         &self,
         other: &Side<'_, '_>,
-        version: Version,
+        old: &Cluster<'_>,
         linter: &Linter,
     ) -> (Option<FencingReport>, Vec<ReportedFinding>) {
         let (related, companions, hosts) = if self.related.is_empty() {
@@ -83,13 +84,9 @@ impl<'s, 'p> Side<'s, 'p> {
         } else {
             (&self.related, self.project.companions, self.project.hosts)
         };
-        let cluster = Cluster::with_agents(
-            self.project.cluster.parsed(),
-            Some(version),
-            &linter.config().agents,
-        )
-        .with_platform(linter.config().current_platform)
-        .with_hosts(hosts);
+        let cluster = changed_cluster(old, self.project.cluster.parsed(), &linter.config().agents)
+            .with_platform(linter.config().current_platform)
+            .with_hosts(hosts);
 
         let fencing = cluster.nodes().and_then(|_| {
             let found = FencingFindings::new(&cluster, companions, hosts, linter.config());
@@ -124,9 +121,8 @@ pub(super) fn find(
             ..Regressions::default()
         };
     }
-    let version = old.project.cluster.version;
-    let (old_fencing, old_findings) = old.check(new, version, linter);
-    let (new_fencing, new_findings) = new.check(old, version, linter);
+    let (old_fencing, old_findings) = old.check(new, old.project.cluster, linter);
+    let (new_fencing, new_findings) = new.check(old, old.project.cluster, linter);
     let removed = diff.changes.iter().filter(|change| {
         change.kind == ChangeKind::Removed && old.project.cluster.resource(&change.id).is_some()
     });

@@ -7,6 +7,7 @@ use super::interruptions::OutageTracker;
 use super::{Action, Cause, DiffOptions, Effects, NotPredicted, outages, sections, status};
 use crate::cib::{Parsed, parse};
 use crate::cluster::Cluster;
+use crate::cluster::changed::changed_cluster;
 use crate::cluster::node_files::with_files_of;
 use crate::cluster::platform::tool_releases;
 use crate::drill::InstanceRole;
@@ -89,7 +90,7 @@ pub(super) fn interpret<'a>(
         .map(|(number, cib)| {
             (
                 *number,
-                with_files_of(old.changed_to(cib, &options.agents), old),
+                with_files_of(changed_cluster(old, cib, &options.agents), old),
             )
         })
         .collect()
