@@ -40,6 +40,21 @@ pub(crate) fn conflict_finding<'c>(
     Some(finding(cluster, device, &conflict, &when))
 }
 
+/// Returns the help for a `plug` that is the address of a BMC.
+///
+/// A host map cannot replace it: the monitor has no target, and so would have no address.
+pub(crate) fn address_help<'c>(
+    cluster: &Cluster<'c>,
+    device: &FenceDevice<'c>,
+    plug: &str,
+) -> Option<String> {
+    let flag = cluster.agent_flag(device, &["port_as_ip", "port-as-ip"])?;
+    Some(format!(
+        "write the address in `ip`, remove `{plug}` and `{}`, and use one device for each node",
+        flag.name
+    ))
+}
+
 fn first_conflict<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<PlugConflict<'c>> {
     let machines = switched_machines(cluster, device);
     let mut nodes: Vec<_> = machines.iter().map(|machine| machine.node).collect();
@@ -75,9 +90,13 @@ fn finding<'c>(
     };
     let message = message(cluster, device, conflict, when);
     let finding = Finding::for_device(device, conflict.setting.value.span(), message)
-        .means(CoreCheck::Fencing, effect)
-        .help(help)
-        .fix_by_all(move_into_map(cluster, device, conflict).unwrap_or_default());
+        .means(CoreCheck::Fencing, effect);
+    let finding = match address_help(cluster, device, conflict.setting.name) {
+        Some(help) => finding.help(help),
+        None => finding
+            .help(help)
+            .fix_by_all(move_into_map(cluster, device, conflict).unwrap_or_default()),
+    };
 
     if conflict.is_fatal {
         finding

@@ -193,19 +193,6 @@ fn advice_about_parameters_works() {
         "`static-list`",
         &[("\"static\"", "\"static-list\"")],
     );
-    let list = r#"<nvpair id="a-list" name="pcmk_host_list" value="a"/>"#;
-    assert_advice_works(
-        // With a ban, the device could only fence the peer.
-        &[
-            (list, ""),
-            ("-INFINITY\"/></constraints>", "0\"/></constraints>"),
-        ],
-        "keep `plug`, and set `pcmk_host_list`",
-        &[
-            ("<!--parameter-->", list),
-            ("0\"/></constraints>", "-INFINITY\"/></constraints>"),
-        ],
-    );
     assert_advice_works(
         &[("b:vm-b", "b:a")],
         "write the domain in which `b` runs",
@@ -216,6 +203,37 @@ fn advice_about_parameters_works() {
         &[("<!--option-->", &timeout)],
         "set `stonith-timeout` to at least 70s",
         &[("\"2s\"", "\"70s\"")],
+    );
+}
+
+#[test]
+fn advice_about_fixed_plugs_works() {
+    let list = r#"<nvpair id="a-list" name="pcmk_host_list" value="a"/>"#;
+    let plug = r#"<nvpair id="a-plug" name="plug" value="vm-a"/>"#;
+    assert_advice_works(
+        // With a ban, the device could only fence the peer.
+        &[
+            (list, ""),
+            ("-INFINITY\"/></constraints>", "0\"/></constraints>"),
+        ],
+        "remove `plug`, and map the node that it belongs to",
+        &[
+            (plug, &pair("pcmk_host_map", "a:vm-a")),
+            ("0\"/></constraints>", "-INFINITY\"/></constraints>"),
+        ],
+    );
+
+    let address_as_port = pair("port", "192.0.2.21") + &pair("port_as_ip", "1");
+    assert_advice_works(
+        &[
+            ("3.16.2", "3.20.5"),
+            ("fence_virsh", "fence_ipmilan"),
+            (r#"<nvpair id="a-ip" name="ip" value="kvm1"/>"#, ""),
+            ("identity_file", "password_script"),
+            (plug, &address_as_port),
+        ],
+        "write the address in `ip`, remove `port` and `port_as_ip`",
+        &[(&address_as_port, &pair("ip", "192.0.2.21"))],
     );
 }
 

@@ -7,7 +7,7 @@ use cib_model::internal::{fencing_members, node_parameter, plug_names, switched_
 
 use crate::host_lists::evidence::may_switch_host;
 use crate::prelude::*;
-use crate::shared::plug_conflicts::conflict_finding;
+use crate::shared::plug_conflicts::{address_help, conflict_finding};
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-plug-fixed",
@@ -131,6 +131,7 @@ fn wrong_machine_finding<'c>(cx: &Context<'c>, device: &FenceDevice<'c>) -> Opti
     } else {
         return None;
     };
+    let help = address_help(cluster, device, plug.name).unwrap_or(help);
     let mut finding = Finding::for_device(device, plug.value.span(), message).help(help);
     for target in device.known_targets().iter().take(3) {
         finding = finding.related(target.span, "a target");
