@@ -129,7 +129,7 @@ impl ChangeReview {
             hazards.extend(weaker_fencing(&comparison));
             match &comparison.diff.effects {
                 Ok(effects) => {
-                    hazards.extend(disturbed_services(effects, old.project.cluster, now))
+                    hazards.extend(disturbed_services(effects, old.project.cluster, now));
                 }
                 // A cluster that lists no nodes has never run.
                 Err(_)

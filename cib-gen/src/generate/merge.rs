@@ -53,8 +53,8 @@ pub(crate) fn merge(plan: &Plan, base: &Base<'_>) -> Result<Merged, Error> {
     };
     Ok(Merged {
         document,
-        configuration,
         edits,
+        configuration,
         notes,
     })
 }

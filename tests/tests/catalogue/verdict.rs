@@ -1,11 +1,7 @@
 //! The verdicts agree with what the rules declare: no node can be fenced, and no core check passes, beside a finding that
 //! says otherwise. `cib-lint/tests/cli/verdict.rs` compares each command with these verdicts.
 
-#![expect(
-    clippy::unwrap_used,
-    clippy::print_stdout,
-    reason = "this file has only tests and their helpers, and prints its figures"
-)]
+#![expect(clippy::print_stdout, reason = "the tests print their figures")]
 
 use cib_lint::fencing::{FencedNode, FencingCheck};
 use cib_lint::{Config, CoreStatus, Fenceability, Linter, Project};
