@@ -20,18 +20,37 @@ pub(crate) const RULE: Rule = Rule {
           quorum device is even better. The old openais stack has neither, and needs \
           `no-quorum-policy=ignore`.",
     references: &[references::VOTEQUORUM],
-    bad: &[Example::with_files(
-        "Two expected votes without `two_node`",
-        "",
-        &[(
-            "corosync.conf",
-            "quorum {
+    bad: &[
+        Example::with_files(
+            "Two expected votes without `two_node`",
+            "",
+            &[(
+                "corosync.conf",
+                "quorum {
   provider: corosync_votequorum
   expected_votes: «2»
 }
 ",
-        )],
-    )],
+            )],
+        ),
+        Example::new(
+            "Two nodes on openais that stop without quorum",
+            r#"<cib validate-with="pacemaker-1.2" epoch="1" num_updates="0" admin_epoch="0">
+  <configuration>
+    <crm_config>
+      <cluster_property_set id="cib-bootstrap-options">
+        <nvpair id="stack" name="cluster-infrastructure" value="«openais»"/>
+      </cluster_property_set>
+    </crm_config>
+    <nodes>
+      <node id="1" uname="node1"/>
+      <node id="2" uname="node2"/>
+    </nodes>
+  </configuration>
+</cib>
+"#,
+        ),
+    ],
     good: &[Example::with_files(
         "Two nodes with `two_node`",
         "",
