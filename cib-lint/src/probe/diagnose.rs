@@ -180,7 +180,7 @@ const KNOWN_ERRORS: &[KnownError] = &[
     KnownError {
         words: "Unable to obtain correct plug status",
         says: "the agent gets no power state",
-        help: "check the address, the user and the password, and that the device has this plug",
+        help: "the device does not answer, refuses the login or lacks this plug: check the address, the user and the password",
     },
     KnownError {
         words: TIMED_OUT,
