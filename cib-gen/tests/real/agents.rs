@@ -102,7 +102,7 @@ fn fence_virsh_fences_real_container() {
     place.assert_fenced(&spec("hypervisor", &by_uuid), "fence-10.77.0.1");
 
     // Without the URI in `ssh_options`, virsh uses another driver, and the monitor does not notice.
-    let document = place.generated(&spec("guest", "node2")).document;
+    let document = place.generated(&spec("guest", "node2:node2")).document;
     let without = document.replace("LIBVIRT_DEFAULT_URI=lxc:/// ", "");
     assert_ne!(without, document);
     let (started, ran, lives_anew) = place.fence(&without, "fence-node2");
