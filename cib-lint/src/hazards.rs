@@ -286,10 +286,16 @@ fn disturbed_services(effects: &Effects, old: &Cluster<'_>, now: DateTime) -> Ve
 
 /// Returns the hazards that show only at the next failure.
 fn weaker_fencing(comparison: &Comparison) -> Vec<Hazard> {
+    let new_survivor = comparison
+        .fencing
+        .as_ref()
+        .and_then(|(_, new)| survivor(new));
     let mut hazards = Vec::new();
     for consequence in &comparison.report.worse {
         let kind = match (consequence.kind, consequence.rule) {
             ("fencing", _) => HazardKind::FencingLost,
+            // The rule also reports a race that starts only when someone repairs or enables a device.
+            (_, Some(ids::FENCE_RACE)) if new_survivor.is_some() => continue,
             (_, Some(ids::FENCE_RACE | ids::FENCE_DELAYS_EQUAL)) => HazardKind::FenceRace,
             _ => continue,
         };

@@ -132,6 +132,21 @@ fn refuses_fence_race_unless_both_delays_are_stated() {
 }
 
 #[test]
+fn disabled_device_causes_no_fence_race() {
+    let disabled = format!(
+        r#"<primitive id="sbd" class="stonith" type="external/sbd">{}<instance_attributes id="p">
+<nvpair id="list" name="pcmk_host_list" value="a"/></instance_attributes></primitive>"#,
+        meta("m", "target-role", "Stopped")
+    );
+
+    let result = reviewed(&spec(&["a", "b"]), &running(ON, &disabled, "")).unwrap();
+    assert_eq!(result.safety, Safety::Harmless);
+    // Enabling the device would cause one.
+    let worse = result.comparison.unwrap().worse;
+    assert!(worse.iter().any(|new| new.rule == Some("fence-race")));
+}
+
+#[test]
 fn warns_about_stated_domain_and_survivor() {
     let base = merged(&running(ON, "", ""), &["a", "b"]).document;
     let text = spec(&["a:new", "b"])

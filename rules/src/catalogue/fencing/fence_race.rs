@@ -189,7 +189,7 @@ fn undelayed_device<'d, 'v, 'c>(
     devices
         .iter()
         .copied()
-        .find(|device| !may_avoid_race(cluster, device))
+        .find(|device| !device.is_heuristic() && !may_avoid_race(cluster, device))
 }
 
 /// Returns whether the device has a delay, or is not known to take part in a fence race.
