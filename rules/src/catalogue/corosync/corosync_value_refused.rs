@@ -1,10 +1,12 @@
 //! `corosync-value-refused`: a value that corosync rejects
 
-use cib_model::corosync::Generation;
+use std::net::IpAddr;
+
+use cib_model::corosync::{Entry, Generation, Transport};
 use cib_model::facts::{CorosyncValue, Otherwise};
 
 use crate::prelude::*;
-use crate::shared::corosync::{allowed_values_help, confs_and_excerpts, entry_path};
+use crate::shared::corosync::{ConfFile, allowed_values_help, confs_and_excerpts, entry_path};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-value-refused",
@@ -13,7 +15,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     since: "0.1.0",
     summary: "Corosync refuses to start because of an invalid value",
-    why: "Corosync expects a whole number or one of a few words, which are case-sensitive. The \
+    why: "Corosync expects a number, an address or one of a few words, which are case-sensitive. The \
           rest of the line belongs to the value, even a comment. With an invalid value corosync \
           rejects the whole file, and the node cannot join the cluster at its next start.",
     remedy: "Write a valid value with nothing after it, then check the file with `corosync -t -c \
@@ -77,6 +79,11 @@ fn check(cx: &mut Context<'_>) {
             let finding = Finding::for_corosync_setting(conf.file, VERSION, totem.span, message);
             cx.report(finding.help("write `version: 2`"));
         }
+
+        for entry in parsed_addresses(conf) {
+            cx.report_if(text_after_address(conf, entry));
+        }
+
         // The keywords of corosync 2 are not fully known, so only its numbers are checked.
         let is_old = conf.generation() == Generation::Older;
         for entry in conf.entries().iter().filter(|entry| !entry.is_hidden()) {
@@ -118,4 +125,36 @@ fn check(cx: &mut Context<'_>) {
             );
         }
     }
+}
+
+/// Returns the addresses that corosync must resolve to start (tested with 3.1.7).
+fn parsed_addresses<'a, 'c>(conf: &'a ConfFile<'c>) -> Vec<&'a Entry<'c>> {
+    let mut addresses = Vec::new();
+    for member in conf.members() {
+        addresses.extend(member.links().iter().map(|link| link.address));
+    }
+
+    if conf.transport() == Transport::Udp && conf.is_read_by_corosync_3() != Some(false) {
+        addresses.extend(conf.value("totem.interface.mcastaddr"));
+    }
+    addresses
+}
+
+/// Reports `ring1_addr: 192.0.2.1 # spare link`.
+fn text_after_address(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
+    let (address, rest) = entry.value.split_at(entry.value.find([' ', '\t', '#'])?);
+
+    // `{{ address }}` and `address of node1` are placeholders.
+    let has_comment = rest.trim_start().starts_with('#');
+    if !has_comment && (entry.is_hidden() || address.parse::<IpAddr>().is_err()) {
+        return None;
+    }
+
+    let message = format!(
+        "the text after {} is part of the address in {}: corosync refuses to start",
+        quote_value(address),
+        quote_value(entry.key)
+    );
+    let finding = Finding::for_corosync_value(conf, entry, message);
+    Some(finding.help("write only the address, and put a comment on its own line"))
 }

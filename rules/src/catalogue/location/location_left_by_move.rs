@@ -1,11 +1,12 @@
-//! `location-left-by-move`: a location constraint remains from a manual move or ban
+//! `location-left-by-move`: a location constraint remains from a move, a ban or DRBD's fence handler
 
 use std::cell::LazyCell;
 
-use cib_model::analysis;
 use cib_model::change::Change;
-use cib_model::cib::{Attr, DateExpression, Rule as Conditions};
+use cib_model::cib::{Attr, DateExpression, Location, Rule as Conditions};
 use cib_model::facts;
+use cib_model::internal::is_drbd_constraint;
+use cib_model::{Span, analysis};
 use foldhash::HashMap;
 
 use crate::prelude::*;
@@ -16,14 +17,15 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::State,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "A location constraint remains from a manual move or ban",
+    summary: "A location constraint remains from a move, a ban or DRBD's fence handler",
     why: "`crm_resource`, crmsh and pcs move or ban a resource by adding a constraint whose id begins with \
           `cli-`. The constraint stays until an administrator clears it. A ban keeps the resource off the node \
           even when all other nodes have failed. A move leaves a preference of INFINITY, which pulls the \
           resource back to the node whatever its stickiness.",
     remedy: "Clear the constraint (`crm_resource --clear --resource NAME`, `pcs resource clear`, `crm \
           resource clear`). To keep it permanently, give it another id, so that these commands do not remove it. A ban in a \
-          script is only an info.",
+          script is only an info. Never remove `drbd-fence-by-handler-...` before the resync: it keeps outdated data from \
+          being promoted.",
     references: &[references::CONSTRAINTS],
     bad: &[Example::new(
         "A ban",
@@ -61,6 +63,11 @@ fn check(cx: &mut Context<'_>) {
     });
     for location in cluster.cib.locations() {
         let Some(id) = &location.id else { continue };
+        if is_drbd_constraint(id.as_str()) {
+            cx.report(drbd_finding(location, id.as_str(), id.span()));
+            continue;
+        }
+
         let Some(by) = facts::left_by(id.as_str()) else {
             continue;
         };
@@ -99,6 +106,19 @@ fn check(cx: &mut Context<'_>) {
         finding.severity = is_chosen.then_some(Severity::Info);
         cx.report(finding);
     }
+}
+
+/// Creates the finding for a constraint of `crm-fence-peer.sh`. It has no command: a removal can promote outdated data.
+fn drbd_finding(location: &Location<'_>, id: &str, span: Span) -> Finding {
+    let message = format!(
+        "the constraint {} remains from DRBD's fence handler: the fenced peer cannot take over {}",
+        quote_value(id),
+        quote_value(location.rsc.as_ref().map_or("", Attr::as_str))
+    );
+
+    Finding::new(Subject::new("rsc_location", id), span, message)
+        .help("restore the replication: DRBD removes its constraint after the resync")
+        .corrected_by(location.place.whole, "")
 }
 
 /// Returns whether the date expression has an end, so that the constraint expires.
