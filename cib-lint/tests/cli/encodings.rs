@@ -204,3 +204,19 @@ fn compressed_non_text_exits_2_with_reason() {
         }
     }
 }
+
+#[test]
+fn folder_ignores_only_unrelated_files_in_latin1() {
+    let sandbox = Sandbox::new(&[
+        ("cib.xml", device("", AFTER).as_bytes()),
+        ("index.php", b"<?php\necho \"caf\xe9\";\n"),
+        (
+            "strings.res",
+            b"<resources><string>caf\xe9</string></resources>",
+        ),
+    ]);
+    assert!(!sandbox.run(&["."]).stderr.contains("UTF-8"));
+
+    sandbox.write("saved", latin1(&device("", AFTER)));
+    assert!(sandbox.run(&["."]).stderr.contains("UTF-8"));
+}

@@ -71,11 +71,7 @@ impl FoundFile {
                 Self::Other
             });
         }
-        if may_be_skipped
-            && (source.content().starts_with("<?php")
-                || !may_be_relevant(&source)
-                || is_foreign_xml(&source))
-        {
+        if may_be_skipped && is_unrelated(&source) {
             return Ok(Self::Other);
         }
         if reports::is_report(&source) {
@@ -114,6 +110,11 @@ impl FoundFile {
             Self::Other
         })
     }
+}
+
+/// Returns whether a text has nothing to do with a cluster, even if it starts like XML.
+fn is_unrelated(source: &SourceFile) -> bool {
+    source.content().starts_with("<?php") || !may_be_relevant(source) || is_foreign_xml(source)
 }
 
 /// Returns false for a text that no reader can recognize. Most files of a repository end here, without being parsed.
@@ -165,7 +166,8 @@ fn belongs_to_cluster(path: &Path, start: String, reason: SourceError) -> bool {
     let start = SourceFile::new("", start);
     let is_cluster_file = || {
         content::contains_configuration(path, start.text())
-            || FileKind::of(&start).is_some()
+            // A truncated CIB can end before anything that identifies it.
+|| (FileKind::of(&start).is_some() && (is_damaged || !is_unrelated(&start)))
             || (host::kind(&start).is_some_and(|it| !it.is_generic())
                 && host::is_installed(path, &start))
     };
