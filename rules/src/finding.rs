@@ -11,6 +11,8 @@
 
 mod remedy;
 
+pub(crate) use remedy::{describe_replacement, describe_setting};
+
 use std::borrow::Cow;
 use std::fmt;
 use std::ops::Range;

@@ -105,7 +105,7 @@ impl<'c> MalformedList<'c> {
             Mistake::ExtraColon if pairs(value.as_str()).eq(pairs(&repaired)) => Safety::Safe,
             _ => Safety::Unsafe,
         };
-        let title = format!("write {}", quote_value(&repaired));
+        let title = format!("set `{}` to {}", self.setting.name, quote_value(&repaired));
         // A long value is truncated, and must not be copied.
         let help = if title.contains(&repaired) {
             &title

@@ -130,6 +130,12 @@ fn describe(change: &Change) -> String {
     }
 }
 
-fn describe_setting(name: &str, value: &str) -> String {
+/// Returns the title of a fix that sets a value.
+pub(crate) fn describe_setting(name: &str, value: &str) -> String {
     format!("set {} to {}", quote_value(name), quote_masked(name, value))
+}
+
+/// Returns the title of a fix that corrects a name or keyword.
+pub(crate) fn describe_replacement(old: &str, new: &str) -> String {
+    format!("replace {} with {}", quote_value(old), quote_value(new))
 }

@@ -31,7 +31,7 @@ pub(crate) fn report_defects(cx: &mut Context<'_>, kind: DefectKind) {
         if let Some(replacement) = &defect.replacement {
             let mut edits = cx.cluster.edits();
             edits.set_part(setting.value, &defect.range, replacement);
-            let title = format!("write {}", quote_value(replacement));
+            let title = format!("write {} in `{}`", quote_value(replacement), setting.name);
             finding = finding.fix(Fix::new(Safety::Unsafe, title, edits));
         } else if defect.is_fatal {
             finding = finding.corrected_by_other_value(setting);

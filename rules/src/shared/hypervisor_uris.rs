@@ -67,7 +67,7 @@ impl Finding {
         };
         let mut edits = cluster.edits();
         edits.set(found.setting.value, &repaired);
-        let title = format!("write {}", shown_uri(&repaired));
+        let title = format!("set `{}` to {}", found.setting.name, shown_uri(&repaired));
         self.fix(Fix::new(Safety::Unsafe, title, edits))
     }
 }

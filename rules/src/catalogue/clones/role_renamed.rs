@@ -4,6 +4,7 @@ use cib_model::cib::{Attr, SetKind};
 use cib_model::value::Id;
 use cib_model::{Cib, Span, Version};
 
+use crate::finding::describe_replacement;
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -95,7 +96,7 @@ fn check(cx: &mut Context<'_>) {
             edits.replace(place.span, new.to_owned());
             finding = finding.help(format!("write `{new}`")).fix(Fix::new(
                 safety,
-                format!("write `{new}`"),
+                describe_replacement(place.role, new),
                 edits,
             ));
         } else {

@@ -3,6 +3,7 @@
 use cib_model::cib::Attr;
 use cib_model::value::{Boolean, Scalar as _};
 
+use crate::finding::describe_replacement;
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -94,7 +95,7 @@ fn check(cx: &mut Context<'_>) {
             };
             let mut edits = cluster.edits();
             edits.set(name, meant.name);
-            let title = format!("write `{}`", meant.name);
+            let title = describe_replacement(name.as_str(), meant.name);
             finding = finding.fix(Fix::new(safety, title, edits));
         }
         cx.report(finding);

@@ -5,6 +5,7 @@ use cib_model::cib::Attr;
 use cib_model::facts::{self, ClusterOption};
 use cib_model::{Cluster, Version};
 
+use crate::finding::describe_replacement;
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -111,7 +112,7 @@ fn check(cx: &mut Context<'_>) {
             // Activating the ignored value could disable fencing or stop all resources, so the user must decide.
             let mut edits = cluster.edits();
             edits.set(name, former.name);
-            let title = format!("write `{}`", former.name);
+            let title = describe_replacement(name.as_str(), former.name);
             finding = finding.fix(Fix::new(Safety::Manual, title, edits));
         } else if former.is_none() {
             finding = finding.change(Change::unset(ChangeTarget::ClusterOptions, name.as_str()));

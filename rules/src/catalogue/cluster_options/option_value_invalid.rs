@@ -5,6 +5,7 @@ use cib_model::cluster::OptionSetting;
 use cib_model::facts::{ClusterOption, OptionKind, retired_option_value};
 use cib_model::text::{quote_value, suggest};
 
+use crate::finding::describe_setting;
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -108,7 +109,7 @@ fn check(cx: &mut Context<'_>) {
         if let Some(meant) = meant {
             let mut edits = cluster.edits();
             edits.set(setting.value, &meant);
-            let title = format!("write `{meant}`");
+            let title = describe_setting(setting.name, &meant);
             finding = finding.fix(Fix::new(Safety::Unsafe, title, edits));
         }
         cx.report(finding);

@@ -3,6 +3,7 @@
 use cib_model::analysis::{self, UpgradeEffect};
 use cib_model::{Version, facts};
 
+use crate::finding::describe_setting;
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -114,7 +115,11 @@ fn check(cx: &mut Context<'_>) {
             Finding::new(Subject::new("option", name.as_str()), value.span(), message)
                 .severity(severity)
                 .help(format!("after all nodes are upgraded, write `{new}`"))
-                .fix(Fix::new(safety, format!("write `{new}`"), edits)),
+                .fix(Fix::new(
+                    safety,
+                    describe_setting(name.as_str(), new),
+                    edits,
+                )),
         );
     }
 }

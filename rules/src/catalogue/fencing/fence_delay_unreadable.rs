@@ -3,6 +3,7 @@
 use cib_model::Version;
 use cib_model::cluster::{base_delay_is_read, delay_is_read};
 
+use crate::finding::describe_setting;
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -73,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
         let mut finding = Finding::for_device(device, setting.value.span(), message);
         let meant = text.replace('=', ":").replace(',', ";");
         finding = if is_map && meant != text && base_delay_is_read(&meant, cluster.version) {
-            let title = format!("write {}", quote_value(&meant));
+            let title = describe_setting(setting.name, &meant);
             let mut edits = cluster.edits();
             edits.set(setting.value, &meant);
             finding

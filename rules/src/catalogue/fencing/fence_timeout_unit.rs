@@ -5,6 +5,7 @@ use cib_model::cluster::FenceDevice;
 use cib_model::value::{Duration, Scalar as _};
 use cib_model::{Cluster, Version};
 
+use crate::finding::describe_setting;
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -121,7 +122,7 @@ fn check_timeout_unit(
     let seconds = meant.milliseconds().div_ceil(1000).to_string();
     let mut edits = cluster.edits();
     edits.set(setting.value, &seconds);
-    let title = format!("write `{seconds}`");
+    let title = describe_setting(setting.name, &seconds);
     Some(
         Finding::for_device(device, setting.value.span(), message)
             .severity(severity)

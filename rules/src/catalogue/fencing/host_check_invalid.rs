@@ -4,6 +4,7 @@ use cib_model::cluster::FenceDevice;
 use cib_model::text::{quote_value, suggest};
 use cib_model::{Cluster, facts};
 
+use crate::finding::describe_setting;
 use crate::host_lists::syntax::QUOTES;
 use crate::prelude::*;
 
@@ -77,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
             Some(meant) if meant == default_check(cluster, device) => {
                 let mut edits = cluster.edits();
                 edits.set(setting.value, meant);
-                let title = format!("write `{meant}`");
+                let title = describe_setting(setting.name, meant);
                 finding
                     .help(format!("did you mean `{meant}`?"))
                     .fix(Fix::new(Safety::Unsafe, title, edits))

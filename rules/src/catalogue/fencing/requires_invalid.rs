@@ -3,6 +3,7 @@
 use cib_model::text::{quote_value, suggest};
 use cib_model::value::{Requires, Scalar as _};
 
+use crate::finding::describe_setting;
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -65,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
         if let Some(meant) = suggest(value, Requires::NAMES.into_iter()) {
             let mut edits = cluster.edits();
             edits.set(setting.value, meant);
-            let title = format!("write `{meant}`");
+            let title = describe_setting(setting.name, meant);
             finding = finding
                 .help(format!("did you mean `{meant}`?"))
                 .fix(Fix::new(Safety::Unsafe, title, edits));

@@ -73,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
         cx.report(
             Finding::for_device(device, setting.value.span(), message)
                 .help("set `reset_method` to `power_cycle`, the default, which always stops the domain")
-                .fix(Fix::new(Safety::Unsafe, "write `power_cycle`", edits)),
+                .fix(Fix::new(Safety::Unsafe, "set `reset_method` to `power_cycle`", edits)),
         );
     }
 }

@@ -1,5 +1,6 @@
 //! `constraint-inside-clone`: a constraint names a resource inside a clone or bundle
 
+use crate::finding::describe_replacement;
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -77,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
         );
         let mut edits = cluster.edits();
         edits.set(named.name, outermost.id());
-        let title = format!("write {}", quote_value(outermost.id()));
+        let title = describe_replacement(named.name.as_str(), outermost.id());
         let subject = Subject::new(named.tag, named.constraint);
         cx.report(
             Finding::new(subject, named.name.span(), message)

@@ -109,7 +109,11 @@ fn check(cx: &mut Context<'_>) {
             )
             .related(setter.span(), format!("sets {set}"))
             .help(format!("write {set} in every rule that has {used}"))
-            .fix(Fix::new(Safety::Unsafe, format!("write {set}"), edits)),
+            .fix(Fix::new(
+                Safety::Unsafe,
+                format!("replace {used} with {set}"),
+                edits,
+            )),
         );
     }
     for location in cluster.cib.locations() {

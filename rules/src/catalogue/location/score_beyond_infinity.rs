@@ -3,6 +3,7 @@
 use cib_model::cib::Attr;
 use cib_model::value::{Integer, Scalar as _, Score};
 
+use crate::finding::describe_replacement;
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -82,7 +83,11 @@ fn check(cx: &mut Context<'_>) {
         );
         let mut edits = cx.cluster.edits();
         edits.set(score, meant);
-        let fix = Fix::new(Safety::Safe, format!("write `{meant}`"), edits);
+        let fix = Fix::new(
+            Safety::Safe,
+            describe_replacement(score.as_str(), meant),
+            edits,
+        );
         cx.report(
             Finding::new(Subject::new(kind, id), score.span(), message)
                 .help(format!(

@@ -79,7 +79,7 @@ fn check(cx: &mut Context<'_>) {
                 message(upgrade, name),
             )
             .help("write `member`, which has the same meaning")
-            .fix(Fix::new(Safety::Safe, "write `member`", edits)),
+            .fix(Fix::new(Safety::Safe, "set `type` to `member`", edits)),
         );
     }
 }

@@ -4,7 +4,7 @@ use cib_model::cib::SetKind;
 use cib_model::facts;
 use cib_model::text::{quote_value, suggest};
 
-use crate::finding::{Finding, describe_scope};
+use crate::finding::{Finding, describe_scope, describe_setting};
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -87,7 +87,11 @@ fn check(cx: &mut Context<'_>) {
                 edits.set(value, meant);
                 finding = finding
                     .help(format!("did you mean `{meant}`?"))
-                    .fix(Fix::new(Safety::Unsafe, format!("write `{meant}`"), edits));
+                    .fix(Fix::new(
+                        Safety::Unsafe,
+                        describe_setting("on-fail", meant),
+                        edits,
+                    ));
             } else {
                 let known: Vec<_> = known.collect();
                 finding = finding.help(format!("write one of {}", known.join(", ")));

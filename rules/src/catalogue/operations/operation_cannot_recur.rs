@@ -75,6 +75,6 @@ fn finding<'c>(
     Some(
         Finding::for_operation(operation, interval.span(), message)
             .help("write `interval=0`")
-            .fix(Fix::new(Safety::Unsafe, "write `0`", edits)),
+            .fix(Fix::new(Safety::Unsafe, "set `interval` to `0`", edits)),
     )
 }

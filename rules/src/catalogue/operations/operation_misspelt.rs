@@ -5,6 +5,7 @@ use cib_model::cluster::ResolvedPrimitive;
 use cib_model::text::{quote_value, suggest};
 use cib_model::{Cluster, facts};
 
+use crate::finding::describe_replacement;
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -97,6 +98,10 @@ fn finding<'c>(
     Some(
         Finding::for_operation(operation, name.span(), message)
             .help(format!("did you mean `{meant}`?"))
-            .fix(Fix::new(Safety::Unsafe, format!("write `{meant}`"), edits)),
+            .fix(Fix::new(
+                Safety::Unsafe,
+                describe_replacement(name.as_str(), meant),
+                edits,
+            )),
     )
 }

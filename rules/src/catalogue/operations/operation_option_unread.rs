@@ -5,7 +5,7 @@ use cib_model::cib::{NvPair, Scope, ScopedSet, SetKind};
 use cib_model::facts::{self, MetaOf};
 use cib_model::text::{quote_value, suggest};
 
-use crate::finding::{Finding, describe_scope};
+use crate::finding::{Finding, describe_replacement, describe_scope};
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -101,7 +101,11 @@ fn check(cx: &mut Context<'_>) {
                 cx.report(
                     Finding::for_pair_name(held, pair, message)
                         .help(format!("did you mean `{meant}`?"))
-                        .fix(Fix::new(Safety::Unsafe, format!("write `{meant}`"), edits)),
+                        .fix(Fix::new(
+                            Safety::Unsafe,
+                            describe_replacement(name.as_str(), meant),
+                            edits,
+                        )),
                 );
             }
         }

@@ -6,6 +6,7 @@ use cib_model::facts::AgentSuggestion;
 use foldhash::{HashSet, HashSetExt as _};
 
 use crate::context::cache::MisspeltAgent;
+use crate::finding::describe_replacement;
 use crate::prelude::*;
 use crate::shared::agents;
 use crate::shared::schema::quote_list;
@@ -127,7 +128,11 @@ fn misspelt_name_finding(
     };
     let mut edits = cx.cluster.edits();
     edits.set(attr, to);
-    let fix = Fix::new(Safety::Unsafe, format!("write {}", quote_value(to)), edits);
+    let fix = Fix::new(
+        Safety::Unsafe,
+        describe_replacement(attr.as_str(), to),
+        edits,
+    );
     Some(finding(primitive, attr, &[meant], "the name is probably misspelt").fix(fix))
 }
 

@@ -4,6 +4,7 @@ use cib_model::cluster::ResolvedPrimitive;
 use cib_model::facts::AgentSuggestion;
 
 use crate::context::cache::MisspeltAgent;
+use crate::finding::describe_setting;
 use crate::prelude::*;
 use crate::shared::agents;
 use crate::shared::schema::quote_list;
@@ -91,6 +92,6 @@ fn finding(
     };
     let mut edits = cx.cluster.edits();
     edits.set(provider, to);
-    let title = format!("write {}", quote_value(to));
+    let title = describe_setting("provider", to);
     Some(finding.fix(Fix::new(Safety::Manual, title, edits)))
 }

@@ -7,7 +7,7 @@ use cib_model::facts::{self, MetaAttribute, OptionKind};
 use cib_model::text::{quote_value, suggest};
 use cib_model::value::{Boolean, Duration, Scalar as _, Score};
 
-use crate::finding::{Finding, describe_scope};
+use crate::finding::{Finding, describe_scope, describe_setting};
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -111,7 +111,7 @@ fn check(cx: &mut Context<'_>) {
             };
             finding = finding
                 .help(format!("did you mean `{meant}`?"))
-                .fix(Fix::new(safety, format!("write `{meant}`"), edits));
+                .fix(Fix::new(safety, describe_setting(known.name, meant), edits));
         }
         cx.report(finding);
     }

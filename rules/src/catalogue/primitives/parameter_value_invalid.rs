@@ -11,9 +11,9 @@ use cib_model::facts::{
 use cib_model::text::{quote_value, suggest};
 use foldhash::{HashSet, HashSetExt as _};
 
-use crate::finding::{Finding, Subject, quote_masked};
+use crate::assumptions::lower_for_copy;
+use crate::finding::{Finding, Subject, describe_setting, quote_masked};
 use crate::prelude::*;
-use crate::shared::agents::lower_for_copy;
 
 pub(crate) const RULE: Rule = Rule {
     id: "parameter-value-invalid",
@@ -202,7 +202,7 @@ fn finding(cluster: &Cluster<'_>, misfit: &InvalidValue<'_, '_>) -> Finding {
     };
     let mut edits = cluster.edits();
     edits.set(setting.value, &meant);
-    let title = format!("write {}", quote_value(&meant));
+    let title = describe_setting(setting.name, &meant);
     finding
         .help(format!("did you mean {}?", quote_value(&meant)))
         .fix(Fix::new(Safety::Unsafe, title, edits))

@@ -3,6 +3,7 @@
 use cib_model::text::{quote_value, suggest};
 use cib_model::{Version, facts};
 
+use crate::finding::describe_setting;
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -98,7 +99,7 @@ fn check(cx: &mut Context<'_>) {
     if let Some(meant) = meant.filter(|meant| matches!(*meant, "stop" | "freeze" | "demote")) {
         let mut edits = cluster.edits();
         edits.set(setting.value, meant);
-        let title = format!("write `{meant}`");
+        let title = describe_setting(setting.name, meant);
         finding = finding.fix(Fix::new(Safety::Unsafe, title, edits));
     }
     cx.report(finding);

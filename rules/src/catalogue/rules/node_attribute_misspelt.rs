@@ -5,6 +5,7 @@ use cib_model::facts;
 use cib_model::text::{quote_value, suggest};
 use foldhash::HashSet;
 
+use crate::finding::describe_replacement;
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -87,7 +88,11 @@ fn check(cx: &mut Context<'_>) {
             cx.report(
                 Finding::new(Subject::new("expression", id), name.span(), message)
                     .help(format!("did you mean `{meant}`?"))
-                    .fix(Fix::new(Safety::Unsafe, format!("write `{meant}`"), edits)),
+                    .fix(Fix::new(
+                        Safety::Unsafe,
+                        describe_replacement(name.as_str(), meant),
+                        edits,
+                    )),
             );
         }
     }

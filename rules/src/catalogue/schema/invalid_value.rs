@@ -4,6 +4,7 @@ use cib_model::schema::{Datatype, Problem};
 use cib_model::text::{quote_value, suggest};
 use cib_model::value::{Boolean, Scalar as _};
 
+use crate::finding::describe_setting;
 use crate::prelude::*;
 use crate::shared::schema;
 
@@ -90,7 +91,7 @@ fn check(cx: &mut Context<'_>) {
         };
         let mut edits = cx.cluster.edits();
         edits.replace(violation.span, meant.to_owned());
-        let fix = Fix::new(Safety::Unsafe, format!("write `{meant}`"), edits);
+        let fix = Fix::new(Safety::Unsafe, describe_setting(name, meant), edits);
         let finding = schema::finding(violation, message).fix(fix);
         cx.report(finding.help(format!("did you mean `{meant}`?")));
     }

@@ -2,6 +2,7 @@
 
 use cib_model::Version;
 
+use crate::finding::describe_setting;
 use crate::prelude::*;
 use crate::shared::schema;
 
@@ -92,7 +93,11 @@ fn check(cx: &mut Context<'_>) {
     };
     let mut edits = cx.cluster.edits();
     edits.set(named, name);
-    let fix = Fix::new(Safety::Unsafe, format!("write `{name}`"), edits);
+    let fix = Fix::new(
+        Safety::Unsafe,
+        describe_setting("validate-with", name),
+        edits,
+    );
     let help = format!("set `validate-with` to `{name}`, which accepts the configuration");
     cx.report(finding.help(help).fix(fix));
 }

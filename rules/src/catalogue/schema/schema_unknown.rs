@@ -4,6 +4,7 @@ use cib_model::internal::NEWEST_TESTED_RELEASE;
 use cib_model::text::{quote_value, suggest};
 use cib_model::{Version, facts};
 
+use crate::finding::describe_setting;
 use crate::prelude::*;
 use crate::shared::schema;
 
@@ -124,7 +125,11 @@ fn check(cx: &mut Context<'_>) {
         Some(near) => {
             let mut edits = cx.cluster.edits();
             edits.set(named, near);
-            let fix = Fix::new(Safety::Unsafe, format!("write `{near}`"), edits);
+            let fix = Fix::new(
+                Safety::Unsafe,
+                describe_setting("validate-with", near),
+                edits,
+            );
             finding.help(format!("did you mean `{near}`?")).fix(fix)
         }
         None => finding.help("name a schema that every node knows, such as `pacemaker-3.9`"),
