@@ -20,7 +20,8 @@ pub use crate::change::{
     script::{crm_script, pcs_script},
 };
 pub use crate::cib::gap::{
-    assumption, has_uncertain_devices, hides_capacities, hides_node_attributes, hides_set_order,
+    assumption, has_uncertain_devices, hides_agent_operations, hides_capacities,
+    hides_node_attributes, hides_set_order, is_guide,
 };
 pub use crate::cluster::arguments::{
     Argument, PREFERS_PLUG_SINCE, PREFERS_PORT_UNTIL, agent_arguments, is_passed_to_agent,
@@ -103,5 +104,5 @@ pub use crate::secrets::exit_reasons::{mask_log_message, secret_values, without_
 pub use crate::secrets::hidden::hide_by_translation;
 pub use crate::secrets::hidden::part_of;
 pub use crate::text::suggest::suggest_name;
-pub use crate::value::placeholder::is_omission;
+pub use crate::value::placeholder::{is_description, is_omission, is_unknown};
 pub use crate::xml::recovery::without_surrounding_text;

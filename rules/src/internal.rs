@@ -4,6 +4,7 @@ mod meaning;
 
 pub use meaning::{may_concern_core_check, meaning};
 
+pub use crate::assumptions::lower_in_guide;
 pub use crate::catalogue::{declared_traits, ids};
 use crate::context::Context;
 pub use crate::context::Skip;

@@ -52,6 +52,7 @@
 //! }
 //! ```
 
+mod assumptions;
 mod catalogue;
 mod compat;
 mod context;

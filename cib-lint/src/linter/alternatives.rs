@@ -1,6 +1,8 @@
 //! Lints texts that are not one configuration: guides with several examples, and scripts and templates with branches.
 
+use cib_model::SourceFile;
 use cib_model::input::{FileId, Translation};
+use cib_model::internal::is_description;
 use cib_rules::internal::traits;
 use foldhash::HashSet;
 
@@ -68,4 +70,19 @@ pub(super) fn is_between_branches(found: &Diagnostic, translation: &Translation)
     let mut related = finding.related.iter().filter(|it| it.file == FileId::Cib);
     traits(found.rule()).reports_conflict
         && related.any(|it| translation.may_exclude(finding.primary.span, it.span))
+}
+
+/// Returns whether a finding takes two placeholders of one line for the same object, as in `colocation c inf: <rsc> <rsc>`.
+pub(super) fn equates_descriptions(found: &Diagnostic, source: &SourceFile) -> bool {
+    let primary = &found.finding.primary;
+    if primary.file != FileId::Cib || !source.slice(primary.span).split(',').all(is_description) {
+        return false;
+    }
+
+    let line = source.position(primary.span.start()).line;
+    found.finding.related.iter().any(|other| {
+        other.file == FileId::Cib
+            && source.slice(other.span) == source.slice(primary.span)
+            && source.position(other.span.start()).line == line
+    })
 }

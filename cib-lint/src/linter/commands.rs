@@ -5,6 +5,8 @@ use cib_model::internal::{
     Mistake, Play, ToolReleases, mistakes, sets_up_cluster, tool_releases, unsupported_commands,
 };
 use cib_model::{Parsed, SourceFile};
+use cib_rules::Severity;
+use cib_rules::internal::lower_in_guide;
 use cib_rules::reading::{
     CIB_NEVER_PUSHED, CIB_PUSH_STALE, COMMAND_ID_UNKNOWN, COMMAND_UNSUPPORTED,
 };
@@ -37,12 +39,17 @@ impl Linter {
         }
         let mut findings = self.find_unsupported_commands(translation, parsed);
         for (mistake, error) in mistakes(translation) {
-            let rule = match mistake {
-                Mistake::UnknownId => COMMAND_ID_UNKNOWN,
-                Mistake::NeverPushed => CIB_NEVER_PUSHED,
-                Mistake::StalePush => CIB_PUSH_STALE,
+            let finding = syntax_finding(error);
+            let (rule, finding) = match mistake {
+                Mistake::UnknownId => (COMMAND_ID_UNKNOWN, finding),
+                Mistake::CreatedLater => (COMMAND_ID_UNKNOWN, finding.severity(Severity::Error)),
+                Mistake::NeverPushed => (CIB_NEVER_PUSHED, finding),
+                Mistake::StalePush => (
+                    CIB_PUSH_STALE,
+                    lower_in_guide(finding, CIB_PUSH_STALE, parsed),
+                ),
             };
-            self.push_if_enabled(&mut findings, rule, syntax_finding(error));
+            self.push_if_enabled(&mut findings, rule, finding);
         }
         findings
     }

@@ -206,6 +206,7 @@ impl Linter {
             });
         }
         found.retain(|it| !alternatives::is_between_branches(it, translation));
+        found.retain(|it| !alternatives::equates_descriptions(it, source));
         findings.extend(found);
         findings
     }

@@ -18,9 +18,9 @@ use cib_model::schema::ValidationReport;
 use cib_model::text::Language;
 use cib_model::{Cluster, Parsed, Span};
 use cib_rules::internal::{
-    Meaning, Skip, ids, may_concern_core_check, meaning, take_skips, traits,
+    Meaning, Skip, ids, lower_in_guide, may_concern_core_check, meaning, take_skips, traits,
 };
-use cib_rules::{Context, Rule, reading};
+use cib_rules::{Category, Context, Rule, reading};
 use foldhash::HashSet;
 
 /// The rules that gave up, each with its reason.
@@ -260,7 +260,11 @@ impl Config {
 fn run(rule: &'static Rule, context: &mut Context<'_>) -> (Diagnostics, Skips) {
     (rule.check)(context);
     let mut found = Vec::new();
-    for finding in context.take_findings() {
+    for mut finding in context.take_findings() {
+        if rule.category == Category::State {
+            finding = lower_in_guide(finding, rule, context.cluster.parsed());
+        }
+
         let mut diagnostic = Diagnostic::new(rule, finding);
         diagnostic.record.meaning = meaning(context, rule, &diagnostic.finding);
         found.push(diagnostic);

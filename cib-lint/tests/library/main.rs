@@ -9,6 +9,7 @@ mod crm;
 mod documents;
 mod drill;
 mod embedding;
+mod evidence;
 mod fencing;
 mod fix;
 mod html;

@@ -2,6 +2,7 @@
 
 use cib_lint::SourceFile;
 
+use crate::evidence::assert_assumes;
 use crate::whole_cluster::{problems, script};
 
 const SETUP: &str = "pcs cluster setup shop web1 addr=192.0.2.1 web2 addr=192.0.2.2\n";
@@ -15,13 +16,22 @@ fn finds_wait_for_all_off() {
         "pcs cluster setup shop web1 web2 quorum wait_for_all=0 --start\n",
         "pcs cluster setup --name shop web1 web2 --wait_for_all=0\n",
         "pcs cluster setup shop web1 web2\npcs quorum update wait_for_all=0\n",
-        "pcs quorum update wait_for_all=0\n",
-        "crm corosync set quorum.wait_for_all 0\n",
     ] {
         assert_eq!(
             problems(&script(&[commands, DEVICE, DELAY])),
             ["wait-for-all-off"],
             "{commands}"
+        );
+    }
+
+    for command in [
+        "pcs quorum update wait_for_all=0\n",
+        "crm corosync set quorum.wait_for_all 0\n",
+    ] {
+        assert_assumes(
+            "wait-for-all-off",
+            &script(&[command, DEVICE, DELAY]),
+            "no third node",
         );
     }
 }

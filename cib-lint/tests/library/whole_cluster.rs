@@ -11,6 +11,8 @@ use cib_model::diff::changes_between;
 use cib_model::input::Translation;
 use cib_model::{Cluster, parse};
 
+use crate::evidence::assert_assumes;
+
 const SETUP: &str = "pcs cluster setup shop web1 web2 web3 --start\n";
 const VIP: &str =
     "pcs resource create vip ocf:heartbeat:IPaddr2 ip=192.0.2.9 op monitor interval=10s\n";
@@ -26,7 +28,7 @@ pub(crate) fn script(commands: &[&str]) -> SourceFile {
 }
 
 /// Returns a guide with a heading and a code block for each section.
-fn guide(sections: &[(&str, &[&str])]) -> SourceFile {
+pub(crate) fn guide(sections: &[(&str, &[&str])]) -> SourceFile {
     let section = |(heading, commands): &(&str, &[&str])| {
         format!("{heading}\n\n```\n{}```\n\n", commands.concat())
     };
@@ -244,10 +246,10 @@ fn named_nodes_show_crossed_bans_and_race() {
             ["fence-device-prefers-target", "node-without-fencing"],
             "{one}"
         );
-        assert_eq!(
-            problems(&two_devices([one, other], [one, other], "")),
-            ["fence-race"],
-            "{one}"
+        assert_assumes(
+            "fence-race",
+            &two_devices([one, other], [one, other], ""),
+            "no third node",
         );
         assert_eq!(
             problems(&two_devices([one, other], [one, other], DELAY)),
@@ -255,9 +257,10 @@ fn named_nodes_show_crossed_bans_and_race() {
             "{one}"
         );
     }
-    assert_eq!(
-        problems(&two_devices(["${A}", "${B}"], ["$A", "$B"], "")),
-        ["fence-race"]
+    assert_assumes(
+        "fence-race",
+        &two_devices(["${A}", "${B}"], ["$A", "$B"], ""),
+        "no third node",
     );
     // `$A` can be either node.
     let mixed = two_devices(["web1", "web2"], ["$A", "$B"], "");

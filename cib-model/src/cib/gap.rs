@@ -32,6 +32,10 @@ pub(crate) enum Gap {
     FenceDevices,
     /// The configuration has only some statements of its text, so its fence devices do not show what the nodes are.
     Alternative,
+    /// pcs adds the operations of an agent that is not known. One plain monitor stands for them.
+    AgentOperations,
+    /// The statements are steps of a guide, whose reader may skip or undo them.
+    Steps,
 }
 
 impl Gap {
@@ -73,4 +77,14 @@ pub fn hides_node_attributes(parsed: &super::Parsed<'_>) -> bool {
 /// Returns whether the input omits the utilization of its nodes.
 pub fn hides_capacities(parsed: &super::Parsed<'_>) -> bool {
     parsed.has_gap(Gap::NodeCapacities)
+}
+
+/// Returns whether pcs adds the operations of an unknown agent to a resource of the input.
+pub fn hides_agent_operations(parsed: &super::Parsed<'_>) -> bool {
+    parsed.has_gap(Gap::AgentOperations)
+}
+
+/// Returns whether the input is a guide, and not the whole output of a cluster within one.
+pub fn is_guide(parsed: &super::Parsed<'_>) -> bool {
+    parsed.has_gap(Gap::Steps)
 }

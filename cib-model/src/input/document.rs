@@ -32,7 +32,7 @@ pub(super) use readable::contents;
 
 use super::calls::{Call, CallText, Program};
 use super::corosync_setup::is_setup;
-use super::crmsh::CrmText;
+use super::crmsh::{CrmText, Trust};
 use super::draft::{Repairs, SpannedText};
 use super::skipped::{Reason, SkippedCall, find_mentions};
 use crate::text::hash::{HashMap, HashSet};
@@ -84,6 +84,15 @@ pub(super) enum Part {
 }
 
 impl Part {
+    /// Returns false for a listing, which no command passes to the cluster.
+    fn is_change(&self) -> bool {
+        match self {
+            Self::Call(_) => true,
+            Self::Crm(text) => text.trust == Trust::Input,
+            Self::PcsOutput(_) => false,
+        }
+    }
+
     /// Returns the span of the call, or of the first line.
     fn span(&self) -> Span {
         let lines = match self {

@@ -61,6 +61,8 @@ pub enum Mistake {
     NeverPushed,
     /// It pushes a copy of the CIB that lacks the latest changes of the cluster.
     StalePush,
+    /// It names a resource that only a later command creates.
+    CreatedLater,
 }
 
 impl Draft {

@@ -19,8 +19,10 @@
 //! 6. List the spans that were read in [`Draft::commands`] and [`Draft::output`]. No other text is shown in excerpts.
 
 mod assembly;
+mod early_references;
 pub(crate) mod generated;
 mod placeholders;
+mod remarks;
 pub(super) mod role;
 pub(super) mod setup;
 mod unknown_ids;

@@ -23,7 +23,7 @@ pub(crate) fn hidden_text(value: &str) -> Option<&str> {
 
 /// Returns whether a value is masked or contains a placeholder: `******`, `{{ ip }}`, `$VIP`, `${VIP}`, `$1`,
 /// `$(hostname)`, `%{vip}`, `%VIP%`, `@@VIP@@`, `{vip}`, `<%= vip %>`, `<address>`, or a command in backticks.
-pub(crate) fn is_unknown(value: &str) -> bool {
+pub fn is_unknown(value: &str) -> bool {
     is_masked(value)
         || value.contains("{{")
         || value.contains("%{")
@@ -32,6 +32,7 @@ pub(crate) fn is_unknown(value: &str) -> bool {
         || has_enclosed_name(value, '@', '@')
         // `[a-z]` is a regular expression, and `[fd00::1]` an address.
         || (has_enclosed_name(value, '[', ']') && !value.contains(['-', '^', '*', '+']))
+        || is_description(value)
         || has_variable(value)
         || has_percent_placeholder(value)
         || has_angle_bracket_placeholder(value)
@@ -171,13 +172,48 @@ fn has_percent_placeholder(value: &str) -> bool {
 
 /// Detects a placeholder such as `<address of the node>`.
 fn has_angle_bracket_placeholder(value: &str) -> bool {
-    let Some((_, rest)) = value.split_once('<') else {
-        return false;
+    let mut openings = value.match_indices('<');
+    openings.any(|(at, _)| description_length(&value[at..]).is_some())
+}
+
+/// Returns whether a word only describes what to write in its place. Unlike two variables, two `<resource>` can differ.
+pub fn is_description(word: &str) -> bool {
+    description_length(word) == Some(word.len())
+}
+
+/// Returns the length of a leading `<address of the node>`, `<yes|no>`, `[yes|no]` or `{yes|no}`.
+pub(crate) fn description_length(text: &str) -> Option<usize> {
+    const MAX_CHARACTERS: usize = 100;
+
+    let closing = match text.chars().next()? {
+        '<' => '>',
+        '[' => ']',
+        '{' => '}',
+        _ => return None,
     };
-    let inside = rest.split_once('>').map(|(inside, _)| inside);
-    inside.is_some_and(|inside| {
-        inside.starts_with(char::is_alphabetic) && !inside.contains(['=', '/'])
-    })
+    let mut characters = text.char_indices().skip(1).take(MAX_CHARACTERS);
+    let (end, last) = characters.find(|(_, c)| *c == closing || "<=;&\n".contains(*c))?;
+    let inside = &text[1..end];
+
+    // `<in >out` are redirections, and `<nodes/>` is XML.
+    if last != closing || inside.ends_with([' ', '/']) {
+        return None;
+    }
+
+    let is_placeholder = if inside.contains('|') {
+        // `<in | grep x 2>log` is a pipeline.
+        inside.split('|').all(|choice| is_word(choice.trim()))
+    } else {
+        closing == '>' && inside.starts_with(char::is_alphabetic)
+    };
+    is_placeholder.then_some(end + 1)
+}
+
+fn is_word(text: &str) -> bool {
+    !text.is_empty()
+        && text
+            .chars()
+            .all(|c| c.is_alphanumeric() || "-_.".contains(c))
 }
 
 #[cfg(test)]
@@ -193,6 +229,10 @@ mod tests {
             "/srv/${name}/x",
             "%{ip}",
             "<SubscriptionID>",
+            "<yes|no>",
+            "<0 | 1>",
+            "<true/false>",
+            "[stop|ignore]",
             "vip_$1",
             "node-$(hostname -s)",
             "vip-%NAME%",
@@ -210,6 +250,9 @@ mod tests {
             "^node.*$",
             "a<b",
             "<a b='1'/>",
+            "<nodes/>",
+            "<in | grep x 2>log",
+            "node[1|2]",
             "5$",
             "a{2}",
             "node[a-z]",

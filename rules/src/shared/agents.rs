@@ -4,8 +4,7 @@ use cib_model::cib::Attr;
 use cib_model::cluster::ResolvedPrimitive;
 use cib_model::text::quote_value;
 
-use crate::finding::{Finding, Subject};
-use crate::severity::Severity;
+use crate::finding::Subject;
 
 /// Describes the agent and its resource or template for a message: "the agent `x` of `y`".
 pub(crate) fn describe_agent(primitive: &ResolvedPrimitive<'_>) -> String {
@@ -29,26 +28,5 @@ pub(crate) fn agent_subject(primitive: &ResolvedPrimitive<'_>) -> Subject {
             Subject::new("template", template.id.as_ref().map_or("", Attr::as_str))
         }
         _ => Subject::new("primitive", primitive.id()),
-    }
-}
-
-/// Lowers the severity of a finding by one level if it assumes that the resource's agent is a copy of a packaged one.
-/// `usual` is the severity of the rule.
-pub(crate) fn lower_for_copy(
-    mut finding: Finding,
-    primitive: &ResolvedPrimitive<'_>,
-    usual: Severity,
-) -> Finding {
-    let Some(original) = primitive.copied_agent() else {
-        return finding;
-    };
-    let (copy, original) = (
-        quote_value(&primitive.agent_name()),
-        quote_value(&original.name),
-    );
-    finding.message = format!("{} (if {copy} is a copy of {original})", finding.message);
-    match finding.severity.unwrap_or(usual) {
-        Severity::Error => finding.severity(Severity::Warning),
-        Severity::Warning | Severity::Info => finding.severity(Severity::Info),
     }
 }

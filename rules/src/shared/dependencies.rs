@@ -6,10 +6,10 @@ use cib_model::cluster::ClusterResource;
 use cib_model::text::quote_value;
 use foldhash::{HashSet, HashSetExt as _};
 
+use crate::assumptions::lower_for_copy;
 use crate::context::Context;
 use crate::finding::Finding;
 use crate::severity::Severity;
-use crate::shared::agents::lower_for_copy;
 use crate::shared::constraints::Dependency;
 
 /// The aspect of a dependency that no constraint enforces.

@@ -121,7 +121,7 @@ fn chosen_interval_of_zero_is_only_info() {
             Severity::Warning,
         ),
         (
-            "crm configure primitive f stonith:fence_xvm op monitor",
+            "pcs cluster setup shop ash elm\ncrm configure primitive f stonith:fence_xvm op monitor",
             Severity::Warning,
         ),
     ] {

@@ -20,7 +20,7 @@ const LAYERS: [(&str, &str); 5] = [
     ),
     (
         "rules/src",
-        "references severity traits fix finding node_names host_lists overrides context rule prelude shared catalogue internal compat",
+        "references severity traits fix finding node_names host_lists overrides context rule assumptions prelude shared catalogue internal compat",
     ),
     (
         "cib-lint/src",

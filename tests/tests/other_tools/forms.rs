@@ -18,6 +18,7 @@ pub(super) mod reasons;
 
 use std::{env, fs};
 
+use cib_lint::Severity;
 use cib_model::SourceFile;
 use cib_tests::corpus;
 use cib_tests::differences::Differences;
@@ -26,7 +27,7 @@ use cib_tests::skip::{announce, require};
 use cib_tests::tools::Tool;
 
 use crate::shown::parallel_filter_map;
-use answer::{Answer, findings, is_core};
+use answer::{Answer, findings, findings_from, is_core};
 use clusters::TestCluster;
 use comparison::{Comparison, Tally};
 use printers::{Form, Printed, Printers};
@@ -250,7 +251,16 @@ fn recorded_forms_give_one_answer() {
                 let comparison = Comparison::new(&cluster, of_xml, form, &text);
                 let name = format!("{form:?} of {} with pcs {pcs}", cluster.name);
                 assert!(!comparison.has_false_all_clear(), "{name}");
-                if form.has_nodes() || cluster.name.starts_with("named-") {
+                if form == Form::PcsCommandsWithoutNodes && cluster.name == "named-race" {
+                    // Nothing shows that this script is whole, or that there are two nodes, so the race is an info.
+                    assert_eq!(
+                        comparison.difference().unwrap().trim(),
+                        "-fence-race",
+                        "{name}"
+                    );
+                    let with_infos = findings_from(Severity::Info, &cluster, &text, is_core);
+                    assert!(with_infos.is_superset(&of_xml.findings), "{name}");
+                } else if form.has_nodes() || cluster.name.starts_with("named-") {
                     assert_eq!(comparison.difference(), None, "{name}");
                 }
             }

@@ -113,9 +113,11 @@ impl<'c> StepDevice<'_, 'c> {
         if self.is_watchdog {
             return Some(true);
         }
-        let may = self.device.map_or(Some(false), |device| {
-            cluster.may_be_used_by_any(device, member_subset)
-        });
+
+        // `is_usable` knows whether a device that is not defined here can exist.
+        let may = self
+            .device
+            .and_then(|device| cluster.may_be_used_by_any(device, member_subset));
         all([self.is_usable(), may])
     }
 

@@ -9,6 +9,7 @@ use crate::cluster::{Cluster, ClusterResource, ResolvedPrimitive, ResourceElemen
 use crate::connection::types::has_type;
 use crate::facts::{self, AgentRequirement, Demand, Within};
 use crate::text::hash::HashMap;
+use crate::value::placeholder::is_unknown;
 use crate::value::{Boolean, Duration, Scalar as _};
 
 /// The words that `ocf_is_true` accepts.
@@ -243,7 +244,7 @@ impl<'c> Cluster<'c> {
 fn literal_parameter<'c>(of: &ResolvedPrimitive<'c>, name: &str) -> Option<Setting<'c>> {
     let setting = of.parameter(name)?;
     let value = setting.value.as_str();
-    let is_literal = !value.is_empty() && !value.contains(['$', '{', '<', '%']);
+    let is_literal = !value.is_empty() && !is_unknown(value);
     (is_literal && !setting.conditional && !setting.is_hidden()).then_some(setting)
 }
 

@@ -96,6 +96,26 @@ impl Contents {
         })
     }
 
+    /// Returns the calls that change the configuration, each with whether it runs whenever the script does.
+    pub(in crate::input) fn changes(&self) -> impl Iterator<Item = (&Call, Runs)> {
+        let parts = self.parts.iter().zip(&self.conditions);
+        parts.filter_map(|(part, conditions)| {
+            let Part::Call(call) = part else {
+                return None;
+            };
+
+            let is_certain = !self.is_guide && !call.is_optional && conditions.is_empty();
+            Some((
+                call,
+                if is_certain {
+                    Runs::Certainly
+                } else {
+                    Runs::Possibly
+                },
+            ))
+        })
+    }
+
     /// Returns whether a script can configure the cluster, and yet skip the creation of a fence device.
     pub(in crate::input) fn may_skip_fence_device(&self) -> bool {
         let (devices, others): (Vec<_>, Vec<_>) = self

@@ -65,11 +65,8 @@ impl Contents {
             let is_told = self.is_guide && rest.is_some_and(|rest| rest.contains("push"));
             if has_cluster && !is_told && !self.used_copies.contains(name) {
                 let saved = self.saved_copies.get(name).copied().unwrap_or(0);
-                let is_stale = self
-                    .conditions
-                    .iter()
-                    .skip(saved)
-                    .any(|own| !is_on_copy(own));
+                let mut later = self.parts.iter().zip(&self.conditions).skip(saved);
+                let is_stale = later.any(|(part, own)| part.is_change() && !is_on_copy(own));
                 let mut error = never_pushed(name, &self.parts[*first]);
                 if is_stale {
                     STALE_HELP.clone_into(&mut error.help);

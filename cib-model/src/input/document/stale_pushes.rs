@@ -43,7 +43,8 @@ impl Contents {
         let scope = calls::pushed_scope(words);
         let is_overwritten = |index: &usize| {
             let own = &self.conditions[*index];
-            !own.iter().any(|it| matches!(it, Condition::Pushed(_)))
+            self.parts[*index].is_change()
+                && !own.iter().any(|it| matches!(it, Condition::Pushed(_)))
                 && implies(own, of_push)
                 && self.parts[*index].is_in_scope(scope)
         };

@@ -4,7 +4,7 @@ use crate::input::draft::SpannedText;
 use crate::text::{Span, SyntaxError};
 use crate::value::placeholder::{HIDDEN, HIDDEN_TEXT, is_leftover, is_redacted};
 pub(crate) use crate::value::placeholder::{
-    is_unknown, placeholder_length, placeholder_or_command_length,
+    description_length, is_unknown, placeholder_length, placeholder_or_command_length,
 };
 
 /// The parameters of fence devices that list nodes.

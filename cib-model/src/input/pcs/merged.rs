@@ -14,6 +14,9 @@ pub(super) fn merge(commands: DraftBuilder, output: &mut DraftBuilder) {
     if output.store.existing_section("crm_config").is_none() {
         output.add_gap(Gap::Options);
     }
+    if commands.has_gap(Gap::AgentOperations) {
+        output.add_gap(Gap::AgentOperations);
+    }
     output.unread.extend(commands.unread);
     output.ignored.extend(commands.ignored);
     output.commands.extend(commands.commands);

@@ -45,7 +45,7 @@ impl Variables {
                 }
                 _ if quote == Some('\'') => (c.len_utf8(), None),
                 '\\' => unescape(rest, context),
-                '<' if context == Context::Word => match quoting::angle_placeholder_length(rest) {
+                '<' if context == Context::Word => match values::description_length(rest) {
                     Some(length) => (length, Some(one_word(&rest[..length]))),
                     None => (1, None),
                 },

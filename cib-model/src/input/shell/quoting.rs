@@ -43,16 +43,6 @@ pub(super) fn enclosed_length(text: &str) -> Option<usize> {
     Some(at)
 }
 
-/// Returns the length of a leading placeholder such as `<address of the node>`, which is not a redirection.
-pub(super) fn angle_placeholder_length(text: &str) -> Option<usize> {
-    const MAX_CHARACTERS: usize = 100;
-    let inside = text.strip_prefix('<')?;
-    let mut characters = inside.char_indices().take(MAX_CHARACTERS);
-    let (end, last) = characters.find(|(_, c)| "<>=;|&\n".contains(*c))?;
-    let is_name = inside.starts_with(char::is_alphabetic) && !inside[..end].ends_with(' ');
-    (last == '>' && is_name).then_some(end + "<>".len())
-}
-
 /// Returns the length of a leading string in typographic quotes, such as `“a b”`.
 pub(super) fn typographic_length(text: &str) -> Option<usize> {
     const MAX_CHARACTERS: usize = 1000;

@@ -246,7 +246,7 @@ impl<'t> Scanner<'t> {
             };
             let placeholder = || {
                 values::placeholder_length(rest)
-                    .or_else(|| quoting::angle_placeholder_length(rest))
+                    .or_else(|| values::description_length(rest))
                     .or_else(|| quoting::typographic_length(rest))
             };
             self.at += if is_enclosed {
@@ -453,7 +453,7 @@ fn is_redirection(text: &str) -> bool {
     operator.is_some_and(|it| it.starts_with('>'))
         || (text.starts_with(['<', '>'])
             && values::placeholder_length(text).is_none()
-            && quoting::angle_placeholder_length(text).is_none())
+            && values::description_length(text).is_none())
 }
 
 fn is_set_bracket(text: &str, command: &Command, open_sets: usize) -> bool {

@@ -1,6 +1,6 @@
 //! Runs the readers on the contents of a file, and combines their results.
 
-use super::{Translation, setup};
+use super::{Translation, early_references, remarks, setup};
 use crate::cib::gap::Gap;
 use crate::facts;
 use crate::input::calls::Program;
@@ -136,6 +136,12 @@ fn read(source: &SourceFile, contents: &mut Contents, notes: &mut Draft) -> Vec<
         .map_or(Language::Crm, |(language, _)| *language);
     drafts.extend(read_earlier_values(contents, notes));
     drafts.extend(examples);
+    if contents.is_guide {
+        remarks::excuse(source, notes);
+        for (_, draft) in &mut drafts {
+            remarks::excuse(source, draft);
+        }
+    }
     notes.unread.append(&mut contents.errors);
     if contents.is_structured || contents.calls().next().is_some() {
         repairs.forget(Repair::Skipped);
@@ -218,6 +224,7 @@ fn read_configurations(
         alternatives: others.iter().map(|(_, draft)| draft).collect(),
         examples: examples.iter().map(|(_, draft)| draft).collect(),
     };
+    early_references::report(contents, main);
     setup::complete(source, contents, main, &rest);
     drafts
 }
@@ -227,6 +234,7 @@ fn read_earlier_values(contents: &Contents, notes: &mut Draft) -> Vec<(Language,
     let mut drafts = Vec::new();
     let mut gaps = Draft::empty().gaps;
     gaps.push(Gap::Alternative);
+    gaps.extend(contents.is_guide.then_some(Gap::Steps));
     gaps.extend(
         contents
             .may_skip_fence_device()
@@ -276,10 +284,20 @@ fn read_parts(
         };
         std::cmp::Reverse(drafts.first().map(rank))
     });
-    let drafts = tools
-        .into_iter()
-        .flat_map(|(language, all)| all.into_iter().map(move |it| (language, it)));
-    drafts.collect()
+
+    let mut drafts = Vec::new();
+    for (language, of_tool) in tools {
+        for mut draft in of_tool {
+            // A whole output, or any output of pcs in a terminal session, shows a real state.
+            let is_state = draft.kind == DraftKind::Dump
+                || (!contents.is_structured && draft.commands.is_empty());
+            if contents.is_guide && !is_state {
+                draft.gaps.push(Gap::Steps);
+            }
+            drafts.push((language, draft));
+        }
+    }
+    drafts
 }
 
 /// Returns whether a script has the constraints of its resources: it orders or colocates some of them, and no others.

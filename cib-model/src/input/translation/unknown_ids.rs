@@ -59,6 +59,12 @@ pub(super) fn report(
             errors.push(error("node", name, similar));
         }
     }
+    reject(draft, Mistake::UnknownId, errors);
+    gaps
+}
+
+/// Records these errors, and removes the constraints and nodes that they point to.
+pub(super) fn reject(draft: &mut Draft, mistake: Mistake, errors: Vec<SyntaxError>) {
     let rejected: HashSet<_> = errors.iter().map(|error| error.span).collect();
     for section in draft.configuration.elements_mut() {
         if matches!(section.tag(), "constraints" | "nodes") {
@@ -72,10 +78,7 @@ pub(super) fn report(
         .ignored
         .retain(|error| !rejected.contains(&error.span));
     let errors = errors.into_iter().filter(|error| !error.span.is_none());
-    draft
-        .mistakes
-        .extend(errors.map(|error| (Mistake::UnknownId, error)));
-    gaps
+    draft.mistakes.extend(errors.map(|error| (mistake, error)));
 }
 
 /// The names in the statements that the main configuration lacks.
@@ -109,7 +112,7 @@ impl Elsewhere {
 }
 
 /// Returns the resources that a constraint names, also in its sets.
-fn references(constraint: &Element) -> impl Iterator<Item = &SpannedText> {
+pub(super) fn references(constraint: &Element) -> impl Iterator<Item = &SpannedText> {
     let named = REFERENCES
         .into_iter()
         .filter_map(|name| constraint.value(name));

@@ -5,6 +5,7 @@ use std::ops::Range;
 use super::{DaemonProblem, DaemonProblemKind, DaemonValue, LibvirtdConf, WrittenSetting};
 use crate::facts;
 use crate::text::{SourceFile, Span};
+use crate::value::placeholder::placeholder_length;
 
 /// The nesting limit for lists, which prevents a stack overflow. Real files do not nest lists.
 const MAX_LIST_DEPTH: usize = 16;
@@ -174,6 +175,16 @@ impl<'c> Scanner<'c> {
 
     fn scan_value(&mut self, depth: usize) -> Result<(DaemonValue<'c>, Range<usize>), ScanError> {
         let start = self.at;
+
+        // A template has `listen_tcp = {{ listens }}`.
+        if let Some(length) = placeholder_length(self.rest()) {
+            self.at += length;
+            return Ok((
+                DaemonValue::Text(&self.text[start..self.at]),
+                start..self.at,
+            ));
+        }
+
         match self.rest().chars().next() {
             Some('"' | '\'') => self.scan_string(),
             Some('[') if depth < MAX_LIST_DEPTH => self.scan_list(depth),

@@ -4,8 +4,8 @@ use cib_model::change::{Change, ChangeTarget};
 use cib_model::facts::Demand;
 use foldhash::HashSet;
 
+use crate::assumptions::lower_for_copy;
 use crate::prelude::*;
-use crate::shared::agents::lower_for_copy;
 
 pub(crate) const RULE: Rule = Rule {
     id: "clone-without-notify",

@@ -4,8 +4,8 @@ use cib_model::Cluster;
 use cib_model::cluster::ResolvedPrimitive;
 use cib_model::value::{Boolean, Scalar as _};
 
+use crate::assumptions::lower_for_copy;
 use crate::prelude::*;
-use crate::shared::agents::lower_for_copy;
 
 pub(crate) const RULE: Rule = Rule {
     id: "local-filesystem-cloned",

@@ -4,6 +4,7 @@ use cib_model::change::Change;
 use cib_model::cib::Operation;
 use cib_model::value::{Duration, Role};
 
+use crate::assumptions::Premise;
 use crate::prelude::*;
 use crate::shared::constraints::promoted_role;
 
@@ -87,6 +88,7 @@ fn check(cx: &mut Context<'_>) {
         );
         cx.report(
             Finding::for_resource(resource, resource.span(), message)
+                .rests_on(cx, &[Premise::OnlyMonitor(primitive, monitor)])
                 .related(monitor.place.tag, "runs only for unpromoted instances")
                 .help("add a monitor for this role, with its own interval")
                 .fix_by(Change::Monitor {

@@ -1,5 +1,6 @@
 //! `domain-definition-invalid`: libvirt refuses the definition of a domain
 
+use cib_model::internal::is_unknown;
 use cib_model::libvirt::{Domain, is_readable_uuid};
 use cib_model::text::{quote_value, suggest};
 use cib_model::{Span, facts};
@@ -50,6 +51,14 @@ pub(crate) const TRAITS: Traits = Traits::NOT_CORE;
 fn check(cx: &mut Context<'_>) {
     for domain in &cx.companions.domains {
         for (place, wrong, help) in problems(domain) {
+            // A template has `<uuid>{{ uuid }}</uuid>`.
+            let mut values = [&domain.kind, &domain.name, &domain.uuid]
+                .into_iter()
+                .flatten();
+            if values.any(|value| value.span == place && is_unknown(&value.text)) {
+                continue;
+            }
+
             let name = domain.name().unwrap_or_default();
             let finding = Finding::new(Subject::new("domain", name), place, wrong)
                 .in_file(domain.file)

@@ -4,6 +4,7 @@ use cib_model::change::{Change, ChangeTarget};
 use cib_model::cluster::NodeFencing;
 use cib_model::value::Duration;
 
+use crate::assumptions::Premise;
 use crate::prelude::*;
 use crate::shared::corosync::two_node_fence_race;
 
@@ -110,7 +111,7 @@ fn check(cx: &mut Context<'_>) {
             .help(help)
             .fix_by(Change::unset(parameters, place.name));
     }
-    cx.report(finding);
+    cx.report(finding.rests_on(cx, &[Premise::TwoNodes]));
 }
 
 /// Returns the id and delay range of the device that is tried first, if there is exactly one.

@@ -4,6 +4,7 @@ use cib_model::cluster::FenceDevice;
 use cib_model::facts::FenceAgent;
 use cib_model::value::Duration;
 
+use crate::assumptions::Premise;
 use crate::prelude::*;
 use crate::shared::monitors::{RecommendedMonitors, is_forgotten, unmonitored_severity};
 
@@ -18,7 +19,8 @@ pub(crate) const RULE: Rule = Rule {
           host or a stopped daemon is noticed only when a node must be fenced. SBD devices need no monitor: \
           the SBD daemon on every node watches the disk itself. A monitor with `interval=0` is a choice, and gives \
           only an info, unless crmsh created it: crmsh also writes 0 if the interval is missing.",
-    remedy: "Add a monitor operation with an interval, for example 60 seconds.",
+    remedy: "Add a monitor operation with an interval, for example 60 seconds. In a part of a configuration, the \
+          finding is only an info.",
     references: &[references::OPERATIONS, references::FENCING],
     bad: &[Example::new(
         "No operations",
@@ -76,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
         if let Some(monitor) = operations.iter().find(|it| it.action() == "monitor") {
             finding = finding.related(monitor.place.tag, "runs only once");
         }
-        cx.report(finding);
+        cx.report(finding.rests_on(cx, &[Premise::NoMonitorElsewhere]));
     }
 }
 

@@ -6,6 +6,7 @@ use cib_model::internal::later_release_of_fence_parameter;
 use cib_model::value::Duration;
 use cib_model::{Cluster, facts};
 
+use crate::assumptions::Premise;
 use crate::prelude::*;
 use crate::shared::corosync::two_node_fence_race;
 
@@ -105,7 +106,9 @@ fn check(cx: &mut Context<'_>) {
             format!("fences {} without a delay", quote_value(&other.name)),
         );
     }
-    cx.report(finding);
+
+    let devices = [&of_one[..], &of_other[..]].concat();
+    cx.report(finding.rests_on(cx, &[Premise::Undelayed(&devices), Premise::TwoNodes]));
 }
 
 /// The help for a release that has no suitable delay.

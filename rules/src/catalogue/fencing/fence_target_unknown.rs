@@ -1,5 +1,7 @@
 //! `fence-target-unknown`: a target of a fence device is not a cluster node
 
+mod bans;
+
 use cib_model::Cluster;
 use cib_model::change::{Change, ChangeTarget};
 use cib_model::cluster::{ClusterNode, FenceDevice, Target};
@@ -66,6 +68,7 @@ pub(crate) const TRAITS: Traits = Traits {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let Some(nodes) = cluster.nodes() else {
+        cx.report_if(bans::targets_differ(cx));
         return;
     };
     report_reversed_pairs(cx);

@@ -1,6 +1,7 @@
 //! `libvirtd-setting-invalid`: a libvirt daemon does not accept the value of a setting
 
 use cib_model::facts::{self, DaemonSetting, DaemonSettingKind};
+use cib_model::internal::is_unknown;
 use cib_model::libvirt::WrittenSetting;
 use cib_model::text::{quote_value, suggest};
 
@@ -51,6 +52,10 @@ fn check(cx: &mut Context<'_>) {
             let Some(written) = conf.get(setting.name) else {
                 continue;
             };
+            if written.value.text().is_some_and(is_unknown) {
+                continue;
+            }
+
             let Some((severity, wrong)) = value_problem(setting, written) else {
                 continue;
             };

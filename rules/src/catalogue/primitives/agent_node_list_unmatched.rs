@@ -5,8 +5,8 @@ use cib_model::cluster::{ClusterNode, ResolvedPrimitive};
 use cib_model::text::{quote_value, truncated_list};
 use cib_model::{Cluster, facts};
 
+use crate::assumptions::lower_for_copy;
 use crate::prelude::*;
-use crate::shared::agents::lower_for_copy;
 
 pub(crate) const RULE: Rule = Rule {
     id: "agent-node-list-unmatched",

@@ -4,9 +4,9 @@ use cib_model::Cluster;
 use cib_model::cluster::UnmetRequirement;
 use cib_model::facts::Demand;
 
+use crate::assumptions::lower_for_copy;
 use crate::finding::{Finding, quote_masked};
 use crate::prelude::*;
-use crate::shared::agents::lower_for_copy;
 
 pub(crate) const RULE: Rule = Rule {
     id: "agent-requirement-unmet",

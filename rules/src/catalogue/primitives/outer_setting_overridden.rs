@@ -17,7 +17,8 @@ pub(crate) const RULE: Rule = Rule {
           leave `maintenance=false`, `is-managed=true` or `target-role=Started` behind when they end an earlier \
           maintenance or stop. Pacemaker then keeps monitoring, restarting or running this resource while an \
           administrator works on the rest.",
-    remedy: "Remove the meta-attribute from the inner resource.",
+    remedy: "Remove the meta-attribute from the inner resource. All overrides of the resource defaults together give \
+          one info.",
     references: &[references::RESOURCES],
     bad: &[Example::new(
         "A member is not in maintenance",
@@ -56,29 +57,44 @@ pub(crate) const TRAITS: Traits = Traits {
 };
 
 fn check(cx: &mut Context<'_>) {
-    check_setting(cx, "maintenance", "is not in maintenance", |value| {
+    let mut of_defaults = check_setting(cx, "maintenance", "is not in maintenance", |value| {
         Boolean::read(value).ok()
     });
-    check_setting(cx, "is-managed", "is still managed", |value| {
-        Boolean::read(value).ok().map(|it| !it)
-    });
+    of_defaults.extend(check_setting(
+        cx,
+        "is-managed",
+        "is still managed",
+        |value| Boolean::read(value).ok().map(|it| !it),
+    ));
+
+    // With `target-role=Stopped` as the default, every resource is started explicitly, so those findings are dropped.
     check_setting(cx, "target-role", "is not stopped", |value| {
         Role::read(value).ok().map(|it| it == Role::Stopped)
     });
+
+    // Defaults are meant to be overridden: the tool of IBM Db2 does so for every resource.
+    let count = of_defaults.len();
+    if let Some(mut first) = of_defaults.into_iter().next() {
+        if count > 1 {
+            first.message = format!("{} (the first of {count} overrides)", first.message);
+        }
+        cx.report(first.severity(Severity::Info));
+    }
 }
 
-/// Reports the resources that override one meta-attribute. `suspends` returns whether a value takes a resource out of
-/// normal operation.
+/// Reports the resources that override a meta-attribute of their group or clone, and returns the findings for those that
+/// override the defaults. `suspends` returns whether a value takes a resource out of normal operation.
 fn check_setting(
     cx: &mut Context<'_>,
     name: &str,
     state: &str,
     suspends: fn(&str) -> Option<bool>,
-) {
+) -> Vec<Finding> {
     let cluster = cx.cluster;
     let is = |setting: &Setting<'_>, wanted| {
         !setting.conditional && suspends(setting.value.as_str()) == Some(wanted)
     };
+    let mut of_defaults = Vec::new();
     let mut reported = HashSet::default();
     for resource in cluster.resources() {
         let Some(inner) = cluster
@@ -95,23 +111,26 @@ fn check_setting(
         let Some(outer) = outer.filter(|it| is(it, true)) else {
             continue;
         };
-        let owner = parent.filter(|it| cluster.own_meta_of(it, name).is_some());
-        // With `target-role=Stopped` as the default, every resource is started explicitly.
-        if (owner.is_none() && name == "target-role")
-            || !reported.insert(std::ptr::from_ref(inner.pair))
-        {
+        if !reported.insert(std::ptr::from_ref(inner.pair)) {
             continue;
         }
-        let owner = owner.map_or("the resource defaults".to_owned(), |owner| {
+
+        let mut containers = std::iter::successors(parent, |inner| cluster.container_of(inner));
+        let container = containers.find(|container| cluster.own_meta_of(container, name).is_some());
+        let owner = container.map_or("the resource defaults".to_owned(), |owner| {
             format!("the {} {}", owner.kind(), quote_value(owner.id()))
         });
         let id = quote_value(resource.id());
         let message = format!("{id} {state}: its `{name}` overrides that of {owner}");
-        cx.report(
-            Finding::for_resource(resource, inner.value.span(), message)
-                .related(outer.value.span(), format!("does not apply to {id}"))
-                .help(format!("remove `{name}` from {id}"))
-                .fix_by_removing(cluster, inner.pair, Safety::Manual),
-        );
+        let finding = Finding::for_resource(resource, inner.value.span(), message)
+            .related(outer.value.span(), format!("does not apply to {id}"))
+            .help(format!("remove `{name}` from {id}"))
+            .fix_by_removing(cluster, inner.pair, Safety::Manual);
+
+        match container {
+            Some(_) => cx.report(finding),
+            None => of_defaults.push(finding),
+        }
     }
+    of_defaults
 }

@@ -2,6 +2,7 @@
 
 use cib_model::change::{Change, ChangeTarget};
 
+use crate::assumptions::lower_for_copy;
 use crate::prelude::*;
 use crate::shared::sibling_agents::{self, Equivalent};
 use crate::shared::{agents, parameters};
@@ -97,7 +98,7 @@ fn check(cx: &mut Context<'_>) {
             describe_required(&absent)
         );
         let finding = Finding::new(subject, primitive.span(), message).help(help);
-        let mut finding = agents::lower_for_copy(finding, primitive, RULE.severity);
+        let mut finding = lower_for_copy(finding, primitive, RULE.severity);
         let needed: Vec<_> = match common_alternative(&absent) {
             Some((common, _)) => vec![common],
             None => absent

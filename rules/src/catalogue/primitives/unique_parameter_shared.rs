@@ -9,9 +9,9 @@ use cib_model::facts::Agent;
 use cib_model::{Cluster, Span};
 use foldhash::{HashMap, HashMapExt as _};
 
+use crate::assumptions::lower_for_copy;
 use crate::finding::{Finding, Subject, quote_masked};
 use crate::prelude::*;
-use crate::shared::agents::lower_for_copy;
 
 pub(crate) const RULE: Rule = Rule {
     id: "unique-parameter-shared",

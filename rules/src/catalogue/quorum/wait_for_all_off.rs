@@ -3,6 +3,7 @@
 use cib_model::corosync::EvenSplit;
 use cib_model::internal::{GENERATED_COROSYNC, fencing_members};
 
+use crate::assumptions::Premise;
 use crate::prelude::*;
 use crate::shared::corosync::{ConfFile, corosync_confs};
 
@@ -65,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
         if let Some(two_node) = conf.value("quorum.two_node") {
             finding = finding.related(two_node.value_span, "one vote is enough");
         }
-        cx.report(finding);
+        cx.report(finding.rests_on(cx, &[Premise::TwoNodes]));
     }
 }
 

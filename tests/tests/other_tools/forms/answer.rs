@@ -76,6 +76,16 @@ pub(super) fn findings(
     text: &SourceFile,
     is_selected: fn(&Rule) -> bool,
 ) -> Findings {
+    findings_from(Severity::Warning, cluster, text, is_selected)
+}
+
+/// Returns the findings that have at least this severity.
+pub(super) fn findings_from(
+    least: Severity,
+    cluster: &TestCluster,
+    text: &SourceFile,
+    is_selected: fn(&Rule) -> bool,
+) -> Findings {
     let mut config = Config::default();
     config.rules = ALL
         .iter()
@@ -91,7 +101,7 @@ pub(super) fn findings(
             "primitive" | "node" => finding.subject.id.clone(),
             _ => String::new(),
         };
-        if finding.severity >= Severity::Warning {
+        if finding.severity >= least {
             found.insert((finding.rule.id, object));
         }
     }

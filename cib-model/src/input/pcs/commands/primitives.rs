@@ -2,6 +2,7 @@
 
 use super::call::{Arguments, split_at_keywords};
 use super::{containers, roles};
+use crate::cib::gap::Gap;
 use crate::facts;
 use crate::input::draft::{Element, SpannedText};
 use crate::input::pcs::builder::DraftBuilder;
@@ -67,6 +68,7 @@ pub(super) fn create(
         &mut primitive,
         &agent,
         is_device || call.has("--no-default-ops"),
+        state,
     );
     if call.has("--disabled") {
         let pair = |text| SpannedText::replaced(text, id.span());
@@ -170,7 +172,12 @@ fn new_operation(primitive: &Element, name: &SpannedText, pairs: &[Pair]) -> Ele
 }
 
 /// Adds the default operations, as pcs does: those that the agent recommends, or only a monitor.
-fn add_default_operations(primitive: &mut Element, agent: &str, only_monitor: bool) {
+fn add_default_operations(
+    primitive: &mut Element,
+    agent: &str,
+    only_monitor: bool,
+    state: &mut DraftBuilder,
+) {
     let mut given: Vec<String> = Vec::new();
     for operation in primitive.elements().flat_map(Element::elements) {
         if operation.tag() == "op" {
@@ -209,6 +216,10 @@ fn add_default_operations(primitive: &mut Element, agent: &str, only_monitor: bo
         push_operation(primitive, &SpannedText::synthetic(&*action.name), &pairs);
     }
     if !has_monitor {
+        if known.is_none() && agent.starts_with("ocf:") {
+            state.add_gap(Gap::AgentOperations);
+        }
+
         let interval = pair("interval", "60s".to_owned());
         push_operation(primitive, &SpannedText::synthetic("monitor"), &[interval]);
     }
