@@ -247,6 +247,7 @@ fn command_before_its_resource_fails() {
     for commands in [
         &[location, "pcs resource delete vip\n", VIP][..],
         &[location, "if [ -n \"$1\" ]; then\n", VIP, "fi\n"],
+        &[VIP, location, "pcs resource clone vip\n"],
         &["place() {\n", location, "}\n", VIP, "place\n"],
         &[
             location,

@@ -224,7 +224,7 @@ fn read_configurations(
         alternatives: others.iter().map(|(_, draft)| draft).collect(),
         examples: examples.iter().map(|(_, draft)| draft).collect(),
     };
-    early_references::report(contents, main);
+    early_references::report(source, contents, main);
     setup::complete(source, contents, main, &rest);
     drafts
 }

@@ -9,13 +9,13 @@ use crate::input::document::Contents;
 use crate::input::draft::{Draft, Mistake, values};
 use crate::input::store::tree;
 use crate::text::hash::HashMap;
-use crate::text::{Span, SyntaxError, quote_value};
+use crate::text::{SourceFile, Span, SyntaxError, quote_value};
 
 /// The subcommands with which a script clears what an earlier run has left.
 const CLEARING: &str = "delete remove rm erase disable unmanage unclone rename";
 
 /// Reports the commands that come too early, and removes their constraints.
-pub(super) fn report(contents: &Contents, draft: &mut Draft) {
+pub(super) fn report(source: &SourceFile, contents: &Contents, draft: &mut Draft) {
     let sequence = Sequence::new(contents);
 
     // `--group` also adds to a group that the cluster already has.
@@ -29,6 +29,11 @@ pub(super) fn report(contents: &Contents, draft: &mut Draft) {
     let mut errors = Vec::new();
     let constraints = tree::section(&draft.configuration, "constraints");
     for id in constraints.flat_map(references).chain(&draft.unknown_ids) {
+        // `pcs resource clone db` turns earlier references to `db` into `db-clone`.
+        if source.text().get(id.span().range()) != Some(id.text()) {
+            continue;
+        }
+
         if let Some(creation) = creations.get(id.text())
             && !values::is_unknown(id.text())
             && sequence.is_before(id.span(), *creation)
