@@ -24,7 +24,8 @@ mod harms;
 mod json;
 pub(crate) mod machines;
 mod markdown;
-mod plan;
+mod outdated;
+pub(crate) mod plan;
 mod regressions;
 mod rows;
 mod script;
@@ -48,6 +49,9 @@ pub struct DiffReport {
     pub old: String,
     /// The name of the new configuration.
     pub new: String,
+    /// A warning if the new configuration is an earlier export of the same cluster, and so undoes later changes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub outdated: Option<String>,
     /// Whether the actions could be predicted. If not, `actions` is empty and `reason` explains why.
     pub known: bool,
     /// The reason why the actions could not be predicted.
@@ -215,7 +219,7 @@ pub struct Trap {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Consequence {
-    /// One of `outage`, `interruption`, `unmanaged`, `replication`, `finding`, `fencing`, `fenced-node` and `failure`.
+    /// One of `outage`, `interruption`, `manual-stop`, `unmanaged`, `replication`, `finding`, `fencing`, `fenced-node` and `failure`.
     pub kind: &'static str,
     /// The description.
     pub message: String,
@@ -251,6 +255,11 @@ impl DiffReport {
         self.actions.iter().any(|it| it.disruptive)
             || !self.fencing.is_empty()
             || !self.traps.is_empty()
+            || self.has_manual_stops()
+    }
+
+    fn has_manual_stops(&self) -> bool {
+        self.worse.iter().any(|it| it.kind == "manual-stop")
     }
 
     /// Returns whether anything gets worse, or may do so because the actions are not [`known`](Self::known). A new

@@ -3,7 +3,7 @@
 #[doc(hidden)]
 pub use crate::explain as page;
 #[doc(hidden)]
-pub use crate::linter::fix::FixRejection as Refusal;
+pub use crate::fix::FixRejection as Refusal;
 #[doc(hidden)]
 pub use crate::linter::selector::RuleSelector as Choice;
 #[cfg(feature = "write")]
@@ -22,7 +22,6 @@ pub use crate::system::signals as interrupt;
 #[doc(hidden)]
 pub use crate::system::{cibadmin as live, crm_resource as installed, process as program};
 
-#[cfg(feature = "reports")]
 impl crate::fencing::FencingReport {
     #[doc(hidden)]
     pub fn to_be_shown(

@@ -1,6 +1,6 @@
 //! Reviews a change that a program is about to write: does it harm the running cluster?
 //!
-//! This is the comparison of `cib-lint diff`, without the simulation of later failures.
+//! This is the comparison of `cib-lint diff`, without the simulation of later failures unless the change is a fix.
 //!
 //! ```
 //! use cib_lint::hazards::{ChangeReview, HazardKind};
@@ -17,7 +17,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use cib_model::diff::{ActionKind, Effects};
+use cib_model::diff::{Action, ActionKind, Diff, DiffOptions, Effects, Harm, Scenario};
+use cib_model::internal::skip_resource_failures;
 use cib_model::text::{quote_value, truncated_list};
 use cib_model::value::DateTime;
 use cib_model::{Cluster, SourceFile};
@@ -33,6 +34,7 @@ use crate::status::pending_fencing;
 
 /// The maximum number of services that a message names.
 const MAX_NAMES: usize = 6;
+const RACE_RULES: [&str; 2] = [ids::FENCE_RACE, ids::FENCE_DELAYS_EQUAL];
 
 /// The result of reviewing a change.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -88,6 +90,8 @@ pub enum HazardKind {
     ServiceMoves,
     /// The actions of the cluster cannot be predicted.
     Unpredicted,
+    /// A service no longer survives the failure of a node. Only fixes are checked for this.
+    FailoverLost,
 }
 
 impl HazardKind {
@@ -95,7 +99,11 @@ impl HazardKind {
     pub fn is_harm(self) -> bool {
         matches!(
             self,
-            Self::OnlineNodeFenced | Self::ServiceStops | Self::FencingLost | Self::FenceRace
+            Self::OnlineNodeFenced
+                | Self::ServiceStops
+                | Self::FencingLost
+                | Self::FenceRace
+                | Self::FailoverLost
         )
     }
 
@@ -118,15 +126,44 @@ impl ChangeReview {
     ) -> Result<Self, CompareError> {
         let mut options = build::options(linter);
         options.skips_failures = true;
+        Self::with_options(old, new, linter, options)
+    }
+
+    /// Like [`new`](Self::new), and also simulates the failure of each node: unlike a fence device, a fix can ban a service.
+    pub(crate) fn of_fix(
+        old: &[SourceFile],
+        new: &[SourceFile],
+        linter: &Linter,
+    ) -> Result<Self, CompareError> {
+        let mut options = build::options(linter);
+        skip_resource_failures(&mut options);
+
+        // The user may have selected other rules than those that find a race.
+        let mut config = linter.config().clone();
+        config.rules = RACE_RULES
+            .iter()
+            .filter_map(|id| cib_rules::find(id))
+            .collect();
+        Self::with_options(old, new, &Linter::new(config), options)
+    }
+
+    fn with_options(
+        old: &[SourceFile],
+        new: &[SourceFile],
+        linter: &Linter,
+        options: DiffOptions,
+    ) -> Result<Self, CompareError> {
         // Without a time, no failure has expired.
         let now = options.now.unwrap_or(DateTime::from_epoch_seconds(0));
 
         build::load(old, new, linter, |old, new| {
-            let comparison = Comparison::new(old, new, linter, options)?;
+            let diff = old.compare(new, &old.with_files(new, options))?;
+            let comparison = Comparison::new(old, new, diff, linter);
 
             let mut hazards =
                 fenced_nodes(&comparison, old.project.cluster, new.project.cluster, now);
             hazards.extend(weaker_fencing(&comparison));
+            hazards.extend(lost_failover(&comparison.diff));
             match &comparison.diff.effects {
                 Ok(effects) => {
                     hazards.extend(disturbed_services(effects, old.project.cluster, now));
@@ -231,11 +268,11 @@ fn disturbed_services(effects: &Effects, old: &Cluster<'_>, now: DateTime) -> Ve
         old.fence_device(id).is_none()
             && (working.contains(id) || instances.iter().all(|instance| instance.resource != *id))
     };
-    let services_with = |kinds: &[ActionKind]| -> BTreeSet<&str> {
+    let services_with = |is_wanted: &dyn Fn(&Action) -> bool| -> BTreeSet<&str> {
         effects
             .actions
             .iter()
-            .filter(|action| kinds.contains(&action.kind))
+            .filter(|action| is_wanted(action))
             // The fencing of that node is a hazard of its own.
             .filter(|action| {
                 action
@@ -248,13 +285,16 @@ fn disturbed_services(effects: &Effects, old: &Cluster<'_>, now: DateTime) -> Ve
             .collect()
     };
 
-    let moved = services_with(&[ActionKind::Move, ActionKind::Migrate]);
-    // A move also restarts what is ordered after the service.
-    let mut stopped = if moved.is_empty() || !effects.unfenced.is_empty() {
-        services_with(&[ActionKind::Stop, ActionKind::Restart, ActionKind::Demote])
-    } else {
-        services_with(&[ActionKind::Stop])
-    };
+    let moved =
+        services_with(&|action| matches!(action.kind, ActionKind::Move | ActionKind::Migrate));
+    let mut stopped = services_with(&|action| match action.kind {
+        ActionKind::Stop => true,
+        // A move also restarts what is ordered after the service.
+        ActionKind::Restart | ActionKind::Demote => {
+            !action.chain.iter().any(|id| moved.contains(id.as_str()))
+        }
+        _ => false,
+    });
     stopped.extend(
         effects
             .outages
@@ -284,6 +324,24 @@ fn disturbed_services(effects: &Effects, old: &Cluster<'_>, now: DateTime) -> Ve
     hazards
 }
 
+/// Returns the first service that no longer survives the failure of a node.
+fn lost_failover(diff: &Diff) -> Option<Hazard> {
+    diff.events
+        .iter()
+        .filter(|event| event.is_worse)
+        .find_map(|event| {
+            let (Scenario::NodeFails(node), Harm::RunsNowhere | Harm::NotPromoted) =
+                (&event.scenario, &event.harm)
+            else {
+                return None;
+            };
+            let (service, node) = (quote_value(&event.resource), quote_value(node));
+            Some(HazardKind::FailoverLost.with_message(format!(
+                "{service} no longer survives the failure of {node}"
+            )))
+        })
+}
+
 /// Returns the hazards that show only at the next failure.
 fn weaker_fencing(comparison: &Comparison) -> Vec<Hazard> {
     let new_survivor = comparison
@@ -296,7 +354,7 @@ fn weaker_fencing(comparison: &Comparison) -> Vec<Hazard> {
             ("fencing", _) => HazardKind::FencingLost,
             // The rule also reports a race that starts only when someone repairs or enables a device.
             (_, Some(ids::FENCE_RACE)) if new_survivor.is_some() => continue,
-            (_, Some(ids::FENCE_RACE | ids::FENCE_DELAYS_EQUAL)) => HazardKind::FenceRace,
+            (_, Some(rule)) if RACE_RULES.contains(&rule) => HazardKind::FenceRace,
             _ => continue,
         };
         hazards.push(kind.with_message(consequence.message.clone()));
@@ -339,4 +397,28 @@ fn survivor(report: &FencingReport) -> Option<String> {
         half.nodes.iter().map(|node| quote_value(node)),
         MAX_NAMES,
     ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::linter::Config;
+
+    #[test]
+    fn move_excuses_only_the_restarts_that_it_causes() {
+        let old = "node 1: a\nnode 2: b\nprimitive db systemd:db\nprimitive app systemd:app\nprimitive web systemd:nginx
+location l1 db 9: a\nlocation l2 app 9: a\nlocation l3 web 9: a\norder o Mandatory: db app\nproperty cib-bootstrap-options: stonith-enabled=false\n";
+        let kinds = |new: &str| -> Vec<_> {
+            let [old, new] = [old, new].map(|text| [SourceFile::new("cib.crm", text)]);
+            let review = ChangeReview::new(&old, &new, &Linter::new(Config::default())).unwrap();
+            review.hazards.iter().map(|hazard| hazard.kind).collect()
+        };
+
+        let moved = old.replace("db 9: a", "db 9: b");
+        assert_eq!(kinds(&moved), [HazardKind::ServiceMoves]);
+        assert_eq!(
+            kinds(&moved.replace("nginx", "httpd")),
+            [HazardKind::ServiceStops, HazardKind::ServiceMoves]
+        );
+    }
 }

@@ -35,7 +35,6 @@
 //!
 //! | feature | adds |
 //! |---|---|
-//! | `reports` | the modules `fencing`, `show`, `status`, `compare`, `hazards` and `export` |
 //! | `settings` | `Settings`, which reads `cib-lint.toml` with its own checks |
 //! | `miette` | `render::diagnostics`, for the caller's own miette |
 //! | `html` | the HTML report |
@@ -44,22 +43,18 @@
 
 #[cfg(feature = "cli")]
 pub mod cli;
-#[cfg(feature = "reports")]
 pub mod compare;
 mod compat;
 pub mod drill;
 pub mod explain;
-#[cfg(feature = "reports")]
 pub mod export;
-#[cfg(feature = "reports")]
 pub mod fencing;
-#[cfg(feature = "reports")]
+mod fix;
 pub mod hazards;
 #[cfg(feature = "archives")]
 pub mod input;
 mod linter;
 pub mod needs;
-#[cfg(feature = "reports")]
 mod picture;
 #[doc(hidden)]
 pub mod probe;
@@ -67,9 +62,7 @@ pub mod render;
 mod report;
 #[cfg(feature = "settings")]
 mod settings;
-#[cfg(feature = "reports")]
 pub mod show;
-#[cfg(feature = "reports")]
 pub mod status;
 #[doc(hidden)]
 pub mod system;
@@ -78,7 +71,7 @@ mod text;
 pub use cib_model::SourceFile;
 pub use cib_rules::{Area, CoreCheck, Rule, Safety, Severity};
 pub use compat::*;
-pub use linter::fix::{Attempt, FixEffect, FixError, FixRejection, Fixed};
+pub use fix::{Attempt, FixEffect, FixError, FixRejection, Fixed};
 pub use linter::project::{LoadError, Project};
 pub use linter::selector::{RuleSelector, UnknownChoice};
 pub use linter::suppress::allow::Allow;

@@ -9,7 +9,7 @@
 //! | `checks` | a team's own checks |
 //! | `trial` | applies edits to a copy, and defines what counts as harm |
 //! | `causes`, `revealed` | the findings that follow from others, and those that a broken device hides |
-//! | `preview`, `fix` | judge each suggestion; apply fixes |
+//! | `preview` | judges each suggestion |
 //! | `suppress` | allows and baselines |
 
 mod alternatives;
@@ -23,8 +23,7 @@ mod commands;
 pub(crate) mod config;
 mod continuation;
 mod core_checks;
-mod diagnostic;
-pub(crate) mod fix;
+pub(crate) mod diagnostic;
 mod loading;
 pub(crate) mod preview;
 pub(crate) mod project;
@@ -107,6 +106,12 @@ impl Linter {
         Self::new(self.config.clone()).with_previews(Previews::None)
     }
 
+    /// Returns whether the output shows suggestions and fixes.
+    #[cfg(feature = "cli")]
+    pub(crate) fn has_previews(&self) -> bool {
+        self.previews != Previews::None
+    }
+
     pub(crate) fn is_brief(&self) -> bool {
         self.is_brief
     }
@@ -133,13 +138,18 @@ impl Linter {
     ///
     /// Accepted findings are left out; [`review`](Self::review) returns them too.
     pub fn lint_cluster(&self, sources: &[SourceFile]) -> Report {
-        let mut review = self.filter(
+        let mut review = self.open_findings(sources);
+        review.add_previews(self.previews(&review, 0, sources, None));
+        review.report
+    }
+
+    /// Returns the findings that are not accepted, with their proposals, but without causes and core checks.
+    pub(crate) fn open_findings(&self, sources: &[SourceFile]) -> Review {
+        self.filter(
             self.lint_unfiltered(sources, None, Wanted::default()),
             sources,
             None,
-        );
-        review.add_previews(self.previews(&review, 0, sources, None));
-        review.report
+        )
     }
 
     /// Lints the files of one cluster like [`lint_cluster`](Self::lint_cluster), and also returns the findings accepted

@@ -29,7 +29,6 @@ mod levels;
 mod libvirt;
 mod machine;
 mod obstacle;
-#[cfg(feature = "reports")]
 #[cfg_attr(
     not(feature = "cli"),
     allow(dead_code, reason = "only the command runs a probe")

@@ -167,6 +167,7 @@ impl Settings {
             agents::load_folders(&self.agents).map_err(|error| SettingsError(error.to_string()))?;
         Ok(Config {
             rules: selection.rules(&self.config.checks),
+            selected: self.select.clone(),
             agents: agents.into_values().collect(),
             now: Some(system_time()),
             ..self.config.clone()

@@ -8,5 +8,4 @@ pub(crate) mod phrases;
 pub(crate) mod sanitize;
 pub(crate) mod stable_hash;
 pub(crate) mod terminal;
-#[cfg(feature = "reports")]
 pub(crate) mod xml;

@@ -8,6 +8,7 @@
 //! | `effects` | runs the [drill's](crate::drill) scheduler, and links each action to the changes that cause it |
 //! | `script` | does that for each step of a script |
 //! | `outages`, `interruptions`, `unmanaged` | find the services that no longer work afterwards or between two steps, or are no longer managed |
+//! | `manual_stops` | finds the commands of a script that stop a managed resource without the cluster |
 //! | `resilience` | finds the failures that have another outcome after the change |
 //! | `traps` | finds changes that do more than they seem to |
 //!
@@ -32,9 +33,10 @@ pub(crate) mod changes;
 mod checksum;
 mod effects;
 pub(crate) mod interruptions;
+pub(crate) mod manual_stops;
 pub(crate) mod objects;
 mod outages;
-mod resilience;
+pub(crate) mod resilience;
 mod script;
 pub(crate) mod sections;
 mod shared;
@@ -89,6 +91,8 @@ pub struct DiffOptions {
     pub ignored: Vec<String>,
     /// What the files of the nodes add to the old and the new configuration.
     pub(crate) node_files: [NodeFiles; 2],
+    /// Whether [`Diff::events`] leaves out the failures of resources.
+    skips_resource_failures: bool,
 }
 
 impl DiffOptions {
@@ -237,6 +241,7 @@ impl Diff {
                         &old_cluster,
                         &diff.changes,
                         relations.as_ref(),
+                        options,
                     );
                 }
                 diff.effects = Ok(effects);

@@ -53,7 +53,9 @@ pub use crate::corosync::quorum::heuristics_commands;
 #[cfg(feature = "simulation")]
 pub use crate::diff::{
     interruptions::{Interruption, interruptions},
+    manual_stops::{ManualStop, manual_stops},
     objects::placement_summaries,
+    resilience::skip_resource_failures,
     unmanaged::{Unmanaged, left_unmanaged},
 };
 #[cfg(feature = "simulation")]
@@ -63,6 +65,7 @@ pub use crate::drill::{
     simulator::quorum::acts_without,
 };
 pub use crate::facts::agent::catalogue::newest_package_of_agent;
+pub use crate::facts::agent::corrections::tolerates_frequent_monitors;
 pub use crate::facts::agent::suggestion::similar_fence_agents;
 #[cfg(feature = "readers")]
 pub use crate::facts::command_forms::ToolReleases;
@@ -80,8 +83,9 @@ pub use crate::input::companions::GENERATED_COROSYNC;
 pub use crate::input::translation::{
     Mistake, accept_commands, acts_on_cluster,
     generated::{GeneratedFiles, generated_files},
-    lacks_backslash, mistakes, operations, sets_up_cluster, translate, unfollowed,
-    unsupported_commands,
+    lacks_backslash,
+    literals::{is_editable, literal_edit},
+    mistakes, operations, sets_up_cluster, translate, unfollowed, unsupported_commands,
 };
 #[cfg(feature = "readers")]
 pub use crate::input::{
@@ -97,6 +101,8 @@ pub use crate::input::{
     script::{Unfollowed, UnfollowedReason},
     shell::prompt::has_prompt,
 };
+#[cfg(feature = "simulation")]
+pub use crate::plan::{causes::verify_causes, header::add_review};
 pub use crate::resolved::sbd::sbd_values;
 pub use crate::secrets::exit_reasons::{mask_log_message, secret_values, without_secrets};
 #[cfg(feature = "readers")]

@@ -7,7 +7,9 @@
 //! | `safety` | refuses traps, or adds a step that stops resources first |
 //! | `commands` | writes and replays commands until the goal is reached |
 //! | `secrets` | notes the secrets in the text |
-//! | `script` | adds the guards, the effects and the checks of the result |
+//! | `prediction`, `header` | simulate the steps, and announce their actions in a comment |
+//! | `script` | adds the guards and the checks of the result |
+//! | `causes` | merges all changes but one, to test whether that one causes an action |
 //!
 //! ```
 //! use cib_model::plan::{Plan, PlanFormat, PlanOptions};
@@ -21,9 +23,12 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
+pub(crate) mod causes;
 mod commands;
 mod error;
+pub(crate) mod header;
 mod merge;
+mod prediction;
 mod safety;
 mod script;
 mod secrets;
@@ -33,6 +38,7 @@ mod tree;
 mod values;
 
 pub use error::PlanError;
+use header::Parts;
 use merge::Source;
 use script::Step;
 use selection::{Selection, describe};
@@ -94,6 +100,8 @@ pub struct Plan {
     pub notes: Vec<String>,
     /// The configuration afterwards, as XML with all its secrets.
     pub result: SourceFile,
+    /// The parts of the text. `None` if there is nothing to change.
+    parts: Option<Parts>,
 }
 
 impl Plan {
@@ -128,6 +136,24 @@ impl Plan {
         }
         result
     }
+
+    fn from_parts(parts: Parts, notes: Vec<String>, result: SourceFile) -> Self {
+        Self {
+            text: parts.text(&[], &[], &notes),
+            notes,
+            result,
+            parts: Some(parts),
+        }
+    }
+
+    fn without_changes(text: String, notes: Vec<String>, result: SourceFile) -> Self {
+        Self {
+            text,
+            notes,
+            result,
+            parts: None,
+        }
+    }
 }
 
 struct Planner<'p> {
@@ -157,20 +183,23 @@ impl Planner<'_> {
             PlanFormat::Patch => {
                 let text = self.patch(&goal_tree, &stopped)?;
                 notes.extend(check_secrets(&text)?);
-                return Ok(Plan {
-                    text,
+                if diff.changes.is_empty() {
+                    return Ok(Plan::without_changes(text, notes, goal));
+                }
+                let actions =
+                    prediction::describe(diff.effects.as_ref().map_err(|why| &*why.reason));
+                return Ok(Plan::from_parts(
+                    Parts::new(self.format, vec![actions], text),
                     notes,
-                    result: goal,
-                });
+                    goal,
+                ));
             }
         };
         if diff.changes.is_empty() {
-            return Ok(Plan {
-                text: "#!/bin/sh\n# Nothing to change.\n".to_owned(),
-                notes,
-                result: goal,
-            });
+            let text = "#!/bin/sh\n# Nothing to change.\n".to_owned();
+            return Ok(Plan::without_changes(text, notes, goal));
         }
+
         let mut goals = vec![(goal, Vec::new())];
         if !stopped.is_empty() {
             goals.insert(
@@ -189,11 +218,14 @@ impl Planner<'_> {
         }
         let commands: Vec<_> = steps.iter().map(|step| step.commands.join("\n")).collect();
         notes.extend(check_secrets(&commands.join("\n"))?);
-        Ok(Plan {
-            text: self.script(tool, &steps, &notes)?,
+
+        let prediction = self.predict(&steps)?;
+        let body = script::write(&steps, &prediction, &self.options.diff.ignored);
+        Ok(Plan::from_parts(
+            Parts::new(self.format, prediction.actions, body),
             notes,
             result,
-        })
+        ))
     }
 
     /// Returns the old configuration with the selected changes, and notes on the others.

@@ -27,4 +27,5 @@ pub(crate) mod sibling_agents;
 pub(crate) mod single_node;
 pub(crate) mod storage;
 pub(crate) mod suggestions;
+pub(crate) mod survivor;
 pub(crate) mod timeouts;

@@ -4,6 +4,7 @@ use std::cell::Cell;
 
 use cib_model::diff::{self, ActionKind, Diff, DiffOptions, PropertyKind};
 use cib_model::input::Translation;
+use cib_model::internal::verify_causes;
 use cib_model::secrets::Secrets;
 use cib_model::{SourceFile, Span};
 
@@ -13,7 +14,7 @@ use super::machines::changed_machines;
 use super::regressions::{Regressions, Side};
 use super::{
     Action, Cause, Change, ChangeKind, Consequence, DiffReport, NodeAction, Property, Trap, harms,
-    regressions, script,
+    outdated, regressions, script,
 };
 use crate::fencing::FencingReport;
 use crate::linter::Linter;
@@ -31,7 +32,15 @@ impl DiffReport {
         linter: &Linter,
     ) -> Result<Self, CompareError> {
         load(old, new, linter, |old, new| {
-            Ok(Comparison::new(old, new, linter, options(linter))?.report)
+            let options = old.with_files(new, options(linter));
+            let mut diff = old.compare(new, &options)?;
+            verify_causes(
+                &mut diff,
+                old.project.cluster.parsed(),
+                new.project.cluster.parsed(),
+                &options,
+            );
+            Ok(Comparison::new(old, new, diff, linter).report)
         })
     }
 }
@@ -45,24 +54,16 @@ pub(crate) struct Comparison {
 }
 
 impl Comparison {
-    pub(crate) fn new(
-        old: &Side<'_, '_>,
-        new: &Side<'_, '_>,
-        linter: &Linter,
-        mut options: DiffOptions,
-    ) -> Result<Self, CompareError> {
-        old.add_files(new, &mut options);
-        let diff = Diff::with_steps(
-            old.project.cluster.parsed(),
-            new.project.cluster.parsed(),
-            new.project.translation,
-            &options,
-        )?;
+    pub(crate) fn new(old: &Side<'_, '_>, new: &Side<'_, '_>, diff: Diff, linter: &Linter) -> Self {
         let Regressions {
             mut worse,
             mut better,
             fencing,
         } = regressions::find(old, new, &diff, linter);
+        worse.splice(
+            ..0,
+            harms::stops_by_hand(old.project, new.project, &options(linter)),
+        );
         let files = changed_files(old, new);
         let mut notes = notes(&diff);
         if let Some((before, after)) = &fencing {
@@ -98,12 +99,17 @@ impl Comparison {
         let report = DiffReport {
             old: old.source.name().to_owned(),
             new: new.source.name().to_owned(),
+            outdated: if changes.is_empty() {
+                None
+            } else {
+                outdated::warning(old.cluster.cib, new.cluster.cib)
+            },
             known: effects.is_some(),
             reason: diff
                 .effects
                 .as_ref()
                 .err()
-                .map(|it| builder.redact(&it.reason)),
+                .map(|it| builder.redact_message(&it.reason)),
             start: effects.map(|effects| {
                 if effects.is_from_status {
                     "status"
@@ -129,7 +135,7 @@ impl Comparison {
             traps: builder.traps(&diff),
             worse,
             better,
-            notes: notes.iter().map(|it| builder.redact(it)).collect(),
+            notes: notes.iter().map(|it| builder.redact_message(it)).collect(),
             requested_outages: harms::outages(&diff, true)
                 .iter()
                 .map(|it| builder.redact(it))
@@ -138,11 +144,11 @@ impl Comparison {
             not_checked: [&old.unread[..], &new.unread, &skipped].concat(),
             unfollowed,
         };
-        Ok(Self {
+        Self {
             report,
             diff,
             fencing,
-        })
+        }
     }
 }
 
@@ -239,6 +245,13 @@ impl Builder<'_, '_, '_> {
         text
     }
 
+    /// Masks only what a message quotes, and none of its own words.
+    fn redact_message(&self, message: &str) -> String {
+        let mut message = message.to_owned();
+        self.new.secrets.hide_in_message(&mut message);
+        message
+    }
+
     fn redact_optional(&self, text: Option<&String>) -> Option<String> {
         text.map(|text| self.redact(text))
     }
@@ -259,8 +272,8 @@ impl Builder<'_, '_, '_> {
             .map(|trap| Trap {
                 kind: trap.kind.name(),
                 change: trap.change,
-                message: self.redact(&trap.message),
-                help: self.redact(&trap.help),
+                message: self.redact_message(&trap.message),
+                help: self.redact_message(&trap.help),
             })
             .collect()
     }

@@ -3,8 +3,10 @@
 use std::collections::BTreeMap;
 
 use cib_model::Cluster;
-use cib_model::diff::{ActionKind, ChangeKind, Diff, Effects, Harm};
-use cib_model::internal::{doubtful_drbd_score, interruptions, is_drbd_constraint, left_unmanaged};
+use cib_model::diff::{ActionKind, ChangeKind, Diff, DiffOptions, Effects, Harm};
+use cib_model::internal::{
+    doubtful_drbd_score, interruptions, is_drbd_constraint, left_unmanaged, manual_stops,
+};
 
 use super::Consequence;
 use crate::linter::project::Project;
@@ -21,6 +23,13 @@ pub(super) fn immediate(diff: &Diff, old: &Project<'_>, new: &Project<'_>) -> Ve
     add("outage", outages(diff, false));
     if let Ok(effects) = &diff.effects {
         add("interruption", outages_between_steps(effects, new));
+        let pending = effects.pending_fencing.iter().map(|node| {
+            format!(
+                "the fencing of {} is pending, and may now succeed at once",
+                name(node)
+            )
+        });
+        add("fenced-node", pending.collect());
         add("unmanaged", unmanaged(effects));
         add("replication", doubtful_promotions(effects, old.cluster));
     }
@@ -73,6 +82,35 @@ fn outages_between_steps(effects: &Effects, script: &Project<'_>) -> Vec<String>
         ));
     }
     messages
+}
+
+/// Describes the commands of a script that stop what the cluster manages.
+pub(super) fn stops_by_hand(
+    old: &Project<'_>,
+    script: &Project<'_>,
+    options: &DiffOptions,
+) -> Vec<Consequence> {
+    let Some(translation) = script.translation else {
+        return Vec::new();
+    };
+
+    let mut all = Vec::new();
+    for stop in manual_stops(old.cluster, translation, options) {
+        let line = script.source.position(stop.span.start()).line;
+        let (program, resource) = (name(&stop.program), name(&stop.resource));
+        let advice = if stop.is_left_stopped {
+            "start it again, or refresh it, before it is managed again"
+        } else if stop.has_node {
+            "disable it first, or leave it unmanaged until it runs again"
+        } else {
+            "disable it first, leave it unmanaged until it runs again, or write `ssh NODE` if the command runs elsewhere"
+        };
+        all.push(consequence(
+            "manual-stop",
+            format!("in line {line}, `{program}` stops `{resource}`, which Pacemaker would recover as failed; {advice}"),
+        ));
+    }
+    all
 }
 
 fn unmanaged(effects: &Effects) -> Vec<String> {

@@ -11,6 +11,7 @@ const MAX_LINES: usize = 100;
 /// Writes the report as Markdown.
 pub fn markdown(report: &DiffReport, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "### cib-lint diff\n\n**{}**", rows::summary(report))?;
+    list("Warning", report.outdated.iter().cloned(), out)?;
     list("Afterwards", rows::outages(report).into_iter(), out)?;
     if !report.changes.is_empty() {
         changes(report, out)?;

@@ -1,12 +1,18 @@
-//! Writes the plan between two sets of files.
+//! Writes the plan between two sets of files, with its review as the first comment.
 
 use cib_model::SourceFile;
-use cib_model::internal::acts_on_cluster;
+use cib_model::internal::{acts_on_cluster, add_review};
 use cib_model::plan::{Plan, PlanError, PlanFormat, PlanOptions};
 
 use super::files::changed_files;
-use super::{CompareError, build, script};
+use super::{CompareError, DiffReport, build, outdated, rows, script};
 use crate::linter::Linter;
+use crate::report::identity::Identity;
+use crate::text::phrases::{line, name};
+use crate::text::terminal::wrap_words;
+
+/// The number of columns at which a warning is wrapped.
+const WIDTH: usize = 116;
 
 /// Writes the script or patch that turns `old` into `new`. The arguments are those of
 /// [`DiffReport::new`](super::DiffReport::new); with `prune`, the plan may delete resources.
@@ -17,22 +23,35 @@ pub fn plan(
     format: PlanFormat,
     prune: bool,
 ) -> Result<Plan, CompareError> {
-    build::load(old, new, linter, |old, new| {
+    Ok(reviewed_plan(old, new, linter, format, prune)?.0)
+}
+
+/// Like [`plan`], and also returns the comparison of `old` with the result of the plan.
+pub(crate) fn reviewed_plan(
+    old_files: &[SourceFile],
+    new_files: &[SourceFile],
+    linter: &Linter,
+    format: PlanFormat,
+    prune: bool,
+) -> Result<(Plan, DiffReport), CompareError> {
+    build::load(old_files, new_files, linter, |old, new| {
         if new.project.translation.is_some_and(acts_on_cluster) {
             return Err(PlanError::Refused(
                 "the script does more than change the configuration".to_owned(),
             )
             .into());
         }
+
         let mut options = PlanOptions::default();
-        (options.diff, options.prune) = (build::options(linter), prune);
-        old.add_files(old, &mut options.diff);
+        options.diff = old.with_files(old, build::options(linter));
+        options.prune = prune;
         let mut plan = Plan::new(
             old.project.cluster.parsed(),
             new.project.cluster.parsed(),
             format,
             &options,
         )?;
+
         let (programs, _) = script::programs(new.project);
         if !programs.is_empty() {
             let names = script::names(&programs);
@@ -46,6 +65,60 @@ pub fn plan(
                 file.id
             ));
         }
-        Ok(plan)
+
+        let cib = old.project.cluster.cib;
+        let mut report = DiffReport::new(old_files, std::slice::from_ref(&plan.result), linter)?;
+        if report.has_changes() {
+            report.outdated = outdated::warning(cib, new.project.cluster.cib);
+        }
+        let cluster = Identity::from_cib(cib).redacted(&new.project.secrets);
+        add_review(
+            &mut plan,
+            &describe_changes(&report, &cluster),
+            &describe_consequences(&report),
+        );
+        Ok((plan, report))
     })
+}
+
+fn describe_changes(report: &DiffReport, cluster: &Identity) -> Vec<String> {
+    let mut lines = Vec::new();
+    if let Some(warning) = &report.outdated {
+        lines.extend(wrap_words(&format!("WARNING: {warning}."), WIDTH));
+    }
+
+    lines.push(format!(
+        "A plan of `cib-lint diff` for {}.",
+        cluster.describe().unwrap_or_else(|| name(&report.old))
+    ));
+    lines.push("Changes:".to_owned());
+    for change in rows::change_lines(report) {
+        lines.push(if change.is_property {
+            format!("      {}", change.text)
+        } else {
+            format!("  {} {}", change.kind.sign(), change.text)
+        });
+    }
+    lines
+}
+
+fn describe_consequences(report: &DiffReport) -> Vec<String> {
+    let serious: Vec<_> = report
+        .worse
+        .iter()
+        .filter(|it| it.severity != Some("info"))
+        .cloned()
+        .collect();
+    let mut worse = rows::outages(report);
+    worse.extend(rows::describe_consequences(&serious, "new"));
+    if !report.known {
+        worse.push("not checked: outages and failovers".to_owned());
+    }
+    if worse.is_empty() {
+        return vec!["Worse than before: nothing found".to_owned()];
+    }
+
+    let mut lines = vec!["Worse than before:".to_owned()];
+    lines.extend(worse.iter().map(|text| format!("  {}", line(text))));
+    lines
 }

@@ -1,14 +1,16 @@
 //! Finds what gets worse or better: fencing of nodes, outcomes of failures, and findings.
 
 use std::collections::BTreeMap;
+use std::iter::successors;
 
-use cib_model::diff::{ChangeKind, Diff, DiffOptions, EventChange, Harm, Scenario};
+use cib_model::cluster::ClusterResource;
+use cib_model::diff::{ChangeKind, Diff, DiffOptions, EventChange, Fragment, Harm, Scenario};
 use cib_model::input::FileKind;
 use cib_model::internal::changed_cluster;
 use cib_model::text::prose_list;
 use cib_model::{Cluster, SourceFile};
 use cib_rules::internal::traits;
-use cib_rules::{Area, Category};
+use cib_rules::{Area, Category, Severity};
 use foldhash::{HashMap, HashSet};
 
 use super::Consequence;
@@ -59,13 +61,28 @@ impl<'s, 'p> Side<'s, 'p> {
     }
 
     /// Passes on what the related files add to this side and the `new` one.
-    pub(super) fn add_files(&self, new: &Side<'_, '_>, options: &mut DiffOptions) {
+    pub(crate) fn with_files(&self, new: &Side<'_, '_>, mut options: DiffOptions) -> DiffOptions {
         let (before, after) = (self.project.cluster, new.project.cluster);
         match (self.related.is_empty(), new.related.is_empty()) {
             (true, _) => options.use_files_of(after, after),
             (_, true) => options.use_files_of(before, before),
             _ => options.use_files_of(before, after),
         }
+        options
+    }
+
+    /// Compares this side with the `new` one, and simulates the steps if that is a script.
+    pub(crate) fn compare(
+        &self,
+        new: &Side<'_, '_>,
+        options: &DiffOptions,
+    ) -> Result<Diff, Fragment> {
+        Diff::with_steps(
+            self.project.cluster.parsed(),
+            new.project.cluster.parsed(),
+            new.project.translation,
+            options,
+        )
     }
 
     /// Returns the fencing and the findings. A side without related files, such as a script, keeps those of the other.
@@ -123,10 +140,7 @@ pub(super) fn find(
     }
     let (old_fencing, old_findings) = old.check(new, old.project.cluster, linter);
     let (new_fencing, new_findings) = new.check(old, old.project.cluster, linter);
-    let removed = diff.changes.iter().filter(|change| {
-        change.kind == ChangeKind::Removed && old.project.cluster.resource(&change.id).is_some()
-    });
-    let removed: HashSet<_> = removed.map(|it| &it.id).collect();
+    let removed = gone_resources(diff, old.project.cluster);
 
     let id_pairs = diff
         .changes
@@ -159,42 +173,75 @@ pub(super) fn find(
             && has_rule(&old_findings)
             && has_rule(&new_findings)
     };
-    let consequences = |is_worse: bool,
-                        reports: [&Option<FencingReport>; 2],
-                        findings: [&[ReportedFinding]; 2]| {
-        let mut all = if is_worse {
-            harms::immediate(diff, old.project, new.project)
-        } else {
-            Vec::new()
-        };
-        all.extend(fencing_gaps(reports, is_worse));
-        all.extend(failures(&diff.events, is_worse));
-        let only = only_in(findings, &renames)
-            .into_iter()
-            .filter(is_comparable)
-            .filter(|finding| !is_regraded(finding))
-            // A finding that goes with its resource is not solved.
-            .filter(|it| is_worse || !removed.contains(&it.subject.id));
-        all.extend(only.map(|finding| Consequence {
-            kind: "finding",
-            message: finding.message.clone(),
-            rule: Some(finding.rule.id),
-            severity: Some(finding.severity.name()),
-        }));
-        all
-    };
+
+    let [appeared, mut solved] = [
+        [&new_findings[..], &old_findings],
+        [&old_findings, &new_findings],
+    ]
+    .map(|lists| {
+        let mut only = only_in(lists, &renames);
+        only.retain(|finding| is_comparable(finding) && !is_regraded(finding));
+        only
+    });
+    // A finding is not solved if its resource is gone or down, or if another finding takes its place.
+    solved.retain(|finding| {
+        !removed.contains(finding.subject.id.as_str())
+            && !appeared.iter().any(|new| may_hide(new, finding))
+    });
+
+    let mut worse = harms::immediate(diff, old.project, new.project);
+    worse.extend(fencing_gaps([&new_fencing, &old_fencing], true));
+    worse.extend(failures(&diff.events, true));
+    worse.extend(appeared.into_iter().map(describe_finding));
+
+    let mut better = Vec::from_iter(fencing_gaps([&old_fencing, &new_fencing], false));
+    better.extend(failures(&diff.events, false));
+    better.extend(solved.into_iter().map(describe_finding));
+
     Regressions {
-        worse: consequences(
-            true,
-            [&new_fencing, &old_fencing],
-            [&new_findings, &old_findings],
-        ),
-        better: consequences(
-            false,
-            [&old_fencing, &new_fencing],
-            [&old_findings, &new_findings],
-        ),
+        worse,
+        better,
         fencing: old_fencing.zip(new_fencing),
+    }
+}
+
+/// Returns the ids of the resources that are removed or down afterwards, with the groups and clones of the latter.
+fn gone_resources<'c>(diff: &Diff, old: &Cluster<'c>) -> HashSet<&'c str> {
+    let removed = diff
+        .changes
+        .iter()
+        .filter(|change| change.kind == ChangeKind::Removed);
+    let mut resources: Vec<_> = removed
+        .filter_map(|change| old.resource(&change.id))
+        .collect();
+    for outage in diff.effects.iter().flat_map(|effects| &effects.outages) {
+        resources.extend(successors(old.resource(&outage.resource), |inner| {
+            old.container_of(inner)
+        }));
+    }
+    resources.into_iter().map(ClusterResource::id).collect()
+}
+
+/// Returns whether a new finding may be the reason why another has disappeared, as disabled fencing ends a fence race.
+fn may_hide(new: &ReportedFinding, gone: &ReportedFinding) -> bool {
+    let is_core =
+        |finding: &ReportedFinding| matches!(finding.rule.area, Area::Fencing | Area::Quorum);
+    let is_same_object = !new.subject.id.is_empty() && new.subject.id == gone.subject.id;
+    let is_same_area = new.rule.area == gone.rule.area || (is_core(new) && is_core(gone));
+
+    match new.severity {
+        Severity::Error => is_same_object || is_same_area,
+        Severity::Warning => is_same_object && gone.severity <= Severity::Warning,
+        Severity::Info => false,
+    }
+}
+
+fn describe_finding(finding: &ReportedFinding) -> Consequence {
+    Consequence {
+        kind: "finding",
+        message: finding.message.clone(),
+        rule: Some(finding.rule.id),
+        severity: Some(finding.severity.name()),
     }
 }
 

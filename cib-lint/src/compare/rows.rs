@@ -298,6 +298,9 @@ pub(super) fn actions_heading(report: &DiffReport) -> String {
 pub(super) fn no_actions(report: &DiffReport) -> String {
     match &report.reason {
         Some(reason) => format!("not known, because {}", line(reason)),
+        None if report.has_manual_stops() => {
+            "no action, apart from recovering what the script stops".to_owned()
+        }
         None => "no resource starts, stops or moves".to_owned(),
     }
 }
@@ -342,7 +345,7 @@ fn describe_state(change: &Change) -> String {
     format!("{}: {details}", title(change))
 }
 
-fn describe_consequences(consequences: &[Consequence], state: &str) -> Vec<String> {
+pub(super) fn describe_consequences(consequences: &[Consequence], state: &str) -> Vec<String> {
     let describe = |consequence: &Consequence| {
         let message = line(&consequence.message);
         match consequence.rule.zip(consequence.severity) {
@@ -418,12 +421,18 @@ fn describe_result(report: &DiffReport) -> String {
         changes => count(changes, "change"),
     };
     let mut sentences = vec![format!("{changes}: {}", parts.join(", "))];
+    if report.outdated.is_some() {
+        sentences.insert(0, "Outdated copy".to_owned());
+    }
     let worse = |kind: &str| report.worse.iter().filter(|it| it.kind == kind).count();
     if worse("outage") > 0 {
         sentences.push("Services go down as a side effect".to_owned());
     }
     if worse("interruption") > 0 {
         sentences.push("Services are down between steps".to_owned());
+    }
+    if report.has_manual_stops() {
+        sentences.push("Managed resources are stopped by hand".to_owned());
     }
     if worse("unmanaged") > 0 {
         sentences.push("Recovery is switched off".to_owned());

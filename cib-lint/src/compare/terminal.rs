@@ -15,6 +15,11 @@ const MIN_REASON_WIDTH: usize = 30;
 /// Writes the report as text, in lines of at most `width` columns where names allow it.
 pub fn text(report: &DiffReport, color: bool, width: usize, out: &mut dyn Write) -> io::Result<()> {
     let mut page = Page::new(color, width);
+    if let Some(warning) = &report.outdated {
+        page.item("", 2, &format!("Warning: {warning}."), Style::Bad);
+        page.blank_line();
+    }
+
     let outages = rows::outages(report);
     if !outages.is_empty() {
         page.line(0, "Afterwards:", Style::Bad);

@@ -16,7 +16,7 @@ use choice::{ChosenCib, choose};
 use cib_model::cluster::FencingHistory;
 use cib_model::input::{FileKind, Translation};
 use cib_model::text::limits;
-use cib_model::{Cib, SourceFile, parse};
+use cib_model::{SourceFile, parse};
 pub(crate) use contents::{Budget, Contents, Omission};
 use foldhash::HashSet;
 pub(crate) use member::{Member, Role};
@@ -276,14 +276,6 @@ pub(crate) fn has_same_settings(one: &SourceFile, other: &SourceFile) -> bool {
     settings(one)
         .map(Vec::from_iter)
         .eq(settings(other).map(Vec::from_iter))
-}
-
-/// Returns `admin_epoch`, `epoch` and `num_updates`, by which Pacemaker decides which CIB is newer.
-pub(crate) fn version(cib: &Cib<'_>) -> [u32; 3] {
-    [&cib.admin_epoch, &cib.epoch, &cib.num_updates].map(|number| {
-        let number = number.as_ref().and_then(|it| it.as_str().parse().ok());
-        number.unwrap_or_default()
-    })
 }
 
 /// The kind of file that bundles several files: a tar or zip archive, or supportconfig's `ha.txt`.

@@ -120,11 +120,9 @@ impl<'f> Trials<'f, '_> {
         }
         // A harmful correction proves nothing: findings also disappear when their resources stop.
         if let [cause] = causes
-            && trial.effect().is_some_and(|effect| {
-                trial
-                    .harm(Some(&effect), |new| new > cause.severity())
-                    .is_some()
-            })
+            && trial
+                .effect()
+                .is_some_and(|effect| trial.harm(Some(&effect), cause.severity()).is_some())
         {
             return None;
         }

@@ -43,6 +43,9 @@ pub struct Config {
     pub drill: bool,
     /// The rules that run, in this order.
     pub rules: Vec<&'static Rule>,
+    /// The rules that the user has asked for, like `--select`. The fix of an info may disturb a service only if one of
+    /// these names its rule. This does not change which [`rules`](Self::rules) run.
+    pub selected: Vec<RuleSelector>,
     /// Severity overrides. If several match a rule, the last wins.
     pub severities: Vec<(RuleSelector, Severity)>,
     /// The findings to accept instead of reporting them.
@@ -52,10 +55,8 @@ pub struct Config {
     /// The types of the agents that lie beside the configuration. What is known about an agent of that name does not apply.
     pub(crate) shipped_agents: Vec<String>,
     /// The node on which a script runs.
-    #[cfg(feature = "reports")]
     pub(crate) local_node: Option<String>,
     /// The patterns of the values that a comparison treats as state.
-    #[cfg(feature = "reports")]
     pub(crate) ignored_values: Vec<String>,
     /// The team's own checks. One runs if [`rules`](Self::rules) has its rule.
     pub(crate) checks: Vec<checks::Check>,
@@ -78,13 +79,12 @@ impl Default for Config {
             commands: None,
             drill: false,
             rules: cib_rules::ALL.to_vec(),
+            selected: Vec::new(),
             severities: Vec::new(),
             allows: Vec::new(),
             current_platform: None,
-            #[cfg(feature = "reports")]
             local_node: None,
             shipped_agents: Vec::new(),
-            #[cfg(feature = "reports")]
             ignored_values: Vec::new(),
             checks: Vec::new(),
             overrides: Vec::new(),

@@ -7,27 +7,27 @@ use cib_rules::{Rule, Severity};
 use crate::report::record::Record;
 
 /// A finding with its record. The linter moves its spans to the user's files, and drops it or makes it public.
-pub(super) struct Diagnostic {
-    pub(super) finding: Finding,
-    pub(super) record: Record,
+pub(crate) struct Diagnostic {
+    pub(crate) finding: Finding,
+    pub(crate) record: Record,
 }
 
 impl Diagnostic {
-    pub(super) fn new(rule: &'static Rule, finding: Finding) -> Self {
+    pub(crate) fn new(rule: &'static Rule, finding: Finding) -> Self {
         let record = Record::new(rule, finding.severity.unwrap_or(rule.severity));
         Self { finding, record }
     }
 
-    pub(super) fn rule(&self) -> &'static Rule {
+    pub(crate) fn rule(&self) -> &'static Rule {
         self.record.rule
     }
 
-    pub(super) fn severity(&self) -> Severity {
+    pub(crate) fn severity(&self) -> Severity {
         self.record.severity
     }
 
     /// Returns the edits that would correct the problem, even if they are a guess.
-    pub(super) fn correction(&self) -> &[Edit] {
+    pub(crate) fn correction(&self) -> &[Edit] {
         match &self.finding.fix {
             Some(fix) => &fix.edits,
             None => &self.finding.correction,
@@ -35,7 +35,7 @@ impl Diagnostic {
     }
 
     /// Identifies the problem in a corrected copy, where its message can differ and its span has moved.
-    pub(super) fn problem(&self) -> (&str, &str, &str) {
+    pub(crate) fn problem(&self) -> (&str, &str, &str) {
         let subject = &self.finding.subject;
         (self.rule().id, subject.kind, &subject.id)
     }

@@ -12,7 +12,7 @@ use cib_model::diff::{Diff, DiffOptions};
 use cib_model::input::FileKind;
 use cib_model::internal::{Play, translate};
 use cib_model::secrets::Secrets;
-use cib_model::{Cluster, Parsed, SourceFile, parse};
+use cib_model::{Cluster, Parsed, SourceFile};
 use cib_rules::{Category, Safety, Severity};
 use foldhash::{HashMap, HashSet};
 use previewer::Previewer;
@@ -196,26 +196,8 @@ impl Linter {
         previews
     }
 
-    /// Returns the effect of replacing one XML text with another, with secrets redacted. `None` if one is malformed.
-    pub(crate) fn effect_between(
-        &self,
-        old: &SourceFile,
-        new: &SourceFile,
-        related: &[SourceFile],
-    ) -> Option<Effect> {
-        let (parsed, related) = (parse(old).ok()?, RelatedFiles::read(related));
-        let cluster = self
-            .config
-            .cluster(&parsed, &related.companions)
-            .with_hosts(&related.hosts);
-        let effect = self.effect_of(
-            &cluster,
-            &self.config.cluster(&parse(new).ok()?, &related.companions),
-        )?;
-        Some(effect.redacted(&Secrets::of([old, new])))
-    }
-
-    pub(super) fn effect_of(&self, old: &Cluster<'_>, new: &Cluster<'_>) -> Option<Effect> {
+    /// Returns the effect of replacing one configuration with another. `None` if one is not complete.
+    pub(crate) fn effect_of(&self, old: &Cluster<'_>, new: &Cluster<'_>) -> Option<Effect> {
         let mut options = DiffOptions::default();
         (options.pacemaker, options.now) = (self.config.pacemaker, self.config.now);
         options.agents.clone_from(&self.config.agents);

@@ -3,15 +3,18 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use cib_model::Cluster;
-use cib_model::input::Companions;
+use cib_model::input::{Companions, Translation};
 use cib_model::internal::with_files_of;
 use cib_model::text::{Edit, apply_edits, quote_value};
+use cib_model::{Cluster, SourceFile};
 use cib_rules::{Area, Category, Rule, Severity};
 
+use super::diagnostic::Diagnostic;
+use super::loading::with_document;
 use super::related::RelatedFiles;
 use super::{Config, Diagnostics, Linter};
 use crate::report::effect::Effect;
+use crate::report::suggestion::Document;
 
 /// Calls `judge` with an edited copy of a cluster. Returns `None` if that is not well-formed.
 pub(crate) fn with_edits<T>(
@@ -42,20 +45,20 @@ pub(super) fn disjoint(edits: &[Edit]) -> Vec<Edit> {
 
 /// A cluster as it is, with all that its findings depend on.
 #[derive(Clone, Copy)]
-pub(super) struct Original<'o, 'c> {
-    pub(super) linter: &'o Linter,
-    pub(super) cluster: &'o Cluster<'c>,
+pub(crate) struct Original<'o, 'c> {
+    pub(crate) linter: &'o Linter,
+    pub(crate) cluster: &'o Cluster<'c>,
     pub(super) related: &'o RelatedFiles<'o>,
 }
 
 /// An edited copy of a cluster.
-pub(super) struct Trial<'t, 'c, 'e> {
+pub(crate) struct Trial<'t, 'c, 'e> {
     original: Original<'t, 'c>,
-    pub(super) copy: &'t Cluster<'e>,
+    pub(crate) copy: &'t Cluster<'e>,
 }
 
 /// The reason why edits must be neither suggested nor applied.
-pub(super) enum Harm {
+pub(crate) enum Harm {
     /// They enable fencing, which this rule finds broken. A device could switch off the wrong machine.
     BrokenFencing(&'static Rule),
     /// A phrase such as "would leave `db` running nowhere".
@@ -64,9 +67,44 @@ pub(super) enum Harm {
     Findings(&'static str),
 }
 
+impl Linter {
+    /// Calls `read` with the cluster of well-formed XML, or of crm or pcs text with its translation.
+    pub(crate) fn with_original<T>(
+        &self,
+        source: &SourceFile,
+        related: &[SourceFile],
+        read: impl FnOnce(Original<'_, '_>, Option<&Translation>) -> Option<T>,
+    ) -> Option<T> {
+        let translation = Translation::of(source);
+        let document = match translation {
+            Some(_) => Document::Translated,
+            None => Document::Xml,
+        };
+
+        with_document(
+            document,
+            source,
+            translation.as_ref(),
+            &RelatedFiles::read(related),
+            |parsed, related, _| {
+                let cluster = self
+                    .config
+                    .cluster(parsed, &related.companions)
+                    .with_hosts(&related.hosts);
+                let original = Original {
+                    linter: self,
+                    cluster: &cluster,
+                    related,
+                };
+                read(original, translation.as_ref())
+            },
+        )?
+    }
+}
+
 impl Original<'_, '_> {
     /// Calls `judge` with an edited copy. Returns `None` if that is not well-formed.
-    pub(super) fn try_edits<T>(
+    pub(crate) fn try_edits<T>(
         self,
         edits: &[Edit],
         judge: impl FnOnce(&Trial<'_, '_, '_>) -> Option<T>,
@@ -79,43 +117,46 @@ impl Original<'_, '_> {
         })
     }
 
-    pub(super) fn findings(self, rules: &[&'static Rule]) -> Diagnostics {
+    pub(crate) fn findings(self, rules: &[&'static Rule]) -> Diagnostics {
         self.linter.rerun(self.cluster, self.related, rules)
     }
 }
 
 impl Trial<'_, '_, '_> {
-    pub(super) fn findings(&self, rules: &[&'static Rule]) -> Diagnostics {
+    pub(crate) fn findings(&self, rules: &[&'static Rule]) -> Diagnostics {
         self.original
             .linter
             .rerun(self.copy, self.original.related, rules)
     }
 
     /// Returns what the running cluster does. `None` if the configuration is not complete.
-    pub(super) fn effect(&self) -> Option<Effect> {
+    pub(crate) fn effect(&self) -> Option<Effect> {
         self.original
             .linter
             .effect_of(self.original.cluster, self.copy)
     }
 
-    /// Returns the harm of edits with this [`effect`](Self::effect). A new finding is harm if its severity `counts`.
-    pub(super) fn harm(
-        &self,
-        effect: Option<&Effect>,
-        counts: impl Fn(Severity) -> bool,
-    ) -> Option<Harm> {
+    /// Returns the harm of edits with this [`effect`](Self::effect), which correct a finding of this severity.
+    pub(super) fn harm(&self, effect: Option<&Effect>, severity: Severity) -> Option<Harm> {
+        let harm = self.immediate_harm(effect);
+        if harm.is_some() || severity == Severity::Error {
+            return harm;
+        }
+        self.rule_with_more_findings(|new| new.severity() > severity)
+            .map(Harm::Findings)
+    }
+
+    /// Like [`harm`](Self::harm), but ignores new findings.
+    pub(crate) fn immediate_harm(&self, effect: Option<&Effect>) -> Option<Harm> {
         if let Some(rule) = self.enables_broken_fencing() {
             return Some(Harm::BrokenFencing(rule));
         }
-        if let Some(outage) = effect.and_then(|effect| effect.unintended_outage.clone()) {
-            return Some(Harm::Outage(outage));
-        }
-        self.rule_with_more_findings(counts).map(Harm::Findings)
+        effect?.unintended_outage.clone().map(Harm::Outage)
     }
 
     /// Returns whether more resources or nodes are stopped or unmanaged afterwards, as after correcting the name in
     /// `target_role=Stopped`.
-    pub(super) fn suspends_something(&self) -> bool {
+    pub(crate) fn suspends_something(&self) -> bool {
         let rules = cib_rules::ALL.iter().copied();
         let rules =
             rules.filter(|rule| rule.category == Category::State && rule.area != Area::Status);
@@ -135,13 +176,14 @@ impl Trial<'_, '_, '_> {
             .map(|found| found.rule())
     }
 
-    fn rule_with_more_findings(&self, counts: impl Fn(Severity) -> bool) -> Option<&'static str> {
-        if !counts(Severity::Error) {
-            return None;
-        }
+    /// Returns the id of a rule that has more findings afterwards, among those that `counts` selects.
+    pub(crate) fn rule_with_more_findings(
+        &self,
+        counts: impl Fn(&Diagnostic) -> bool,
+    ) -> Option<&'static str> {
         let count_by_rule = |findings: Diagnostics| {
             let mut numbers = BTreeMap::<_, usize>::new();
-            for found in findings.iter().filter(|found| counts(found.severity())) {
+            for found in findings.iter().filter(|found| counts(found)) {
                 *numbers.entry(found.rule().id).or_default() += 1;
             }
             numbers

@@ -79,6 +79,11 @@ impl Effect {
         let deferred: Vec<_> = deferred.filter(|id| is_service(id)).collect();
 
         let mut clauses = Vec::from_iter(clause("fences", &effects.fenced, ""));
+        clauses.extend(clause(
+            "may complete the pending fencing of",
+            &effects.pending_fencing,
+            "",
+        ));
         clauses.extend(by_kind.iter().filter_map(|(key, ids)| match key {
             (ActionKind::Stop, true) => clause("stops some instances of", ids, ""),
             (kind, _) => clause(&format!("{}s", kind.name()), ids, ""),

@@ -7,6 +7,10 @@ use cib_model::cib::Attr;
 use cib_model::secrets::Secrets;
 use serde::{Deserialize, Serialize};
 
+use crate::text::phrases::{name, short_list};
+
+const MAX_NODES: usize = 4;
+
 /// The name and the nodes of a cluster, as far as its CIB has them.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Identity {
@@ -32,6 +36,17 @@ impl Identity {
             .as_ref()
             .or(self.nodes.first())
             .map(String::as_str)
+    }
+
+    /// Returns a phrase such as `the cluster shop (node1 and node2)`.
+    pub(crate) fn describe(&self) -> Option<String> {
+        let nodes = short_list(&self.nodes.iter().cloned().collect::<Vec<_>>(), MAX_NODES);
+        match (&self.name, self.nodes.is_empty()) {
+            (Some(cluster), false) => Some(format!("the cluster {} ({nodes})", name(cluster))),
+            (Some(cluster), true) => Some(format!("the cluster {}", name(cluster))),
+            (None, false) => Some(format!("the cluster of {nodes}")),
+            (None, true) => None,
+        }
     }
 
     /// Returns whether the clusters are certainly different: they have different names, or no node in common.
@@ -61,4 +76,12 @@ impl Identity {
             nodes: self.nodes.into_iter().map(redact).collect(),
         }
     }
+}
+
+/// Returns `admin_epoch`, `epoch` and `num_updates`, by which Pacemaker decides which CIB is newer.
+pub(crate) fn version(cib: &Cib<'_>) -> [u32; 3] {
+    [&cib.admin_epoch, &cib.epoch, &cib.num_updates].map(|number| {
+        let number = number.as_ref().and_then(|it| it.as_str().parse().ok());
+        number.unwrap_or_default()
+    })
 }

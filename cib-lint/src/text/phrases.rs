@@ -19,7 +19,6 @@ pub(crate) fn line(text: &str) -> String {
 }
 
 /// Like [`line()`] for both texts. If they are too long, omits most of their common start, so that they still differ.
-#[cfg(feature = "reports")]
 pub(crate) fn differing_lines(texts: [&str; 2]) -> [String; 2] {
     const CONTEXT: usize = 40;
     let pairs = texts[0].chars().zip(texts[1].chars());

@@ -9,10 +9,6 @@ use textwrap::wrap_algorithms::wrap_first_fit;
 
 /// The colour and emphasis of a text in a terminal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-#[cfg_attr(
-    not(feature = "reports"),
-    expect(dead_code, reason = "only the table of fencing has all of them")
-)]
 pub(crate) enum Style {
     Normal,
     Strong,

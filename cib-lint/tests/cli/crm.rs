@@ -22,18 +22,6 @@ fn lints_crm_text_from_file_and_stdin() {
 }
 
 #[test]
-fn refuses_to_fix_crm_text() {
-    for fixing in [&["--fix", "cluster.crm"][..], &["--diff", "cluster.crm"]] {
-        let sandbox = Sandbox::new(&[("cluster.crm", TEXT)]);
-        let result = sandbox.run(fixing);
-        assert_eq!(result.code, 2, "{}", result.stdout);
-        let expected = "cib-lint: cannot fix cluster.crm: it is not XML; ";
-        assert!(result.stderr.starts_with(expected), "{}", result.stderr);
-        assert_eq!(sandbox.read("cluster.crm").as_bytes(), TEXT);
-    }
-}
-
-#[test]
 fn fencing_command_reads_crm_text() {
     let sandbox = Sandbox::new(&[("cluster.crm", TEXT)]);
     let text = sandbox.run(&["fencing", "cluster.crm"]);

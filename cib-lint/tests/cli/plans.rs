@@ -192,8 +192,8 @@ fn script_changes_a_shared_definition_or_refuses() {
             r#"<nvpair id="base-fake" value="5"/>"#,
         ),
         ("in-group", "crm", r#"<nvpair id="g-fake" value="5"/>"#),
-        ("111", "crm", "meta a set priority 5\n  prepare"),
-        ("111", "pcs", "update a meta priority=5\n  prepare"),
+        ("111", "crm", "meta a set priority 5\n}"),
+        ("111", "pcs", "update a meta priority=5\n}"),
         (
             "in-template",
             "pcs",

@@ -292,11 +292,13 @@ fn ending_maintenance_of_an_offline_node_fences_it() {
 #[test]
 fn disruptive_safe_fix_needs_unsafe_fixes() {
     let text = cib(&[IGNORED_ACTION, UNFENCING]);
-    assert_eq!(
-        findings(&text, "fence-parameter-ignored", "xml")[0]["fix"]["safety"],
-        "unsafe"
-    );
-    let sandbox = Sandbox::new(&[("cib.xml", text.as_bytes())]);
+    let sandbox = Sandbox::new(&[
+        ("cib.xml", text.as_bytes()),
+        ("cib-lint.toml", b"select = ['fence-parameter-ignored']"),
+    ]);
+    let report = sandbox.run(&["--format", "json", "cib.xml"]).stdout;
+    assert!(report.contains(r#""safety": "unsafe""#), "{report}");
+
     let refused = sandbox.run(&["--fix", "cib.xml"]).stderr;
     assert!(
         refused.contains(
@@ -315,7 +317,7 @@ fn diff_ends_with_the_effect_of_all_fixes() {
     for (args, effect) in [
         (&["--diff"][..], "this starts, stops and moves no service"),
         (
-            &["--diff", "--unsafe-fixes"],
+            &["--diff", "--unsafe-fixes", "--select=parameter-deprecated"],
             "this restarts `vip` and `db`",
         ),
     ] {

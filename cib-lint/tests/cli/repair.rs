@@ -1,5 +1,11 @@
 //! A finding with one evident remedy has it as a fix and as commands, and the fixes become a plan.
 
+mod approval;
+pub(crate) mod cluster;
+mod in_place;
+mod pairs;
+mod review;
+
 use crate::sandbox::Sandbox;
 
 const NODES: &str = "node 1: nfs1\nnode 2: nfs2\n";

@@ -1,5 +1,7 @@
 //! The lint and `diff` read a script in the same way, for the release of its tools.
 
+mod maintenance;
+
 use crate::sandbox::{RunResult, Sandbox};
 
 const CLUSTER: &str = "node 1: n1\nnode 2: n2\nprimitive st stonith:fence_xvm params pcmk_host_list=n1,n2\n\

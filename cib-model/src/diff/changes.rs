@@ -390,10 +390,7 @@ impl PropertyChange {
             name: name.clone(),
             old: old.map(text),
             new: new.map(text),
-            is_conditional: old
-                .into_iter()
-                .chain(new)
-                .any(|it| it.text.contains(" if ")),
+            is_conditional: old.into_iter().chain(new).any(|it| it.is_conditional),
             is_secret,
             span: new.or(old).map_or(Span::NONE, |it| it.span),
         }

@@ -3,7 +3,7 @@
 use super::causes::{Cause, Explainer};
 use super::interruptions::Interruption;
 use super::unmanaged::Unmanaged;
-use super::{ActionKind, Change, Outage};
+use super::{ActionKind, Change, ObjectKind, Outage, PropertyKind};
 use crate::cluster::{Cluster, NodeStatus};
 use crate::drill::NotKnown;
 use crate::drill::reconfigure::Reconfiguration;
@@ -23,6 +23,8 @@ pub struct Effects {
     pub fenced: Vec<String>,
     /// Those of them that a script fences itself, or by revoking a ticket.
     pub(super) fenced_on_request: Vec<String>,
+    /// The nodes whose fencing is already due, and whose devices or levels change. The next attempt may succeed.
+    pub pending_fencing: Vec<String>,
     /// The nodes that a script stops, and does not start again.
     pub stopped: Vec<String>,
     /// The agents that are assumed not to reload, because neither the status section nor the catalogue describes them.
@@ -101,6 +103,7 @@ impl Effects {
             unfenced: Vec::new(),
             fenced: Vec::new(),
             fenced_on_request: Vec::new(),
+            pending_fencing: Vec::new(),
             stopped: Vec::new(),
             unknown_agents: Vec::new(),
             disruptions_at_once: None,
@@ -167,6 +170,12 @@ impl Effects {
                 .iter()
                 .map(|it| (*it).to_owned())
                 .collect(),
+            pending_fencing: reconfiguration
+                .due_fencing
+                .iter()
+                .filter(|node| changes_fencing_of(node, clusters[1], changes))
+                .map(|node| (*node).to_owned())
+                .collect(),
             fenced_on_request: reconfiguration
                 .fenced_on_request
                 .iter()
@@ -180,4 +189,26 @@ impl Effects {
             unmanaged: Unmanaged::default(),
         }
     }
+}
+
+/// Returns whether the changes concern the fencing levels, or more than the operations of a device that may fence a node.
+fn changes_fencing_of(node: &str, new: &Cluster<'_>, changes: &[Change]) -> bool {
+    let Some(node) = new.node(node) else {
+        return false;
+    };
+    let concerns = |change: &Change, device: &str| {
+        let names_device = change.id == device || change.references.iter().any(|id| id == device);
+        change.object == ObjectKind::FencingLevel
+            || (names_device
+                && change
+                    .properties
+                    .iter()
+                    .any(|it| it.property != PropertyKind::Operation))
+    };
+
+    new.fencing_of(node)
+        .steps
+        .iter()
+        .flat_map(|step| &step.devices)
+        .any(|device| changes.iter().any(|change| concerns(change, device.name)))
 }

@@ -130,6 +130,8 @@ pub(super) struct Value {
     pub(super) is_default: bool,
     /// Whether the value is one of the [`details`], which pcs may not print.
     pub(super) is_detail: bool,
+    /// Whether the value depends on a rule.
+    pub(super) is_conditional: bool,
 }
 
 #[derive(Debug, Clone)]
@@ -173,6 +175,7 @@ impl Object {
                 is_secret: crate::secrets::has_secret("", &text),
                 is_default: false,
                 is_detail: false,
+                is_conditional: false,
                 is_masked: text.contains(HIDDEN),
                 text,
                 span,

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::causes::relations::Relations;
-use super::{Change, ChangeKind};
+use super::{Change, ChangeKind, DiffOptions};
 use crate::cluster::Cluster;
 use crate::drill::reconfigure::Reconfiguration;
 use crate::drill::{self, Drill, Event, HarmCause, HarmKind, InstanceRole, Placement};
@@ -85,12 +85,18 @@ struct Expected<'v> {
     pairs: Vec<(&'v str, &'v str, bool)>,
 }
 
+/// Leaves the failures of resources out of a comparison. They take quadratic time if many resources change.
+pub fn skip_resource_failures(options: &mut DiffOptions) {
+    options.skips_resource_failures = true;
+}
+
 /// Without `relations`, the failures of all resources are simulated.
 pub(super) fn compare<'v>(
     reconfiguration: &Reconfiguration<'v, '_>,
     old: &'v Cluster<'_>,
     changes: &'v [Change],
     relations: Option<&Relations<'v>>,
+    options: &DiffOptions,
 ) -> Vec<EventChange> {
     let renamed = changes.iter().filter(|it| it.kind == ChangeKind::Renamed);
     let before = Side {
@@ -114,6 +120,7 @@ pub(super) fn compare<'v>(
     let reach = relations.and_then(|it| it.reach(changes, moved.copied()));
     let mut new_events = after.events();
     new_events.retain(|scenario, _| match (scenario, &reach) {
+        (Scenario::ResourceFails { .. }, _) if options.skips_resource_failures => false,
         (Scenario::ResourceFails { resource, .. }, Some(reach)) => {
             reach.contains(resource.as_str())
         }

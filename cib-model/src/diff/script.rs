@@ -31,30 +31,51 @@ pub fn apply_script(
         is_plan: false,
     };
     Translation::applied_with(script, old, environment, &|steps, id| {
-        let end = replay(&first, steps, options, &mut |_, _, _| {}).ok()?;
-        let parsed = parse_steps(old, steps, end.needed());
-        let clusters = interpret(&parsed, &first, options);
-        let first = like(old, &first, options);
-        let reconfiguration = Reconfiguration::start(&first, options.now)
-            .ok()?
-            .resume(&end, &clusters)
-            .ok()?;
-        let latest = clusters.get(&end.steps).unwrap_or(&first);
-        let primitive = latest.first_primitive(latest.resource(id)?)?.id();
-        let mut instances = reconfiguration.latest().initial_placement().instances;
-        instances.retain(|it| it.resource == primitive && it.node.is_some());
-        let has_promoted = instances.iter().any(|it| it.role == InstanceRole::Promoted);
-        instances.retain(|it| !has_promoted || it.role == InstanceRole::Promoted);
-        let nodes = instances
-            .iter()
-            .filter_map(|it| Some(it.host.or(it.node)?.to_owned()));
-        let mut nodes: Vec<_> = nodes.collect();
-        nodes.sort();
-        Some(Places {
-            nodes,
-            is_from_status: reconfiguration.is_from_status,
+        after_steps(&first, steps, options, |reconfiguration, cluster| {
+            places(reconfiguration, cluster, id)
         })
     })
+}
+
+/// Returns the nodes on which a resource is promoted, or else runs.
+fn places(
+    reconfiguration: &Reconfiguration<'_, '_>,
+    cluster: &Cluster<'_>,
+    id: &str,
+) -> Option<Places> {
+    let primitive = cluster.first_primitive(cluster.resource(id)?)?.id();
+    let mut instances = reconfiguration.latest().initial_placement().instances;
+    instances.retain(|it| it.resource == primitive && it.node.is_some());
+    let has_promoted = instances.iter().any(|it| it.role == InstanceRole::Promoted);
+    instances.retain(|it| !has_promoted || it.role == InstanceRole::Promoted);
+
+    let mut nodes: Vec<_> = instances
+        .iter()
+        .filter_map(|it| Some(it.host.or(it.node)?.to_owned()))
+        .collect();
+    nodes.sort();
+    Some(Places {
+        nodes,
+        is_from_status: reconfiguration.is_from_status,
+    })
+}
+
+/// Calls `inspect` with the state and the configuration after some steps. Returns `None` if they cannot be simulated.
+pub(super) fn after_steps<T>(
+    old: &Cluster<'_>,
+    steps: &[Step],
+    options: &DiffOptions,
+    inspect: impl for<'v> FnOnce(&Reconfiguration<'v, 'v>, &'v Cluster<'v>) -> Option<T>,
+) -> Option<T> {
+    let end = replay(old, steps, options, &mut |_, _, _| {}).ok()?;
+    let parsed = parse_steps(old.parsed(), steps, end.needed());
+    let clusters = interpret(&parsed, old, options);
+    let first = like(old.parsed(), old, options);
+    let reconfiguration = Reconfiguration::start(&first, options.now)
+        .ok()?
+        .resume(&end, &clusters)
+        .ok()?;
+    inspect(&reconfiguration, clusters.get(&end.steps).unwrap_or(&first))
 }
 
 /// Returns the CIB right after each of these numbers of steps, except for 0.
@@ -184,12 +205,15 @@ pub(super) fn simulate(
                 }));
             all.unfenced.extend(effects.unfenced);
             all.fenced.extend(effects.fenced);
+            all.pending_fencing.extend(effects.pending_fencing);
             all.fenced_on_request.extend(effects.fenced_on_request);
             (all.is_from_status, all.unknown_agents) =
                 (effects.is_from_status, effects.unknown_agents);
         },
     )?;
     all.interruptions = tracker.ended;
+    all.pending_fencing.sort();
+    all.pending_fencing.dedup();
     Ok((end, all))
 }
 

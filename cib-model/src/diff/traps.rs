@@ -122,12 +122,17 @@ fn of_fenced_node(node: &str, new: &Cluster<'_>, changes: &[Change]) -> Option<T
             })
         })
         .or_else(|| find(&|_| true))?;
+    let is_added = |it: &Change| {
+        it.object == ObjectKind::Node && it.id == node && it.kind == ChangeKind::Added
+    };
+    let reason = match find(&is_added) {
+        Some(_) => "this new node has not joined yet",
+        None => "the status section shows a state that only the old configuration tolerates",
+    };
     Some(Trap {
         kind: TrapKind::NodeFenced,
         change,
-        message: format!(
-            "Pacemaker fences `{node}`: the status section shows a state that only the old configuration tolerates"
-        ),
+        message: format!("Pacemaker fences `{node}`: {reason}"),
         help: format!(
             "first start the cluster on `{node}` if it is offline, and clean up its failures"
         ),

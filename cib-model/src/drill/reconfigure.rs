@@ -38,6 +38,8 @@ pub(crate) struct Reconfiguration<'v, 'c> {
     pub(crate) fenced: Vec<&'v str>,
     /// Those of them that the operation fences.
     pub(crate) fenced_on_request: Vec<&'v str>,
+    /// The nodes that the old status already waits to have fenced.
+    pub(crate) due_fencing: Vec<&'v str>,
     /// The agents that are assumed not to reload, because neither the status section nor the catalogue describes them.
     pub(crate) unknown_agents: BTreeSet<String>,
     /// Whether the old state comes from the status section instead of a cold start.
@@ -65,14 +67,20 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
             .of(id));
         }
         let recorded = history::from_status(model, old)?;
-        let fenced = recorded.iter().flat_map(|it| it.to_fence.keys());
+        let due_fencing: Vec<_> = recorded
+            .iter()
+            .flat_map(|it| it.to_fence.keys())
+            .map(|node| model.nodes[*node].name)
+            .collect();
         let mut remotes = nodes::unseen_remotes(model, old, state);
         remotes.retain(|(_, is_connected)| !is_connected || recorded.is_none());
-        let known = fenced
-            .map(|it| model.nodes[*it].name)
+        let known = due_fencing
+            .iter()
+            .copied()
             .chain(remotes.into_iter().map(|it| it.0));
         Ok(Self {
             already_fenced: known.collect(),
+            due_fencing,
             is_from_status: recorded.is_some(),
             fenced: Vec::new(),
             fenced_on_request: Vec::new(),

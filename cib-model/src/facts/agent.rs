@@ -1,7 +1,7 @@
 //! Agent metadata: parameters, supported actions, and recommended timeouts and intervals.
 
 pub(crate) mod catalogue;
-mod corrections;
+pub(crate) mod corrections;
 mod metadata;
 mod names;
 pub(crate) mod suggestion;

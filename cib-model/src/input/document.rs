@@ -20,6 +20,7 @@ mod modules;
 pub(crate) mod play;
 mod playbook;
 mod readable;
+mod runbook;
 mod session;
 mod stale_pushes;
 mod task_conditions;
@@ -29,6 +30,7 @@ use conditions::Condition;
 pub(super) use format::Format;
 pub(super) use invocation::Invocation;
 pub(super) use readable::contents;
+pub(super) use runbook::Runbook;
 
 use super::calls::{Call, CallText, Program};
 use super::corosync_setup::is_setup;

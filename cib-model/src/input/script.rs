@@ -17,29 +17,33 @@ mod moves;
 mod operations;
 mod pcs;
 mod programs;
+mod reading;
 mod steps;
+#[cfg_attr(
+    not(feature = "simulation"),
+    expect(dead_code, reason = "only the diff reads them")
+)]
+pub(crate) mod stops;
 #[cfg(test)]
 mod tests;
 mod unfollowed;
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
 
 use conditions::InitialJumps;
 use files::Files;
 pub(super) use moves::Locate;
 pub(crate) use moves::Places;
+use reading::Script;
 pub(crate) use steps::{Cleanup, MAX_STEPS, Operation, Step};
 pub use unfollowed::{Unfollowed, UnfollowedReason};
 
-use super::calls::{CallText, Effect, Program, mentions_program};
-use super::detect::FileKind;
-use super::document::{self, Invocation};
+use super::calls::{CallText, Program};
+use super::document::Invocation;
 use super::draft::{Element, SpannedText, values, writer};
 use super::store::Store;
 use super::store::refusal::{self, Outcome, refuse};
-use super::{crmsh, paste, shell};
 use crate::cib::Parsed;
 use crate::facts;
 use crate::facts::command_forms::ToolReleases;
@@ -80,10 +84,14 @@ pub(super) fn apply(
     environment: Environment<'_>,
     locate: Locate<'_>,
 ) -> Option<Applied> {
-    let all = script_text(script)?;
-    let (statements, errors) = document::invocations(&all);
+    let Script {
+        text: all,
+        statements,
+        errors,
+        is_shell,
+    } = Script::read(script)?;
     let first = statements.iter().find_map(Invocation::program);
-    let crm_level = if is_shell(script.name(), &all, &statements) {
+    let crm_level = if is_shell {
         None
     } else {
         Some(crm::level_of_file(&all)?)
@@ -152,46 +160,9 @@ pub(super) fn apply(
     })
 }
 
-/// Returns whether a file is a shell script, as opposed to a configuration or a file of crm commands.
+/// Returns whether a file has shell commands, as opposed to a configuration or a file of crm commands.
 pub(super) fn is_shell_script(script: &SourceFile) -> bool {
-    script_text(script)
-        .is_some_and(|text| is_shell(script.name(), &text, &document::invocations(&text).0))
-}
-
-/// Returns the text without its byte order mark, or `None` for XML and for related files such as `corosync.conf`.
-fn script_text(script: &SourceFile) -> Option<SpannedText> {
-    if script.content().starts_with('<') || FileKind::of(script).is_some() {
-        return None;
-    }
-    let text = script.text();
-    let start = text.len() - text.trim_start_matches('\u{feff}').len();
-    Some(paste::join_lines(paste::lines(&SpannedText::verbatim(
-        &text[start..],
-        start,
-    ))))
-}
-
-fn is_shell(name: &str, text: &SpannedText, invocations: &[Invocation]) -> bool {
-    if shell::has_shebang(text.text()) {
-        return true;
-    }
-    let mut has_tool = false;
-    for invocation in invocations {
-        let line = SpannedText::join(&invocation.words);
-        let line = line.text();
-        if invocation.program().is_none()
-            && (line.starts_with('<')
-                || crmsh::is_definition(line)
-                || super::pcs::is_output_line(line))
-        {
-            return false;
-        }
-        // A definition such as `primitive crm Dummy` only uses the name as an id.
-        has_tool |= crmsh::subcommand_effect(line) != Effect::Changes
-            && (mentions_program(line) || invocation.name() == "systemctl");
-    }
-    let has_extension = Path::new(name).extension().is_some_and(|it| it == "sh");
-    has_tool || (has_extension && !invocations.is_empty() && crm::level_of_file(text).is_none())
+    Script::read(script).is_some_and(|script| script.is_shell)
 }
 
 /// The state of a script between two commands.
@@ -343,11 +314,8 @@ impl Run<'_> {
         if self.is_conditional {
             return refusal::conditional(refusal::command_span(words));
         }
-        let problem = "it contains a variable or placeholder";
         let word = words.iter().find(|word| is_placeholder(word));
-        word.map_or(Ok(()), |word| {
-            refuse(word.span(), problem, "write the value itself")
-        })
+        word.map_or(Ok(()), |word| refusal::unknown_value(word.span()))
     }
 }
 

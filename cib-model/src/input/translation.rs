@@ -20,6 +20,7 @@
 
 mod assembly;
 pub(crate) mod generated;
+pub(crate) mod literals;
 mod placeholders;
 pub(super) mod role;
 pub(super) mod setup;

@@ -1,8 +1,10 @@
 # shellcheck shell=sh
-# shellcheck disable=SC2034,SC2154,SC2317 # The plan sets `stops_first` and uses `force`, but not each function.
-force=${1-} work='' waiting='' applied=0 is_committing='' failed=0
+# shellcheck disable=SC2154 # The plan sets `stops_first`.
+work='' waiting='' applied=0 is_committing='' failed=0
 warn() { echo "$0: $1" >&2; }
 fail() { warn "$1"; exit 1; }
+# A new plan for the same file would undo what has changed in the meantime.
+outdated() { fail "$1; start again from the current configuration: export it, repeat your edits or --fix, review, and write a new plan"; }
 is_live() { [ -z "${CIB_file-}" ]; }
 is_pending() { [ "$applied" -lt "$1" ]; }
 
@@ -35,7 +37,7 @@ begin() {
   until has_checksum "$1" <"$trial"; do
     shift
     applied=$((applied + 1))
-    [ $# -gt 0 ] || fail 'the configuration has changed, or cib-lint has another version; write a new plan'
+    [ $# -gt 0 ] || outdated 'the configuration has changed, or cib-lint has another version'
   done
   [ "$applied" -eq 0 ] || warn "the cluster has the result of step $applied already"
   cp "$trial" "$copy"
@@ -60,7 +62,7 @@ commit() {
   is_live && read_status
   if is_pending "$1"; then
     cibadmin --query >"$trial"
-    has_checksum "$2" <"$trial" || fail 'the configuration has changed; write a new plan'
+    has_checksum "$2" <"$trial" || outdated 'the configuration has changed'
     try_patch "$1" "$3"
     is_committing=yes
     cibadmin --patch --xml-file "$work/$1.patch"
@@ -87,22 +89,6 @@ check_nodes() {
   for node in $were_online; do
     { online_nodes; echo "$fenced"; } | grep -qxF -e "$node" || { warn "the node $node is lost, or was fenced"; failed=1; }
   done
-}
-# Prints the active instances of the resource $1.
-instances() { echo "$state" | grep -E "<resource id=\"$1(:[0-9]+|-(docker|podman|rkt)-[0-9]+)?\" .* active=\"true\""; }
-require_stopped() {
-  if is_live && instances "$1" >/dev/null; then fail "$1 is disabled, but has not stopped"; fi
-}
-# Reports the resource $1 unless $2 of its instances run without a failure.
-expect_running() {
-  is_live || return 0
-  running=$(instances "$1" | grep -c ' failed="false"') || true
-  [ "$running" -lt "$2" ] || return 0
-  failed=1
-  if [ "$running" -eq 0 ]; then warn "$1 does not run"; else warn "only $running of $2 instances of $1 run"; fi
-}
-expect_promoted() {
-  if is_live && ! instances "$1" | grep -qE ' role="(Promoted|Master)"'; then warn "$1 is not promoted"; failed=1; fi
 }
 finish() {
   [ "$failed" -eq 0 ] || fail 'the change is applied, but the cluster is not as announced; see: cib-lint status --live'

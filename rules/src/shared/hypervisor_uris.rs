@@ -81,7 +81,10 @@ fn correct_first_mistake(text: &str) -> Option<String> {
         Err(error) => return replace(&error.range, &error.replacement(text)?),
     };
     match UriMistake::of(text, &uri)? {
-        UriMistake::Driver => replace(&uri.driver.range, intended_driver(&uri)?),
+        UriMistake::Driver => match swapped_scheme(&uri) {
+            Some(scheme) => replace(&uri.scheme(), &scheme),
+            None => replace(&uri.driver.range, intended_driver(&uri)?),
+        },
         UriMistake::Transport if uri.direct().is_some() => replace(&uri.scheme(), uri.driver.text),
         UriMistake::Transport => {
             let meant = facts::libvirt_transport(intended_transport(&uri)?);
@@ -103,6 +106,16 @@ fn correct_first_mistake(text: &str) -> Option<String> {
         }
         UriMistake::Path | UriMistake::Command => None,
     }
+}
+
+/// Returns the scheme in the right order, if it starts with the transport: `lxc+ssh` for `ssh+lxc`.
+pub(crate) fn swapped_scheme(uri: &LibvirtUri<'_>) -> Option<String> {
+    let transport = facts::libvirt_transport(uri.driver.text)?;
+    let second = uri.unknown_transport()?.text;
+    let driver = facts::libvirt_drivers()
+        .iter()
+        .find(|driver| driver.name == second)?;
+    Some(format!("{}+{}", driver.name, transport.name))
 }
 
 /// Returns the driver that an unknown one is another name or a misspelling of.

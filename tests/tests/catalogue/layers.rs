@@ -24,7 +24,7 @@ const LAYERS: [(&str, &str); 5] = [
     ),
     (
         "cib-lint/src",
-        "text picture report linter system probe explain fencing export drill settings needs compare status hazards show input render cli compat",
+        "text picture report linter system probe explain fencing export drill settings needs compare status hazards fix show input render cli compat",
     ),
     (
         "cib-gen/src",

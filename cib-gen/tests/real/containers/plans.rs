@@ -32,17 +32,18 @@ const CHANGES: [&str; 14] = [
 pub(super) fn announced(plan: &str) -> BTreeSet<String> {
     let mut actions = BTreeSet::new();
     for line in plan.lines().filter_map(|line| line.strip_prefix("#   ")) {
-        match line.split([' ', ':']).collect::<Vec<_>>()[..] {
-            ["restart", id, _, node, ..] => {
-                actions.extend([format!("{id} stop {node}"), format!("{id} start {node}")]);
+        let line = line.replace(", ", ",");
+        let [verb, ids, ref nodes @ ..] = line.split(' ').collect::<Vec<_>>()[..] else {
+            continue;
+        };
+        for id in ids.split(',') {
+            match (verb, nodes) {
+                ("restart", [_, from @ to]) | ("move", [_, from, _, to]) => {
+                    actions.extend([format!("{id} stop {from}"), format!("{id} start {to}")]);
+                }
+                ("start" | "stop", [_, node]) => actions.extend([format!("{id} {verb} {node}")]),
+                _ => {}
             }
-            ["move", id, _, from, _, to, ..] => {
-                actions.extend([format!("{id} stop {from}"), format!("{id} start {to}")]);
-            }
-            [verb @ ("start" | "stop"), id, _, node, ..] => {
-                actions.extend([format!("{id} {verb} {node}")]);
-            }
-            _ => {}
         }
     }
     actions

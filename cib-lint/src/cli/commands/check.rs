@@ -3,23 +3,25 @@
 mod results;
 
 use cib_model::SourceFile;
+use cib_model::input::Translation;
 use cib_model::internal::RollingUpgrade;
 pub(in crate::cli) use results::LintResults;
 use results::lint_all;
 
 use super::coverage::Coverage;
-use super::fix::{self, HeldBack, WriteBackError};
+use super::fix::{self, WriteBackError};
 use crate::cli::args::{Color, Format, LintArgs};
 use crate::cli::input::{self, Input, InputError, InputFile};
 use crate::cli::output::cluster_reports::{ClusterReports, releases_and_fencing};
 use crate::cli::output::{self, ReportData, Stream, overwrite};
 use crate::cli::settings::scope::{self, ClusterJob, SettingsScope};
 use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS, baseline};
+use crate::fix::{FixEffect, Fixed};
 use crate::input::{Note, multiple_cibs_note};
-use crate::linter::fix::{FixEffect, Fixed};
 use crate::linter::project;
 use crate::linter::suppress::review::{Gate, Review};
 use crate::render;
+use crate::report::hints::UNSAFE_FIXES;
 use crate::report::not_checked::{Cause, NotChecked, lines};
 use crate::text::phrases::count;
 use crate::text::sanitize::plain;
@@ -60,9 +62,9 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     } else {
         Stream::Stdout
     };
-    let (jobs, mut held_back) = (jobs.into_iter(), HeldBack::default());
     let jobs: Vec<_> = jobs
-        .map(|job| prepare_sources(job, &scopes, stream, &mut not_checked, &mut held_back))
+        .into_iter()
+        .map(|job| prepare_sources(job, &scopes, stream, &mut not_checked))
         .collect();
     let notes = jobs.iter().filter_map(|job| multiple_cibs_note(&job.files));
     for note in notes.filter(|_| !args.quiet) {
@@ -77,7 +79,7 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     baseline::apply_all(&scopes, &mut checked)?;
     coverage.pass_partial_files(&scopes, &mut checked);
     checked.add_previews(&scopes);
-    held_back.mark_as_manual(&mut checked.review.report);
+    checked.verify_fixes(&scopes);
     let gate_of = |file: usize| gate(&scopes[checked.scopes[file]].args);
     let status = checked.review.outcome_by_file(gate_of).exit_status();
     let undecided = describe_strict_failure(&checked.review, gate_of);
@@ -166,15 +168,14 @@ fn prepare_sources(
     scopes: &[SettingsScope],
     stream: Stream,
     not_checked: &mut Vec<NotChecked>,
-    held_back: &mut HeldBack,
 ) -> ClusterJob<SourceFile> {
     let scope = &scopes[job.scope];
     let results: Vec<_> = job
         .files
         .iter()
         .map(|read| {
-            (scope.args.fixes.fix && fix::is_wanted(read))
-                .then(|| fix_file(read, &job.files, scope, stream))
+            (scope.args.fixes.fix && fix::is_wanted(read, &job))
+                .then(|| fix_file(read, &job, scope, stream))
         })
         .collect();
     let files = job
@@ -189,9 +190,7 @@ fn prepare_sources(
                 output::print_message(error);
                 not_checked.push(NotChecked::new(Cause::Input, read.source.name(), error));
             });
-            let fixed = fixed.ok()?;
-            held_back.add(&fixed);
-            Some(fixed.source)
+            Some(fixed.ok()?.source)
         });
     ClusterJob {
         scope: job.scope,
@@ -202,18 +201,23 @@ fn prepare_sources(
 
 fn fix_file(
     read: &InputFile,
-    cluster: &[InputFile],
+    job: &ClusterJob<InputFile>,
     scope: &SettingsScope,
     stream: Stream,
 ) -> Result<Fixed, WriteBackError> {
     fix::ensure_fixable(read)?;
-    let fixed = fix::apply(&read.source, cluster, scope)?;
+    let fixed = fix::apply(&read.source, job, scope)?;
     fix::write_back(read, &fixed)?;
     // Do not mix messages into a report on stderr, which a program may parse.
     if stream == Stream::Stdout && !scope.args.quiet {
         fix::print_applied(&fixed);
         if fixed.effect == FixEffect::Disruptive {
             output::print_messages(fix::describe_effect(&fixed).as_slice());
+        }
+        // The report of crm or pcs text shows commands, and counts no fixes.
+        if Translation::reads(&fixed.source) && fix::has_unsafe_fixes(&fixed, job, scope) {
+            let name = plain(fixed.source.name());
+            output::print_message(&format_args!("{name} has more fixes with --{UNSAFE_FIXES}"));
         }
     }
     fix::print_rejected(&fixed);

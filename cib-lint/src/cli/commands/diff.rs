@@ -58,8 +58,8 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
         );
     }
     if let Some(format) = format {
-        let plan = parallel::with_progress("planning", || {
-            compare::plan(&old, &new, &linter, format, args.prune)
+        let (plan, report) = parallel::with_progress("planning", || {
+            compare::plan::reviewed_plan(&old, &new, &linter, format, args.prune)
         })?;
         if is_strict
             && let Some(message) = describe_strict_failure(&DiffReport::new(&old, &new, &linter)?)
@@ -67,7 +67,7 @@ pub(in crate::cli) fn run(args: &DiffArgs, color: Color) -> CommandResult {
             output::print_message(&message);
             return Ok(EXIT_ERROR);
         }
-        return print_plan(args, plan, &old, &linter);
+        return print_plan(args, &plan, &report);
     }
     let mut report = parallel::with_progress("comparing", || DiffReport::new(&old, &new, &linter))?;
     report.not_checked.splice(..0, not_checked);
@@ -115,8 +115,8 @@ fn describe_strict_failure(report: &DiffReport) -> Option<String> {
 }
 
 /// Prints a plan, and on stderr its notes and what it makes worse.
-fn print_plan(args: &DiffArgs, plan: Plan, old: &[SourceFile], linter: &Linter) -> CommandResult {
-    let report = DiffReport::new(old, &[plan.result], linter)?;
+fn print_plan(args: &DiffArgs, plan: &Plan, report: &DiffReport) -> CommandResult {
+    output::print_messages(report.outdated.as_slice());
     for note in &plan.notes {
         output::print_message(&plain(note));
     }
@@ -139,7 +139,7 @@ fn print_plan(args: &DiffArgs, plan: Plan, old: &[SourceFile], linter: &Linter) 
         fail_on: Vec::new(),
         strict: false,
     };
-    Ok(exit_status(&report, args, gate))
+    Ok(exit_status(report, args, gate))
 }
 
 /// Reads the new side. Unlike the lint, this accepts a script that only changes objects, such as `pcs node standby a`.

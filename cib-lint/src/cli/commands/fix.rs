@@ -2,21 +2,19 @@
 
 use std::borrow::Cow;
 
-use cib_model::input::{EncodingError, FileKind, Translation};
+use cib_model::SourceFile;
+use cib_model::input::{EncodingError, FileKind};
 use cib_model::text::shell_word;
-use cib_model::{SourceFile, Span};
 use cib_rules::Safety;
-use foldhash::HashSet;
 
 use crate::cli::args::Color;
 use crate::cli::input::{Input, InputFile};
 use crate::cli::output::{self, OutputError, Stream};
 use crate::cli::settings::scope::{ClusterJob, SettingsScope};
 use crate::cli::{EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS};
-use crate::linter::fix::{Attempt, FixError, FixRejection, Fixed, mark_as_manual};
+use crate::fix::{Attempt, FixError, FixRejection, Fixed, can_edit};
 use crate::report::hints::{DIFF, FIX, UNSAFE_FIXES};
 use crate::report::not_checked::lines;
-use crate::report::{FileReport, Report};
 use crate::system::atomic_write::{self, WriteError};
 use crate::system::diff;
 use crate::text::sanitize::plain;
@@ -33,7 +31,7 @@ pub(in crate::cli) enum WriteBackError {
     #[error("cannot fix {name}: it is part of another file; save it as a file of its own first")]
     Part { name: String },
     #[error(transparent)]
-    NotXml(#[from] FixError),
+    NotEditable(#[from] FixError),
     #[error(transparent)]
     Stdout(#[from] OutputError),
 }
@@ -62,18 +60,23 @@ pub(in crate::cli) fn ensure_fixable(read: &InputFile) -> Result<(), WriteBackEr
     })
 }
 
-/// Returns whether the user expects fixes for a file. The scripts and guides that a search has found are only checked.
-pub(in crate::cli) fn is_wanted(read: &InputFile) -> bool {
-    !matches!(read.input, Input::Found(_)) || !Translation::reads(&read.source)
+/// Returns whether the user expects fixes for a file. The playbooks and guides that a search has found are only checked.
+pub(in crate::cli) fn is_wanted(read: &InputFile, job: &ClusterJob<InputFile>) -> bool {
+    !matches!(read.input, Input::Found(_)) || (job.play.is_none() && can_edit(&read.source))
 }
 
 /// Fixes one file of a cluster.
 pub(in crate::cli) fn apply(
     source: &SourceFile,
-    cluster: &[InputFile],
+    job: &ClusterJob<InputFile>,
     scope: &SettingsScope,
 ) -> Result<Fixed, FixError> {
-    let files = cluster.iter().map(|file| &file.source);
+    // The text of a play is joined from several files.
+    if job.play.is_some() {
+        return Err(FixError::new(source));
+    }
+
+    let files = job.files.iter().map(|file| &file.source);
     scope
         .linter
         .fix_in_cluster(source, files, scope.args.fixes.min_safety())
@@ -105,33 +108,6 @@ pub(in crate::cli) fn write_back(read: &InputFile, fixed: &Fixed) -> Result<(), 
     }
 }
 
-/// The findings whose fixes no flag would apply, as the file, the rule and the span.
-#[derive(Default)]
-pub(in crate::cli) struct HeldBack(HashSet<(String, &'static str, Span)>);
-
-impl HeldBack {
-    pub(in crate::cli) fn add(&mut self, fixed: &Fixed) {
-        let name = fixed.source.name();
-        self.0.extend(
-            fixed
-                .held_back()
-                .map(|(rule, span)| (name.to_owned(), rule, span)),
-        );
-    }
-
-    /// Keeps the report of all files from recommending the command that has just rejected these fixes.
-    pub(in crate::cli) fn mark_as_manual(&self, report: &mut Report) {
-        if self.0.is_empty() {
-            return;
-        }
-        for FileReport { name, findings } in &mut report.files {
-            mark_as_manual(findings, |(rule, span)| {
-                self.0.contains(&(name.clone(), rule, span))
-            });
-        }
-    }
-}
-
 /// Lists the applied fixes on stderr.
 pub(in crate::cli) fn print_applied(fixed: &Fixed) {
     for attempt in &fixed.applied {
@@ -142,13 +118,29 @@ pub(in crate::cli) fn print_applied(fixed: &Fixed) {
 /// Lists the rejected fixes on stderr, each with its reason.
 pub(in crate::cli) fn print_rejected(fixed: &Fixed) {
     for (attempt, refusal) in &fixed.refused {
-        let reason = match &attempt.effect {
-            Some(effect) if *refusal == FixRejection::Harmful => format!("this {}", plain(effect)),
-            Some(effect) => format!("this {}; it needs --{UNSAFE_FIXES}", plain(effect)),
-            None => refusal.to_string(),
-        };
+        let reason = describe_rejection(attempt, *refusal);
         let attempt = describe_attempt(fixed, attempt);
-        output::print_message(&format_args!("not fixed: {attempt}: {reason}"));
+        output::print_message(&format_args!("not fixed: {attempt}: {}", plain(&reason)));
+    }
+}
+
+fn describe_rejection(attempt: &Attempt, refusal: FixRejection) -> String {
+    match (refusal, &attempt.effect, &attempt.command) {
+        (_, None, None) => refusal.to_string(),
+        (_, None, Some(command)) => format!("{refusal}, to match `{command}`"),
+        (_, Some(effect), Some(command)) => {
+            format!("{refusal}, to match `{command}` (this {effect})")
+        }
+        (FixRejection::Disruptive, Some(effect), _) => {
+            format!("this {effect}; it needs --{UNSAFE_FIXES}")
+        }
+        (FixRejection::NotSelected, Some(effect), _) => {
+            format!(
+                "this {effect}; for an info, that needs --{UNSAFE_FIXES} --select {}",
+                attempt.rule.id
+            )
+        }
+        (_, Some(effect), _) => format!("this {effect}"),
     }
 }
 
@@ -172,9 +164,9 @@ pub(in crate::cli) fn diff(
     let (mut differences, mut effects) = (String::new(), Vec::new());
     let (mut is_same, mut has_unsafe, mut cibs) = (true, false, 0);
     for job in jobs {
-        let SettingsScope { linter, args, .. } = &scopes[job.scope];
-        for InputFile { source: before, .. } in job.files.iter().filter(|it| is_wanted(it)) {
-            let fixed = match apply(before, &job.files, &scopes[job.scope]) {
+        let SettingsScope { linter, .. } = &scopes[job.scope];
+        for InputFile { source: before, .. } in job.files.iter().filter(|it| is_wanted(it, job)) {
+            let fixed = match apply(before, job, &scopes[job.scope]) {
                 Ok(fixed) => fixed,
                 Err(error) => {
                     output::print_message(&error);
@@ -189,9 +181,7 @@ pub(in crate::cli) fn diff(
             output::print_messages(&lines::unread_lines(&review.not_checked));
             is_complete &= review.is_complete();
             is_same &= before.text() == fixed.source.text();
-            let mut left = fixed.report.findings().filter_map(|it| it.fix.as_ref());
-            has_unsafe |= args.fixes.min_safety() == Safety::Safe
-                && left.any(|it| it.safety == Safety::Unsafe);
+            has_unsafe |= !is_quiet && has_unsafe_fixes(&fixed, job, &scopes[job.scope]);
             cibs += usize::from(FileKind::is_read_as_cib(before));
             if !is_quiet {
                 effects.extend(describe_effect(&fixed));
@@ -213,6 +203,30 @@ pub(in crate::cli) fn diff(
         (true, false) => EXIT_FINDINGS,
         (true, true) => EXIT_CLEAN,
     })
+}
+
+/// Returns whether `--unsafe-fixes` would change more of a file, or tell how to edit it.
+pub(in crate::cli) fn has_unsafe_fixes(
+    fixed: &Fixed,
+    job: &ClusterJob<InputFile>,
+    scope: &SettingsScope,
+) -> bool {
+    if scope.args.fixes.min_safety() != Safety::Safe {
+        return false;
+    }
+
+    let files = job.files.iter().map(|file| &file.source);
+    let by_hand = |fixed: &Fixed| {
+        fixed
+            .refused
+            .iter()
+            .filter(|(_, reason)| *reason == FixRejection::NotLiteral)
+            .count()
+    };
+    scope
+        .linter
+        .fix_in_cluster(&fixed.source, files, Safety::Unsafe)
+        .is_ok_and(|more| !more.applied.is_empty() || by_hand(&more) > by_hand(fixed))
 }
 
 /// Describes what all fixes of a file do to the running cluster.

@@ -7,9 +7,9 @@ use std::path::{Path, PathBuf};
 use cib_model::input::FileKind;
 use cib_model::{Cib, Parsed, SourceFile, parse};
 
-use crate::input::archive::version;
 use crate::input::{host, names};
 use crate::report::identity::Identity;
+use crate::report::identity::version;
 use crate::text::sanitize::plain;
 
 /// Files that are skipped as copies or other versions of a linted file.

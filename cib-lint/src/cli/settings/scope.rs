@@ -199,6 +199,7 @@ fn with_flags<'r>(
         shipped_agents: args.settings.agents.shipped.clone(),
         drill: args.drill,
         rules: select::rules(args, &config.checks),
+        selected: args.select.clone(),
         severities: [config.severities, args.severity.clone()].concat(),
         ..config
     }

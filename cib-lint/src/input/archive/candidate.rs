@@ -4,10 +4,11 @@ use cib_model::input::Translation;
 use cib_model::xml::Root;
 use cib_model::{Cib, parse};
 
+use super::DecodedFile;
 use super::member::{Role, folder};
 use super::texts::NodeMarkers;
-use super::{DecodedFile, version};
 use crate::report::identity::Identity;
+use crate::report::identity::version;
 use crate::text::stable_hash;
 
 /// The source of a CIB, least reliable first.

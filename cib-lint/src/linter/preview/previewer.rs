@@ -128,8 +128,7 @@ impl<'p, 'c> Previewer<'p, 'c> {
         self.previews_left = left;
         let judge = |trial: &Trial<'_, '_, '_>| {
             let effect = trial.effect();
-            let Some(harm) = severity.and_then(|own| trial.harm(effect.as_ref(), |new| new > own))
-            else {
+            let Some(harm) = severity.and_then(|own| trial.harm(effect.as_ref(), own)) else {
                 return effect;
             };
             let mut effect = effect.unwrap_or_else(|| self.implied(changes).because(INCOMPLETE));

@@ -88,10 +88,6 @@ impl FencingFindings {
     }
 
     /// Returns the messages about a node and about what its fencing depends on.
-    #[cfg_attr(
-        not(feature = "reports"),
-        expect(dead_code, reason = "only the fencing report shows them")
-    )]
     pub(crate) fn messages(&self, fencing: &NodeFencing<'_, '_>) -> Vec<&String> {
         let devices = fencing.steps.iter().flat_map(|step| &step.devices);
         let mut objects: BTreeSet<_> = devices

@@ -59,7 +59,6 @@ pub(crate) fn fencing(
 }
 
 /// Returns an entry for the nodes that only `corosync.conf` has.
-#[cfg(feature = "reports")]
 pub(crate) fn unseen_nodes(
     file: &str,
     cluster: &Cluster<'_>,

@@ -134,7 +134,9 @@ impl<'v, 'c> DependencyChecker<'v, 'c> {
                 .find_start_order(supply.provider, requirement.dependent);
             return NeedOrder::BeforePromotion(said);
         }
-        if is_before((dependent, Start), (provider, Start), false) == Some(true) {
+        let starts_before =
+            |action| is_before((dependent, Start), (provider, action), false) == Some(true);
+        if starts_before(Start) || (supply.is_promoted && starts_before(Promote)) {
             NeedOrder::Reversed
         } else {
             NeedOrder::Missing

@@ -37,6 +37,7 @@ impl<'c> Builder<'_, 'c> {
                             is_default: false,
                             is_detail: false,
                             is_masked: false,
+                            is_conditional: false,
                         };
                         object
                             .properties
@@ -174,6 +175,7 @@ impl<'c> Builder<'_, 'c> {
                 is_default: false,
                 is_detail: false,
                 is_masked: one.is_masked || other.is_masked,
+                is_conditional: one.is_conditional || other.is_conditional,
                 span: one.span,
             });
             object
@@ -223,6 +225,7 @@ impl<'c> Builder<'_, 'c> {
             is_default: false,
             is_detail: false,
             is_masked: sets.properties.values().any(|it| it.is_masked),
+            is_conditional: sets.properties.values().any(|it| it.is_conditional),
         }
     }
 }

@@ -54,6 +54,7 @@ impl<'c> Builder<'_, 'c> {
                     .any(|it| has_secret(name, it.value.as_str()) || it.is_hidden()),
                 is_default: false,
                 is_detail: false,
+                is_conditional: alternatives.iter().any(|it| !it.rules.is_empty()),
                 is_masked: settings.any(|it| it.is_hidden() && it.value.as_str() != "lrm://"),
                 text,
             };

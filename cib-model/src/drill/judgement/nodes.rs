@@ -17,6 +17,13 @@ impl<'v> Judgement<'_, 'v, '_> {
         })
     }
 
+    /// Returns whether a node is online, and neither in standby nor in maintenance mode.
+    pub(crate) fn can_run_resources(&self, node: &str) -> bool {
+        self.model.node_index(node).is_some_and(|node| {
+            self.state.nodes[node] == NodeState::Up && !self.model.nodes[node].in_maintenance
+        })
+    }
+
     /// Returns the nodes that an attribute of their own puts in maintenance mode.
     pub(crate) fn nodes_in_maintenance(&self) -> Vec<&'v str> {
         let mut names = Vec::new();

@@ -96,9 +96,6 @@ impl Agent {
                 .contains(&action.name.as_ref())
         });
         for action in &mut self.actions {
-            if correction.unpaced {
-                action.interval = None;
-            }
             if correction.untimed_actions.contains(&action.name.as_ref()) {
                 (action.timeout, action.interval) = (None, None);
             }
@@ -112,6 +109,13 @@ impl Agent {
             }
         }
     }
+}
+
+/// Returns whether an agent is commonly monitored more often than it recommends, with no known harm.
+pub fn tolerates_frequent_monitors(agent: &Agent) -> bool {
+    facts::agent_corrections(&agent.name)
+        .iter()
+        .any(|correction| correction.unpaced)
 }
 
 fn to_cow_vec(group: &&'static [&'static str]) -> Vec<Cow<'static, str>> {

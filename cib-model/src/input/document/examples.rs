@@ -23,17 +23,20 @@ const OPTIONAL_HEADINGS: [&str; 11] = [
 
 /// Returns the spans of the examples. `blocks` are in document order.
 pub(super) fn find(blocks: &[Block], format: Format) -> Vec<Span> {
-    let mut spans = optional_sections(blocks, format);
+    let mut spans = sections(blocks, format, |title| {
+        OPTIONAL_HEADINGS.iter().any(|words| title.contains(words))
+    });
     spans.extend(commented_blocks(blocks));
     spans
 }
 
-fn optional_sections(blocks: &[Block], format: Format) -> Vec<Span> {
+/// Returns the spans of the sections whose heading, in lower case, is wanted.
+pub(super) fn sections(blocks: &[Block], format: Format, is_wanted: fn(&str) -> bool) -> Vec<Span> {
     let mut headings = Headings {
         format,
         underlines: Vec::new(),
     };
-    // The level and start of each optional section that has not ended yet.
+    // The level and start of each such section that has not ended yet.
     let (mut open, mut sections): (Vec<(usize, u32)>, _) = (Vec::new(), Vec::new());
     for block in blocks.iter().filter(|block| block.kind == BlockKind::Prose) {
         let mut lines = block.text.text().split_inclusive('\n').peekable();
@@ -45,8 +48,7 @@ fn optional_sections(blocks: &[Block], format: Format) -> Vec<Span> {
                 while let Some((_, first)) = open.pop_if(|(outer, _)| *outer >= level) {
                     sections.push(Span::new(first, start.max(first)));
                 }
-                let title = line.to_lowercase();
-                if OPTIONAL_HEADINGS.iter().any(|words| title.contains(words)) {
+                if is_wanted(&line.to_lowercase()) {
                     open.push((level, start));
                 }
             }
@@ -169,6 +171,6 @@ impl Contents {
     }
 }
 
-fn contains(example: Span, statement: Span) -> bool {
+pub(super) fn contains(example: Span, statement: Span) -> bool {
     (example.start()..example.end()).contains(&statement.start())
 }

@@ -295,6 +295,8 @@ impl Session {
             }
             (Level::Resource, ["promote" | "demote", _]) => return set_role(words, run),
             (Level::Node, ["fence" | "clearstate", ..]) => return run.fence(words),
+            (Level::Top, ["cluster", "add" | "join" | "remove", ..])
+            | (Level::Node, ["delete", ..]) => return refusal::changes_nodes(span),
             (Level::Node, _) => return change_node(words, run),
             (Level::Top, ["cluster", "start" | "stop" | "restart", ..]) => {
                 return run.switch_nodes(&words[1..], &words[2..]);

@@ -73,6 +73,9 @@ pub(super) fn run(invocation: &Invocation, run: &mut Run<'_>) -> Outcome {
         ]
         | ["stonith", "fence" | "confirm", ..]
         | ["cluster", "start" | "stop" | "kill" | "destroy", ..] => return acts_on_cluster(span),
+        ["cluster", "node", "add" | "clear" | "delete" | "remove", ..] => {
+            return refusal::changes_nodes(span);
+        }
         // Authentication does not change the cluster.
         ["host", "auth", ..] => return Ok(()),
         _ if is_query => return Ok(()),

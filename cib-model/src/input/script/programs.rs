@@ -92,7 +92,7 @@ pub(super) fn run(invocation: &Invocation, run: &mut Run<'_>) -> Outcome {
         run.assumptions.push(PACKAGES);
     }
     run.files.pass_to_program(invocation.arguments())?;
-    run.skip(span);
+    run.skip_program(invocation);
     Ok(())
 }
 

@@ -1,6 +1,7 @@
 //! Records the commands of a script that its result does not include.
 
 use super::Run;
+use super::stops::{StopCommand, Switch};
 use crate::input::calls::is_listed;
 use crate::input::document::Invocation;
 use crate::input::draft::SpannedText;
@@ -23,6 +24,8 @@ pub struct Unfollowed {
     pub reason: UnfollowedReason,
     /// Whether the user has accepted that.
     pub is_accepted: bool,
+    /// The details of a command that stops something.
+    pub(crate) stop: Option<StopCommand>,
 }
 
 /// The reason why a command is not followed.
@@ -58,12 +61,54 @@ impl Run<'_> {
         self.add_unfollowed(span, UnfollowedReason::OtherProgram);
     }
 
+    /// Like [`skip`](Self::skip), for a program that may stop what a resource manages.
+    pub(super) fn skip_program(&mut self, invocation: &Invocation) {
+        self.skip(invocation.name_span());
+        let Some(Switch {
+            kind,
+            stops,
+            starts,
+        }) = Switch::of(invocation)
+        else {
+            return;
+        };
+
+        if stops && let Some(call) = self.unfollowed.last_mut() {
+            call.stop = Some(StopCommand {
+                kind,
+                arguments: invocation
+                    .arguments()
+                    .iter()
+                    .map(|word| word.text().to_owned())
+                    .collect(),
+                host: self.host.as_ref().map(|host| host.text().to_owned()),
+                earlier_steps: self.steps.len(),
+                is_undone: false,
+            });
+        }
+
+        if starts {
+            let earlier = self
+                .unfollowed
+                .iter_mut()
+                .rev()
+                .filter_map(|call| call.stop.as_mut());
+            for stop in earlier
+                .filter(|stop| stop.kind == kind)
+                .take_while(|stop| !stop.is_undone)
+            {
+                stop.is_undone = true;
+            }
+        }
+    }
+
     pub(super) fn add_unfollowed(&mut self, span: Span, reason: UnfollowedReason) {
         self.unfollowed.push(Unfollowed {
             program: self.program.clone(),
             span,
             reason,
             is_accepted: false,
+            stop: None,
         });
     }
 

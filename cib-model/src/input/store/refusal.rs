@@ -70,6 +70,22 @@ pub(in crate::input) fn acts_on_cluster<T>(span: Span) -> Outcome<T> {
     )
 }
 
+pub(in crate::input) fn unknown_value<T>(span: Span) -> Outcome<T> {
+    refuse(
+        span,
+        "it contains a variable or placeholder",
+        "review a copy of the script with an example in its place, such as `NODE=node1` for `NODE=$1` or `NODE=$(hostname)`",
+    )
+}
+
+pub(in crate::input) fn changes_nodes<T>(span: Span) -> Outcome<T> {
+    refuse(
+        span,
+        "it adds or removes a node",
+        "add or remove its `<node>` in a copy of the CIB, make the other changes there too, and compare that file",
+    )
+}
+
 pub(in crate::input) fn no_node<T>(span: Span) -> Outcome<T> {
     refuse(
         span,

@@ -3,6 +3,8 @@
 use cib_model::Cluster;
 use cib_model::analysis::{ApartReason, Need, NeedOrder, NeedPlace, Uncolocated};
 use cib_model::cib::Attr;
+use cib_model::cluster::ClusterResource;
+use cib_model::value::Score;
 use foldhash::HashSet;
 
 use crate::prelude::*;
@@ -100,6 +102,9 @@ fn check(cx: &mut Context<'_>) {
             finding(cluster, &need),
         ));
     }
+    for finding in only_preferred(cx) {
+        cx.report(finding);
+    }
     // `address-without-promoted` reports the others.
     for apart in cx.uncolocated().filter(|it| !it.partners.is_promoted) {
         let dependency = direction(cx, &apart);
@@ -114,6 +119,47 @@ fn check(cx: &mut Context<'_>) {
         let finding = finding_by_kind(cluster, &apart, dependency);
         cx.report(finding.fix_by_all(is_evident.then(|| dependency.colocation())));
     }
+}
+
+/// Returns a finding for each promoted resource that is needed, but to which no mandatory colocation ties anything.
+fn only_preferred(cx: &Context<'_>) -> Vec<Finding> {
+    let cluster = cx.cluster;
+    let needs = cx.needs();
+    let promoted: Vec<_> = needs
+        .iter()
+        .filter(|need| need.is_promoted && matches!(need.place, NeedPlace::Ensured))
+        .collect();
+    if promoted.is_empty() {
+        return Vec::new();
+    }
+
+    let (mut preferred, mut tied) = (HashSet::default(), HashSet::default());
+    for pair in cluster.colocations() {
+        let ends = [pair.dependent.resource, pair.primary.resource]
+            .map(|end| cluster.outermost(end).number());
+        match pair.score {
+            Some(Score::INFINITY) | None => tied.extend(ends),
+            Some(_) => preferred.extend([ends]),
+        }
+    }
+
+    let mut findings = Vec::new();
+    for need in promoted {
+        let ends = dependencies::constraint_ends(cluster, need);
+        if !tied.contains(&ends[1].number()) && preferred.remove(&ends.map(ClusterResource::number))
+        {
+            let [dependent, provider] = ends.map(|end| quote_value(end.id()));
+            let finding = dependencies::finding(
+                need,
+                "can run on another node: its colocation is only a preference",
+            )
+            .help(format!(
+                "give the colocation of {dependent} with {provider} the score `INFINITY`"
+            ));
+            findings.push(dependencies::lower_for_copies(cluster, need, finding));
+        }
+    }
+    findings
 }
 
 /// Returns which resource follows the other. If they are ordered, that is the one that starts later.

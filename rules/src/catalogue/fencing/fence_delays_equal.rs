@@ -6,6 +6,7 @@ use cib_model::value::Duration;
 
 use crate::prelude::*;
 use crate::shared::corosync::two_node_fence_race;
+use crate::shared::survivor::has_services_on_second;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-delays-equal",
@@ -99,16 +100,20 @@ fn check(cx: &mut Context<'_>) {
     if first != second
         && let Some(earlier) = delay_of(first)
     {
+        let (device, delay) = if has_services_on_second(cx, [&one.name, &other.name]) {
+            (first, earlier.name)
+        } else {
+            (second, place.name)
+        };
         let help = format!(
-            "remove `{}` from the device that fences the less important node, for example from {}",
-            place.name,
-            quote_value(second)
+            "remove `{delay}` from the device that fences the less important node, for example from {}",
+            quote_value(device)
         );
-        let parameters = ChangeTarget::Parameters(second.to_owned());
+        let parameters = ChangeTarget::Parameters(device.to_owned());
         finding = finding
             .related(earlier.value.span(), "the same delay")
             .help(help)
-            .fix_by(Change::unset(parameters, place.name));
+            .fix_by(Change::unset(parameters, delay));
     }
     cx.report(finding);
 }

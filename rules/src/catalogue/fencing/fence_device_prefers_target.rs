@@ -97,25 +97,43 @@ fn check(cx: &mut Context<'_>) {
         if is_guess {
             help = format!("check that {id} switches {name} and no other machine; if so, {help}");
         }
-        let is_preference = matches!(relation, OnOwnTarget::Preferred(_));
-        let ban = turn_into_ban(location, device.id()).filter(|_| is_preference && !is_guess);
-        cx.report(
-            Finding::for_device(device, place, message)
-                .related(target.span, "its only target")
-                .corrected_by(location.place.whole, "")
-                .help(help)
-                .fix_by_all(ban),
-        );
+
+        let mut finding = Finding::for_device(device, place, message)
+            .related(target.span, "its only target")
+            .corrected_by(location.place.whole, "")
+            .help(help);
+        if !is_guess && let Some(ban) = turn_into_ban(location, device.id(), target.name, relation)
+        {
+            // A ban from the other node may be right, and the host list wrong.
+            finding = finding.fix_if(matches!(relation, OnOwnTarget::Preferred(_)), ban);
+        }
+        cx.report(finding);
     }
 }
 
-/// Returns the change that turns a constraint into a ban, if it names only this device and one node.
-fn turn_into_ban(location: &Location<'_>, device: &str) -> Option<Change> {
-    (location.node.is_some() && location.rsc.as_ref()?.as_str() == device).then_some(())?;
+/// Returns the change that turns a constraint into a ban of the device from its target.
+fn turn_into_ban(
+    location: &Location<'_>,
+    device: &str,
+    target: &str,
+    relation: OnOwnTarget<'_>,
+) -> Option<Change> {
+    // A rule or a group covers more than this device on one node.
+    let node = location.node.as_ref()?;
+    if location.rsc.as_ref()?.as_str() != device {
+        return None;
+    }
+
+    let attribute = match relation {
+        OnOwnTarget::Preferred(_) => ("score", "-INFINITY".to_owned()),
+        // In an opt-in cluster, this constraint is the only one that lets the device run.
+        _ if node.as_str().eq_ignore_ascii_case(target) => return None,
+        _ => ("node", target.to_owned()),
+    };
     Some(Change::Attributes {
         tag: "rsc_location",
         id: location.id.as_ref()?.as_str().to_owned(),
-        attributes: vec![("score", "-INFINITY".to_owned())],
+        attributes: vec![attribute],
     })
 }
 

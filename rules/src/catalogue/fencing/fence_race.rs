@@ -8,6 +8,7 @@ use cib_model::{Cluster, facts};
 
 use crate::prelude::*;
 use crate::shared::corosync::two_node_fence_race;
+use crate::shared::survivor::has_services_on_second;
 
 pub(crate) const RULE: Rule = Rule {
     id: "fence-race",
@@ -100,7 +101,12 @@ fn check(cx: &mut Context<'_>) {
     if second.name == first.name {
         finding = advise_shared_delay(cluster, finding, first.name);
     } else {
-        finding = advise_own_delay(cluster, finding, &one.name, &of_one).related(
+        let (survivor, devices) = if has_services_on_second(cx, [&one.name, &other.name]) {
+            (other, &of_other)
+        } else {
+            (one, &of_one)
+        };
+        finding = advise_own_delay(cluster, finding, &survivor.name, devices).related(
             second.device.map_or(second.span, FenceDevice::span),
             format!("fences {} without a delay", quote_value(&other.name)),
         );

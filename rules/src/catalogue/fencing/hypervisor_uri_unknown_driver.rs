@@ -2,7 +2,7 @@
 
 use crate::finding::{Finding, quote_uri_part};
 use crate::prelude::*;
-use crate::shared::hypervisor_uris::{UriMistake, intended_driver, uris_with};
+use crate::shared::hypervisor_uris::{UriMistake, intended_driver, swapped_scheme, uris_with};
 
 pub(crate) const RULE: Rule = Rule {
     id: "hypervisor-uri-unknown-driver",
@@ -63,7 +63,7 @@ fn check(cx: &mut Context<'_>) {
         let message = format!(
             "the `hypervisor_uri` of the fence device {id} names the driver {name}, which libvirt {dropped}"
         );
-        let help = match intended_driver(&uri) {
+        let help = match swapped_scheme(&uri).as_deref().or(intended_driver(&uri)) {
             Some(meant) => format!("did you mean `{meant}`?"),
             None => {
                 "write `lxc`, `qemu` or `xen`: `virsh uri` on the hypervisor prints the correct one"

@@ -68,7 +68,8 @@ fn check(cx: &mut Context<'_>) {
         cx.report(
             Finding::for_operation(operation, enabled.span(), message)
                 .help("remove `enabled`, or remove this monitor if it is not needed")
-                .fix_by_removing_attribute(cluster, enabled, Safety::Unsafe),
+                // Someone has switched it off on purpose.
+                .fix_by_removing_attribute(cluster, enabled, Safety::Manual),
         );
     }
 }

@@ -3,6 +3,7 @@
 use cib_model::change::Change;
 use cib_model::cib::Operation;
 use cib_model::cluster::ResolvedPrimitive;
+use cib_model::internal::tolerates_frequent_monitors;
 use cib_model::value::Duration;
 use cib_model::{Cluster, Span};
 
@@ -97,6 +98,10 @@ impl<'v, 'c> FrequentMonitor<'v, 'c> {
         let advised = agent.advised_interval(operation.for_role(), depth);
         // Guides often use a slightly shorter interval, which is not known to cause problems.
         let advised = advised.filter(|advised| given.plus(given) < *advised)?;
+        if tolerates_frequent_monitors(agent) {
+            return None;
+        }
+
         Some(Self {
             primitive,
             operation,

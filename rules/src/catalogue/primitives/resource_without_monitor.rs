@@ -129,7 +129,9 @@ fn monitors<'c>(
     let agent = resource.known_agent();
     let interval = |role| agent.and_then(|agent| agent.advised_interval(role, None));
     let monitor = |role, interval: Duration| {
-        let timeout = agent.and_then(|agent| agent.advised_timeout("monitor", role, None));
+        let timeout = agent
+            .and_then(|agent| agent.advised_timeout("monitor", role, None))
+            .filter(|advised| exceeds_op_defaults(cluster, *advised));
         let role = (role == Some(Role::Promoted)).then(|| promoted_role(cluster));
         recommended.add(resource.id(), role, interval, timeout)
     };
@@ -145,6 +147,15 @@ fn monitors<'c>(
         monitor(Some(Role::Unpromoted), usual),
         monitor(Some(Role::Promoted), promoted),
     ]
+}
+
+/// Returns whether a timeout is known to be longer than any in `op_defaults`, which it would override.
+fn exceeds_op_defaults(cluster: &Cluster<'_>, timeout: Duration) -> bool {
+    match cluster.default_timeout() {
+        Some((default, Some(_))) => timeout > default,
+        Some((_, None)) => true,
+        None => false,
+    }
 }
 
 /// Returns whether this is a recurring monitor with a typo in its name or interval, which other rules report.

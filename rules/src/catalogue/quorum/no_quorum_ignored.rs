@@ -77,6 +77,9 @@ fn check(cx: &mut Context<'_>) {
                 "{advice}: corosync already decides which partition keeps quorum"
             ))
             .fix_by(change),
+        None if corosync_confs(cx).is_empty() => finding.help(format!(
+            "{advice}; if the cluster has two nodes, also set `two_node: 1` in corosync.conf; pass that file to get a fix"
+        )),
         None => finding.help(format!(
             "{advice}; if the cluster has two nodes, also set `two_node: 1` in corosync.conf"
         )),

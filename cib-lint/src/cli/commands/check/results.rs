@@ -8,6 +8,9 @@ use crate::cli::parallel;
 use crate::cli::settings::scope::{ClusterJob, SettingsScope};
 use crate::linter::suppress::review::{Review, SplitPlay};
 
+/// The size in bytes up to which the fixes of a file are tried before a report offers them.
+const MAX_VERIFIED_SIZE: usize = 256 << 10;
+
 /// The findings of all clusters.
 #[derive(Default)]
 pub(in crate::cli) struct LintResults {
@@ -44,6 +47,32 @@ impl LintResults {
         self.review
             .add_previews(previews.into_iter().flatten().collect());
         self.swap_plays();
+    }
+
+    /// Tries the fixes that the report offers, and calls those manual that `--fix` would reject.
+    pub(super) fn verify_fixes(&mut self, scopes: &[SettingsScope]) {
+        let mut files = Vec::new();
+        for job in &self.jobs {
+            let SettingsScope { linter, args, .. } = &scopes[self.scopes[job.start]];
+            for file in job.clone() {
+                let offers_fix = self.review.report.files[file]
+                    .findings
+                    .iter()
+                    .any(|finding| finding.fix.is_some());
+                let is_affordable =
+                    args.fixes.fix || self.sources[file].text().len() <= MAX_VERIFIED_SIZE;
+                if linter.has_previews() && offers_fix && is_affordable {
+                    files.push((file, &self.sources[job.clone()], linter));
+                }
+            }
+        }
+
+        let held_back = parallel::map(&files, "fixes tried", |(file, cluster, linter)| {
+            linter.held_back_fixes(&self.sources[*file], cluster)
+        });
+        for ((file, ..), fixes) in files.iter().zip(held_back) {
+            fixes.mark_as_manual(&mut self.review.report.files[*file].findings);
+        }
     }
 
     fn swap_plays(&mut self) {

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use cib_model::Span;
 use cib_model::text::Edit;
 
-use super::Candidate;
+use super::candidate::Candidate;
 
 /// Splits fixes into those that can be applied together and those that must wait. Earlier fixes have priority.
 pub(super) fn partition_disjoint(

@@ -1,0 +1,27 @@
+//! Notices that the new configuration is an export from before the last change of the old one.
+
+use cib_model::Cib;
+
+use crate::report::identity::{Identity, version};
+
+/// Returns the warning for an outdated copy. It may also be a deliberate rollback, so it fails no gate.
+pub(super) fn warning(old: &Cib<'_>, new: &Cib<'_>) -> Option<String> {
+    let [current, exported] = [old, new].map(|cib| {
+        let [admin_epoch, epoch, _] = version(cib);
+        (admin_epoch, epoch)
+    });
+    // A document that no cluster has seen has no epoch, or the first.
+    if exported <= (0, 1)
+        || exported >= current
+        || Identity::from_cib(old).differs_from(&Identity::from_cib(new))
+    {
+        return None;
+    }
+
+    let [current, exported] =
+        [current, exported].map(|(admin_epoch, epoch)| format!("{admin_epoch}.{epoch}"));
+    Some(format!(
+        "the new configuration was exported at version {exported}, and the cluster is at {current}: later changes will be undone. \
+         Unless you mean to roll them back, export it again, and repeat your edits or fixes"
+    ))
+}

@@ -1,0 +1,257 @@
+//! Applies the fixes of findings to a text until none is left. Does no I/O.
+//!
+//! Each of the `rounds` takes a `candidate` for each finding, selects those without `overlap`, and has `verify` try them on
+//! a copy.
+
+mod attempt;
+mod candidate;
+mod overlap;
+mod rounds;
+mod verify;
+
+use attempt::Problem;
+pub use attempt::{Attempt, FixRejection};
+use cib_model::SourceFile;
+use cib_model::input::{FileKind, Translation};
+use cib_model::internal::is_editable;
+use cib_model::secrets::Secrets;
+use cib_rules::Safety;
+use foldhash::{HashMap, HashSet};
+use rounds::{Outcome, Rounds};
+
+use crate::linter::Linter;
+use crate::linter::suppress::review::Review;
+use crate::report::effect::Effect;
+use crate::report::{Report, ReportedFinding};
+use crate::text::sanitize::plain;
+
+/// The result of fixing a text.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Fixed {
+    /// The fixed text, under the original name. Only the spans that the fixes name have changed.
+    pub source: SourceFile,
+    /// The findings that remain in the fixed text. A fix that no safety would apply is [`Safety::Manual`] here.
+    pub report: Report,
+    /// The applied fixes, in order of application.
+    pub applied: Vec<Attempt>,
+    /// The fixes that were rejected as harmful or ineffective, each with the reason.
+    pub refused: Vec<(Attempt, FixRejection)>,
+    /// The effect of all applied fixes on the running cluster.
+    pub effect: FixEffect,
+    /// The effect in words, such as "this restarts `db`". `None` if nothing has changed, or the text is no cluster.
+    pub effect_description: Option<String>,
+}
+
+/// The effect of fixes on the running cluster.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum FixEffect {
+    /// No service and no node is affected.
+    Harmless,
+    /// The effect could not be simulated.
+    Unknown,
+    /// Pacemaker acts on a service or a node, or is likely to.
+    Disruptive,
+}
+
+/// The refusal to fix a guide, a playbook, a template with branches, or the JSON of pcs.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("cannot fix {name}: it is no plain XML, crm or pcs file; edit it by hand")]
+pub struct FixError {
+    name: String,
+}
+
+impl FixError {
+    pub(crate) fn new(source: &SourceFile) -> Self {
+        Self {
+            name: plain(source.name()).into_owned(),
+        }
+    }
+}
+
+impl Linter {
+    /// Applies all fixes with a safety of `least` or higher. [`Safety::Manual`] fixes are never applied.
+    ///
+    /// All fixes that do not overlap are applied at once. The result is then linted and fixed again, up to ten times.
+    ///
+    /// A fix is kept only if the text stays well-formed, its finding is gone, and it causes only milder findings, of any
+    /// rule of the catalogue. It must not fence a node, take a service down, or cost a node its fencing or a service its
+    /// failover. With [`Safety::Safe`], the fixes together must also leave every service alone, and so must the fix of
+    /// an info whose rule is not in [`Config::selected`](crate::Config::selected).
+    ///
+    /// In crm and pcs text, only literal names and values are replaced. Never fails: a text that cannot be parsed or
+    /// edited is returned unchanged.
+    ///
+    /// [`fix_in_cluster`](Self::fix_in_cluster) is the complete call, which also takes the related files.
+    ///
+    /// ```
+    /// use cib_lint::{Config, Linter, Safety};
+    /// use cib_model::SourceFile;
+    ///
+    /// let source = SourceFile::new(
+    ///     "cib.xml",
+    ///     r#"<resources>
+    ///   <primitive id="f" class="stonith" type="external/libvirt">
+    ///     <instance_attributes id="f-params">
+    ///       <nvpair id="f-hosts" name="hostlist" value="node1:vm1, node1:vm1"/>
+    ///     </instance_attributes>
+    ///   </primitive>
+    /// </resources>"#,
+    /// );
+    /// let fixed = Linter::new(Config::default()).fix(&source, Safety::Safe);
+    /// assert_eq!(
+    ///     fixed.source.text(),
+    ///     source.text().replace("node1:vm1, node1:vm1", "node1:vm1")
+    /// );
+    /// assert_eq!(fixed.applied[0].rule.id, "hostlist-duplicate");
+    /// assert_eq!(fixed.applied[0].line, 4);
+    /// assert!(fixed.refused.is_empty());
+    /// ```
+    pub fn fix(&self, source: &SourceFile, least: Safety) -> Fixed {
+        self.fix_beside(source, &[], least)
+    }
+
+    /// Fixes one file as `--fix` does: like [`fix`](Self::fix), but a CIB is judged together with `corosync.conf` and the
+    /// other related files. `files` has all files of the cluster, with or without `source`.
+    pub fn fix_in_cluster<'f>(
+        &self,
+        source: &SourceFile,
+        files: impl IntoIterator<Item = &'f SourceFile>,
+        least: Safety,
+    ) -> Result<Fixed, FixError> {
+        if !can_edit(source) {
+            return Err(FixError::new(source));
+        }
+        Ok(self.fix_beside(source, &related_files(source, files), least))
+    }
+
+    /// Returns the fixes that a report offers, but that no safety would apply.
+    #[cfg(feature = "cli")]
+    pub(crate) fn held_back_fixes(&self, source: &SourceFile, files: &[SourceFile]) -> HeldBack {
+        let related = related_files(source, files);
+        HeldBack::new(
+            &Rounds::new(self, source, &related, Safety::Unsafe)
+                .run()
+                .refused,
+        )
+    }
+
+    fn fix_beside(&self, source: &SourceFile, related: &[SourceFile], least: Safety) -> Fixed {
+        let rounds = Rounds::new(self, source, related, least);
+        let Outcome {
+            text,
+            applied,
+            mut refused,
+        } = rounds.run();
+
+        // A fix that needs an edit by hand shows its command in any output format.
+        let needs_commands = refused
+            .iter()
+            .any(|(_, reason)| *reason == FixRejection::NotLiteral);
+        let linter = if needs_commands { &rounds.linter } else { self };
+        let files = rounds.with_related(&text);
+        let mut review = linter.open_findings(&files);
+        review.add_previews(linter.previews(&review, 0, &files, None));
+        add_commands(&mut refused, &review);
+        HeldBack::new(&refused).mark_as_manual(&mut review.report.files[0].findings);
+
+        let mut fixed = Fixed {
+            source: text,
+            report: review.report,
+            applied,
+            refused,
+            effect: FixEffect::Harmless,
+            effect_description: None,
+        };
+        if !fixed.applied.is_empty() {
+            let effect = self
+                .with_original(&fixed.source, related, |result, _| {
+                    rounds.total_effect(result.cluster)
+                })
+                .map(|effect| effect.redacted(&Secrets::of([source, &fixed.source])));
+            fixed.effect_description = effect.as_ref().map(describe_effect);
+            fixed.effect = match effect {
+                Some(effect) if effect.is_disruptive => FixEffect::Disruptive,
+                Some(effect) if effect.reason.is_none() => FixEffect::Harmless,
+                _ => FixEffect::Unknown,
+            };
+        }
+        fixed
+    }
+}
+
+/// Returns whether a file is of a kind that fixes may change.
+pub(crate) fn can_edit(source: &SourceFile) -> bool {
+    Translation::of(source).is_none_or(|translation| is_editable(source, &translation))
+}
+
+fn related_files<'f>(
+    source: &SourceFile,
+    files: impl IntoIterator<Item = &'f SourceFile>,
+) -> Vec<SourceFile> {
+    let (cibs, others): (Vec<_>, Vec<_>) = files
+        .into_iter()
+        .partition(|file| FileKind::is_read_as_cib(file));
+    // Nothing tells to which of several CIBs the other files belong.
+    if !FileKind::is_read_as_cib(source) || cibs.len() > 1 {
+        return Vec::new();
+    }
+    others.into_iter().cloned().collect()
+}
+
+/// Copies the command and its effect from the finding of each fix that needs an edit by hand.
+fn add_commands(refused: &mut [(Attempt, FixRejection)], review: &Review) {
+    let mut suggestions = HashMap::default();
+    for finding in &review.report.files[0].findings {
+        if let Some(record) = review.origins[0].records.of(finding)
+            && let Some(suggestion) = &record.suggestion
+        {
+            suggestions.insert(Problem::of(finding), suggestion);
+        }
+    }
+
+    for (attempt, reason) in refused {
+        if *reason == FixRejection::NotLiteral
+            && let Some(suggestion) = suggestions.get(&attempt.problem)
+        {
+            attempt.command.clone_from(&suggestion.command);
+            attempt.effect = suggestion.effect_summary().map(str::to_owned);
+        }
+    }
+}
+
+/// The findings whose fixes would be rejected with any safety.
+pub(crate) struct HeldBack(HashSet<Problem>);
+
+impl HeldBack {
+    fn new(refused: &[(Attempt, FixRejection)]) -> Self {
+        let problems = refused
+            .iter()
+            .filter(|(_, reason)| *reason != FixRejection::Disruptive)
+            .map(|(attempt, _)| attempt.problem.clone());
+        Self(problems.collect())
+    }
+
+    pub(crate) fn mark_as_manual(&self, findings: &mut [ReportedFinding]) {
+        for finding in findings {
+            if self.0.contains(&Problem::of(finding))
+                && let Some(fix) = &mut finding.fix
+            {
+                fix.safety = Safety::Manual;
+            }
+        }
+    }
+}
+
+fn describe_effect(effect: &Effect) -> String {
+    match (&effect.summary, &effect.reason) {
+        (Some(summary), None) => format!("this {summary}"),
+        (None, None) => "this starts, stops and moves no service".to_owned(),
+        (Some(summary), Some(reason)) => {
+            format!("this {summary} (not simulated, because {reason})")
+        }
+        (None, Some(reason)) => format!("the effect was not simulated, because {reason}"),
+    }
+}

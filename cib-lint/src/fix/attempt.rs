@@ -1,0 +1,94 @@
+//! A fix that was tried, and the reasons for rejecting it.
+
+use std::fmt;
+
+use cib_rules::Rule;
+
+use crate::report::ReportedFinding;
+
+/// A fix that was tried.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Attempt {
+    /// The rule that offered the fix.
+    pub rule: &'static Rule,
+    /// A short description of the fix.
+    pub title: String,
+    /// The line of its finding, in the text as it was when the fix was tried.
+    pub line: u32,
+    /// What a rejected fix would do, such as "restarts `db`".
+    pub effect: Option<String>,
+    /// The crm or pcs command for a fix that was rejected as [`FixRejection::NotLiteral`], if there is one.
+    pub command: Option<String>,
+    pub(super) problem: Problem,
+}
+
+/// Identifies a finding while other parts of its text are edited.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub(super) struct Problem {
+    rule: &'static str,
+    subject: String,
+    message: String,
+}
+
+impl Problem {
+    pub(super) fn of(finding: &ReportedFinding) -> Self {
+        Self {
+            rule: finding.rule.id,
+            subject: finding.subject.id.clone(),
+            message: finding.message.clone(),
+        }
+    }
+}
+
+/// The reason why a fix was not applied.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+#[doc(alias = "Refusal")]
+pub enum FixRejection {
+    /// The edits of the fix overlap, or lie outside the text.
+    Misplaced,
+    /// The text would no longer be well-formed.
+    Malformed,
+    /// The fix would change the kind of document, or `epoch`, `num_updates` or `admin_epoch`, which belong to the
+    /// cluster.
+    OtherDocument,
+    /// The rule with this id would report more findings, at least as severe as the fixed one.
+    MoreFindings(&'static str),
+    /// The finding would remain.
+    NoEffect,
+    /// Each fix leads to another one, without end.
+    Endless,
+    /// The fix would act on a service or a node, and only safe fixes were requested. See [`Attempt::effect`].
+    Disruptive,
+    /// The fix would fence a node, take a service or its failover away, or weaken fencing. See [`Attempt::effect`].
+    Harmful,
+    /// The fix of an info would act on a service, and its rule is not [selected](crate::Config::selected) by name.
+    NotSelected,
+    /// The text is crm or pcs, and the fix does more than replace a literal name or value. See [`Attempt::command`].
+    NotLiteral,
+}
+
+impl fmt::Display for FixRejection {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::Misplaced => "its edits overlap or are outside the file",
+            Self::Malformed => "the XML would no longer be well-formed",
+            Self::OtherDocument => {
+                "it would change the version or the root element of the document"
+            }
+            Self::MoreFindings(rule) => {
+                return write!(
+                    f,
+                    "`{rule}` would then report a problem too; correct both by hand"
+                );
+            }
+            Self::NoEffect => "the problem would remain",
+            Self::Endless => "each fix leads to another one",
+            Self::Harmful => "it would harm the running cluster",
+            Self::Disruptive => "it would disturb the running cluster",
+            Self::NotSelected => "it would disturb the running cluster for an info",
+            Self::NotLiteral => "edit this file by hand",
+        })
+    }
+}

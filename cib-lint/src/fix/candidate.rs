@@ -1,0 +1,123 @@
+//! The fixes that a round can choose from, and their order.
+
+use cib_model::Cluster;
+use cib_model::secrets::Secrets;
+use cib_rules::{Fix, Safety, Severity};
+
+use super::attempt::{Attempt, Problem};
+use crate::linter::suppress::review::Review;
+use crate::linter::trial::Original;
+use crate::report::ReportedFinding;
+use crate::report::suggestion::Document;
+
+/// A finding with its fix.
+#[derive(Clone, Copy)]
+pub(super) struct Candidate<'r> {
+    pub(super) finding: &'r ReportedFinding,
+    /// The fix as its rule wrote it. For crm and pcs text, it edits the translation.
+    pub(super) fix: &'r Fix,
+    pub(super) purpose: Purpose,
+}
+
+/// What a fix achieves, which decides what it may cost. Fixes are applied in this order.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Purpose {
+    /// It repairs a broken fence device or the name of an agent, and so lets other rules see what was wrong all along.
+    Revival,
+    Repair,
+    /// It fixes an info that the user has not asked for by name, which is not worth an action on a service.
+    Tidying,
+}
+
+/// Returns the fixes for the first file that have a safety of `least` or higher.
+pub(super) fn candidates<'r>(
+    review: &'r Review,
+    original: Original<'_, '_>,
+    least: Safety,
+) -> Vec<Candidate<'r>> {
+    let selected = &original.linter.config().selected;
+    let mut candidates = Vec::new();
+    for finding in &review.report.files[0].findings {
+        let Some(record) = review.origins[0].records.of(finding) else {
+            continue;
+        };
+        let Some(proposal) = &record.proposal else {
+            continue;
+        };
+        let (Document::Xml | Document::Translated, Some(fix)) = (proposal.document, &proposal.fix)
+        else {
+            continue;
+        };
+        if fix.safety < least || fix.safety == Safety::Manual {
+            continue;
+        }
+
+        let is_named = selected
+            .iter()
+            .any(|selector| selector.names_directly(finding.rule));
+        let purpose = if finding.severity == Severity::Info && !is_named {
+            Purpose::Tidying
+        } else if record.meaning.effect.disputes_fencing()
+            || corrects_agent(original.cluster, finding, fix)
+        {
+            Purpose::Revival
+        } else {
+            Purpose::Repair
+        };
+        candidates.push(Candidate {
+            finding,
+            fix,
+            purpose,
+        });
+    }
+    candidates
+}
+
+/// Returns whether a fix changes the class, provider or type of a primitive whose agent is unknown.
+fn corrects_agent(cluster: &Cluster<'_>, finding: &ReportedFinding, fix: &Fix) -> bool {
+    let Some(resource) = cluster
+        .resource(&finding.subject.id)
+        .and_then(|it| cluster.resolved(it))
+    else {
+        return false;
+    };
+
+    let element = resource.primitive.place.whole;
+    let start_tag = cluster
+        .parsed()
+        .source
+        .slice(element)
+        .split('>')
+        .next()
+        .unwrap_or_default();
+    let start_tag = element.part(&(0..start_tag.trim_end_matches('/').len()));
+    resource.known_agent().is_none()
+        && fix.edits.iter().all(|edit| {
+            start_tag.start() <= edit.span.start() && edit.span.end() <= start_tag.end()
+        })
+}
+
+impl Candidate<'_> {
+    /// Returns whether the fix only adds elements. Adding the first child replaces the `/>` of its parent.
+    pub(super) fn only_adds(&self) -> bool {
+        self.fix
+            .edits
+            .iter()
+            .all(|edit| edit.text.starts_with('>') || edit.span.is_empty())
+    }
+
+    pub(super) fn attempt(&self, effect: Option<String>, secrets: &Secrets<'_>) -> Attempt {
+        let masked = |mut text| {
+            secrets.hide_in_message(&mut text);
+            text
+        };
+        Attempt {
+            rule: self.finding.rule,
+            title: masked(self.fix.title.clone()),
+            line: self.finding.primary.start.line,
+            effect: effect.map(masked),
+            command: None,
+            problem: Problem::of(self.finding),
+        }
+    }
+}

@@ -1,0 +1,144 @@
+//! Lints and fixes a text in turn, until no fix is left.
+
+use cib_model::input::Translation;
+use cib_model::internal::is_editable;
+use cib_model::secrets::Secrets;
+use cib_model::{Cluster, SourceFile};
+use cib_rules::Safety;
+
+use super::attempt::{Attempt, FixRejection};
+use super::candidate::{Candidate, candidates};
+use super::overlap::partition_disjoint;
+use super::verify::{FixVerifier, Verdicts};
+use crate::linter::Linter;
+use crate::linter::trial::Original;
+use crate::report::effect::Effect;
+
+/// The maximum number of rounds of linting and fixing.
+const MAX_ROUNDS: usize = 10;
+
+/// What stays the same in all rounds.
+pub(super) struct Rounds<'r> {
+    /// A linter that keeps the proposals of its findings, whatever the output needs.
+    pub(super) linter: Linter,
+    unfixed: &'r SourceFile,
+    related: &'r [SourceFile],
+    least: Safety,
+}
+
+pub(super) struct Outcome {
+    pub(super) text: SourceFile,
+    pub(super) applied: Vec<Attempt>,
+    pub(super) refused: Vec<(Attempt, FixRejection)>,
+}
+
+impl<'r> Rounds<'r> {
+    pub(super) fn new(
+        linter: &Linter,
+        unfixed: &'r SourceFile,
+        related: &'r [SourceFile],
+        least: Safety,
+    ) -> Self {
+        Self {
+            linter: Linter::new(linter.config().clone()),
+            unfixed,
+            related,
+            least,
+        }
+    }
+
+    pub(super) fn run(&self) -> Outcome {
+        let mut outcome = Outcome {
+            text: self.unfixed.clone(),
+            applied: Vec::new(),
+            refused: Vec::new(),
+        };
+        for round in 0..=MAX_ROUNDS {
+            let files = self.with_related(&outcome.text);
+            let review = self.linter.open_findings(&files);
+            let verdicts =
+                self.linter
+                    .with_original(&files[0], self.related, |original, translation| {
+                        if translation
+                            .is_some_and(|translation| !is_editable(&files[0], translation))
+                        {
+                            return None;
+                        }
+                        let open = candidates(&review, original, self.least);
+                        Some(self.next_fixes(open, original, translation.map(|it| (&files[0], it))))
+                    });
+            let Verdicts {
+                accepted,
+                refused,
+                result,
+            } = verdicts.unwrap_or_default();
+
+            // A fix that is refused now can pass after the others, so only the last round counts.
+            let secrets = Secrets::of(&files);
+            outcome.refused = refused
+                .into_iter()
+                .map(|(fix, (reason, effect))| (fix.attempt(effect, &secrets), reason))
+                .collect();
+
+            let Some(result) = result else {
+                break;
+            };
+            let attempts = accepted.iter().map(|fix| fix.attempt(None, &secrets));
+            if round == MAX_ROUNDS {
+                outcome
+                    .refused
+                    .extend(attempts.map(|attempt| (attempt, FixRejection::Endless)));
+            } else {
+                outcome.applied.extend(attempts);
+                outcome.text = result;
+            }
+        }
+        outcome
+    }
+
+    /// Tries batches of fixes that have one purpose and do not overlap, until some are accepted.
+    fn next_fixes<'f>(
+        &self,
+        mut open: Vec<Candidate<'f>>,
+        original: Original<'_, '_>,
+        text: Option<(&SourceFile, &Translation)>,
+    ) -> Verdicts<'f> {
+        // Each round can be harmless while their sum is not.
+        let total_effect = |result: &Cluster<'_>| self.total_effect(result);
+        let verifier = FixVerifier {
+            original,
+            text,
+            related: self.related,
+            total_effect: (self.least == Safety::Safe).then_some(&total_effect),
+        };
+
+        let mut verdicts = Verdicts::default();
+        verifier.screen(&mut open, &mut verdicts);
+        while verdicts.result.is_none() {
+            // Corrections come before additions: they can change what has to be added, as `promotable` does for monitors.
+            let Some(first) = open.iter().map(|fix| (fix.purpose, fix.only_adds())).min() else {
+                break;
+            };
+            let alike = open
+                .extract_if(.., |fix| (fix.purpose, fix.only_adds()) == first)
+                .collect();
+            let (batch, later) = partition_disjoint(alike);
+            open.extend(later);
+            verifier.bisect(&batch, &mut verdicts);
+        }
+        verdicts
+    }
+
+    /// Returns what a cluster that runs with the unfixed text does if it gets this configuration.
+    pub(super) fn total_effect(&self, result: &Cluster<'_>) -> Option<Effect> {
+        self.linter
+            .with_original(self.unfixed, self.related, |unfixed, _| {
+                self.linter.effect_of(unfixed.cluster, result)
+            })
+    }
+
+    /// Returns a text, followed by its related files.
+    pub(super) fn with_related(&self, text: &SourceFile) -> Vec<SourceFile> {
+        std::iter::once(text).chain(self.related).cloned().collect()
+    }
+}

@@ -1,0 +1,314 @@
+//! Verifies fixes in a trial, and uses bisection to find those that must be rejected.
+
+use cib_model::change::Commands;
+use cib_model::diff::changes_between;
+use cib_model::input::Translation;
+use cib_model::internal::literal_edit;
+use cib_model::text::{Edit, Language, apply_edits};
+use cib_model::xml::Root;
+use cib_model::{Cluster, SourceFile, Span};
+use cib_rules::Safety;
+use cib_rules::internal::FencingEffect;
+use foldhash::{HashMap, HashSet};
+
+use super::attempt::FixRejection;
+use super::candidate::{Candidate, Purpose};
+use crate::hazards::{ChangeReview, HazardKind};
+use crate::linter::diagnostic::Diagnostic;
+use crate::linter::trial::{Original, Trial};
+use crate::report::effect::Effect;
+
+/// A reason, with what the fix would do.
+type Rejection = (FixRejection, Option<String>);
+/// Returns the effect of all rounds, if they end with this configuration.
+type TotalEffect<'e> = &'e dyn Fn(&Cluster<'_>) -> Option<Effect>;
+
+pub(super) struct FixVerifier<'v, 'c> {
+    pub(super) original: Original<'v, 'c>,
+    /// The crm or pcs text from which the cluster is translated.
+    pub(super) text: Option<(&'v SourceFile, &'v Translation)>,
+    pub(super) related: &'v [SourceFile],
+    /// Is set if the fixes must not act on the cluster.
+    pub(super) total_effect: Option<TotalEffect<'v>>,
+}
+
+#[derive(Default)]
+pub(super) struct Verdicts<'f> {
+    pub(super) accepted: Vec<Candidate<'f>>,
+    pub(super) refused: Vec<(Candidate<'f>, Rejection)>,
+    /// The text after all accepted fixes.
+    pub(super) result: Option<SourceFile>,
+}
+
+impl FixVerifier<'_, '_> {
+    /// Refuses the fixes for which no trial is needed. Bisection would take two for each.
+    pub(super) fn screen<'f>(&self, fixes: &mut Vec<Candidate<'f>>, verdicts: &mut Verdicts<'f>) {
+        let commands = Commands::new(self.original.cluster, Language::Xml);
+        let rejection = |candidate: &Candidate<'_>| {
+            let edits = &candidate.fix.edits;
+            if candidate.purpose == Purpose::Tidying && candidate.fix.safety == Safety::Unsafe {
+                let changes = commands.changes_by(edits);
+                let effect =
+                    Effect::implied(changes.iter().filter_map(|change| commands.impact(change)));
+                if effect.is_disruptive {
+                    return Some((FixRejection::NotSelected, effect.summary));
+                }
+            }
+
+            let (source, translation) = self.text?;
+            literal_edits(source, translation, edits)
+                .is_none()
+                .then_some((FixRejection::NotLiteral, None))
+        };
+
+        for candidate in std::mem::take(fixes) {
+            match rejection(&candidate) {
+                Some(rejection) => verdicts.refused.push((candidate, rejection)),
+                None => fixes.push(candidate),
+            }
+        }
+    }
+
+    /// Accepts fixes with one purpose if they pass together. Otherwise tries each half in turn.
+    pub(super) fn bisect<'f>(&self, fixes: &[Candidate<'f>], verdicts: &mut Verdicts<'f>) {
+        let together = [&verdicts.accepted, fixes].concat();
+        match (self.try_apply(&together), fixes) {
+            (Ok(result), _) => {
+                verdicts.accepted = together;
+                verdicts.result = Some(result);
+            }
+            (Err(rejection), [one]) => verdicts.refused.push((*one, rejection)),
+            (Err(_), _) => {
+                let (first, second) = fixes.split_at(fixes.len() / 2);
+                self.bisect(first, verdicts);
+                self.bisect(second, verdicts);
+            }
+        }
+    }
+
+    fn try_apply(&self, fixes: &[Candidate<'_>]) -> Result<SourceFile, Rejection> {
+        let mut edits: Vec<Edit> = fixes
+            .iter()
+            .flat_map(|candidate| candidate.fix.edits.clone())
+            .collect();
+        edits.sort_by_key(|edit| edit.span);
+        if !are_valid_edits(&edits, self.original.cluster.parsed().source.text()) {
+            return Err((FixRejection::Misplaced, None));
+        }
+
+        let verify = |trial: &Trial<'_, '_, '_>| {
+            if root_and_version(self.original.cluster) != root_and_version(trial.copy) {
+                return Err((FixRejection::OtherDocument, None));
+            }
+
+            let effect = trial.effect();
+            if let Some(harm) = trial.immediate_harm(effect.as_ref()) {
+                return Err((FixRejection::Harmful, Some(harm.to_string())));
+            }
+            self.check_findings(trial, fixes)?;
+            self.check_hazards(trial, fixes[0].purpose)?;
+            self.check_disruption(trial, effect, fixes[0].purpose)?;
+            self.fixed_text(trial, &edits)
+                .ok_or((FixRejection::NotLiteral, None))
+        };
+        self.original
+            .try_edits(&edits, |trial| Some(verify(trial)))
+            .unwrap_or(Err((FixRejection::Malformed, None)))
+    }
+
+    /// Checks that the fixes remove their findings, and cause only milder ones.
+    fn check_findings(
+        &self,
+        trial: &Trial<'_, '_, '_>,
+        fixes: &[Candidate<'_>],
+    ) -> Result<(), Rejection> {
+        let mut rules: Vec<_> = fixes.iter().map(|fix| fix.finding.rule).collect();
+        rules.sort_by_key(|rule| rule.id);
+        rules.dedup_by_key(|rule| rule.id);
+        let before = self.original.findings(&rules);
+        let resolved = findings_of(fixes, &before);
+
+        let mildest = resolved.iter().copied().map(Diagnostic::severity).min();
+        let fixed_elsewhere: HashSet<_> = resolved
+            .iter()
+            .filter(|found| !is_edited(found))
+            .map(|found| &found.finding.subject.id)
+            .collect();
+        let is_caused = |new: &Diagnostic| match fixes[0].purpose {
+            // Only a device that claims success, or stops the wrong machine, is worse than one that fails.
+            Purpose::Revival => new.record.meaning.effect == FencingEffect::FalseSuccess,
+            // A resource with a wrong colocation and a wrong order gets the second finding once the first is fixed.
+            _ if new.finding.fix.is_some() && fixed_elsewhere.contains(&new.finding.subject.id) => {
+                false
+            }
+            // Nobody reads a fix before it is applied, so it may not trade its finding for an equal one.
+            Purpose::Repair | Purpose::Tidying => Some(new.severity()) >= mildest,
+        };
+        if let Some(rule) = trial.rule_with_more_findings(is_caused) {
+            return Err((FixRejection::MoreFindings(rule), None));
+        }
+
+        // A rule may report its next finding only once the first is gone, so its total says nothing.
+        let after = trial.findings(&rules);
+        let (old, new) = (count_by_content(&before), count_by_content(&after));
+        if resolved
+            .into_iter()
+            .map(content)
+            .any(|content| new.get(&content) >= old.get(&content))
+        {
+            return Err((FixRejection::NoEffect, None));
+        }
+        Ok(())
+    }
+
+    /// Runs the review that cib-gen's merges pass.
+    fn check_hazards(&self, trial: &Trial<'_, '_, '_>, purpose: Purpose) -> Result<(), Rejection> {
+        // The setting may be years old, and has never had an effect.
+        if trial.suspends_something() {
+            let effect = "would stop a resource or end its management, which is your decision";
+            return Err((FixRejection::Harmful, Some(effect.to_owned())));
+        }
+
+        let [old, new] =
+            [self.original.cluster, trial.copy].map(|cluster| cluster.parsed().source.clone());
+        let old = [&[old], self.related].concat();
+        // A fragment cannot be reviewed. The result then says that its effect is unknown.
+        let Ok(review) = ChangeReview::of_fix(&old, &[new], self.original.linter) else {
+            return Ok(());
+        };
+
+        let harm = review.hazards.into_iter().find(|hazard| match hazard.kind {
+            // A corrected parameter needs a restart. Outages were rejected before.
+            HazardKind::ServiceStops => false,
+            HazardKind::FenceRace => purpose != Purpose::Revival,
+            HazardKind::LostNodeFenced => true,
+            kind => kind.is_harm(),
+        });
+        match harm {
+            Some(harm) => Err((
+                FixRejection::Harmful,
+                Some(format!("is your decision: {}", harm.message)),
+            )),
+            None => Ok(()),
+        }
+    }
+
+    /// Checks that the user has allowed the actions on services.
+    fn check_disruption(
+        &self,
+        trial: &Trial<'_, '_, '_>,
+        effect: Option<Effect>,
+        purpose: Purpose,
+    ) -> Result<(), Rejection> {
+        if purpose == Purpose::Tidying
+            && let Some(effect) = effect
+            && effect.is_disruptive
+        {
+            return Err((FixRejection::NotSelected, effect.summary));
+        }
+        if let Some(total_effect) = self.total_effect
+            && let Some(effect) = total_effect(trial.copy)
+            && effect.is_disruptive
+        {
+            return Err((FixRejection::Disruptive, effect.summary));
+        }
+        Ok(())
+    }
+
+    /// Returns the user's text with the edits, or `None` if that would not mean what the trial has verified.
+    fn fixed_text(&self, trial: &Trial<'_, '_, '_>, edits: &[Edit]) -> Option<SourceFile> {
+        let Some((source, translation)) = self.text else {
+            return Some(trial.copy.parsed().source.clone());
+        };
+
+        let edits = literal_edits(source, translation, edits)?;
+        let result = source.with_text(apply_edits(source.text(), &edits));
+        let is_same =
+            self.original
+                .linter
+                .with_original(&result, self.related, |new, new_translation| {
+                    Some(
+                        new_translation?.unread().len() <= translation.unread().len()
+                            && changes_between(trial.copy, new.cluster).is_empty(),
+                    )
+                })?;
+        is_same.then_some(result)
+    }
+}
+
+/// Maps the edits of a translation to its text.
+fn literal_edits(
+    source: &SourceFile,
+    translation: &Translation,
+    edits: &[Edit],
+) -> Option<Vec<Edit>> {
+    let mut edits = edits
+        .iter()
+        .map(|edit| literal_edit(source, translation, edit))
+        .collect::<Option<Vec<_>>>()?;
+    edits.sort_by_key(|edit| edit.span);
+    // In a loop, the fixes for several resources edit one word.
+    edits.dedup();
+    are_valid_edits(&edits, source.text()).then_some(edits)
+}
+
+/// Returns the findings that offer these fixes, as their rules report them: with secrets, and with their own severity.
+fn findings_of<'f>(fixes: &[Candidate<'_>], all: &'f [Diagnostic]) -> Vec<&'f Diagnostic> {
+    let keys: HashSet<_> = fixes
+        .iter()
+        .map(|it| (it.finding.rule.id, &it.fix.title, spans(&it.fix.edits)))
+        .collect();
+    let is_fixed = |Diagnostic { finding, record }: &&Diagnostic| {
+        finding
+            .fix
+            .as_ref()
+            .is_some_and(|fix| keys.contains(&(record.rule.id, &fix.title, spans(&fix.edits))))
+    };
+    all.iter().filter(is_fixed).collect()
+}
+
+/// Returns whether the fix of a finding changes the text that the finding points at.
+fn is_edited(found: &Diagnostic) -> bool {
+    let span = found.finding.primary.span;
+    found
+        .correction()
+        .iter()
+        .any(|edit| edit.span.start() <= span.end() && span.start() <= edit.span.end())
+}
+
+fn spans(edits: &[Edit]) -> Vec<Span> {
+    edits.iter().map(|edit| edit.span).collect()
+}
+
+/// The rule, the subject and the message of a finding, which stay the same when other text is edited.
+type Content<'f> = ((&'f str, &'f str, &'f str), &'f str);
+
+fn content(found: &Diagnostic) -> Content<'_> {
+    (found.problem(), &found.finding.message)
+}
+
+fn count_by_content(findings: &[Diagnostic]) -> HashMap<Content<'_>, usize> {
+    let mut counts = HashMap::default();
+    for finding in findings {
+        *counts.entry(content(finding)).or_default() += 1;
+    }
+    counts
+}
+
+fn root_and_version<'c>(cluster: &'c Cluster<'_>) -> (Root, [Option<&'c str>; 3]) {
+    let cib = cluster.cib;
+    let version = [&cib.admin_epoch, &cib.epoch, &cib.num_updates]
+        .map(|number| Some(number.as_ref()?.as_str()));
+    (cluster.parsed().root, version)
+}
+
+/// Returns whether the edits are sorted, disjoint and within the text.
+fn are_valid_edits(edits: &[Edit], text: &str) -> bool {
+    let mut done = 0;
+    edits.iter().all(|edit| {
+        let range = edit.span.range();
+        let is_valid = done <= range.start && text.get(range.clone()).is_some();
+        done = range.end;
+        is_valid
+    })
+}
