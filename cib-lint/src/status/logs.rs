@@ -70,10 +70,31 @@ struct Entry {
 }
 
 impl Entry {
-    fn names(&self, name: &str) -> bool {
+    fn words(&self) -> impl Iterator<Item = &str> + Clone {
         self.message
-            .split([' ', '\'', '[', ':'])
-            .any(|word| word == name)
+            .split([' ', '\'', '[', ':', ','])
+            .filter(|word| !word.is_empty())
+    }
+
+    fn names(&self, name: &str) -> bool {
+        self.words().any(|word| word == name)
+    }
+
+    /// Returns whether this is a line of the fencer with a node as its target.
+    fn targets(&self, node: &str) -> bool {
+        if self.topic != Topic::Fencer {
+            return false;
+        }
+        if let Some(attempt) = self.attempt() {
+            return attempt.target == node;
+        }
+
+        // `n1` only executes in "Requesting that n1 perform 'reboot' action targeting n2" and "... (reboot) by n1".
+        let mut pairs = self.words().zip(self.words().skip(1));
+        match pairs.clone().find(|(before, _)| *before == "targeting") {
+            Some((_, target)) => target == node,
+            None => pairs.any(|(before, word)| word == node && !matches!(before, "that" | "by")),
+        }
     }
 
     fn is_from(&self, node: &str) -> bool {
@@ -145,12 +166,8 @@ impl Logs {
 
     /// Returns the request to fence a node, the first errors, and the last result.
     pub(super) fn of_fencing(&self, node: &str, period: (i64, i64)) -> Vec<LogLine> {
-        let about = self
-            .during(period)
-            .filter(|entry| entry.topic == Topic::Fencer && entry.names(node));
-        let later = self
-            .during(period)
-            .skip_while(|entry| entry.topic != Topic::Fencer || !entry.names(node));
+        let about = self.during(period).filter(|entry| entry.targets(node));
+        let later = self.during(period).skip_while(|entry| !entry.targets(node));
         let output = later.filter(|entry| entry.topic == Topic::FenceAgent);
         let errors = quote(about.clone().filter(|entry| entry.is_problem), 1);
         let output = quote(output, 2 * errors.len());

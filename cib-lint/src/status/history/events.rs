@@ -58,7 +58,13 @@ pub(super) fn without_predecessor(old: Option<&Moment<'_>>, new: &Moment<'_>) ->
     }
     events.extend(split(new));
     for (name, node) in &new.nodes {
-        if let Presence::Lost(reason) = node.presence {
+        if node.is_unseen && !new.header.has_quorum {
+            let words = format!(
+                "was not seen by {}, which started without quorum: its files do not show what ran elsewhere",
+                quote_value(&new.header.dc)
+            );
+            events.push(Event::of_node(EventKind::Lost, name, new.time, &words));
+        } else if let Presence::Lost(reason) = node.presence {
             events.push(Event::of_node(EventKind::Lost, name, new.time, reason));
         }
     }

@@ -78,8 +78,12 @@ impl Evidence {
                 } else {
                     next.unwrap_or(i64::MAX)
                 };
-                let before = if lacks_cause { REBOOT } else { 1 };
-                evidence.add_fencing(node, logs, (start - before, end));
+                let first = if lacks_cause {
+                    logs.after_last_fencing(node, (start - REBOOT, start - 1))
+                } else {
+                    start - 1
+                };
+                evidence.add_fencing(node, logs, (first, end));
             }
         }
         logs::sort(&mut evidence.lines);

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cib_model::Cluster;
-use cib_model::cluster::{NodeCondition, NodeKind, RecordedFailure};
+use cib_model::cluster::{NodeCondition, NodeKind, RecordedFailure, UncleanReason};
 use cib_model::drill::Drill;
 use cib_model::internal::exceeded_timeout;
 use cib_model::text::quote_value;
@@ -51,6 +51,8 @@ pub(super) enum Presence {
 
 pub(super) struct Node {
     pub(super) presence: Presence,
+    /// Whether the node has not been seen since the controller started, so that it may run anything.
+    pub(super) is_unseen: bool,
     /// The reason why the node must be fenced.
     pub(super) fencing: Option<String>,
     /// Whether the last update of the node's entry reported successful fencing.
@@ -286,6 +288,7 @@ fn nodes(snapshot: &Snapshot<'_>, forecast: &Forecast<'_>) -> BTreeMap<String, N
             }
         }
         let state = Node {
+            is_unseen: matches!(condition, NodeCondition::Unclean(UncleanReason::Unseen)),
             presence: match condition {
                 NodeCondition::Offline | NodeCondition::Joining => Presence::Offline,
                 NodeCondition::Unclean(reason) => Presence::Lost(wording::unclean(*reason)),

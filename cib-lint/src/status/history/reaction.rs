@@ -4,6 +4,7 @@ use cib_model::cluster::{ClusterResource, NodeCondition};
 use cib_model::diff::ActionKind;
 use cib_model::drill::{self, Drill, PlanAction};
 use cib_model::text::quote_value;
+use cib_model::value::Score;
 
 use super::event::{Certainty, Event, EventKind};
 use crate::status::forecast::Forecast;
@@ -114,7 +115,9 @@ impl Reaction {
         reaction
             .reasons
             .extend(reasons.into_iter().map(|(.., reason)| reason).take(2));
-        reaction.reasons.extend(group_restart(snapshot, &actions));
+        reaction
+            .reasons
+            .extend(group_reason(snapshot, forecast, &actions));
         for reason in &mut reaction.reasons {
             reason.time = Some(time.unwrap_or_default());
         }
@@ -125,42 +128,72 @@ impl Reaction {
     }
 }
 
-/// Returns the reason why the members of a group restart after one that has failed. `actions` start with those of failed
-/// resources.
-fn group_restart<'v>(snapshot: &Snapshot<'v>, actions: &[&PlanAction<'v>]) -> Option<Reason> {
-    let cluster = snapshot.cluster;
-    let restarts = |id: &str| {
-        let mut actions = actions.iter();
-        actions.any(|action| action.resource == id && action.kind == ActionKind::Restart)
-    };
-    let failed = actions.first()?.resource;
-    snapshot
-        .failures
-        .iter()
-        .find(|failure| failure.resource == failed)?;
+/// Returns the reason why the members of a group restart, move or stop with one that has failed. `actions` start with
+/// those of failed resources.
+fn group_reason<'v>(
+    snapshot: &Snapshot<'v>,
+    forecast: &Forecast<'v>,
+    actions: &[&PlanAction<'v>],
+) -> Option<Reason> {
+    let (cluster, failed) = (snapshot.cluster, actions.first()?);
+    let service = &snapshot.services[snapshot.service_of(failed.resource)?];
+    service.failures.first()?;
     let group = cluster
-        .container_of(cluster.resource(failed)?)
+        .container_of(service.resource)
         .filter(|container| container.is_group())?;
+
+    // An old failure does not explain a move after `crm node standby`.
+    let is_driven_off = failed
+        .from
+        .and_then(|name| cluster.node(name))
+        .is_some_and(|node| {
+            service.has_failed_on(node) && is_staying(snapshot, forecast, &node.name)
+        });
+    let (kind, words) = match failed.kind {
+        ActionKind::Move if is_driven_off => (ActionKind::Move, "moves all members with"),
+        ActionKind::Stop if is_driven_off => (ActionKind::Stop, "stops all members after"),
+        _ => (ActionKind::Restart, "restarts all members after"),
+    };
+
     let members = cluster
         .primitives_within(group)
         .into_iter()
         .map(ClusterResource::id);
-    let followers: Vec<_> = members
-        .skip_while(|id| *id != failed)
-        .skip(1)
-        .filter(|id| restarts(id))
-        .collect();
+    let follower = members
+        .skip_while(|id| kind != ActionKind::Move && *id != failed.resource)
+        .filter(|id| *id != failed.resource)
+        .find(|id| {
+            actions
+                .iter()
+                .any(|action| action.resource == *id && action.kind == kind)
+        })?;
     Some(Reason {
-        subject: (*followers.first()?).to_owned(),
+        subject: follower.to_owned(),
         text: format!(
-            "the group {} restarts all members after {}",
+            "the group {} {words} {}",
             quote_value(group.id()),
-            quote_value(failed)
+            quote_value(failed.resource)
         ),
         line: None,
         time: None,
-        is_for_restart: true,
+        is_for_restart: kind == ActionKind::Restart,
     })
+}
+
+/// Describes the `migration-threshold` of a resource, if that setting bans it from a node.
+fn reached_threshold(snapshot: &Snapshot<'_>, resource: &str, node: &str) -> Option<String> {
+    let service = &snapshot.services[snapshot.service_of(resource)?];
+    // A failed start sets the count to `INFINITY`, which exceeds any threshold.
+    if !service.at_threshold.contains(&node)
+        || service.fail_counts.contains(&(node, Score::INFINITY))
+    {
+        return None;
+    }
+
+    let threshold = snapshot.cluster.migration_threshold(service.primitive?)?;
+    Some(format!(
+        "its failures there have reached `migration-threshold={threshold}`"
+    ))
 }
 
 fn is_staying(snapshot: &Snapshot<'_>, forecast: &Forecast<'_>, node: &str) -> bool {
@@ -235,24 +268,27 @@ fn explain<'v>(
             break;
         };
         let Some(part) = part else { continue };
-        let line = part.span.and_then(|span| snapshot.line(span));
+        let threshold = reached_threshold(snapshot, action.resource, score.node);
+        let (words, line) = match &threshold {
+            Some(words) => (words, None),
+            None => (&part.words, part.span.and_then(|span| snapshot.line(span))),
+        };
         let role = if action.kind == ActionKind::Demote {
             "the promoted "
         } else {
             ""
         };
         let text = format!(
-            "{role}{} {verb} {}: {}",
+            "{role}{} {verb} {}: {words}",
             quote_value(action.resource),
             quote_value(score.node),
-            part.words
         );
         let is_inherited = part.through.is_some()
             || part.follows.is_some()
             || (action.kind == ActionKind::Demote && part.score > 0);
         reasons.push((
-            is_inherited,
-            part.words.clone(),
+            is_inherited && threshold.is_none(),
+            words.clone(),
             Reason {
                 subject: action.resource.to_owned(),
                 text,

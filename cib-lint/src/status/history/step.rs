@@ -29,7 +29,7 @@ pub(super) struct Step {
     /// Whether a new decision stops, moves or demotes something.
     pub(super) is_disruptive: bool,
     pub(super) reasons: Vec<Reason>,
-    /// The nodes of the services that have changed or restarted. `None` for a deleted one.
+    /// The nodes of the services that have changed or restarted. `None` for a deleted one, or if they are not known.
     pub(super) serving: Vec<(String, Option<Vec<String>>)>,
     /// The services that went down with a lost node, and that node. Only needed without a predecessor.
     pub(super) stranded: Vec<(String, String)>,
@@ -154,7 +154,14 @@ impl Step {
                 event.resource.as_ref() == Some(id) && event.kind != EventKind::Attribute
             })
         };
+        let is_blind = old.is_none() && new.nodes.values().any(|node| node.is_unseen);
         for service @ (id, nodes) in &new.serving {
+            // A node that starts alone does not know what its peers run.
+            if is_blind && nodes.is_empty() {
+                self.serving.push((id.clone(), None));
+                continue;
+            }
+
             if old.is_none_or(|old| !old.serving.contains(service)) || has_event(id) {
                 self.serving.push((id.clone(), Some(nodes.clone())));
             }

@@ -129,6 +129,7 @@ fn update(
         .iter()
         .rfind(|event| event.kind.brings_up() && event.resource.as_ref() == Some(id));
     if let Some(start) = last_start
+        && start.certainty != Certainty::Planned
         && nodes.is_empty()
         && phases
             .last()

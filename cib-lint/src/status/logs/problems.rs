@@ -3,7 +3,7 @@
 use cib_model::Cluster;
 use cib_model::value::DateTime;
 
-use super::{LogScanner, Topic};
+use super::LogScanner;
 use crate::status::snapshot::Snapshot;
 use crate::status::{State, StatusReport};
 
@@ -47,7 +47,7 @@ impl StatusReport {
             if let Some(node) = node.filter(|node| self.next.fenced.contains(node))
                 && let Some(request) = logs
                     .during((saved - 60, i64::MAX))
-                    .find(|entry| entry.topic == Topic::Fencer && entry.names(node))
+                    .find(|entry| entry.targets(node))
             {
                 problem.log.extend(logs.of_loss(node, request.time));
                 problem

@@ -7,6 +7,9 @@ use cib_model::internal::{FencingResult, fencing_results};
 
 use super::{Entry, Logs, Topic};
 
+/// The seconds within which all nodes log the success of one fencing.
+const SAME_FENCING: i64 = 10;
+
 /// The executor of a fencing that an administrator has only confirmed.
 pub(in crate::status) const BY_HAND: &str = "a human";
 
@@ -70,7 +73,7 @@ impl Logs {
         all.extend(history.into_iter().flat_map(fencing_results));
         all.sort_by_key(|attempt| attempt.time);
         for new in all {
-            let tolerance = if new.has_succeeded { 10 } else { 1 };
+            let tolerance = if new.has_succeeded { SAME_FENCING } else { 1 };
             let earlier = self.attempts.iter().rev();
             let mut recent = earlier.take_while(|old| new.time - old.time <= tolerance);
             if !recent.any(|old| old.target == new.target && old.has_succeeded == new.has_succeeded)
@@ -86,6 +89,19 @@ impl Logs {
             .attempts
             .partition_point(|attempt| attempt.time < start)..];
         &later[..later.partition_point(|attempt| attempt.time <= end)]
+    }
+
+    /// Returns the time in a period from which no line belongs to a completed fencing of a node.
+    pub(in crate::status) fn after_last_fencing(
+        &self,
+        node: &str,
+        (start, end): (i64, i64),
+    ) -> i64 {
+        let mut attempts = self.attempts((start, end)).iter();
+        match attempts.rfind(|attempt| attempt.has_succeeded && attempt.target == node) {
+            Some(last) => end.min(last.time + SAME_FENCING),
+            None => start,
+        }
     }
 
     /// Reads `[TOTEM ] Failed to receive the leave message. failed: 1 3`.
@@ -104,8 +120,7 @@ impl Logs {
 
     /// Returns whether the fencing of a node had begun in a period. One that ends just after it has, too.
     pub(in crate::status) fn has_fencing_of(&self, node: &str, (start, end): (i64, i64)) -> bool {
-        self.dated((start, end))
-            .any(|entry| entry.topic == Topic::Fencer && entry.names(node))
+        self.dated((start, end)).any(|entry| entry.targets(node))
             || self
                 .attempts((start, end + 2))
                 .iter()

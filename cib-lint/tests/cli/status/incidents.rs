@@ -192,3 +192,64 @@ fn period_includes_an_outage_that_began_earlier() {
     );
     assert!(!text.contains("no incident"), "{text}");
 }
+
+/// Returns the history of a recording, from the files of one node.
+fn recorded(name: &str, node: &str) -> String {
+    let [inputs, cib, fencings] =
+        [node, "cib.xml", "crm_mon.xml"].map(|file| series(&format!("{name}/{file}")));
+    run(
+        &[],
+        &["--history", &inputs, &cib, "--fencing-history", &fencings],
+    )
+}
+
+#[test]
+fn node_that_starts_alone_shows_no_outage() {
+    let text = recorded("alone", "node2");
+    assert!(
+        text.contains("node2, which started without quorum"),
+        "{text}"
+    );
+    assert!(!text.contains("went down"), "{text}");
+}
+
+#[test]
+fn log_line_belongs_to_one_fencing() {
+    let text = recorded("three-fencings", "node1");
+    let (first, later) = text.split_once("why node1 was fenced").unwrap();
+    assert!(first.contains("stonith_admin.576"), "{text}");
+    assert!(!later.contains("stonith_admin.576"), "{text}");
+    assert!(later.contains("for pacemaker-fenced.49"), "{text}");
+}
+
+#[test]
+fn names_threshold_and_group_where_they_decide() {
+    let history = |threshold: u32| {
+        let inputs = ["1.xml", "2.xml"].map(|name| {
+            let input = std::fs::read_to_string(format!("{}/{name}", series("end"))).unwrap();
+            let setting = format!(
+                "<nvpair id='t' name='migration-threshold' value='{threshold}'/></meta_attributes>"
+            );
+            input
+                .replace("</meta_attributes>", &setting)
+                .replace("<resources>", "<resources><group id='web'>")
+                .replace("</resources>", "</group></resources>")
+        });
+        run(
+            &[
+                ("1.xml", inputs[0].as_bytes()),
+                ("2.xml", inputs[1].as_bytes()),
+            ],
+            &["--history", "1.xml", "2.xml"],
+        )
+    };
+
+    let (moved, restarted) = (history(1), history(2));
+    for reason in [
+        "have reached migration-threshold=",
+        "the group web moves all members with shop",
+    ] {
+        assert!(moved.contains(reason), "{moved}");
+        assert!(!restarted.contains(reason), "{restarted}");
+    }
+}
