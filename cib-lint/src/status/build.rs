@@ -102,7 +102,7 @@ impl StatusReport {
             config,
             secrets: cluster.secrets(),
         };
-        let risks = Risks::find(&investigator, &verdicts());
+        let risks = Risks::find(&investigator, &groups, &verdicts());
         let problems = groups.iter().enumerate();
         Ok(Self {
             summary: builder.message(&match selected {

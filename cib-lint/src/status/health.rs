@@ -14,6 +14,7 @@ use super::{Cause, State};
 pub(super) struct Health {
     pub(super) services: usize,
     pub(super) down: usize,
+    stopped: usize,
     pub(super) unmanaged: usize,
     /// Whether an alarm concerns a service, a node or quorum, rather than only a fence device or a spare instance.
     pub(super) is_outage: bool,
@@ -71,7 +72,8 @@ impl Health {
             caveat,
             is_known: risks.unknown.is_none() && outages.unknown == 0,
             services: outages.total,
-            down: outages.down,
+            down: outages.down + outages.side_effects.len(),
+            stopped: outages.stopped,
             unmanaged: unmanaged.count(),
             is_outage,
             maintenance: maintenance.map(|it| it.explanation.summary.clone()),
@@ -81,7 +83,7 @@ impl Health {
     }
 
     /// Returns the name, description and value of each number. A value is `None` if it is not known.
-    pub(super) fn gauges(&self) -> [(&'static str, &'static str, Option<usize>); 7] {
+    pub(super) fn gauges(&self) -> [(&'static str, &'static str, Option<usize>); 8] {
         let risks = &self.risks;
         [
             ("services", "Configured services.", Some(self.services)),
@@ -114,6 +116,11 @@ impl Health {
                 "leftover_moves",
                 "Constraints that remain from manual bans and moves.",
                 Some(risks.leftover_moves),
+            ),
+            (
+                "services_stopped",
+                "Services that are stopped on purpose.",
+                Some(self.stopped),
             ),
         ]
     }

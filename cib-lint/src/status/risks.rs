@@ -1,5 +1,7 @@
 //! Finds what the cluster could not survive in its present state.
 
+mod disabled;
+
 use cib_model::cib::{Attr, Location};
 use cib_model::cluster::NodeKind;
 use cib_model::internal::{Shortfall, broken_replication, doubtful_drbd_score, ignored_failures};
@@ -9,6 +11,7 @@ use foldhash::HashSet;
 
 use super::availability::Availability;
 use super::causes::Investigator;
+use super::diagnosis::Diagnosis;
 use super::failover::Failover;
 use super::fencing::{self, DeviceFault, Outlook};
 use super::forecast::Forecast;
@@ -37,9 +40,17 @@ pub(super) struct Risks {
 }
 
 impl Risks {
-    pub(super) fn find(investigator: &Investigator<'_, '_>, verdicts: &[NodeVerdict]) -> Self {
+    pub(super) fn find(
+        investigator: &Investigator<'_, '_>,
+        groups: &[Vec<Diagnosis<'_>>],
+        verdicts: &[NodeVerdict],
+    ) -> Self {
         let (snapshot, forecast) = (investigator.snapshot, investigator.forecast);
         let mut risks = Self::default();
+        risks
+            .messages
+            .extend(disabled::stopped_services(investigator, groups));
+
         let available = Availability::new(investigator);
         risks.unavailable_nodes = available.unavailable;
         risks.messages.extend(available.message());
@@ -70,6 +81,7 @@ impl Risks {
         }
         risks.add_doubtful_replicas(snapshot);
         risks.add_shortfalls(investigator);
+        risks.messages.extend(disabled::monitors(snapshot));
         risks.add_open_fencing(verdicts);
         risks
     }

@@ -26,13 +26,22 @@ fn is_outage(investigator: &Investigator<'_, '_>, index: usize, state: State) ->
     }
 }
 
+/// Returns whether a service is down only because of the `target-role` of another one, which is its root cause.
+fn is_side_effect(root: &Diagnosis<'_>, diagnosis: &Diagnosis<'_>) -> bool {
+    root.explanation.cause == Cause::TargetRole
+        && !diagnosis.is_alarm
+        && !diagnosis.explanation.is_intended
+}
+
 /// The number of services in each state. Fence devices do not count.
 #[derive(Default)]
 pub(super) struct Outages {
     pub(super) total: usize,
     pub(super) down: usize,
     /// Those that are stopped on purpose.
-    stopped: usize,
+    pub(super) stopped: usize,
+    /// The indexes of those that are not disabled, but need a resource that is.
+    pub(super) side_effects: Vec<usize>,
     /// Those that are not probed yet, or were left running on a node on which the cluster is stopped.
     pub(super) unknown: usize,
 }
@@ -48,7 +57,10 @@ impl Outages {
             total: services.filter(|it| !it.is_fence_device()).count(),
             ..Self::default()
         };
-        for diagnosis in groups.iter().flatten() {
+        let with_roots = groups
+            .iter()
+            .flat_map(|group| group.iter().map(|diagnosis| (&group[0], diagnosis)));
+        for (root, diagnosis) in with_roots {
             let Subject::Service(index) = diagnosis.subject else {
                 continue;
             };
@@ -59,6 +71,7 @@ impl Outages {
                 State::Unprobed => outages.unknown += 1,
                 State::Unmanaged if !snapshot.runs(service) => outages.unknown += 1,
                 _ if is_down && diagnosis.is_alarm => outages.down += 1,
+                _ if is_down && is_side_effect(root, diagnosis) => outages.side_effects.push(index),
                 _ => outages.stopped += usize::from(is_down),
             }
         }
@@ -75,8 +88,10 @@ pub(super) fn of_cluster(
         total,
         down,
         stopped,
+        side_effects,
         unknown,
     } = Outages::count(investigator, groups);
+    let side_effects = side_effects.len();
     let verb = |number, one, several| if number == 1 { one } else { several };
     let alarms: Vec<_> = groups
         .iter()
@@ -111,13 +126,20 @@ pub(super) fn of_cluster(
         Some(false) => cause.map(|it| format!("{subject} about to be demoted: {it}")),
         None => cause,
     };
-    let running = total.saturating_sub(stopped + unknown);
+    let running = total.saturating_sub(stopped + side_effects + unknown);
     let others = [
         (
             stopped,
             format!(
                 "{stopped} {} stopped on purpose",
                 verb(stopped, "is", "are")
+            ),
+        ),
+        (
+            side_effects,
+            format!(
+                "{side_effects} {} down as a side effect",
+                verb(side_effects, "is", "are")
             ),
         ),
         (unknown, format!("the state of {unknown} is not known")),
@@ -157,10 +179,12 @@ pub(super) fn of_resource<'v>(
         let own = group.iter().find(|diagnosis| {
             matches!(diagnosis.subject, Subject::Service(index) if indexes.contains(&index) && is_outage(investigator, index, diagnosis.state))
         })?;
-        Some((own, &group[0].explanation.summary))
+        Some((own, &group[0]))
     });
-    if let Some((own, cause)) = outage {
+    if let Some((own, root)) = outage {
+        let cause = &root.explanation.summary;
         return match own.state {
+            State::Stopped if is_side_effect(root, own) => format!("{id} is down as a side effect"),
             State::Stopped => format!("{id} is stopped on purpose"),
             State::Unpromoted => format!("{id} is not promoted: {cause}"),
             _ => format!("{id} is down: {cause}"),

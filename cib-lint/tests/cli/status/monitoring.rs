@@ -26,7 +26,7 @@ fn nagios_has_one_line_and_plugin_exit_status() {
             3,
             "UNKNOWN - All 5 services run; whether a failover would work is not known",
         ),
-        (fixture("target-role"), 0, "OK - 2 of 5 services run"),
+        (fixture("target-role"), 1, "WARNING - 2 of 5 services run"),
         (
             with_constraints(&healthy, ban),
             1,

@@ -254,3 +254,78 @@ fn default_means_managed() {
     assert_check(&cib("is-managed=default"), 0, "services_unmanaged=0");
     assert_check(&cib("is-managed=ture"), 1, "services_unmanaged=1");
 }
+
+#[test]
+fn warns_of_services_behind_a_disabled_one() {
+    let cluster = |more: &str, n1: &str| {
+        let services = format!(
+            "{VIP}primitive data Dummy meta target-role=Stopped\nprimitive mail Dummy\n{more}\n"
+        );
+        running(&services, &[("n1", n1), ("n2", "sbd mail")])
+    };
+
+    for dependency in [
+        "group shop data vip",
+        "order first Mandatory: data vip",
+        "colocation with inf: vip data",
+    ] {
+        let cib = cluster(dependency, "");
+        assert_check(&cib, 1, "1 is down as a side effect), but vip is kept down");
+        assert_check(&cib, 1, "services_down=1;");
+        assert_says(&run(&cib, &["vip"]), 0, "vip is down as a side effect");
+    }
+
+    assert_check(&cluster("", "vip"), 0, "services_stopped=1;");
+    assert_check(
+        &cluster("group shop data vip meta target-role=Stopped", ""),
+        0,
+        "services_stopped=2;",
+    );
+}
+
+#[test]
+fn warns_of_services_behind_a_demotion_or_disabled_node() {
+    let demoted = DRBD.replace("=true", "=true target-role=Unpromoted");
+    let cib = running(
+        &format!("{VIP}{demoted}"),
+        &[("n1", "sbd db"), ("n2", "db")],
+    );
+    assert_check(&cib, 1, "vip is kept down");
+
+    let remote = "primitive r1 ocf:pacemaker:remote meta target-role=Stopped\nlocation on-remotes vip rule -inf: #kind ne remote\n";
+    let cib = running(
+        &format!("{VIP}{remote}"),
+        &[("n1", "sbd"), ("n2", ""), ("r1", "")],
+    );
+    assert_check(&cib, 1, "vip is kept down");
+}
+
+#[test]
+fn warns_if_every_service_is_disabled() {
+    let nodes = [("n1", "sbd"), ("n2", "")];
+    let disabled = running("primitive data Dummy meta target-role=Stopped\n", &nodes);
+    assert_check(&disabled, 1, "provides no service");
+    assert_check(&running("", &nodes), 0, "has no services");
+}
+
+#[test]
+fn warns_of_disabled_monitors() {
+    let cluster = |more: &str| running(&VIP.replace("10s", more), &[("n1", "sbd vip"), ("n2", "")]);
+    assert_check(
+        &cluster("10s enabled=false"),
+        1,
+        "the monitoring of vip is disabled",
+    );
+    assert_check(
+        &cluster("10s enabled=false op monitor interval=20s"),
+        0,
+        "The only service runs",
+    );
+
+    let promotable = "primitive db ocf:pacemaker:Stateful op monitor interval=10s op monitor interval=9s role=Promoted enabled=false\nclone main db meta promotable=true\n";
+    let cib = running(
+        promotable,
+        &[("n1", "sbd db+ master-db=10"), ("n2", "db master-db=5")],
+    );
+    assert_check(&cib, 1, "the monitoring of db is disabled");
+}
