@@ -7,6 +7,7 @@ use std::path::Path;
 use cib_lint::Linter;
 use cib_model::SourceFile;
 use cib_model::internal::{mask_log_message, secret_values};
+use cib_model::secrets::Secrets;
 
 use crate::sandbox::Sandbox;
 
@@ -196,5 +197,22 @@ fn no_message_of_the_corpus_loses_a_word() {
         if secret_values(&source).next().is_some() {
             assert_no_lost_word(&source);
         }
+    }
+}
+
+#[test]
+fn unit_takes_no_word_from_a_help() {
+    for line in [
+        "# ExecStopPost=/usr/bin/systemctl stop corosync",
+        "ExecStopPost=/usr/bin/systemctl stop corosync",
+        "ExecStop=/etc/init.d/corosync stop",
+    ] {
+        let unit = SourceFile::new(
+            "pacemaker.service",
+            format!("[Service]\n{line}\nExecStartPre=/bin/login -w Kq81zzp\n"),
+        );
+        let mut help = "`stop`, `loss-policy=\"stop\"`, `login -w Kq81zzp`".to_owned();
+        Secrets::of([&unit]).hide_in_message(&mut help);
+        assert_eq!(help, "`stop`, `loss-policy=\"stop\"`, `login ****`");
     }
 }

@@ -10,8 +10,9 @@ use std::cell::OnceCell;
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::ops::{Bound, Range};
 
-use super::{tag, uri};
+use super::{secrets_in_any_text, tag, uri};
 use crate::facts;
+use crate::host::HostFileKind;
 use crate::text::{SourceFile, is_printable};
 
 /// The replacement for a secret.
@@ -164,9 +165,7 @@ impl<'s> Secrets<'s> {
         self.known.get_or_init(|| {
             let mut known = SecretIndex::default();
             for source in &self.sources {
-                for range in source.secrets() {
-                    known.add(&source.text()[range.clone()]);
-                }
+                known.add_file(source);
             }
             known
         })
@@ -211,6 +210,28 @@ fn unmasked_parts(source: &SourceFile) -> impl Iterator<Item = &str> {
 }
 
 impl SecretIndex {
+    fn add_file(&mut self, source: &SourceFile) {
+        let (text, ranges) = (source.text(), source.secrets());
+        if ranges.is_empty() || HostFileKind::of(source) != Some(HostFileKind::Unit) {
+            for range in ranges {
+                self.add(&text[range.clone()]);
+            }
+            return;
+        }
+
+        // All that a unit passes to a program is hidden as a precaution, and no message quotes a single word of it.
+        // `ExecStop=/bin/systemctl stop corosync` must not take `stop` from a help.
+        for range in ranges {
+            let input = &text[range.clone()];
+            if !input.chars().all(|c| c.is_ascii_lowercase()) {
+                self.insert(escape_unprintable(input));
+            }
+        }
+        for range in secrets_in_any_text(text) {
+            self.add(&text[range]);
+        }
+    }
+
     /// Adds a secret, given as its raw source text, in all forms in which a message can quote it.
     fn add(&mut self, written: &str) {
         let is_quote = |c: char| c.is_whitespace() || matches!(c, '"' | '\'');
