@@ -2,7 +2,7 @@
 
 use foldhash::{HashMap, HashSet};
 
-use super::{DrillReport, PlacedInstance, PlayedEvent, Role, Service};
+use super::{DrillReport, NotFenced, PlacedInstance, PlayedEvent, Role, Service};
 
 /// A node, and the role of the instance on it.
 pub(super) type Location<'r> = (&'r str, Role);
@@ -25,7 +25,7 @@ pub(super) struct ServicePart<'l, 'r> {
 }
 
 impl<'r> Locations<'r> {
-    pub(super) fn new(placement: &'r [PlacedInstance]) -> Self {
+    pub(super) fn new(placement: impl IntoIterator<Item = &'r PlacedInstance>) -> Self {
         let mut by_resource: HashMap<&str, Vec<Location<'_>>> = HashMap::default();
         for instance in placement {
             if let Some(node) = instance.machine() {
@@ -150,6 +150,18 @@ impl DrillReport {
 }
 
 impl PlayedEvent {
+    /// Returns whether an instance is on a node that has failed, and that is not fenced for lack of quorum.
+    pub(super) fn strands(&self, instance: &PlacedInstance) -> bool {
+        let mut reasons = self
+            .guests
+            .iter()
+            .map(|guest| guest.not_fenced)
+            .chain([self.not_fenced]);
+        instance.is_blocked
+            && reasons.any(|reason| reason == Some(NotFenced::NoQuorum))
+            && !self.before.contains(instance)
+    }
+
     /// Returns whether a primitive was promoted on a node before the event.
     pub(super) fn was_promoted(&self, resource: &str, node: &str) -> bool {
         let mut before = self.before.iter();

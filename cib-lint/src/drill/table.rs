@@ -26,8 +26,6 @@ pub fn table(
     let overview = Overview::new(report);
     let mut page = new_page(color, width);
     add_paragraph(&mut page, &overview.title, Style::Strong);
-    let verdict = format!("Result: {}", overview.verdict.text);
-    add_paragraph(&mut page, &verdict, overview.verdict.style);
     page.blank_line();
     add_sections(&mut page, &overview.sections);
     if !overview.notes.is_empty() {
@@ -36,6 +34,10 @@ pub fn table(
     for note in &overview.notes {
         add_paragraph(&mut page, note, Style::Faint);
     }
+
+    page.blank_line();
+    let verdict = format!("Result: {}", overview.verdict.text);
+    add_paragraph(&mut page, &verdict, overview.verdict.style);
     page.write(out)
 }
 

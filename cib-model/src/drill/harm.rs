@@ -250,6 +250,8 @@ impl<'v> Judge<'_, 'v, '_> {
                 .dependents(model)
                 .reached_from(model, initial, failed)
         });
+        let loses_quorum = initial.no_quorum.is_none() && self.after.state.no_quorum.is_some();
+
         let mut harms = Vec::new();
         for (id, units) in &model.primitives {
             let is_same = |candidate: &UnitId| {
@@ -257,10 +259,15 @@ impl<'v> Judge<'_, 'v, '_> {
                     && last[*candidate] == initial.running[*candidate]
                     && !model.units[*candidate].is_replica
             };
-            if units.iter().all(is_same) || !self.is_service(id) {
+            if (!loses_quorum && units.iter().all(is_same)) || !self.is_service(id) {
                 continue;
             }
-            let (before, after) = (self.locations(first, id), self.locations(last, id));
+            let (before, mut after) = (self.locations(first, id), self.locations(last, id));
+            // Without quorum, a dead node is not fenced, so Pacemaker still lists its resources as started.
+            if loses_quorum {
+                after.retain(|(node, _)| self.after.state.is_online(*node));
+            }
+
             let expected_role = self
                 .locations(&initial.running, id)
                 .iter()
@@ -282,6 +289,10 @@ impl<'v> Judge<'_, 'v, '_> {
             };
             let harm = Harm::new(kind, id);
             harms.push(match failure {
+                _ if loses_quorum && kind.is_outage() => Harm {
+                    cause: Some(HarmCause::NoQuorum),
+                    ..harm
+                },
                 Some((.., it)) if it.recovery == Recovery::Stop && kind.is_outage() => {
                     harm.by_on_fail(it)
                 }

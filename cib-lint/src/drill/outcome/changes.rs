@@ -42,7 +42,12 @@ impl<'r> Context<'r> {
     /// Returns the changes to all resources in one result of the event, in display order.
     pub(super) fn changes(&self, result: &'r PlayedEvent) -> Vec<Effect<'r>> {
         let before = Locations::new(&result.before);
-        let after = Locations::new(&result.placement);
+        let after = Locations::new(
+            result
+                .placement
+                .iter()
+                .filter(|instance| !self.event.strands(instance)),
+        );
         let mut effects = Vec::new();
         let mut add = |mut changes: Vec<Change<'r>>, names: &[&'r str]| {
             // Several instances of a clone may have the same change on one node.

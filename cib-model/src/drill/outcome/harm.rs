@@ -53,6 +53,8 @@ pub enum HarmCause<'v> {
     Setting(&'static str),
     /// The default of this meta-attribute.
     Unset(&'static str),
+    /// The remaining nodes have no quorum.
+    NoQuorum,
 }
 
 impl HarmKind {
@@ -69,6 +71,7 @@ impl fmt::Display for HarmCause<'_> {
             Self::StopOrder(id) => write!(out, "the stop order `{id}`"),
             Self::NotInterleaved(clone) => write!(out, "no `interleave` for `{clone}`"),
             Self::Unset(name) => write!(out, "no `{name}`"),
+            Self::NoQuorum => out.write_str("the loss of quorum"),
         }
     }
 }
