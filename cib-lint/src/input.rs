@@ -62,10 +62,8 @@ pub(crate) enum InputRejection {
     Archive { name: String },
 }
 
-pub(crate) const EXPECTED: &str = " (expected: the XML of a CIB or of one section, as `cibadmin --query` prints it; the output of \
-                                   `crm configure show` or `pcs config`; a script or guide with commands that \
-                                   configure a cluster; corosync.conf; libvirtd.conf; a domain, as \
-                                   `virsh dumpxml` prints it; or a node's file for SBD, DRBD, LVM, fstab or systemd)";
+pub(crate) const EXPECTED: &str = " (expected: the XML of a CIB; crm or pcs text that defines resources, constraints or \
+                                   options; or settings of corosync, libvirt, SBD, DRBD, LVM, fstab or systemd)";
 
 /// Returns the hint about expected input, for errors whose message does not suggest a remedy.
 fn expected_input_hint(reason: SourceError) -> &'static str {

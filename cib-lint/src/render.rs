@@ -1,6 +1,6 @@
 //! The output formats of a lint report, one file for each.
 //!
-//! The formats for programs list every finding. Those for people show a cause once, with its consequences; they need the
+//! The formats for programs list every finding. Those for people and pull requests show a cause once, with its consequences; they need the
 //! [`Review`](crate::Review) for that.
 //!
 //! ```
@@ -42,7 +42,7 @@ mod statistics;
 #[cfg(feature = "cli")]
 pub use checkstyle::{checkstyle, checkstyle_review};
 #[cfg(feature = "cli")]
-pub(crate) use closing::not_checked_line;
+pub(crate) use closing::{not_checked_lines, summary_line};
 #[cfg(feature = "html")]
 pub use compat::*;
 pub use concise::concise;

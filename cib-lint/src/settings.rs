@@ -89,7 +89,7 @@ struct File {
 #[serde(deny_unknown_fields)]
 struct AllowTable {
     rule: Spanned<String>,
-    subject: Spanned<String>,
+    subject: Option<Spanned<String>>,
     reason: Spanned<String>,
 }
 
@@ -307,8 +307,12 @@ impl AllowTable {
                 ));
             }
         };
-        let subject = pattern(self.subject.get_ref())
-            .map_err(|error| invalid_setting(&self.subject, &error))?;
+        let Some(subject) = &self.subject else {
+            let message = "this `[[allow]]` has no `subject`: add the id of the resource, constraint, node or option in the finding, or `*` for all";
+            return Err(invalid_setting(&self.rule, message));
+        };
+        let subject =
+            pattern(subject.get_ref()).map_err(|error| invalid_setting(subject, &error))?;
         let reason = self.reason.get_ref().trim();
         if reason.is_empty() {
             let message = format!("add the reason for accepting `{}` for `{subject}`", rule.id);

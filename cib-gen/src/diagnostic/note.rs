@@ -543,8 +543,8 @@ impl Note {
             Self::Overwritten { device, changes } => format!("in `{device}`, {}", changes.join(", ")),
             Self::MayFenceOldHost { device, node, host } => format!("`{node}` has left `{host}`, but `{device}` still fences it: if this device switches `{host}`, the node counts as fenced while it runs"),
             Self::StaysOff { nodes } => format!("a migrating guest stays off after fencing, until you start it on one hypervisor: {}", abbreviated_list(nodes)),
-            Self::LanguageSet { devices } => format!("`ssh_options` gets `LC_ALL=C` in {}: with a translated `virsh`, fencing would leave the guest running", abbreviated_list(devices)),
-            Self::LanguageNotSet { devices } => format!("`ssh_options` lacks `LC_ALL=C` in {}: with a translated `virsh`, fencing reports success and leaves the guest running; add `--adopt`, or set the variable for the shell that your options start", abbreviated_list(devices)),
+            Self::LanguageSet { devices } => format!("`ssh_options` gets `LC_ALL=C` in {}: if `virsh` answers in a language other than English, fencing would leave the guest running", abbreviated_list(devices)),
+            Self::LanguageNotSet { devices } => format!("`ssh_options` lacks `LC_ALL=C` in {}: if `virsh` answers in a language other than English, fencing reports success and leaves the guest running; add `--adopt`, or set the variable for the shell that your options start", abbreviated_list(devices)),
             Self::Hazard(hazard) => hazard.message.clone(),
             Self::SurvivorStays { node } => format!("`{node}` still survives a split: to change that, give the other guest its own `delay`"),
             Self::PriorityDecides => "no delay is set: `priority-fencing-delay` already decides which node survives a split".to_owned(),
@@ -553,7 +553,7 @@ impl Note {
             Self::StatusMissing => "the base has no status: replacing the CIB of a running cluster would erase its tickets, shutdown locks or remote node states; use `--live`, or `--format patch`".to_owned(),
             Self::UnlistedDeviceStays { device } => format!("`{device}` has no host list, so Pacemaker may use it for any guest, with its own domain and delay: give it a `pcmk_host_map`, and run cib-gen again"),
             Self::FencingBroken { node, reason } => format!("`{node}` cannot be fenced, {reason}"),
-            Self::NothingToChange => "nothing to change: do not run `cibadmin --replace`".to_owned(),
+            Self::NothingToChange => "nothing to change: the configuration already has this fencing, so do not load it again".to_owned(),
         }
     }
 }

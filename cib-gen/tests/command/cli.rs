@@ -310,7 +310,7 @@ fn prints_notes_to_stderr() {
     assert!(
         again
             .stderr
-            .contains("note: nothing to change: do not run `cibadmin --replace`"),
+            .contains("note: nothing to change: the configuration already has this fencing"),
         "{again:?}"
     );
 }

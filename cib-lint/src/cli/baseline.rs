@@ -13,6 +13,7 @@ use super::settings::scope::SettingsScope;
 use crate::input::reports::is_report;
 use crate::linter::suppress::baseline::{Baseline, BaselineError};
 use crate::linter::suppress::review::Review;
+use crate::system::git;
 use crate::text::sanitize::plain;
 
 /// The reason why a baseline cannot be used.
@@ -129,7 +130,7 @@ fn read(
         ));
         return from_configuration(inputs, name, scope, current);
     }
-    let bytes = match input::bytes(path) {
+    let bytes = match read_bytes(path) {
         Ok(bytes) => bytes,
         Err(reason) => return Err(UnusableBaseline::Unreadable { name, reason }),
     };
@@ -151,6 +152,15 @@ fn read(
             Err(UnusableBaseline::NotText { name, reason })
         }
         _ => from_configuration(inputs, name, scope, current),
+    }
+}
+
+/// Reads a file. A name with a colon that is no file means `REVISION:PATH` in git, as it does for `diff`.
+fn read_bytes(path: &Path) -> io::Result<Vec<u8>> {
+    match path.to_str().and_then(|name| name.split_once(':')) {
+        Some((revision, file)) if !path.exists() => git::show(revision, file)
+            .map_err(|error| io::Error::other(format!("there is no such file, and {error}"))),
+        _ => input::bytes(path),
     }
 }
 

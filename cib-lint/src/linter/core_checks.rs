@@ -97,7 +97,7 @@ fn fencing(cluster: &Cluster<'_>, nodes: &NodeSummary) -> Outcome {
             None if cluster.knows_fence_devices() && cluster.knows_options() => {
                 Outcome::new(Status::NotChecked, "the nodes are not listed").help(QUERY)
             }
-            None => excerpt(),
+            None => Outcome::excerpt(),
         };
     }
     if !nodes.disputed.is_empty() {
@@ -106,11 +106,11 @@ fn fencing(cluster: &Cluster<'_>, nodes: &NodeSummary) -> Outcome {
             .help(format!("see {}", list_rules(&nodes.disputing_rules)));
     }
     if cluster.fencing_enabled().is_none() && !cluster.knows_options() {
-        return excerpt();
+        return Outcome::excerpt();
     }
     if !nodes.unknown.is_empty() {
         if cluster.fence_devices().is_empty() {
-            return excerpt();
+            return Outcome::excerpt();
         }
         let names = list(&nodes.unknown);
         let reason = format!("the file does not tell whether {names} can be fenced");
@@ -145,7 +145,7 @@ fn self_fencing(cluster: &Cluster<'_>, nodes: &NodeSummary) -> Outcome {
         return outcome;
     }
     if !cluster.knows_constraints() {
-        return excerpt();
+        return Outcome::excerpt();
     }
     if let Some(device) = device_with_unknown_score(cluster) {
         let reason = format!(
@@ -218,7 +218,7 @@ fn connections(cluster: &Cluster<'_>) -> Outcome {
 
 fn quorum(cluster: &Cluster<'_>, companions: &Companions<'_>) -> Outcome {
     if !cluster.knows_options() {
-        return excerpt();
+        return Outcome::excerpt();
     }
     if cluster
         .option("no-quorum-policy")
@@ -259,12 +259,8 @@ fn without_devices(cluster: &Cluster<'_>) -> Option<Outcome> {
             "there is no fence device",
         ))
     } else {
-        Some(excerpt())
+        Some(Outcome::excerpt())
     }
-}
-
-fn excerpt() -> Outcome {
-    Outcome::new(Status::NotChecked, Outcome::EXCERPT).help(QUERY)
 }
 
 fn may_connect(device: &FenceDevice<'_>) -> bool {

@@ -1,8 +1,10 @@
 //! A finding on its way from a rule to the report.
 
+use cib_model::Cluster;
 use cib_model::text::Edit;
 use cib_rules::finding::Finding;
 use cib_rules::{Rule, Severity};
+use foldhash::HashMap;
 
 use crate::report::record::Record;
 
@@ -38,5 +40,30 @@ impl Diagnostic {
     pub(super) fn problem(&self) -> (&str, &str, &str) {
         let subject = &self.finding.subject;
         (self.rule().id, subject.kind, &subject.id)
+    }
+}
+
+/// Records the resource of each finding about an operation.
+pub(super) fn add_owners<'d>(
+    cluster: &Cluster<'_>,
+    found: impl Iterator<Item = &'d mut Diagnostic>,
+) {
+    let mut owners = HashMap::default();
+    for primitive in cluster.primitives() {
+        for operation in cluster.operations(primitive) {
+            // Accepting the operation of a template for one resource would accept it for the others too.
+            owners
+                .entry(operation.id())
+                .and_modify(|owner| *owner = None)
+                .or_insert(Some(primitive.id()));
+        }
+    }
+
+    for Diagnostic { finding, record } in found {
+        if finding.subject.kind == "op"
+            && let Some(owner) = owners.get(finding.subject.id.as_str())
+        {
+            record.owner = owner.map(Box::from);
+        }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::causes::link_causes;
 use super::core_checks::NodeSummary;
-use super::diagnostic::Diagnostic;
+use super::diagnostic::{Diagnostic, add_owners};
 use super::preview::{Previews, add_proposals};
 use super::read_errors::malformed_libvirt_xml_finding;
 use super::related::RelatedFiles;
@@ -113,6 +113,9 @@ impl Linter {
 
         findings.extend(self.run_checks(rules, &cluster, related, is_written, survey));
         found.push(findings);
+        if !self.config.allows.is_empty() {
+            add_owners(&cluster, found.iter_mut().flatten());
+        }
         found
     }
 

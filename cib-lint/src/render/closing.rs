@@ -3,6 +3,9 @@
 use cib_rules::internal::CoreCheck;
 
 use super::common::core_rows::{self, Row};
+use super::common::fragments::Fragments;
+use super::common::problems::problems;
+use super::common::summary::Totals;
 use crate::linter::suppress::review::Review;
 use crate::report::core_checks::{Outcome, Status};
 use crate::report::not_checked::lines::{self, Note};
@@ -10,7 +13,7 @@ use crate::report::not_checked::{Cause, Topic};
 use crate::text::phrases::count;
 use crate::text::sanitize::plain;
 
-/// The maximum number of items in the single line of the concise format.
+/// The maximum number of lines for the concise format.
 const MAX_ITEMS: usize = 3;
 
 /// A line with a label such as "passed".
@@ -22,17 +25,24 @@ pub(super) struct Line {
 
 /// Returns the core checks, followed by the notes that they do not replace.
 pub(super) fn lines(review: &Review) -> Vec<Line> {
-    let rows = core_rows::rows(review);
-    let notes = note_lines(review, &rows);
+    let fragments = Fragments::of(review);
+    let rows = core_rows::rows(review, &fragments);
+    let notes = note_lines(review, &rows, &fragments);
     rows.iter().map(row_line).chain(notes).collect()
 }
 
-/// Returns one line with what was not checked, for a format whose report has only findings.
-pub(crate) fn not_checked_line(review: &Review) -> Option<String> {
-    let mut rows = core_rows::rows(review);
+/// Returns the result in one line, such as "2 errors, 1 warning in cib.xml".
+pub(crate) fn summary_line(review: &Review) -> String {
+    Totals::of(&problems(&review.report, &review.origins)).verdict(review)
+}
+
+/// Returns a few lines with what was not checked, for a format whose report has only findings.
+pub(crate) fn not_checked_lines(review: &Review) -> Vec<String> {
+    let fragments = Fragments::of(review);
+    let mut rows = core_rows::rows(review, &fragments);
     // Input that was not read has its own messages.
     rows.retain(|row| row.outcome.status == Status::NotChecked && row.outcome != Outcome::unread());
-    let notes = note_lines(review, &rows);
+    let notes = note_lines(review, &rows, &fragments);
     // A missing `corosync.conf` is usual, and must not displace the rest.
     let (usual, urgent): (Vec<_>, Vec<_>) = rows
         .iter()
@@ -48,7 +58,7 @@ pub(crate) fn not_checked_line(review: &Review) -> Option<String> {
     }
     if lines.len() > MAX_ITEMS {
         items.push(format!(
-            "`--format text` lists {} more",
+            "not checked: {} more, which `--format text` lists",
             lines.len() - MAX_ITEMS
         ));
     }
@@ -56,7 +66,10 @@ pub(crate) fn not_checked_line(review: &Review) -> Option<String> {
         [file] => plain(file).into_owned(),
         ref files => count(files.len(), "cluster"),
     };
-    (!items.is_empty()).then(|| format!("{place}: {}", items.join(" | ")))
+    items
+        .iter()
+        .map(|item| format!("{place}: {item}"))
+        .collect()
 }
 
 /// Returns the name of the main file of each cluster.
@@ -75,9 +88,17 @@ fn row_line(row: &Row) -> Line {
     }
 }
 
-fn note_lines(review: &Review, rows: &[Row]) -> Vec<Line> {
+fn note_lines(review: &Review, rows: &[Row], fragments: &Fragments) -> Vec<Line> {
     let (mut lines, main_files) = (Vec::new(), main_files(review));
-    for note in lines::notes(&review.not_checked) {
+    lines.extend(fragments.summary(review).map(|summary| Line {
+        status: Status::NotChecked,
+        label: Status::NotChecked.label(),
+        text: summary.message_and_help(),
+    }));
+
+    let mut entries = review.not_checked.clone();
+    entries.retain(|entry| !fragments.cover_entry(entry));
+    for note in lines::notes(&entries) {
         if rows.iter().any(|row| replaces(row, &note)) {
             continue;
         }

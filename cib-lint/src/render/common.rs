@@ -4,6 +4,7 @@ mod consequence;
 pub(super) mod core_rows;
 pub(super) mod fingerprint;
 pub(super) mod fleet;
+pub(super) mod fragments;
 pub(super) mod group;
 mod line_hash;
 pub(super) mod problems;

@@ -8,6 +8,7 @@ use std::io::{self, Write};
 use cib_rules::Severity;
 
 use super::NOT_CHECKED;
+use super::common::fragments;
 use super::common::problems::{Problem, by_urgency, problems};
 use crate::linter::suppress::review::{Origin, Review};
 use crate::report::Report;
@@ -30,7 +31,7 @@ fn write(report: &Report, origins: &[Origin], out: &mut dyn Write) -> io::Result
 /// that was not checked.
 pub fn github_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     write(&review.report, &review.origins, out)?;
-    for entry in review.skipped() {
+    for entry in fragments::skipped(review) {
         let level = if entry.cause.is_unread() {
             "error"
         } else {

@@ -11,6 +11,7 @@ use serde::Serialize;
 
 use super::NOT_CHECKED;
 use super::common::fingerprint::SubjectFingerprints;
+use super::common::fragments;
 use super::common::problems::problems;
 use crate::linter::suppress::review::{Origin, Review};
 use crate::report::Report;
@@ -46,7 +47,7 @@ pub fn gitlab_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     write(
         &review.report,
         &review.origins,
-        &review.skipped(),
+        &fragments::skipped(review),
         None,
         out,
     )
@@ -62,7 +63,7 @@ pub(crate) fn gitlab_review_in(
     write(
         &review.report,
         &review.origins,
-        &review.skipped(),
+        &fragments::skipped(review),
         root,
         out,
     )

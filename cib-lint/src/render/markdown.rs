@@ -2,6 +2,7 @@
 
 use std::io::{self, Write};
 
+use super::common::fragments::Fragments;
 use super::common::problems::{Problem, by_urgency, problems};
 use super::common::summary::Totals;
 use super::common::{core_rows, fleet};
@@ -25,8 +26,15 @@ pub fn markdown_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
         problems,
         out,
     )?;
-    let (rows, entries) = (core_rows::rows(review), review.unreported());
-    if !rows.is_empty() || !entries.is_empty() {
+
+    let fragments = Fragments::of(review);
+    let (rows, summary) = (
+        core_rows::rows(review, &fragments),
+        fragments.summary(review),
+    );
+    let mut entries = review.unreported();
+    entries.retain(|entry| !fragments.cover_entry(entry));
+    if !rows.is_empty() || !entries.is_empty() || summary.is_some() {
         writeln!(out)?;
     }
     for row in rows {
@@ -36,6 +44,9 @@ pub fn markdown_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
             row.outcome.status.label(),
             inline(&row.text())
         )?;
+    }
+    if let Some(summary) = summary {
+        writeln!(out, "- {}", inline(&summary.text()))?;
     }
     for entry in entries {
         writeln!(out, "- {}", inline(&entry.to_string()))?;

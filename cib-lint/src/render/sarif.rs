@@ -18,9 +18,10 @@ use properties::RuleProperties;
 use serde::Serialize;
 
 use super::common::fingerprint::Fingerprints;
+use super::common::problems::{Problem, causes};
 use crate::linter::selector::is_own_id;
-use crate::linter::suppress::review::{Allowed, Review};
-use crate::report::{FileReport, Location, Report, ReportedFinding};
+use crate::linter::suppress::review::{Origin, Review};
+use crate::report::{FileReport, Location, Report};
 use crate::text::markdown;
 use crate::text::sanitize::TOOL;
 
@@ -41,14 +42,14 @@ pub fn sarif_with_sources(
     write_log(Run::new(report, &[], sources), out)
 }
 
-/// Writes the open findings like [`sarif_with_sources`], the accepted ones as suppressed results, and what was not
-/// checked as notifications.
+/// Writes the open findings like [`sarif_with_sources`], each cause with its consequences, and what was not
+/// checked as notifications. Accepted findings are left out, because GitHub opens alerts for suppressed results too.
 pub fn sarif_review(
     review: &Review,
     sources: &[SourceFile],
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let mut run = Run::new(&review.report, &review.allowed, sources);
+    let mut run = Run::new(&review.report, &review.origins, sources);
     run.invocations.push(Invocation::new(review));
     write_log(run, out)
 }
@@ -61,12 +62,6 @@ fn write_log(run: Run<'_>, out: &mut dyn Write) -> io::Result<()> {
     };
     serde_json::to_writer_pretty(&mut *out, &log)?;
     writeln!(out)
-}
-
-#[derive(Serialize)]
-struct Suppression<'a> {
-    kind: &'static str,
-    justification: &'a str,
 }
 
 #[derive(Serialize)]
@@ -141,8 +136,6 @@ struct SarifResult<'a> {
     partial_fingerprints: BTreeMap<&'static str, String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     fixes: Vec<SarifFix<'a>>,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    suppressions: Vec<Suppression<'a>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     properties: Option<ResultProperties<'a>>,
 }
@@ -196,29 +189,26 @@ struct LogicalLocation<'a> {
 }
 
 impl<'a> Run<'a> {
-    fn new(report: &'a Report, allowed: &'a [Allowed], sources: &[SourceFile]) -> Self {
+    fn new(report: &'a Report, origins: &'a [Origin], sources: &[SourceFile]) -> Self {
+        let mut problems = causes(report, origins).into_iter().peekable();
         let mut results = Vec::new();
         for (at, file) in report.files.iter().enumerate() {
-            let open = file.findings.iter().map(|finding| (finding, None));
-            let allowed = allowed.iter().filter(|allowed| allowed.file == at);
-            let allowed = allowed.map(|it| (&it.finding, Some(it.reason.as_str())));
-            let mut findings = open.chain(allowed).peekable();
-            let source = sources.get(at).filter(|_| findings.peek().is_some());
+            let source = sources.get(at).filter(|_| !file.findings.is_empty());
             let mut fingerprints = Fingerprints::new(source);
-            for (finding, reason) in findings {
+            for finding in &file.findings {
+                // Consequences count too, so that a fingerprint does not depend on the causes of other findings.
                 let fingerprints = fingerprints.next(finding);
+                let Some(problem) =
+                    problems.next_if(|problem| std::ptr::eq(problem.first.finding, finding))
+                else {
+                    continue;
+                };
+
                 let index = report
                     .rules
                     .iter()
                     .position(|rule| rule.id == finding.rule.id);
-                let mut result = SarifResult::new(file, finding, index, fingerprints);
-                result
-                    .suppressions
-                    .extend(reason.map(|justification| Suppression {
-                        kind: "external",
-                        justification,
-                    }));
-                results.push(result);
+                results.push(SarifResult::new(file, &problem, index, fingerprints));
             }
         }
         let driver = Driver {
@@ -274,10 +264,11 @@ impl Descriptor {
 impl<'a> SarifResult<'a> {
     fn new(
         file: &'a FileReport,
-        finding: &'a ReportedFinding,
+        problem: &Problem<'a>,
         rule_index: Option<usize>,
         partial_fingerprints: BTreeMap<&'static str, String>,
     ) -> Self {
+        let finding = problem.first.finding;
         let help = finding.help.as_deref();
         let mut location = SarifLocation::new(file, &finding.primary);
         location.logical_locations.push(LogicalLocation {
@@ -296,13 +287,12 @@ impl<'a> SarifResult<'a> {
         Self {
             rule_id: finding.rule.id,
             rule_index,
-            level: level(finding.severity),
-            message: message(&finding.message),
+            level: level(problem.severity),
+            message: message(&problem.text("\n")),
             locations: [location],
             related_locations: related.collect(),
             partial_fingerprints,
             fixes: SarifFix::from_finding(file, finding),
-            suppressions: Vec::new(),
             properties: help.map(|help| ResultProperties { help }),
         }
     }

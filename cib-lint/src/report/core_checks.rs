@@ -93,6 +93,10 @@ impl Outcome {
         parts.join("; ")
     }
 
+    pub(crate) fn excerpt() -> Self {
+        Self::new(Status::NotChecked, Self::EXCERPT).help("check the output of `cibadmin --query`")
+    }
+
     pub(crate) fn unread() -> Self {
         Self::new(Status::NotChecked, "part of the input was not read")
             .help("correct it, or check the output of `cibadmin --query`")

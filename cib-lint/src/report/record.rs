@@ -41,6 +41,8 @@ pub(crate) struct Record {
     /// Whether all nodes were judged with this finding, and none is broken.
     pub(crate) breaks_no_node: bool,
     pub(crate) state: State,
+    /// The resource whose operation is the subject. An allow may name it instead.
+    pub(crate) owner: Option<Box<str>>,
     /// The finding whose correction also removes this one. There are no cycles.
     pub(crate) cause: Option<FindingId>,
     /// See [`Finding::plural`](cib_rules::finding::Finding::plural). Secrets are redacted.
@@ -62,6 +64,7 @@ impl Record {
             meaning: Meaning::NOT_CORE,
             breaks_no_node: false,
             state: State::Open,
+            owner: None,
             cause: None,
             plural: None,
             proposal: None,

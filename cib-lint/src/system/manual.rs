@@ -3,6 +3,7 @@
 //! A command and its subcommands share one page, so that a search finds every option.
 
 pub mod short_help;
+mod tips;
 
 use std::io;
 

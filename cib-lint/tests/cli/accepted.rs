@@ -125,7 +125,7 @@ fn allow_comment_applies_to_next_element() {
 }
 
 #[test]
-fn json_and_sarif_list_allowed_findings_separately() {
+fn only_json_lists_allowed_findings() {
     let files = [
         ("cib.xml", CIB.as_bytes()),
         ("cib-lint.toml", FENCING_OFF.as_bytes()),
@@ -141,9 +141,7 @@ fn json_and_sarif_list_allowed_findings_separately() {
     assert_eq!(report["allowed"][0]["rule"], "fencing-disabled");
     assert_eq!(report["allowed"][0]["reason"], "lab cluster");
     let report = json(&["--format", "sarif"]);
-    let result = &report["runs"][0]["results"][0];
-    assert_eq!(result["ruleId"], "fencing-disabled");
-    assert_eq!(result["suppressions"][0]["justification"], "lab cluster");
+    assert_eq!(report["runs"][0]["results"], serde_json::json!([]));
     let report = json(&["--format", "json", "--no-config"]);
     assert_eq!(report["summary"]["errors"], 1);
 }
@@ -247,16 +245,9 @@ fn redacts_passwords_in_allow_reasons() {
     ]);
     for format in ["json", "sarif"] {
         let result = sandbox.run(&["cib.xml", "--format", format]);
-        assert!(
-            result.stdout.contains("log in as root, ****"),
-            "{}",
-            result.stdout
-        );
-        assert!(
-            result.stdout.contains("log in with password=***"),
-            "{}",
-            result.stdout
-        );
+        for reason in ["log in as root, ****", "log in with password=***"] {
+            assert_eq!(result.stdout.contains(reason), format == "json", "{reason}");
+        }
         assert!(
             !result.stdout.contains("Zebra77") && !result.stdout.contains("Lion88"),
             "{format}"
@@ -370,7 +361,7 @@ fn finding_stays_known_when_similar_ones_disappear() {
 
 /// GitHub merges results that share a fingerprint, which would hide the open finding.
 #[test]
-fn allowed_and_open_findings_have_different_fingerprints() {
+fn sarif_keeps_open_finding_beside_an_allowed_one() {
     let cib = r#"<resources>
   <primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2">
     <instance_attributes id="p">
@@ -392,17 +383,5 @@ fn allowed_and_open_findings_have_different_fingerprints() {
     ]);
     let report: Value = serde_json::from_str(&result.stdout).unwrap();
     let results = report["runs"][0]["results"].as_array().unwrap();
-    let [open, accepted] = &results[..] else {
-        panic!("{}", result.stdout);
-    };
-    assert_eq!(
-        accepted["suppressions"][0]["justification"],
-        "a patched agent"
-    );
-    assert_eq!(open["suppressions"], Value::Null);
-    let name = "ruleAndSubject/v1";
-    assert_ne!(
-        open["partialFingerprints"][name],
-        accepted["partialFingerprints"][name]
-    );
+    assert_eq!(results.len(), 1, "{}", result.stdout);
 }

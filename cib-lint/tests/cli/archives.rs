@@ -225,7 +225,8 @@ fn archives_are_separate_clusters_in_argument_order() {
     let result = sandbox.run(&["--format", "sarif", "b.tar.bz2", "a.tgz"]);
     let sarif: serde_json::Value = serde_json::from_str(&result.stdout).unwrap();
     let results = sarif["runs"][0]["results"].as_array().unwrap();
-    assert_eq!(results.len(), alone.len() * 2);
+    let consequences = lint_plain_files().stdout.matches("(follows from ").count();
+    assert_eq!(results.len(), (alone.len() - consequences) * 2);
 }
 
 #[test]

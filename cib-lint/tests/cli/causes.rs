@@ -71,7 +71,6 @@ fn formats_for_programs_keep_every_finding() {
     let count = |format, text| report(&sandbox, format, &[]).matches(text).count();
     assert_eq!(count("concise", "[node-without-fencing]"), 2);
     assert_eq!(count("concise", "warning[fence-device-stopped]"), 2);
-    assert_eq!(count("sarif", r#""ruleId": "node-without-fencing""#), 2);
     assert_eq!(shown(&sandbox, &["--verbose"]).len(), 4);
 }
 
@@ -196,4 +195,19 @@ fn summary_names_warning_to_fix_first() {
         text.contains("\nfix first: line 9: `vip` cannot fail over"),
         "{text}"
     );
+}
+
+#[test]
+fn sarif_has_one_result_for_a_mistake() {
+    let sandbox = bad_uri();
+    let sarif = report(&sandbox, "sarif", &[]);
+    assert!(!sarif.contains(r#""ruleId": "node-without-fencing""#));
+    assert_eq!(sarif.matches(r"\nleads to: ").count(), 2);
+
+    let alone = report(
+        &healthy_with(DISABLED),
+        "sarif",
+        &["--ignore", "fence-device-stopped"],
+    );
+    assert!(alone.contains(r#""ruleId": "node-without-fencing""#));
 }

@@ -121,9 +121,9 @@ fn faulty_configuration_fails_job_and_uploads_report() {
     assert_eq!(log.matches(" file=cib.xml,line=").count(), 4, "{log}");
     let permissions = &scanned["permissions"];
     assert_eq!(permissions["security-events"].as_str(), Some("write"));
-    // Annotations show a consequence with its cause, and the undecided quorum; SARIF has all findings.
+    // All show a consequence with its cause. In SARIF, the undecided quorum is no result.
     for ((succeeds, uploaded, log), expected) in [
-        (run_github_job(&scanned, FAULTY), 4),
+        (run_github_job(&scanned, FAULTY), 3),
         (run_gitlab_job(&gitlab["cib-lint"], FAULTY), 4),
     ] {
         assert_eq!((succeeds, uploaded), (false, Some(expected)));
@@ -133,7 +133,7 @@ fn faulty_configuration_fails_job_and_uploads_report() {
         );
     }
     let (succeeds, uploaded, _) = run_gitlab_job(&security["cib-lint-security"], FAULTY);
-    assert_eq!((succeeds, uploaded), (true, Some(4)));
+    assert_eq!((succeeds, uploaded), (true, Some(3)));
 }
 
 #[test]
@@ -237,7 +237,7 @@ fn readme_ci_command_reports_and_fails() {
         !succeeds && log.contains("error[reset-method-reboot]"),
         "{log}"
     );
-    assert_eq!(runner.count_findings("cib.sarif"), 4);
+    assert_eq!(runner.count_findings("cib.sarif"), 3);
 }
 
 #[test]

@@ -162,12 +162,12 @@ fn formats_for_people_list_what_passed() {
 }
 
 #[test]
-fn concise_format_has_one_line_of_notes() {
+fn concise_format_has_one_line_for_each_note() {
     let sandbox = cluster(&format!(
         "{HEALTHY}primitive app ocf:ours:app op monitor interval=10s\n"
     ));
     let notes = sandbox.run(&["cib.crm"]).stderr;
-    assert_eq!(notes.lines().count(), 1, "{notes}");
+    assert_eq!(notes.lines().count(), 2, "{notes}");
     assert!(notes.contains("ocf:ours:app") && notes.contains("corosync.conf"));
     assert_eq!(
         cluster(HEALTHY).run(&["cib.crm", "corosync.conf"]).stderr,

@@ -181,14 +181,14 @@ fn skipped_failures_are_named_without_failing() {
 }
 
 #[test]
-fn many_clusters_give_one_line_of_notes() {
+fn many_clusters_share_their_notes() {
     let unknown = with_failure().replace("class=\"systemd\"", "class=\"ocf\" provider=\"own\"");
     let start = unknown.find("<nodes>").unwrap();
     let end = unknown.find("<resources>").unwrap();
     let cib = [&unknown[..start], "<nodes/>", &unknown[end..]].concat();
     let sandbox = Sandbox::new(&[("a.xml", cib.as_bytes()), ("b.xml", cib.as_bytes())]);
     let result = sandbox.run(&["a.xml", "b.xml"]);
-    assert_eq!(result.stderr.lines().count(), 1, "{}", result.stderr);
+    assert_eq!(result.stderr.lines().count(), 3, "{}", result.stderr);
     assert_eq!(result.stderr.matches("(also in 1 more file)").count(), 2);
 }
 

@@ -52,10 +52,6 @@ fn parse_concise(report: &str) -> Vec<ParsedFinding> {
 fn parse_sarif(report: &str) -> Vec<ParsedFinding> {
     let report: Value = serde_json::from_str(report).unwrap();
     let results = report["runs"][0]["results"].as_array().unwrap().iter();
-    let results = results.filter(|it| {
-        it.get("suppressions")
-            .is_none_or(|it| it == &Value::Array(vec![]))
-    });
     results
         .map(|it| {
             let position = &it["locations"][0]["physicalLocation"]["region"]["startLine"];

@@ -199,8 +199,11 @@ pub(in crate::cli) struct RulesArgs {
 #[derive(Debug, clap::Args)]
 pub(in crate::cli) struct InitArgs {
     /// Files of one cluster, folders, or support archives
-    #[arg(value_name = "PATH", required = true)]
+    #[arg(value_name = "PATH", required_unless_present = "live")]
     pub(in crate::cli) paths: Vec<PathBuf>,
+    /// Accept the findings of the running cluster, in the current folder
+    #[arg(long)]
+    pub(in crate::cli) live: bool,
     #[command(flatten)]
     pub(in crate::cli) archive: ArchiveArgs,
 }

@@ -2,7 +2,10 @@
 
 use std::path::{Path, PathBuf};
 
+use cib_model::text::comma_list;
 use clap::ValueEnum;
+
+use crate::text::sanitize::plain;
 
 #[derive(Debug, Clone, clap::Args)]
 pub(in crate::cli) struct ReportArgs<F: ValueEnum + Send + Sync + 'static> {
@@ -28,7 +31,9 @@ impl<F: ValueEnum + Copy + Send + Sync> ReportArgs<F> {
     pub(in crate::cli) fn files(&self, main: F) -> impl Iterator<Item = (F, &PathBuf)> {
         self.output.iter().map(move |(format, path)| {
             (
-                format.or_else(|| format_by_extension(path)).unwrap_or(main),
+                format
+                    .or_else(|| F::from_str(implied_format(path, &main)?, false).ok())
+                    .unwrap_or(main),
                 path,
             )
         })
@@ -38,18 +43,46 @@ impl<F: ValueEnum + Copy + Send + Sync> ReportArgs<F> {
         self.files(main).map(|(format, _)| format).chain([main])
     }
 
+    /// Returns a note for each file whose extension promises a format that the command does not have.
+    pub(in crate::cli) fn misnamed_files(&self, main: F) -> Vec<String> {
+        let mut notes = Vec::new();
+        for (format, path) in &self.output {
+            if format.is_none()
+                && let Some(name) = implied_format(path, &main)
+                && F::from_str(name, false).is_err()
+            {
+                notes.push(format!(
+                    "{} is not written as `{name}`: this command has only {}",
+                    plain(&path.to_string_lossy()),
+                    format_names::<F>()
+                ));
+            }
+        }
+        notes
+    }
+
     pub(in crate::cli) fn prints(&self) -> bool {
         self.output.iter().all(|(format, _)| format.is_some())
     }
 }
 
-/// Other extensions, such as `json` and `xml`, can mean several formats.
-fn format_by_extension<F: ValueEnum>(path: &Path) -> Option<F> {
-    let extension = path
-        .extension()?
-        .to_str()
-        .filter(|name| matches!(*name, "html" | "svg"))?;
-    F::from_str(extension, false).ok()
+/// Returns the name of the format that the extension of a file selects.
+fn implied_format(path: &Path, main: &impl ValueEnum) -> Option<&'static str> {
+    let is_text = matches!(main.to_possible_value()?.get_name(), "text" | "concise");
+    match path.extension()?.to_ascii_lowercase().to_str()? {
+        "html" => Some("html"),
+        "svg" => Some("svg"),
+        // `--format gitlab -o report.json` and `--format mermaid -o graph.md` keep their formats.
+        "json" if is_text => Some("json"),
+        "sarif" if is_text => Some("sarif"),
+        "md" if is_text => Some("markdown"),
+        _ => None,
+    }
+}
+
+fn format_names<F: ValueEnum>() -> String {
+    let values = F::value_variants().iter().filter_map(F::to_possible_value);
+    comma_list(values.map(|value| format!("`{}`", value.get_name())))
 }
 
 fn destination<F: ValueEnum>(text: &str) -> Result<(Option<F>, PathBuf), String> {
@@ -58,18 +91,18 @@ fn destination<F: ValueEnum>(text: &str) -> Result<(Option<F>, PathBuf), String>
         .split_once(':')
         .filter(|(word, _)| word.len() > 1 && word.chars().all(|c| c.is_ascii_alphabetic()));
     let Some((format, path)) = parts else {
+        if Path::new(text)
+            .extension()
+            .is_some_and(|extension| extension.eq_ignore_ascii_case("pdf"))
+        {
+            return Err("there is no PDF format: run `cib-lint -o report.html PATH`, and print that page from a browser".to_owned());
+        }
         return Ok((None, text.into()));
     };
     if path.is_empty() {
         return Err("write FORMAT:FILE, such as `json:report.json`".to_owned());
     }
-    let format = F::from_str(format, false).map_err(|_| {
-        let names: Vec<_> = F::value_variants()
-            .iter()
-            .filter_map(F::to_possible_value)
-            .map(|value| format!("`{}`", value.get_name()))
-            .collect();
-        format!("unknown format; use one of {}", names.join(", "))
-    })?;
+    let format = F::from_str(format, false)
+        .map_err(|_| format!("unknown format; use one of {}", format_names::<F>()))?;
     Ok((Some(format), path.into()))
 }

@@ -1,6 +1,7 @@
 //! The default command: checks the clusters, writes the reports, and exits with their outcome.
 
 mod results;
+mod test_data;
 
 use cib_model::SourceFile;
 use cib_model::internal::RollingUpgrade;
@@ -104,8 +105,9 @@ pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
         status,
         undecided.as_deref(),
     );
-    if let Some(summary) = coverage.summary(&reported.review).filter(|_| !args.quiet) {
-        output::print_message(&summary);
+    if !args.quiet {
+        output::print_messages(coverage.summary(&reported.review).as_slice());
+        output::print_messages(test_data::hint(&reported.review.report, &args.paths).as_slice());
     }
     // Skip the destructors: the process is about to exit.
     std::mem::forget((reported, scopes));
@@ -243,11 +245,17 @@ fn write_reports(reported: &ReportData, args: &LintArgs, stream: Stream, color: 
     let mut results: Vec<_> = files
         .map(|(format, path)| output::write_file(path, reported, format, args.verbose))
         .collect();
-    if args.report.prints() || args.statistics {
+    let is_printed = args.report.prints() || args.statistics;
+    if is_printed {
         results.push(output::write_report(stream, reported, args, color));
     }
     let errors: Vec<_> = results.into_iter().filter_map(Result::err).collect();
     output::print_messages(&errors);
+
+    output::print_messages(&args.report.misnamed_files(args.stream_format(stream)));
+    if !is_printed && !args.quiet {
+        output::print_message(&render::summary_line(&reported.review));
+    }
     errors.is_empty()
 }
 
@@ -283,14 +291,14 @@ fn print_not_checked(
             ));
         }
         lines.push(format!(
-            "the check is incomplete, because it leaves out {}; to go on, accept each finding with a reason",
+            "the check is incomplete: the effect of {} is not known; correct each reported line, or write `# cib-lint: allow(RULE) REASON` above it",
             count(commands.count(), "command")
         ));
     }
     if let Some(undecided) = undecided {
         lines.push(undecided.to_owned());
     } else if format == Format::Concise && !is_quiet {
-        lines.extend(render::not_checked_line(review));
+        lines.extend(render::not_checked_lines(review));
     }
     output::print_messages(&lines);
 }

@@ -53,7 +53,10 @@ const HEADER: &str = "\
 ";
 
 pub(in crate::cli) fn init(args: &InitArgs) -> CommandResult {
-    let inputs = input::read_all(&LintArgs::for_paths(&args.paths, args.archive.unpack_limit));
+    let inputs = input::read_all(&LintArgs {
+        live: args.live,
+        ..LintArgs::for_paths(&args.paths, args.archive.unpack_limit)
+    });
     inputs.print_notes();
     if !inputs.is_complete() {
         return Ok(EXIT_ERROR);

@@ -2,8 +2,10 @@
 
 mod comment;
 
+use std::collections::BTreeSet;
+
 use cib_model::Span;
-use cib_model::text::quote_value;
+use cib_model::text::{quote_value, truncated_list};
 use cib_rules::finding::Finding;
 use cib_rules::{Rule, Severity, Subject};
 pub(crate) use comment::{CommentAllow, Directives};
@@ -24,11 +26,27 @@ pub struct Allow {
 
 impl Allow {
     /// Returns the finding for an allow that matched nothing. If several clusters share the settings, another one may
-    /// still need it.
-    pub(crate) fn unused_finding(&self) -> Option<Finding> {
+    /// still need it. `open_subjects` are those of the open findings of its rule.
+    pub(crate) fn unused_finding(&self, open_subjects: Option<&BTreeSet<&str>>) -> Option<Finding> {
+        const MAX_SUBJECTS: usize = 5;
+
+        let (problem, help) = match open_subjects {
+            Some(subjects) => {
+                let names = truncated_list(subjects.iter().map(|id| quote_value(id)), MAX_SUBJECTS);
+                (
+                    format!("the rule reports only {names}"),
+                    "correct `subject`, or remove this `[[allow]]` unless another cluster needs it",
+                )
+            }
+            None => (
+                "there is no such problem".to_owned(),
+                "remove this `[[allow]]`, unless another cluster needs it",
+            ),
+        };
+
         let subject = quote_value(self.subject.as_str());
         let message = format!(
-            "the setting allows `{}` for {subject}, but there is no such problem",
+            "the setting allows `{}` for {subject}, but {problem}",
             self.rule.id
         );
         let finding = Finding::new(
@@ -36,7 +54,6 @@ impl Allow {
             self.place?,
             message,
         );
-        let help = "remove this `[[allow]]`, unless another cluster needs it";
         Some(finding.help(help).severity(Severity::Info))
     }
 

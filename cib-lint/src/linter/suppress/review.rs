@@ -15,9 +15,9 @@ use cib_model::SourceFile;
 use cib_model::internal::{Play, RollingUpgrade};
 use cib_model::secrets::Secrets;
 use cib_rules::finding::Finding;
-use cib_rules::{Rule, Severity, reading};
+use cib_rules::{Rule, Severity, Subject, reading};
 pub use core_checks::CoreResult;
-use foldhash::HashSet;
+use foldhash::{HashMap, HashSet};
 pub use gate::Gate;
 use index::{CommentSweep, SettingsIndex};
 pub(crate) use origin::Origin;
@@ -27,7 +27,7 @@ pub(crate) use plays::SplitPlay;
 use crate::linter::Linter;
 use crate::linter::suppress::allow::{Allow, Directives};
 use crate::report::not_checked::{Cause, NotChecked, Topic};
-use crate::report::record::{Record, State};
+use crate::report::record::{Record, Records, State};
 use crate::report::suggestion::Suggestion;
 use crate::report::{FileReport, Report, ReportedFinding};
 use crate::text::mask::MaskedText;
@@ -217,10 +217,22 @@ impl Review {
     pub fn report_unused(&mut self, linter: &Linter, settings: &SourceFile) {
         let rule = reading::ALLOW_WITHOUT_EFFECT;
         let secrets = Secrets::of(std::slice::from_ref(settings));
+        let mut subjects: HashMap<_, BTreeSet<_>> = HashMap::default();
+        for finding in self
+            .report
+            .findings()
+            .filter(|finding| !finding.subject.id.is_empty())
+        {
+            subjects
+                .entry(finding.rule.id)
+                .or_default()
+                .insert(finding.subject.id.as_str());
+        }
+
         let allows = self.unused.iter();
         let allows = allows.filter_map(|at| linter.config().allows.get(*at));
         let findings = allows.filter_map(|allow| {
-            let finding = allow.unused_finding()?;
+            let finding = allow.unused_finding(subjects.get(allow.rule.id))?;
             let mut finding = ReportedFinding::new(rule, finding, &secrets, settings, |_| None);
             linter.override_severity(&mut finding);
             Some(finding)
@@ -253,7 +265,7 @@ impl Linter {
                 origin.hash_values(&file.findings, source, &filter.secrets);
             }
             let before = filter.allowed.len();
-            filter.filter_file(at, source, play, report, self);
+            filter.filter_file(at, source, play, report, &origin.records, self);
             for allowed in &filter.allowed[before..] {
                 origin.records.close(&allowed.finding, State::Accepted);
             }
@@ -309,6 +321,7 @@ impl<'c> AllowFilter<'c> {
         source: &SourceFile,
         play: Option<&Play>,
         report: &mut Report,
+        records: &Records,
         linter: &Linter,
     ) {
         let Directives { allows, mistakes } =
@@ -322,7 +335,7 @@ impl<'c> AllowFilter<'c> {
             let mut comments = CommentSweep::new(&allows);
             let to_do = found.filter_map(|finding| {
                 let comment = mark_used(comments.covering(&finding), &mut used);
-                let setting = self.reason(&finding);
+                let setting = self.reason(&finding, records);
                 let reason = comment.map(|at| &*allows[at].reason).or(setting);
                 self.accept_or_return(file, finding, reason)
             });
@@ -341,7 +354,7 @@ impl<'c> AllowFilter<'c> {
         for mistake in mistakes {
             let mut finding = ReportedFinding::new(rule, mistake, &self.secrets, source, |_| None);
             linter.override_severity(&mut finding);
-            let reason = self.reason(&finding);
+            let reason = self.reason(&finding, records);
             let to_do = self.accept_or_return(file, finding, reason);
             report.findings.extend(to_do);
         }
@@ -374,8 +387,19 @@ impl<'c> AllowFilter<'c> {
     }
 
     /// Returns the reason for which the settings accept a finding.
-    fn reason(&mut self, finding: &ReportedFinding) -> Option<&'c str> {
-        let first = mark_used(self.index.covering(finding), &mut self.used)?;
+    fn reason(&mut self, finding: &ReportedFinding, records: &Records) -> Option<&'c str> {
+        let mut covering = self.index.covering(finding.rule, &finding.subject);
+        if let Some(owner) = records
+            .of(finding)
+            .and_then(|record| record.owner.as_deref())
+        {
+            covering.extend(
+                self.index
+                    .covering(finding.rule, &Subject::new("primitive", owner)),
+            );
+        }
+
+        let first = mark_used(covering, &mut self.used)?;
         Some(&self.allows.get(first)?.reason)
     }
 }

@@ -3,6 +3,7 @@
 use cib_model::text::truncated_list;
 use cib_rules::internal::CoreCheck;
 
+use super::fragments::Fragments;
 use crate::linter::suppress::review::{CoreResult, Review};
 use crate::report::core_checks::{Outcome, Status, Words};
 use crate::text::sanitize::plain;
@@ -44,7 +45,8 @@ impl Row {
 }
 
 /// Returns the rows, those of failed checks first. A check has passed only if it has passed wherever it applies.
-pub(crate) fn rows(review: &Review) -> Vec<Row> {
+/// The results that the summary of the `fragments` covers get no row.
+pub(crate) fn rows(review: &Review, fragments: &Fragments) -> Vec<Row> {
     let results = review.core_checks();
     let mut rows: Vec<Row> = Vec::new();
     for check in CoreCheck::ALL {
@@ -52,7 +54,7 @@ pub(crate) fn rows(review: &Review) -> Vec<Row> {
             .iter()
             .filter(|result| result.check == check)
             .collect();
-        for new in rows_of_check(review, &own) {
+        for new in rows_of_check(review, &own, fragments) {
             let is_alike = |row: &&mut Row| match row.outcome.status {
                 Status::Passed => new.outcome.status == Status::Passed,
                 _ => row.outcome == new.outcome && row.place == new.place,
@@ -71,10 +73,10 @@ pub(crate) fn rows(review: &Review) -> Vec<Row> {
 }
 
 /// Summarizes the results of one check in all clusters.
-fn rows_of_check(review: &Review, results: &[&CoreResult]) -> Vec<Row> {
+fn rows_of_check(review: &Review, results: &[&CoreResult], fragments: &Fragments) -> Vec<Row> {
     let with_status = |status| -> Vec<&CoreResult> {
         let all = results.iter().copied();
-        all.filter(|result| result.outcome.status == status)
+        all.filter(|result| result.outcome.status == status && !fragments.cover_result(result))
             .collect()
     };
     let mut rows = Vec::new();
@@ -91,7 +93,7 @@ fn rows_of_check(review: &Review, results: &[&CoreResult]) -> Vec<Row> {
         }
         rows.push(row);
     }
-    if rows.is_empty() {
+    if rows.is_empty() && !results.iter().any(|result| fragments.cover_result(result)) {
         rows.extend(common_row(&with_status(Status::Passed)).or_else(|| common_row(results)));
     }
     rows

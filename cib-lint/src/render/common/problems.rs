@@ -112,8 +112,8 @@ pub(crate) struct Problem<'r> {
     pub(crate) severity: Severity,
 }
 
-/// Returns the problems in report order. One setting that affects several objects is one problem.
-pub(crate) fn problems<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Problem<'r>> {
+/// Returns each finding that follows from no other, with its consequences, in report order.
+pub(crate) fn causes<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Problem<'r>> {
     let entries = entries(report, origins);
     let mut problems: Vec<_> = entries.iter().copied().map(Problem::new).collect();
     for entry in entries {
@@ -123,11 +123,16 @@ pub(crate) fn problems<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Pro
         }
     }
     problems.retain(|it| it.first.cause.is_none());
+    problems
+}
+
+/// Returns the problems in report order. One setting that affects several objects is one problem.
+pub(crate) fn problems<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Problem<'r>> {
     let setting = |Problem { first, .. }: &Problem<'r>| {
         let ReportedFinding { rule, primary, .. } = first.finding;
         Some((first.file, primary.span, rule.id, first.wording()?))
     };
-    merge_by_key(problems, 2, setting, Problem::merge)
+    merge_by_key(causes(report, origins), 2, setting, Problem::merge)
 }
 
 /// Also merges the problems that are alike, but in different places.

@@ -58,7 +58,18 @@ impl Totals {
         if !review.is_complete() {
             return "Incomplete check: part of the input could not be read.".to_owned();
         }
-        self.in_place(&(scope(review) + fencing_caveat(review)))
+
+        let (place, statuses) = (scope(review), fencing_statuses(review));
+        if statuses.contains(&Status::Failed) {
+            let accepted = match review.allowed.len() + review.known {
+                0 => String::new(),
+                number => format!(" ({number} accepted)"),
+            };
+            return format!(
+                "No open findings in {place}{accepted}, but the check of fencing still fails."
+            );
+        }
+        self.in_place(&(place + fencing_caveat(&statuses)))
     }
 
     /// Returns a text such as "2 errors, 1 warning".
@@ -84,17 +95,19 @@ impl Totals {
     }
 }
 
-/// Returns what must follow "No problems found" if fencing has not passed.
-fn fencing_caveat(review: &Review) -> &'static str {
+/// Returns the status of the check of fencing in each cluster.
+fn fencing_statuses(review: &Review) -> Vec<Status> {
     let results = review.core_checks();
     let fencing = results
         .iter()
         .filter(|result| result.check == CoreCheck::Fencing);
-    let statuses: Vec<_> = fencing.map(|result| result.outcome.status).collect();
+    fencing.map(|result| result.outcome.status).collect()
+}
+
+/// Returns what must follow "No problems found" if fencing was not checked.
+fn fencing_caveat(statuses: &[Status]) -> &'static str {
     let is_unchecked = |status: &Status| matches!(status, Status::NotChecked | Status::NotSelected);
-    if statuses.contains(&Status::Failed) {
-        ", but the check of fencing has failed"
-    } else if !statuses.iter().any(is_unchecked) {
+    if !statuses.iter().any(is_unchecked) {
         ""
     } else if statuses.iter().all(is_unchecked) {
         ", but fencing was not checked"

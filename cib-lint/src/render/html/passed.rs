@@ -7,11 +7,12 @@ use maud::{Markup, html};
 
 use crate::linter::suppress::review::Review;
 use crate::render::common::core_rows;
+use crate::render::common::fragments::Fragments;
 use crate::report::core_checks::Status;
 use crate::text::html::inline_markup;
 
 pub(super) fn core_checks(review: &Review) -> Markup {
-    let rows = core_rows::rows(review);
+    let rows = core_rows::rows(review, &Fragments::default());
     html! {
         @if !rows.is_empty() {
             section.drill #core-checks {

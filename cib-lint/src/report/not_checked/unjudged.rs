@@ -93,22 +93,21 @@ pub(crate) fn unseen_nodes(
 
 /// Returns an entry if a script defines resources, but may be only a part of their configuration.
 pub(crate) fn script(file: &str, cluster: &Cluster<'_>) -> Option<NotChecked> {
-    let resources = if cluster.knows_fence_devices() {
-        "missing resources"
-    } else {
-        "missing resources and fence devices"
-    };
     let groups = [
-        (cluster.knows_resources(), resources),
-        (cluster.knows_options(), "the options that it does not set"),
-        (cluster.knows_constraints(), "missing constraints"),
+        (cluster.knows_resources(), "resources"),
+        (
+            cluster.knows_resources() || cluster.knows_fence_devices(),
+            "fence devices",
+        ),
+        (cluster.knows_options(), "options"),
+        (cluster.knows_constraints(), "constraints"),
     ];
     let groups: Vec<_> = groups.iter().filter(|it| !it.0).map(|it| it.1).collect();
     (cluster.parsed().is_script && !cluster.resources().is_empty() && !groups.is_empty()).then(
         || {
             let message = format!(
-                "the rest of the cluster, which this file does not define ({})",
-                groups.join("; ")
+                "whether {} are missing, because the rest of the cluster may be defined elsewhere",
+                prose_list(groups.iter().copied(), "or")
             );
             let help = "check the output of `cibadmin --query`";
             entry(file, cluster, Cause::Excerpt, message, help).about(Topic::Remainder)

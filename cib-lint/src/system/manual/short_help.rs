@@ -5,6 +5,8 @@ use std::ffi::OsString;
 use clap::error::ErrorKind;
 use clap::{Arg, Command, Parser};
 
+use super::tips;
+
 const MAX_EXAMPLES: usize = 5;
 const TEMPLATE: &str = "{before-help}{usage-heading} {usage}\n\n{all-args}{after-help}";
 
@@ -13,8 +15,10 @@ pub fn parse<P: Parser>(arguments: &[OsString], common: &[&str]) -> Result<P, cl
     if arguments.iter().any(|word| word == "-h") {
         shorten(P::command(), common).try_get_matches_from(arguments)?;
     }
-    P::try_parse_from(arguments)
-        .map_err(|error| misplaced_command(P::command(), arguments, &error).unwrap_or(error))
+    P::try_parse_from(arguments).map_err(|error| {
+        misplaced_command(P::command(), arguments, &error)
+            .unwrap_or_else(|| tips::improve(&P::command(), arguments, error))
+    })
 }
 
 /// Explains an unknown option or value by a subcommand that is not the first argument.

@@ -85,6 +85,7 @@ impl Review {
     }
 
     /// Returns all that was not checked and has no finding, for the formats without closing lines.
+    #[cfg(feature = "cli")]
     pub(crate) fn skipped(&self) -> Vec<NotChecked> {
         let unreported = self.unreported().into_iter().cloned();
         unreported.chain(self.undecided_checks()).collect()
@@ -92,7 +93,11 @@ impl Review {
 
     /// Returns one entry for each cluster with core checks that were not decided.
     pub(crate) fn undecided_checks(&self) -> Vec<NotChecked> {
-        let mut results = self.core_checks();
+        self.undecided_among(self.core_checks())
+    }
+
+    /// Like [`Self::undecided_checks`], for some of the results.
+    pub(crate) fn undecided_among(&self, mut results: Vec<CoreResult>) -> Vec<NotChecked> {
         // Input that was not read has its own entries.
         results.retain(|result| {
             result.outcome.status == Status::NotChecked && result.outcome != Outcome::unread()

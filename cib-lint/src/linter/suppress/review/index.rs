@@ -1,5 +1,6 @@
 //! Finds the allows that cover a finding, without trying all of them.
 
+use cib_rules::{Rule, Subject};
 use foldhash::HashMap;
 
 use crate::linter::suppress::allow::{Allow, CommentAllow};
@@ -31,16 +32,12 @@ impl<'c> SettingsIndex<'c> {
         index
     }
 
-    /// Returns the indexes of the allows that cover a finding, in no particular order.
-    pub(super) fn covering(&self, finding: &ReportedFinding) -> Vec<usize> {
-        let (rule, subject) = (finding.rule, &finding.subject);
+    /// Returns the indexes of the allows that cover a rule for a subject, in no particular order.
+    pub(super) fn covering(&self, rule: &Rule, subject: &Subject) -> Vec<usize> {
         let exact = self.exact.get(&(rule.original_id(), &*subject.id));
         let patterns = self.patterns.get(rule.original_id());
         let all = exact.into_iter().chain(patterns).flatten();
-        let covering = all.filter(|(_, allow)| {
-            allow.covers(rule, subject)
-                || (allow.rule.covers(rule) && allow.subject.as_str() == &*subject.id)
-        });
+        let covering = all.filter(|(_, allow)| allow.covers(rule, subject));
         covering.map(|(at, _)| *at).collect()
     }
 }

@@ -1,0 +1,90 @@
+//! Sums up what was not checked in the fragments of a folder, such as scripts and guides, which all lack the same.
+
+use std::collections::BTreeSet;
+
+use cib_model::text::truncated_list;
+
+use crate::linter::suppress::review::{CoreResult, Review};
+use crate::report::core_checks::{Outcome, Status};
+use crate::report::not_checked::{Cause, NotChecked, Topic};
+
+/// The maximum number of files that the summary names.
+const MAX_FILES: usize = 2;
+
+/// The indexes of the files that define only a part of a cluster. Empty unless there are several.
+#[derive(Default)]
+pub(crate) struct Fragments(BTreeSet<usize>);
+
+impl Fragments {
+    pub(crate) fn of(review: &Review) -> Self {
+        let entries = review
+            .not_checked
+            .iter()
+            .filter(|entry| is_about_missing_part(entry));
+        let mut files: BTreeSet<_> = entries.filter_map(|entry| entry.main_file).collect();
+
+        let excerpt = Outcome::excerpt();
+        let results = review.core_checks().into_iter();
+        files.extend(
+            results
+                .filter(|result| result.outcome == excerpt)
+                .map(|result| result.file),
+        );
+
+        if files.len() < 2 {
+            return Self::default();
+        }
+        Self(files)
+    }
+
+    /// Returns whether the summary replaces an entry.
+    pub(crate) fn cover_entry(&self, entry: &NotChecked) -> bool {
+        is_about_missing_part(entry) && entry.main_file.is_some_and(|file| self.0.contains(&file))
+    }
+
+    /// Returns whether the summary replaces the result of a core check.
+    pub(crate) fn cover_result(&self, result: &CoreResult) -> bool {
+        self.0.contains(&result.file)
+            && result.outcome.status == Status::NotChecked
+            && result.outcome != Outcome::unread()
+    }
+
+    /// Returns the one entry for all fragments, located in the first.
+    pub(crate) fn summary(&self, review: &Review) -> Option<NotChecked> {
+        let files = self
+            .0
+            .iter()
+            .filter_map(|file| review.report.files.get(*file));
+        let names: Vec<_> = files.map(|file| file.name.as_str()).collect();
+        let first = *names.first()?;
+        let message = format!(
+            "the fencing, quorum and other settings that {} partial configurations leave out ({})",
+            names.len(),
+            truncated_list(names.iter().copied(), MAX_FILES)
+        );
+        Some(NotChecked {
+            help: Outcome::excerpt().help,
+            ..NotChecked::new(Cause::Excerpt, first, message)
+        })
+    }
+}
+
+/// Returns the entries of [`Review::skipped`], with one for all fragments.
+pub(crate) fn skipped(review: &Review) -> Vec<NotChecked> {
+    let fragments = Fragments::of(review);
+    let mut entries: Vec<_> = review.unreported().into_iter().cloned().collect();
+    entries.retain(|entry| !fragments.cover_entry(entry));
+
+    let mut results = review.core_checks();
+    results.retain(|result| !fragments.cover_result(result));
+    entries.extend(review.undecided_among(results));
+    entries.extend(fragments.summary(review));
+    entries
+}
+
+fn is_about_missing_part(entry: &NotChecked) -> bool {
+    matches!(
+        (entry.cause, entry.topic),
+        (Cause::Excerpt, Topic::Remainder | Topic::Fencing) | (Cause::Nodes, Topic::General)
+    )
+}

@@ -1,0 +1,66 @@
+//! Names the right form for an option that other programs have, such as `--json` or `--dry-run`.
+
+use std::ffi::OsString;
+
+use clap::Command;
+use clap::error::{ContextKind, ContextValue, ErrorKind};
+
+/// Replaces clap's tip to pass an unknown option as a value, which is hardly ever meant.
+pub(super) fn improve(
+    program: &Command,
+    arguments: &[OsString],
+    mut error: clap::Error,
+) -> clap::Error {
+    let (ErrorKind::UnknownArgument, Some(ContextValue::String(option))) =
+        (error.kind(), error.get(ContextKind::InvalidArg))
+    else {
+        return error;
+    };
+    let Some(name) = option.strip_prefix("--") else {
+        return error;
+    };
+
+    let subcommand = arguments
+        .get(1)
+        .and_then(|word| program.find_subcommand(word));
+    if let Some(tip) = tip(subcommand.unwrap_or(program), name) {
+        error.remove(ContextKind::SuggestedArg);
+        error.insert(
+            ContextKind::Suggested,
+            ContextValue::StyledStrs(vec![tip.into()]),
+        );
+    } else {
+        error.remove(ContextKind::Suggested);
+    }
+    error
+}
+
+/// Returns what to write instead of the unknown option `name`.
+fn tip(command: &Command, name: &str) -> Option<String> {
+    let option = |long| {
+        command
+            .get_arguments()
+            .find(|option| option.get_long() == Some(long))
+    };
+    if let Some(format) = option("format")
+        && format
+            .get_possible_values()
+            .iter()
+            .any(|value| value.matches(name, false))
+    {
+        return Some(format!("use `--format {name}`"));
+    }
+
+    let tip = match name {
+        "dry-run" if option("diff").is_some() => {
+            "use `--diff` to see the changes without making them"
+        }
+        "dry-run" => "omit `--dry-run`: this command does not change the cluster",
+        // `--write-baseline`, `--update-baseline`
+        _ if name.ends_with("-baseline") && option("baseline").is_some() => {
+            "write a baseline with `-o baseline.json`, and use it with `--baseline baseline.json`"
+        }
+        _ => return None,
+    };
+    Some(tip.to_owned())
+}
