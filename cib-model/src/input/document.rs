@@ -34,7 +34,7 @@ pub(super) use runbook::Runbook;
 
 use super::calls::{Call, CallText, Program};
 use super::corosync_setup::is_setup;
-use super::crmsh::CrmText;
+use super::crmsh::{CrmText, Trust};
 use super::draft::{Repairs, SpannedText};
 use super::skipped::{Reason, SkippedCall, find_mentions};
 use crate::text::hash::{HashMap, HashSet};
@@ -86,6 +86,15 @@ pub(super) enum Part {
 }
 
 impl Part {
+    /// Returns false for a listing, which no command passes to the cluster.
+    fn is_change(&self) -> bool {
+        match self {
+            Self::Call(_) => true,
+            Self::Crm(text) => text.trust == Trust::Input,
+            Self::PcsOutput(_) => false,
+        }
+    }
+
     /// Returns the span of the call, or of the first line.
     fn span(&self) -> Span {
         let lines = match self {

@@ -19,9 +19,11 @@
 //! 6. List the spans that were read in [`Draft::commands`] and [`Draft::output`]. No other text is shown in excerpts.
 
 mod assembly;
+mod early_references;
 pub(crate) mod generated;
 pub(crate) mod literals;
 mod placeholders;
+mod remarks;
 pub(super) mod role;
 pub(super) mod setup;
 mod unknown_ids;

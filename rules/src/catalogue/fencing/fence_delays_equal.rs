@@ -4,6 +4,7 @@ use cib_model::change::{Change, ChangeTarget};
 use cib_model::cluster::NodeFencing;
 use cib_model::value::Duration;
 
+use crate::assumptions::Premise;
 use crate::prelude::*;
 use crate::shared::corosync::two_node_fence_race;
 use crate::shared::survivor::has_services_on_second;
@@ -115,7 +116,7 @@ fn check(cx: &mut Context<'_>) {
             .help(help)
             .fix_by(Change::unset(parameters, delay));
     }
-    cx.report(finding);
+    cx.report(finding.rests_on(cx, &[Premise::TwoNodes]));
 }
 
 /// Returns the id and delay range of the device that is tried first, if there is exactly one.
