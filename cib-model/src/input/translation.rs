@@ -21,6 +21,7 @@
 mod assembly;
 mod early_references;
 pub(crate) mod generated;
+pub(crate) mod literals;
 mod placeholders;
 mod remarks;
 pub(super) mod role;
