@@ -175,6 +175,10 @@ impl<'c> Cluster<'c> {
             Demand::AtMost("clone-max", limit) if meta("clone-max").is_none() => {
                 Verdict::unmet_if(self.nodes()?.len() > limit.try_into().ok()?, None)
             }
+            // Pacemaker passes 1 to the agent of an anonymous clone.
+            Demand::AtMost("clone-node-max", _) if self.is_globally_unique(&top) == Some(false) => {
+                Verdict::Met
+            }
             Demand::AtMost(name, limit) => {
                 let old_name = || self.clone_number(&top, &name.replace("promoted", "master"));
                 let (number, setting) = self.clone_number(&top, name).or_else(old_name)?;

@@ -264,7 +264,8 @@ fn look_up_effect(table: &'static [Subcommand], others: &'static str, words: &[&
         let known = table.iter().map(|it| it.name).chain(["configure"]);
         return Effect::Unknown {
             has_known_subcommand: false,
-            suggestion: suggest(name, known),
+            // `pcs configure` is no misspelling.
+            suggestion: suggest(name, known).filter(|similar| similar != name),
         };
     };
     let [verb, rest @ ..] = rest else {
@@ -287,7 +288,9 @@ fn look_up_effect(table: &'static [Subcommand], others: &'static str, words: &[&
             subcommand.acts,
             QUERIES,
         ];
-        let suggestion = suggest(verb, known.into_iter().flat_map(str::split_whitespace));
+        let suggestion = suggest(verb, known.into_iter().flat_map(str::split_whitespace))
+            // A command that sets something does not mean `get`.
+            .filter(|_| *verb != "set");
         Effect::Unknown {
             has_known_subcommand: true,
             suggestion,

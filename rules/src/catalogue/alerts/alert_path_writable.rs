@@ -52,6 +52,11 @@ fn check(cx: &mut Context<'_>) {
         let Some(folder) = writable.find(|folder| path.as_str().starts_with(**folder)) else {
             continue;
         };
+        // Users can write to their own folders, but not to `/home` itself.
+        if *folder == "/home/" && !path.as_str()[folder.len()..].contains('/') {
+            continue;
+        }
+
         let id = alert.id.as_ref().map_or("", Attr::as_str);
         let message = format!(
             "the program of the alert {} is in {}, where other users can replace it",

@@ -62,7 +62,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(resource.id())
         );
         let mut finding = Finding::for_resource(resource, setting.value.span(), message)
-            .help("set `globally-unique=true`, or remove `clone-node-max`");
+            .help("remove `clone-node-max`; set `globally-unique=true` only if the agent can run twice on one node");
         if let Some(unique) = unique {
             finding = finding.related(unique.value.span(), "allows only one instance per node");
         }
