@@ -21,11 +21,11 @@ pub(crate) use values::{exclusion, selector, severity};
 
 use crate::drill::known_case::KnownCase;
 use crate::linter::Config;
+use crate::linter::allow::Allow;
 use crate::linter::checks::Check;
 use crate::linter::config::system_time;
 use crate::linter::selector::RuleSelection;
 use crate::linter::selector::{OWN, RuleSelector};
-use crate::linter::suppress::allow::Allow;
 use crate::linter::suppress::review::Gate;
 use crate::text::sanitize::plain;
 

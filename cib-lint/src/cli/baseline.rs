@@ -189,7 +189,7 @@ fn from_configuration(
         if is_one_cluster && own == 1 && play.is_none() {
             sources.extend(related.iter().map(|it| it.with_text(it.text())));
         }
-        let mut review = linter.review_with_play(&sources, play.as_ref());
+        let mut review = linter.review_before_previews(&sources, play.as_ref());
         review.report.files.truncate(own);
         review.origins.truncate(own);
         all.append(review);

@@ -10,8 +10,8 @@ use cib_model::{Parsed, SourceFile};
 use cib_rules::reading::COMMAND_NOT_CHECKED;
 
 use super::CompareError;
+use crate::linter::allow::Directives;
 use crate::linter::project::Project;
-use crate::linter::suppress::allow::Directives;
 use crate::report::not_checked::{Cause, NotChecked, Topic, lines, syntax};
 use crate::text::phrases::{name, short_comma_list};
 

@@ -6,9 +6,10 @@ use cib_model::internal::is_description;
 use cib_rules::internal::traits;
 use foldhash::HashSet;
 
-use super::RelatedFiles;
 use super::diagnostic::Diagnostic;
-use super::survey::{CibInfo, Wanted};
+use super::related::RelatedFiles;
+use super::run_options::RunOptions;
+use super::survey::CibInfo;
 use super::{Diagnostics, Linter};
 use crate::report::suggestion::Document;
 
@@ -18,11 +19,11 @@ impl Linter {
         &self,
         translation: &Translation,
         found: &mut Diagnostics,
-        survey: &mut CibInfo,
+        options: RunOptions,
     ) {
         let (mut spans, mut messages) = (HashSet::default(), HashSet::default());
         let mut known = 0;
-        let related = related_files(translation);
+        let related = RelatedFiles::of_alternatives(translation);
         for (index, alternative) in translation.alternatives().iter().enumerate() {
             for Diagnostic { finding, record } in &found[known..] {
                 spans.insert((record.rule.id, finding.primary.span));
@@ -32,35 +33,25 @@ impl Linter {
             let Ok(parsed) = alternative.parse() else {
                 continue;
             };
-            let mut own_survey = CibInfo::new(Wanted {
-                causes: false,
-                ..survey.wanted
-            });
-            own_survey.document = Document::Alternative(index);
-            own_survey.omits_commands = survey.omits_commands;
-            let to_original_span = |place| alternative.original(place);
+
+            let options = RunOptions {
+                links_causes: false,
+                document: Document::Alternative(index),
+                language: alternative.language(),
+                ..options
+            };
             let own = self.lint_derived(
                 &parsed,
                 &related,
-                alternative.language(),
-                &mut own_survey,
-                to_original_span,
+                options,
+                &mut CibInfo::default(),
+                |span| alternative.original(span),
             );
             found.extend(own.into_iter().filter(|Diagnostic { finding, record }| {
                 !spans.contains(&(record.rule.id, finding.primary.span))
                     && !messages.contains(&(record.rule.id, finding.message.clone()))
             }));
         }
-    }
-}
-
-/// Returns the related files of the alternatives. The quorum settings of the commands apply to all of them, but those of
-/// the role do not apply to its tasks.
-pub(super) fn related_files(translation: &Translation) -> RelatedFiles<'_> {
-    let no_files = RelatedFiles::default();
-    match translation.role() {
-        None => no_files.with_generated(translation).unwrap_or(no_files),
-        Some(_) => no_files,
     }
 }
 

@@ -25,9 +25,9 @@ impl Linter {
         translation: &Translation,
         play: Option<&Play>,
         parsed: &Parsed<'_>,
-        survey: &mut CibInfo,
+        info: &mut CibInfo,
     ) -> Diagnostics {
-        let entries = &mut survey.unjudged;
+        let entries = &mut info.unjudged;
         if let Some(play) = play {
             entries.extend(plays::entries(source, play, translation));
         } else {

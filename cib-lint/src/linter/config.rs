@@ -3,9 +3,9 @@
 use std::time::SystemTime;
 
 use super::checks;
+use crate::linter::allow::Allow;
 use crate::linter::selector::RuleSelection;
 use crate::linter::selector::RuleSelector;
-use crate::linter::suppress::allow::Allow;
 use cib_model::facts::{Agent, Platform, Profile, Schema};
 use cib_model::input::Companions;
 use cib_model::internal::{set_corosync_release, with_votes};

@@ -17,7 +17,7 @@ use cib_rules::{Area, Rule};
 pub(super) use nodes::NodeSummary;
 
 use super::Linter;
-use super::loading::is_placeholder;
+use super::document::is_placeholder;
 use super::verdict::list_rules;
 use crate::report::core_checks::{Outcome, Outcomes, Status};
 use crate::report::not_checked::unjudged::list;

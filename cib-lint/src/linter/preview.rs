@@ -17,7 +17,7 @@ use cib_rules::{Category, Safety, Severity};
 use foldhash::{HashMap, HashSet};
 use previewer::Previewer;
 
-use super::loading::with_document;
+use super::document::with_document;
 use super::project::cibs;
 use super::related::RelatedFiles;
 use super::suppress::review::Review;

@@ -43,6 +43,17 @@ impl<'c> RelatedFiles<'c> {
         }
     }
 
+    /// Returns the related files of the alternatives in a text. The quorum settings of the commands apply to all of them, but
+    /// those of the role do not apply to its tasks.
+    pub(super) fn of_alternatives(translation: &'c Translation) -> Self {
+        if translation.role().is_some() {
+            return Self::default();
+        }
+        Self::default()
+            .with_generated(translation)
+            .unwrap_or_default()
+    }
+
     /// Adds the files that the commands or the Ansible role write. Returns `None` if there are none.
     pub(super) fn with_generated(&self, translation: &'c Translation) -> Option<Self> {
         let generated = generated_files(translation)?;

@@ -1,15 +1,5 @@
 //! Runs the rules and the own checks on a parsed CIB.
 
-use super::causes::link_causes;
-use super::core_checks::NodeSummary;
-use super::diagnostic::{Diagnostic, add_owners};
-use super::preview::{Previews, add_proposals};
-use super::read_errors::malformed_libvirt_xml_finding;
-use super::related::RelatedFiles;
-use super::survey::CibInfo;
-use super::{Config, Diagnostics, Linter, checks, core_checks, threads, trial};
-use crate::report::not_checked::{Cause, NotChecked, Topic, unjudged};
-use crate::report::record::State;
 use cib_model::analysis::Upgrade;
 use cib_model::cib::Operation;
 use cib_model::cluster::ResolvedPrimitive;
@@ -23,114 +13,165 @@ use cib_rules::internal::{
 use cib_rules::{Category, Context, Rule, reading};
 use foldhash::HashSet;
 
+use super::causes::link_causes;
+use super::core_checks::NodeSummary;
+use super::diagnostic::{Diagnostic, add_owners};
+use super::preview::{Previews, add_proposals};
+use super::read_errors::malformed_libvirt_xml_finding;
+use super::related::RelatedFiles;
+use super::run_options::RunOptions;
+use super::survey::CibInfo;
+use super::trial::Original;
+use super::{Config, Diagnostics, Linter, checks, core_checks, threads};
+use crate::report::not_checked::{Cause, NotChecked, Topic, unjudged};
+use crate::report::record::State;
+
 /// The rules that gave up, each with its reason.
 type Skips = Vec<(&'static Rule, Skip)>;
 
 impl Linter {
     /// Runs the rules on a parsed CIB and its related files. Returns one list of findings for each rule.
+    ///
+    /// `is_written` tells whether the user's text has a span of the CIB, or only implies it.
     pub(super) fn run_rules<'j>(
         &self,
         parsed: &Parsed<'_>,
         validate: impl FnOnce() -> &'j ValidationReport<'j>,
         related: &RelatedFiles<'_>,
-        language: Language,
-        survey: &mut CibInfo,
+        options: RunOptions,
+        info: &mut CibInfo,
         is_written: &dyn Fn(Span) -> bool,
     ) -> Vec<Diagnostics> {
+        // Interpret the CIB as Pacemaker does.
+        let file = parsed.source.name();
+        let cluster = self
+            .config
+            .cluster(parsed, &related.companions)
+            .with_hosts(&related.hosts);
+        info.inspect(file, &cluster, &related.companions, self);
+        if options.answers_core_checks {
+            info.areas = core_checks::areas(&cluster, &related.companions, self);
+        }
+
+        // Run the selected rules.
+        let context = self.context(&cluster, validate(), related);
+        let (mut by_rule, mut skips) = self.run_selected_rules(&context, options);
+        info.add_skips(file, &skips);
+        self.excuse_shipped_agents(&cluster, &mut by_rule, info);
+
+        // The core checks need their rules even if the user ignores them.
+        let rules = &self.config.rules;
+        let mut ignored = Vec::new();
+        if options.answers_core_checks
+            || rules.iter().any(|rule| traits(rule).needs_working_devices)
+        {
+            ignored = self.run_ignored_core_rules(context.fork(), &mut skips);
+            self.excuse_shipped_agents(&cluster, std::slice::from_mut(&mut ignored), info);
+        }
+
+        // Correct the mistakes in a copy, to see which findings they cause, and which they hide.
+        let original = Original {
+            linter: self,
+            cluster: &cluster,
+            related,
+        };
+        if options.links_causes {
+            link_causes(original, &mut by_rule);
+        }
+        original.reveal(&mut by_rule, &ignored);
+
+        if self.previews != Previews::None && !options.omits_commands {
+            add_proposals(&mut by_rule, options.document);
+        }
+        if options.answers_core_checks {
+            by_rule.push(ignored);
+            self.answer_core_checks(&cluster, related, &mut by_rule, &skips, info);
+        }
+
+        // Add the findings that no rule of the catalogue computes.
+        by_rule.push(self.malformed_related_files(related));
+        by_rule.push(self.run_own_checks(rules, &cluster, related, is_written, info));
+
+        if !self.config.allows.is_empty() {
+            add_owners(&cluster, by_rule.iter_mut().flatten());
+        }
+        by_rule
+    }
+
+    fn run_selected_rules(
+        &self,
+        context: &Context<'_>,
+        options: RunOptions,
+    ) -> (Vec<Diagnostics>, Skips) {
+        // In crm and pcs text, the related locations decide whether a conflict is real.
+        let needs_details =
+            !self.is_brief || options.language != Language::Xml || options.links_causes;
+
+        // Each thread has its own context, which collects the findings of one rule at a time.
+        let threads = self.threads(context.cluster.parsed().source);
+        let results = threads::map(threads, &self.config.rules, || {
+            let mut context = context.fork();
+            move |rule| {
+                let (mut findings, skips) = run(rule, &mut context);
+                if !needs_details {
+                    drop_details(&mut findings);
+                }
+                (findings, skips)
+            }
+        });
+
+        let (by_rule, skips): (Vec<_>, Vec<_>) = results.into_iter().unzip();
+        (by_rule, skips.concat())
+    }
+
+    /// Gives each node its verdict, and records the results of the four core checks.
+    fn answer_core_checks(
+        &self,
+        cluster: &Cluster<'_>,
+        related: &RelatedFiles<'_>,
+        by_rule: &mut [Diagnostics],
+        skips: &Skips,
+        info: &mut CibInfo,
+    ) {
+        let nodes = NodeSummary::new(cluster, &related.companions, by_rule);
+        if self.is_enabled(ids::NODE_WITHOUT_FENCING) {
+            let file = cluster.parsed().source.name();
+            info.unjudged
+                .extend(unjudged::fencing(file, cluster, &nodes.unknown));
+        }
+
+        info.core = Some(core_checks::outcomes(
+            cluster,
+            &related.companions,
+            &nodes,
+            skips,
+            self,
+        ));
+    }
+
+    fn malformed_related_files(&self, related: &RelatedFiles<'_>) -> Diagnostics {
         let mut findings = Vec::new();
         for malformed in &related.companions.malformed {
             let finding = malformed_libvirt_xml_finding(malformed).in_file(malformed.file);
             self.push_if_enabled(&mut findings, reading::XML_SYNTAX, finding);
         }
-        let cluster = self
-            .config
-            .cluster(parsed, &related.companions)
-            .with_hosts(&related.hosts);
-        survey.inspect(parsed.source.name(), &cluster, &related.companions, self);
-        // In crm and pcs text, the related locations decide whether a conflict is real.
-        let needs_details = !self.is_brief || language != Language::Xml || survey.wanted.causes;
-        let context = self.context(&cluster, validate(), related);
-        let rules = &self.config.rules;
-        // Each thread has its own context, which collects the findings of one rule at a time.
-        let results = threads::map(self.threads(parsed.source), rules, || {
-            let mut context = context.fork();
-            move |rule| {
-                let (mut found, skips) = run(rule, &mut context);
-                // The fix of a broken device can reveal other findings.
-                for Diagnostic { finding, record } in &mut found {
-                    if !needs_details && !record.meaning.effect.disputes_fencing() {
-                        (finding.help, finding.fix, finding.related) = (None, None, Vec::new());
-                    }
-                }
-                (found, skips)
-            }
-        });
-        let (mut found, skips): (Vec<_>, Vec<_>) = results.into_iter().unzip();
-        let mut skips = skips.concat();
-        if survey.wanted.core_checks {
-            survey.areas = core_checks::areas(&cluster, &related.companions, self);
-        }
-        survey.add_skips(parsed.source.name(), &skips);
-        self.excuse_shipped_agents(&cluster, &mut found, survey);
-        let original = trial::Original {
-            linter: self,
-            cluster: &cluster,
-            related,
-        };
-        if survey.wanted.causes {
-            link_causes(original, &mut found);
-        }
-
-        let mut ignored = [Vec::new()];
-        if survey.wanted.core_checks || rules.iter().any(|rule| traits(rule).needs_working_devices)
-        {
-            ignored = [self.run_ignored_core_rules(context.fork(), &mut skips)];
-            self.excuse_shipped_agents(&cluster, &mut ignored, survey);
-        }
-        original.reveal(&mut found, &ignored[0]);
-        if self.previews != Previews::None && !survey.omits_commands {
-            add_proposals(&mut found, survey.document);
-        }
-
-        if survey.wanted.core_checks {
-            found.extend(ignored);
-            let nodes = NodeSummary::new(&cluster, &related.companions, &mut found);
-            if self.is_enabled(ids::NODE_WITHOUT_FENCING) {
-                survey.unjudged.extend(unjudged::fencing(
-                    parsed.source.name(),
-                    &cluster,
-                    &nodes.unknown,
-                ));
-            }
-            survey.core = Some(core_checks::outcomes(
-                &cluster,
-                &related.companions,
-                &nodes,
-                &skips,
-                self,
-            ));
-        }
-
-        findings.extend(self.run_checks(rules, &cluster, related, is_written, survey));
-        found.push(findings);
-        if !self.config.allows.is_empty() {
-            add_owners(&cluster, found.iter_mut().flatten());
-        }
-        found
+        findings
     }
 
     /// Runs the remaining rules of the selected core checks: ignoring a rule hides its findings, but passes no check.
     fn run_ignored_core_rules(&self, mut context: Context<'_>, skips: &mut Skips) -> Diagnostics {
         let enabled: HashSet<_> = self.config.rules.iter().map(|rule| rule.id).collect();
         let selected = core_checks::selected(self);
+
         let mut all = Vec::new();
         for rule in cib_rules::ALL {
             if enabled.contains(rule.id) || selected.is_empty() || !may_concern_core_check(rule) {
                 continue;
             }
-            let (found, own_skips) = run(rule, &mut context);
+
+            let (findings, own_skips) = run(rule, &mut context);
             skips.extend(own_skips);
-            for mut found in found {
+            for mut found in findings {
                 found.record.state = State::Ignored;
                 if found.record.meaning != Meaning::NOT_CORE {
                     all.push(found);
@@ -144,50 +185,52 @@ impl Linter {
     fn excuse_shipped_agents(
         &self,
         cluster: &Cluster<'_>,
-        found: &mut [Diagnostics],
-        survey: &mut CibInfo,
+        by_rule: &mut [Diagnostics],
+        info: &mut CibInfo,
     ) {
         for primitive in cluster.primitives() {
             let Some(shipped) = self.config.shipped_agent(primitive) else {
                 continue;
             };
+
             let operations = cluster.operations(primitive);
             let mut subjects: Vec<_> = operations.into_iter().map(Operation::id).collect();
             subjects.push(primitive.id());
-            for findings in &mut *found {
+            for findings in &mut *by_rule {
                 findings.retain(|Diagnostic { finding, record }| {
                     !traits(record.rule).uses_agent_metadata
                         || !subjects.contains(&&*finding.subject.id)
                 });
             }
+
             let entry = NotChecked::new(
                 Cause::Agent,
                 cluster.parsed().source.name(),
                 format!("the parameters of the repository's own agent `{shipped}`"),
             )
             .about(Topic::ShippedAgent);
-            if primitive.known_agent().is_some() && !survey.unjudged.contains(&entry) {
-                survey.unjudged.push(entry);
+            if primitive.known_agent().is_some() && !info.unjudged.contains(&entry) {
+                info.unjudged.push(entry);
             }
         }
     }
 
     /// Runs the team's own checks among `rules`, and records the values that they cannot decide.
-    fn run_checks(
+    fn run_own_checks(
         &self,
         rules: &[&'static Rule],
         cluster: &Cluster<'_>,
         related: &RelatedFiles<'_>,
         is_written: &dyn Fn(Span) -> bool,
-        survey: &mut CibInfo,
+        info: &mut CibInfo,
     ) -> Diagnostics {
-        let (mut model, mut findings) = (None, Vec::new());
-        for check in self
-            .config
-            .checks
-            .iter()
-            .filter(|check| rules.iter().any(|rule| rule.id == check.rule.id))
-        {
+        let mut model = None;
+        let mut findings = Vec::new();
+        for check in &self.config.checks {
+            if !rules.iter().any(|rule| rule.id == check.rule.id) {
+                continue;
+            }
+
             let model = model.get_or_insert_with(|| Model::new(cluster, is_written));
             let companions = &related.companions;
             let outcome = check.run(&checks::Input {
@@ -197,7 +240,8 @@ impl Linter {
                 hosts: &related.hosts,
                 is_written,
             });
-            survey.add_undecided(check.rule, &outcome.unknown, cluster, companions);
+
+            info.add_undecided(check.rule, &outcome.unknown, cluster, companions);
             findings.extend(
                 outcome
                     .findings
@@ -221,7 +265,7 @@ impl Linter {
         let validation = ValidationReport::new(cluster.parsed(), schema, pacemaker);
         let mut context = self.context(cluster, &validation, related);
         let mut found =
-            self.run_checks(rules, cluster, related, &|_| true, &mut CibInfo::default());
+            self.run_own_checks(rules, cluster, related, &|_| true, &mut CibInfo::default());
         for rule in rules {
             found.extend(run(rule, &mut context).0);
         }
@@ -274,4 +318,15 @@ fn run(rule: &'static Rule, context: &mut Context<'_>) -> (Diagnostics, Skips) {
     }
     let skips = take_skips(context).into_iter().map(|skip| (rule, skip));
     (found, skips.collect())
+}
+
+/// Frees what a brief report does not show. The fix of a broken device stays, because it can reveal other findings.
+fn drop_details(findings: &mut Diagnostics) {
+    for Diagnostic { finding, record } in findings {
+        if !record.meaning.effect.disputes_fencing() {
+            finding.help = None;
+            finding.fix = None;
+            finding.related = Vec::new();
+        }
+    }
 }

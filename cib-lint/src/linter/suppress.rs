@@ -1,5 +1,4 @@
 //! Separates accepted and known findings from new ones.
 
-pub(crate) mod allow;
 pub(crate) mod baseline;
 pub(crate) mod review;

@@ -11,21 +11,13 @@ use cib_rules::internal::{Skip, ids};
 use cib_rules::{Area, Rule};
 use foldhash::HashSet;
 
-use super::loading::is_placeholder;
+use super::document::is_placeholder;
 use super::suppress::review::Review;
 use super::{Config, Linter};
 use crate::report::core_checks::Outcomes;
 use crate::report::identity::Identity;
 use crate::report::not_checked::{Cause, NotChecked, Topic, syntax, unjudged};
 use crate::report::profile_hint::profile_hint;
-use crate::report::suggestion::Document;
-
-/// The results that a caller needs besides the findings.
-#[derive(Clone, Copy, Default)]
-pub(super) struct Wanted {
-    pub(super) causes: bool,
-    pub(super) core_checks: bool,
-}
 
 /// The identity of a cluster, and the parts of its CIB that were not checked.
 #[derive(Default)]
@@ -39,27 +31,15 @@ pub(super) struct CibInfo {
     /// Both ends of the upgrade that is checked, such as "from Pacemaker 2.1.5 to Pacemaker 3.0.0".
     pub(super) upgrade: Option<String>,
     pub(super) rolling_upgrade: Option<RollingUpgrade>,
-    pub(super) wanted: Wanted,
-    /// The CIB that the rules are running on.
-    pub(super) document: Document,
-    /// The results of the core checks, apart from the findings. `None` until a CIB has been read.
+    /// The results of the core checks, apart from the findings. `None` if they are not wanted.
     pub(super) core: Option<Outcomes>,
     /// The areas in which the cluster has something, and no rule gave up.
     pub(super) areas: Vec<Area>,
-    /// Whether the help gets no commands.
-    pub(super) omits_commands: bool,
     unread: Vec<(Cause, Span, String)>,
     pub(super) unjudged: Vec<NotChecked>,
 }
 
 impl CibInfo {
-    pub(super) fn new(wanted: Wanted) -> Self {
-        Self {
-            wanted,
-            ..Self::default()
-        }
-    }
-
     /// Records text that could not be read.
     pub(super) fn add_unread(&mut self, span: Span, message: &str) {
         self.unread.push((Cause::Syntax, span, message.to_owned()));
@@ -171,8 +151,8 @@ impl CibInfo {
         let Some(origin) = review.origins.get_mut(main_file) else {
             return;
         };
-        if self.wanted.core_checks {
-            origin.core = Some(self.core.unwrap_or_else(Outcomes::unread).redacted(secrets));
+        if let Some(core) = self.core {
+            origin.core = Some(core.redacted(secrets));
             origin.areas = self.areas;
         }
         if has_cib {

@@ -10,7 +10,7 @@ use cib_model::{Cluster, SourceFile};
 use cib_rules::{Area, Category, Rule, Severity};
 
 use super::diagnostic::Diagnostic;
-use super::loading::with_document;
+use super::document::with_document;
 use super::related::RelatedFiles;
 use super::{Config, Diagnostics, Linter};
 use crate::report::effect::Effect;

@@ -12,7 +12,7 @@ use results::lint_all;
 use super::coverage::Coverage;
 use super::fix::{self, WriteBackError};
 use crate::cli::args::{Color, Format, LintArgs};
-use crate::cli::input::{self, Input, InputError, InputFile};
+use crate::cli::input::{self, Input, InputError, InputFile, Inputs};
 use crate::cli::output::cluster_reports::{ClusterReports, releases_and_fencing};
 use crate::cli::output::{self, ReportData, Stream, overwrite};
 use crate::cli::settings::scope::{self, ClusterJob, SettingsScope};
@@ -29,91 +29,113 @@ use crate::text::sanitize::plain;
 
 pub(in crate::cli) fn check(args: &LintArgs, color: Color) -> CommandResult {
     args.check_title_and_author()?;
-    let mut inputs = input::read_all(args);
+
+    // Read the files, and give each cluster its settings.
+    let mut inputs = read_inputs(args);
+    overwrite::check_read_files(&args.report.output, &inputs.paths())?;
     let mut args = args.clone();
     args.settings.agents.shipped = std::mem::take(&mut inputs.agents);
-    let args = &args;
-    if inputs.clusters.is_empty() && inputs.is_complete() {
-        let first = args.paths.first().map(|it| it.to_string_lossy());
-        inputs.notes.push(Note::unreadable(
-            &first.unwrap_or_default(),
-            InputError::Nothing,
-        ));
-    }
-    if !(args.quiet && inputs.is_complete()) {
-        inputs.print_notes();
-    }
-    overwrite::check_read_files(&args.report.output, &inputs.paths())?;
     let coverage = Coverage::new(&inputs);
     let mut not_checked = inputs.not_checked();
-    let (scopes, jobs) = scope::assign(args, inputs.clusters)?;
+    let (scopes, jobs) = scope::assign(&args, inputs.clusters)?;
+
+    // `--diff` prints the fixes instead of a report.
     if args.fixes.diff {
-        let is_complete = !not_checked.iter().any(|it| it.cause.is_unread());
-        return Ok(
-            match fix::diff(&scopes, &jobs, is_complete, args.quiet, color)? {
-                EXIT_FINDINGS if args.report.exit_zero => EXIT_CLEAN,
-                status => status,
-            },
-        );
+        let is_complete = !not_checked.iter().any(|entry| entry.cause.is_unread());
+        return match fix::diff(&scopes, &jobs, is_complete, args.quiet, color)? {
+            EXIT_FINDINGS if args.report.exit_zero => Ok(EXIT_CLEAN),
+            status => Ok(status),
+        };
     }
-    // If stdout carries the fixed text, the report goes to stderr.
-    let mut files = jobs.iter().flat_map(|job| &job.files);
-    let stream = if args.fixes.fix && files.any(|read| read.input == Input::Stdin) {
-        Stream::Stderr
-    } else {
-        Stream::Stdout
-    };
+
+    // `--fix` comes first, so that the report has what remains.
+    let stream = report_stream(&args, &jobs);
     let jobs: Vec<_> = jobs
         .into_iter()
         .map(|job| prepare_sources(job, &scopes, stream, &mut not_checked))
         .collect();
-    let notes = jobs.iter().filter_map(|job| multiple_cibs_note(&job.files));
-    for note in notes.filter(|_| !args.quiet) {
-        output::print_message(&note);
+    if !args.quiet {
+        for job in &jobs {
+            output::print_messages(multiple_cibs_note(&job.files).as_slice());
+        }
     }
-    let (clusters, summaries) = cluster_reports(args, stream, &scopes, &jobs);
-    let mut checked = lint_all(&scopes, jobs);
-    for (origin, summary) in checked.review.origins.iter_mut().zip(summaries) {
+
+    // Lint all clusters.
+    let (clusters, summaries) = cluster_reports(&args, stream, &scopes, &jobs);
+    let mut results = lint_all(&scopes, jobs);
+    for (origin, summary) in results.review.origins.iter_mut().zip(summaries) {
         origin.release_and_fencing = summary;
     }
-    checked.review.not_checked.splice(..0, not_checked);
-    baseline::apply_all(&scopes, &mut checked)?;
-    coverage.pass_partial_files(&scopes, &mut checked);
-    checked.add_previews(&scopes);
-    checked.verify_fixes(&scopes);
-    let gate_of = |file: usize| gate(&scopes[checked.scopes[file]].args);
-    let status = checked.review.outcome_by_file(gate_of).exit_status();
-    let undecided = describe_strict_failure(&checked.review, gate_of);
-    let reported = ReportData {
-        review: checked.review,
-        sources: checked.sources,
+    results.review.not_checked.splice(..0, not_checked);
+
+    // Set the known findings aside, and try the suggestions of the others.
+    baseline::apply_all(&scopes, &mut results)?;
+    coverage.pass_partial_files(&scopes, &mut results);
+    results.add_previews(&scopes);
+    results.verify_fixes(&scopes);
+
+    // Each file is judged by the gate of its own settings.
+    let gate_of = |file: usize| gate(&scopes[results.scopes[file]].args);
+    let status = results.review.outcome_by_file(gate_of).exit_status();
+    let strict_failure = describe_strict_failure(&results.review, gate_of);
+
+    // Write the reports, and on stderr what they leave out.
+    let data = ReportData {
+        review: results.review,
+        sources: results.sources,
         clusters,
         title: args.title.clone(),
         author: args.author.clone(),
     };
-    if let Some(worst) = reported
-        .review
-        .rolling_upgrades
-        .first()
-        .filter(|_| !args.quiet)
-    {
-        output::print_message(&describe_rolling_upgrade(*worst));
-    }
-    let is_written = write_reports(&reported, args, stream, color);
+    let is_written = write_reports(&data, &args, stream, color);
     print_not_checked(
-        &reported.review,
+        &data.review,
         args.stream_format(stream),
         args.quiet,
         status,
-        undecided.as_deref(),
+        strict_failure.as_deref(),
     );
     if !args.quiet {
-        output::print_messages(coverage.summary(&reported.review).as_slice());
-        output::print_messages(test_data::hint(&reported.review.report, &args.paths).as_slice());
+        output::print_messages(coverage.summary(&data.review).as_slice());
+        output::print_messages(test_data::hint(&data.review.report, &args.paths).as_slice());
     }
+
     // Skip the destructors: the process is about to exit.
-    std::mem::forget((reported, scopes));
+    std::mem::forget((data, scopes));
     Ok(if is_written { status } else { EXIT_ERROR })
+}
+
+/// Reads all paths, and prints what could not be read. Finding no configuration is an error.
+fn read_inputs(args: &LintArgs) -> Inputs {
+    let mut inputs = input::read_all(args);
+    if inputs.clusters.is_empty() && inputs.is_complete() {
+        let path = args
+            .paths
+            .first()
+            .map(|path| path.to_string_lossy())
+            .unwrap_or_default();
+        inputs
+            .notes
+            .push(Note::unreadable(&path, InputError::Nothing));
+    }
+
+    if !(args.quiet && inputs.is_complete()) {
+        inputs.print_notes();
+    }
+    inputs
+}
+
+/// Returns where the report goes: to stderr if stdout carries the fixed text.
+fn report_stream(args: &LintArgs, jobs: &[ClusterJob<InputFile>]) -> Stream {
+    let reads_stdin = jobs
+        .iter()
+        .flat_map(|job| &job.files)
+        .any(|file| file.input == Input::Stdin);
+    if args.fixes.fix && reads_stdin {
+        Stream::Stderr
+    } else {
+        Stream::Stdout
+    }
 }
 
 /// Builds the reports that accompany the findings, and the release and fencing of each file, as far as a format shows them.
@@ -180,23 +202,22 @@ fn prepare_sources(
                 .then(|| fix_file(read, &job, scope, stream))
         })
         .collect();
-    let files = job
-        .files
-        .into_iter()
-        .zip(results)
-        .filter_map(|(read, result)| {
-            let Some(result) = result else {
-                return Some(read.source);
-            };
-            let fixed = result.inspect_err(|error| {
-                output::print_message(error);
-                not_checked.push(NotChecked::new(Cause::Input, read.source.name(), error));
-            });
-            Some(fixed.ok()?.source)
-        });
+
+    let mut files = Vec::new();
+    for (read, result) in job.files.into_iter().zip(results) {
+        match result {
+            None => files.push(read.source),
+            Some(Ok(fixed)) => files.push(fixed.source),
+            Some(Err(error)) => {
+                output::print_message(&error);
+                not_checked.push(NotChecked::new(Cause::Input, read.source.name(), &error));
+            }
+        }
+    }
+
     ClusterJob {
         scope: job.scope,
-        files: files.collect(),
+        files,
         play: job.play,
     }
 }
@@ -245,6 +266,12 @@ fn describe_strict_failure(review: &Review, gate_of: impl Fn(usize) -> Gate) -> 
 
 /// Writes all reports, and returns whether that succeeded.
 fn write_reports(reported: &ReportData, args: &LintArgs, stream: Stream, color: Color) -> bool {
+    if !args.quiet
+        && let Some(worst) = reported.review.rolling_upgrades.first()
+    {
+        output::print_message(&describe_rolling_upgrade(*worst));
+    }
+
     let files = args.report.files(args.stream_format(stream));
     let mut results: Vec<_> = files
         .map(|(format, path)| output::write_file(path, reported, format, args.verbose))

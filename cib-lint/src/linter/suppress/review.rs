@@ -25,7 +25,7 @@ pub(crate) use origin::Origin;
 pub(crate) use plays::SplitPlay;
 
 use crate::linter::Linter;
-use crate::linter::suppress::allow::{Allow, Directives};
+use crate::linter::allow::{Allow, Directives};
 use crate::report::not_checked::{Cause, NotChecked, Topic};
 use crate::report::record::{Record, Records, State};
 use crate::report::suggestion::Suggestion;
@@ -249,7 +249,7 @@ impl Review {
 
 impl Linter {
     /// Applies the severity overrides and the allows to all findings for these sources.
-    pub(in crate::linter) fn filter(
+    pub(in crate::linter) fn apply_allows(
         &self,
         mut review: Review,
         sources: &[SourceFile],

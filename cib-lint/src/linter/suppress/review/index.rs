@@ -3,7 +3,7 @@
 use cib_rules::{Rule, Subject};
 use foldhash::HashMap;
 
-use crate::linter::suppress::allow::{Allow, CommentAllow};
+use crate::linter::allow::{Allow, CommentAllow};
 use crate::report::ReportedFinding;
 
 /// The allows of the settings, by rule and subject.

@@ -1,0 +1,151 @@
+//! Sorts the sources into clusters, lints each, and collects the findings by file.
+
+use std::collections::BTreeMap;
+
+use cib_model::SourceFile;
+use cib_model::input::{FileId, FileKind};
+use cib_model::internal::Play;
+use cib_model::secrets::Secrets;
+
+use super::diagnostic::Diagnostic;
+use super::document::placeholder_cib;
+use super::related::RelatedFiles;
+use super::run_options::RunOptions;
+use super::suppress::review::{Origin, Review};
+use super::survey::CibInfo;
+use super::{Diagnostics, Linter};
+use crate::report::core_checks::Outcomes;
+use crate::report::not_checked::{syntax, unjudged};
+use crate::report::record::State;
+use crate::report::{FileReport, ReportedFinding};
+
+impl Linter {
+    /// Returns all findings, accepted or not, and the record of what was not checked.
+    pub(super) fn find_all(
+        &self,
+        sources: &[SourceFile],
+        play: Option<&Play>,
+        options: RunOptions,
+    ) -> Review {
+        let (cibs, others): (Vec<_>, Vec<_>) =
+            (0..sources.len()).partition(|index| FileKind::is_read_as_cib(&sources[*index]));
+        let main_file = match cibs[..] {
+            [cib] => cib,
+            _ => others.first().copied().unwrap_or_default(),
+        };
+
+        let related = RelatedFiles::with_play(sources, play);
+        let secrets = Secrets::of(sources);
+        let placeholder = placeholder_cib();
+        let mut review = self.empty_review(sources, main_file);
+
+        let mut lint = |cib: Option<usize>, related: &RelatedFiles<'_>| {
+            let source = cib.map_or(&placeholder, |index| &sources[index]);
+            let mut info = CibInfo::default();
+            let findings = self.lint_source(source, related, options, &mut info);
+            if options.answers_core_checks {
+                info.core.get_or_insert_with(Outcomes::unread);
+            }
+
+            add_findings(findings, cib, sources, &secrets, &mut review);
+            info.add_to(&mut review, cib.unwrap_or(main_file), source, &secrets);
+        };
+
+        if let [cib] = cibs[..] {
+            lint(Some(cib), &related);
+        } else {
+            // Nothing tells to which of several CIBs the other files belong.
+            for cib in cibs {
+                lint(Some(cib), &RelatedFiles::default());
+            }
+            if !others.is_empty() || !related.companions.is_empty() {
+                lint(None, &related);
+            }
+        }
+
+        let not_checked = &mut review.not_checked;
+        not_checked.extend(syntax::companion_entries(
+            sources,
+            &related.companions,
+            &secrets,
+        ));
+        not_checked.extend(syntax::host_entries(sources, &related.hosts, &secrets));
+        not_checked.extend(unjudged::templates(
+            sources,
+            &related.companions,
+            &related.hosts,
+        ));
+
+        for file in &mut review.report.files {
+            file.findings
+                .sort_by_cached_key(|finding| (finding.primary.span, finding.rule.id));
+        }
+        review
+    }
+
+    fn empty_review(&self, sources: &[SourceFile], main_file: usize) -> Review {
+        let mut review = Review::default();
+        review.report.rules.clone_from(&self.config.rules);
+        for source in sources {
+            review.origins.push(Origin::new(main_file));
+            review.report.files.push(FileReport {
+                name: source.name().to_owned(),
+                findings: Vec::new(),
+            });
+        }
+        review
+    }
+}
+
+/// Adds the findings of one cluster to the report of each file, and their records to its origin.
+fn add_findings(
+    found: Vec<Diagnostics>,
+    cib: Option<usize>,
+    sources: &[SourceFile],
+    secrets: &Secrets<'_>,
+    review: &mut Review,
+) {
+    let index_of = |file| match file {
+        FileId::Cib => cib,
+        FileId::Companion(at) => Some(at).filter(|at| *at < sources.len()),
+    };
+
+    let files = &mut review.report.files;
+    if let Some(cib) = cib {
+        files[cib]
+            .findings
+            .reserve(found.iter().map(Vec::len).sum());
+    }
+
+    let mut records: BTreeMap<usize, Vec<_>> = BTreeMap::new();
+    for Diagnostic {
+        mut finding,
+        mut record,
+    } in found.into_iter().flatten()
+    {
+        let Some(file) = index_of(finding.primary.file) else {
+            continue;
+        };
+
+        // The finding of an ignored rule leaves only its record, for the core checks.
+        if record.state == State::Open {
+            record.plural = finding.plural.take();
+            if let Some(plural) = &mut record.plural
+                && !secrets.is_empty()
+            {
+                secrets.hide_in_message(plural.to_mut());
+            }
+
+            let source_of = |file| Some(&sources[index_of(file)?]);
+            let finding =
+                ReportedFinding::new(record.rule, finding, secrets, &sources[file], source_of);
+            record.attach_to(&finding);
+            files[file].findings.push(finding);
+        }
+        records.entry(file).or_default().push(record);
+    }
+
+    for (file, records) in records {
+        review.origins[file].records.extend(records);
+    }
+}

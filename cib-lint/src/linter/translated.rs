@@ -1,0 +1,163 @@
+//! Lints crm and pcs text, scripts, guides and playbooks through their translation to XML.
+
+use cib_model::input::{FileId, Translation};
+use cib_model::internal::generated_files;
+use cib_model::{SourceFile, Span};
+use cib_rules::reading;
+use foldhash::HashSet;
+
+use super::alternatives::{equates_descriptions, is_between_branches};
+use super::continuation::restore_backslashes;
+use super::diagnostic::Diagnostic;
+use super::read_errors::syntax_finding;
+use super::related::{RelatedFiles, map_to_text};
+use super::run_options::RunOptions;
+use super::selector::is_own_id;
+use super::survey::CibInfo;
+use super::{Diagnostics, Linter, role};
+use crate::report::not_checked::Cause;
+use crate::report::suggestion::Document;
+
+impl Linter {
+    /// Returns the findings about the text itself, followed by those about the configuration that it describes.
+    pub(super) fn lint_translated(
+        &self,
+        source: &SourceFile,
+        translation: &Translation,
+        related: &RelatedFiles<'_>,
+        options: RunOptions,
+        info: &mut CibInfo,
+    ) -> Diagnostics {
+        let parsed = translation.parse();
+        let unread_cause = match &parsed {
+            Ok(parsed) if parsed.is_script => Cause::Command,
+            _ => Cause::Syntax,
+        };
+        info.language = Some(translation.language());
+        info.add_syntax_errors(unread_cause, translation.unread());
+        info.add_syntax_errors(Cause::Command, translation.ignored());
+
+        let mut findings = self.syntax_findings(translation);
+        let Ok(parsed) = parsed else {
+            info.add_unread(Span::new(0, 0), "the text cannot be converted to a CIB");
+            findings.extend(self.lint_related_files(related));
+            return findings;
+        };
+
+        findings.extend(self.check_commands(source, translation, related.play, &parsed, info));
+        for finding in translation.role().into_iter().flat_map(role::ignored_keys) {
+            self.push_if_enabled(&mut findings, reading::ROLE_VARIABLE_IGNORED, finding);
+        }
+
+        // `pcs cluster setup` implies a `corosync.conf`.
+        let with_generated = related.with_generated(translation);
+        let related = with_generated.as_ref().unwrap_or(related);
+
+        // The next run of Ansible would undo the change of a command.
+        let is_ansible = translation.role().is_some() || related.play.is_some();
+        let options = RunOptions {
+            document: Document::Translated,
+            language: translation.language(),
+            omits_commands: is_ansible && self.config.commands.is_none(),
+            ..options
+        };
+
+        let mut of_rules = self.lint_derived(&parsed, related, options, info, |span| {
+            translation.original(span)
+        });
+        self.drop_effects_of_missing_backslashes(
+            &mut of_rules,
+            source,
+            translation,
+            related,
+            options,
+        );
+        self.add_alternative_findings(translation, &mut of_rules, options);
+        keep_what_the_text_shows(&mut of_rules, source, translation);
+
+        findings.extend(of_rules);
+        findings
+    }
+
+    /// Reports the lines that are unreadable, not followed, or damaged by copying.
+    fn syntax_findings(&self, translation: &Translation) -> Diagnostics {
+        let mut findings = Vec::new();
+        for error in translation.unread() {
+            self.push_if_enabled(
+                &mut findings,
+                reading::LINE_UNREADABLE,
+                syntax_finding(error),
+            );
+        }
+        for error in translation.ignored() {
+            self.push_if_enabled(
+                &mut findings,
+                reading::COMMAND_NOT_CHECKED,
+                syntax_finding(error),
+            );
+        }
+        if let Some(damage) = translation.damage() {
+            self.push_if_enabled(&mut findings, reading::TEXT_DAMAGED, syntax_finding(damage));
+        }
+        findings
+    }
+
+    /// Drops the findings that disappear when a missing backslash is added, such as a parameter that is on the next line.
+    fn drop_effects_of_missing_backslashes(
+        &self,
+        findings: &mut Diagnostics,
+        source: &SourceFile,
+        translation: &Translation,
+        related: &RelatedFiles<'_>,
+        mut options: RunOptions,
+    ) {
+        if related.play.is_some() {
+            return;
+        }
+        let Some((restored, translation)) = restore_backslashes(source, translation) else {
+            return;
+        };
+        let Ok(parsed) = translation.parse() else {
+            return;
+        };
+
+        options.links_causes = false;
+        let remaining: HashSet<_> = self
+            .lint_derived(&parsed, related, options, &mut CibInfo::default(), |span| {
+                translation.original(span)
+            })
+            .iter()
+            .map(|found| finding_key(found, &restored))
+            .collect();
+        findings.retain(|found| remaining.contains(&finding_key(found, source)));
+    }
+}
+
+/// Moves the findings in generated files to the text, and drops those that only the translation has.
+fn keep_what_the_text_shows(
+    findings: &mut Diagnostics,
+    source: &SourceFile,
+    translation: &Translation,
+) {
+    if let Some(generated) = generated_files(translation) {
+        findings.retain_mut(|found| {
+            map_to_text(&mut found.finding, generated) || is_own_id(found.rule().id)
+        });
+    }
+    findings.retain(|found| {
+        !is_between_branches(found, translation) && !equates_descriptions(found, source)
+    });
+}
+
+/// Identifies a finding by its rule and position, which stay the same if text is added to the ends of lines in `cib`.
+fn finding_key(found: &Diagnostic, cib: &SourceFile) -> (&'static str, u32, u32) {
+    let (rule, finding) = (found.rule(), &found.finding);
+    let start = finding.primary.span.start();
+    match finding.primary.file {
+        FileId::Cib => {
+            let position = cib.position(start);
+            (rule.id, position.line, position.column)
+        }
+        FileId::Companion(_) => (rule.id, 0, start),
+    }
+}
