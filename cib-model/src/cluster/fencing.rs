@@ -8,6 +8,7 @@ mod executors;
 mod index;
 pub(super) mod libvirt;
 pub(crate) mod named_nodes;
+mod shortcuts;
 mod split;
 mod topology;
 mod weakness;

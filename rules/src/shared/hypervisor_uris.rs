@@ -46,10 +46,12 @@ pub(crate) fn uris_with<'c>(
 ) -> impl Iterator<Item = (HypervisorUri<'c, 'c>, LibvirtUri<'c>)> {
     cluster.hypervisor_uris().filter_map(move |found| {
         let text = found.setting.value.as_str();
-        let uri = found.uri.as_ref().ok();
-        let uri = uri
-            .filter(|uri| UriMistake::of(text, uri) == Some(mistake))?
-            .clone();
+        let uri = found.uri.as_ref().ok()?;
+        if UriMistake::of(text, uri) != Some(mistake) {
+            return None;
+        }
+
+        let uri = uri.clone();
         Some((found, uri))
     })
 }
@@ -57,19 +59,27 @@ pub(crate) fn uris_with<'c>(
 impl Finding {
     /// Attaches a fix for the whole URI, if each of its mistakes has an evident correction.
     pub(crate) fn fix_uri(self, cluster: &Cluster<'_>, found: &HypervisorUri<'_, '_>) -> Self {
-        let text = found.setting.value.as_str().to_owned();
-        let corrected = std::iter::successors(Some(text), |text| correct_first_mistake(text));
-        let is_usable = |text: &String| {
-            LibvirtUri::parse(text).is_ok_and(|uri| UriMistake::of(text, &uri).is_none())
-        };
-        let Some(repaired) = corrected.take(MAX_CORRECTIONS + 1).find(is_usable) else {
+        let Some(repaired) = repair(found.setting.value.as_str()) else {
             return self.corrected_by_other_value(&found.setting);
         };
+
         let mut edits = cluster.edits();
         edits.set(found.setting.value, &repaired);
         let title = format!("set `{}` to {}", found.setting.name, shown_uri(&repaired));
         self.fix(Fix::new(Safety::Unsafe, title, edits))
     }
+}
+
+/// Corrects one mistake after the other, as from `kvm+shh://h/sytem` to `qemu+ssh://h/system`.
+fn repair(text: &str) -> Option<String> {
+    let mut text = text.to_owned();
+    for _ in 0..=MAX_CORRECTIONS {
+        if LibvirtUri::parse(&text).is_ok_and(|uri| UriMistake::of(&text, &uri).is_none()) {
+            return Some(text);
+        }
+        text = correct_first_mistake(&text)?;
+    }
+    None
 }
 
 fn correct_first_mistake(text: &str) -> Option<String> {
@@ -80,12 +90,15 @@ fn correct_first_mistake(text: &str) -> Option<String> {
         Ok(uri) => uri,
         Err(error) => return replace(&error.range, &error.replacement(text)?),
     };
+
     match UriMistake::of(text, &uri)? {
         UriMistake::Driver => match swapped_scheme(&uri) {
             Some(scheme) => replace(&uri.scheme(), &scheme),
             None => replace(&uri.driver.range, intended_driver(&uri)?),
         },
+        // `esx+ssh://` becomes `esx://`: such a driver has no transports.
         UriMistake::Transport if uri.direct().is_some() => replace(&uri.scheme(), uri.driver.text),
+        // `shh` becomes `ssh`, but no guess leads to an unencrypted connection.
         UriMistake::Transport => {
             let meant = facts::libvirt_transport(intended_transport(&uri)?);
             let meant = meant.filter(|it| it.network && it.encrypted)?;

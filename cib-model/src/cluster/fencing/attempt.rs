@@ -2,7 +2,7 @@
 
 use smallvec::SmallVec;
 
-use super::executors::MemberSubset;
+use super::executors::{MemberSubset, UsableBy};
 use super::{Connection, Endpoint, FenceDevice};
 use crate::cib::FencingLevel;
 use crate::cluster::{Cluster, ClusterNode, Targets};
@@ -51,15 +51,14 @@ pub struct StepDevice<'v, 'c> {
     pub endpoint: Option<Endpoint<'c>>,
     /// Whether the device's parameters allow it to connect.
     pub connection: Connection,
-    /// Whether the device is usable by the target itself (index 0) and by another cluster node (index 1).
-    usable: [Option<bool>; 2],
+    usable_by: UsableBy,
 }
 
 impl<'c> StepDevice<'_, 'c> {
     /// Returns whether the device works after the target has failed: it exists, is not stopped, can fence the target,
     /// can connect, and another cluster node may use it.
     pub fn is_usable(&self) -> Option<bool> {
-        self.usable[1]
+        self.usable_by.other_node
     }
 
     /// Like [`StepDevice::is_usable`], but never true for an unknown agent, which may not even exist.
@@ -130,7 +129,7 @@ impl<'c> StepDevice<'_, 'c> {
 
     /// Returns whether only the target may use the device, which is useless once the target has failed.
     pub fn runs_only_on_target(&self) -> bool {
-        self.usable[0] == Some(true) && self.usable[1] == Some(false)
+        self.usable_by.target == Some(true) && self.usable_by.other_node == Some(false)
     }
 }
 
@@ -144,6 +143,7 @@ impl<'v, 'c> FencingStep<'v, 'c> {
     pub(super) fn stops_target(&self) -> Option<bool> {
         let stopping = self.devices.iter().filter(|device| !device.stops_nothing());
         let stops = any(stopping.map(StepDevice::is_known_to_work));
+
         // Without a topology, the fencer may pick any device, and tries no other after a false success.
         let pretends = |device: &StepDevice<'_, '_>| {
             device.may_succeed_falsely() && device.is_usable() != Some(false)
@@ -151,6 +151,7 @@ impl<'v, 'c> FencingStep<'v, 'c> {
         if self.level.is_none() && stops != Some(false) && self.devices.iter().any(pretends) {
             return None;
         }
+
         all([
             self.combine_device_results(StepDevice::is_known_to_work),
             stops,
@@ -185,7 +186,7 @@ impl<'v, 'c> FencingStep<'v, 'c> {
         let mut step = self.clone();
         for device in &mut step.devices {
             if device.connects_to(node, companions) {
-                device.usable = [Some(false); 2];
+                device.usable_by = UsableBy::both(Some(false));
             }
         }
         step
@@ -193,7 +194,9 @@ impl<'v, 'c> FencingStep<'v, 'c> {
 
     /// Returns whether this step would succeed if the target could fence itself.
     pub(super) fn works_with_self_fencing(&self) -> Option<bool> {
-        self.combine_device_results(|device| any(device.usable))
+        self.combine_device_results(|device| {
+            any([device.usable_by.target, device.usable_by.other_node])
+        })
     }
 
     fn combine_device_results(
@@ -249,19 +252,14 @@ pub fn left_out_of_levels<'v, 'c>(
 ) -> Vec<StepDevice<'v, 'c>> {
     let devices = steps.iter().flat_map(|step| &step.devices);
     let listed: HashSet<_> = devices.map(|device| device.name).collect();
+
     let mut left_out = Vec::new();
     for device in cluster.devices_known_to_target(&node.name) {
         if !listed.contains(device.id())
             && matches!(device.targets, Targets::Known(_))
             && cluster.is_in_topology(device)
         {
-            left_out.push(cluster.step_device(
-                device.id(),
-                device.span(),
-                Some(device),
-                node,
-                false,
-            ));
+            left_out.push(cluster.direct_device(device, node));
         }
     }
     left_out
@@ -275,34 +273,55 @@ impl<'c> Cluster<'c> {
     /// The steps of a guest node are never used: see [`Cluster::fencing_of`].
     pub fn fencing_steps(&self, node: &ClusterNode<'c>) -> Option<Vec<FencingStep<'_, 'c>>> {
         let levels = self.levels_for(node)?;
-        let steps: Vec<_> = levels
-            .into_iter()
-            .map(|level| self.level_step(level, node))
-            .collect();
-        if !steps.is_empty() {
-            return Some(steps);
+        if !levels.is_empty() {
+            return Some(
+                levels
+                    .into_iter()
+                    .map(|level| self.level_step(level, node))
+                    .collect(),
+            );
         }
-        let step = FencingStep {
+
+        // Without levels, the fencer tries each device that may fence the node.
+        let devices: Vec<_> = self
+            .possible_devices_for(&node.name)
+            .into_iter()
+            .map(|device| self.direct_device(device, node))
+            .collect();
+        if devices.is_empty() {
+            return Some(Vec::new());
+        }
+        Some(vec![FencingStep {
             level: None,
             index: None,
-            devices: self.devices_without_level(node).collect(),
-        };
-        Some(Vec::from_iter((!step.devices.is_empty()).then_some(step)))
+            devices,
+        }])
     }
 
     /// Returns the endpoint of the first device that may work for a node, or `None` if the node has fencing levels.
     pub(super) fn first_endpoint_for(&self, node: &ClusterNode<'c>) -> Option<Endpoint<'c>> {
-        self.levels_for(node).filter(Vec::is_empty)?;
-        let mut devices = self.possible_devices_for(&node.name).into_iter();
-        self.endpoint(devices.find(|it| !self.eligibility(it.id(), Some(it), node).is_unusable())?)
+        if !self.levels_for(node)?.is_empty() {
+            return None;
+        }
+
+        let device = self
+            .possible_devices_for(&node.name)
+            .into_iter()
+            .find(|device| {
+                !self
+                    .eligibility(device.id(), Some(device), node)
+                    .is_unusable()
+            })?;
+        self.endpoint(device)
     }
 
-    fn devices_without_level(
-        &self,
+    /// Evaluates a device for a node that has no fencing levels.
+    pub(super) fn direct_device<'v>(
+        &'v self,
+        device: &'v FenceDevice<'c>,
         node: &ClusterNode<'c>,
-    ) -> impl Iterator<Item = StepDevice<'_, 'c>> {
-        let devices = self.possible_devices_for(&node.name).into_iter();
-        devices.map(|it| self.step_device(it.id(), it.span(), Some(it), node, false))
+    ) -> StepDevice<'v, 'c> {
+        self.step_device(device.id(), device.span(), Some(device), node, false)
     }
 
     fn level_step(
@@ -311,10 +330,10 @@ impl<'c> Cluster<'c> {
         node: &ClusterNode<'c>,
     ) -> FencingStep<'_, 'c> {
         let names: SmallVec<[_; 4]> = level.device_names().collect();
-        let together = names.len() > 1;
+        let shares_level = names.len() > 1;
         let device = |(name, span)| {
             let device = self.fence_device(name);
-            self.step_device(name, span, device, node, together)
+            self.step_device(name, span, device, node, shares_level)
         };
         FencingStep {
             level: Some(level),
@@ -323,15 +342,15 @@ impl<'c> Cluster<'c> {
         }
     }
 
-    pub(super) fn step_device<'v>(
+    fn step_device<'v>(
         &'v self,
         name: &'c str,
         span: Span,
         device: Option<&'v FenceDevice<'c>>,
         node: &ClusterNode<'c>,
-        together: bool,
+        shares_level: bool,
     ) -> StepDevice<'v, 'c> {
-        let requested = self.requested_action(device, together);
+        let requested = self.requested_action(device, shares_level);
         let eligibility = self.eligibility(name, device, node);
         StepDevice {
             name,
@@ -348,7 +367,7 @@ impl<'c> Cluster<'c> {
             action: requested.map(|requested| requested.action),
             endpoint: device.and_then(|device| self.endpoint(device)),
             connection: eligibility.connection,
-            usable: eligibility.usable,
+            usable_by: eligibility.usable_by,
         }
     }
 }

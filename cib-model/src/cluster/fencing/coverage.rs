@@ -1,8 +1,7 @@
 //! Decides for each node whether it can be fenced, and by which devices.
 
 use super::attempt::{FencingStep, StepDevice, any, stopping_steps};
-use super::weakness::{Weakness, required_bmc};
-use super::{Endpoint, FenceDevice};
+use super::weakness::Weakness;
 use crate::cib::gap::Gap;
 use crate::cluster::{Cluster, ClusterNode, NodeKind};
 use crate::input::Companions;
@@ -80,11 +79,6 @@ impl<'v, 'c> NodeFencing<'v, 'c> {
     }
 }
 
-/// Returns whether any step may stop the node if the fencer reaches it.
-fn any_step_may_stop_target(steps: &[FencingStep<'_, '_>]) -> bool {
-    any(steps.iter().map(FencingStep::stops_target)) != Some(false)
-}
-
 /// # Fencing: the verdict for a node
 impl<'c> Cluster<'c> {
     /// Returns the fencing analysis of every node in the order of [`Cluster::nodes`], or `None` if the nodes are
@@ -92,54 +86,6 @@ impl<'c> Cluster<'c> {
     pub fn fencing(&self) -> Option<impl Iterator<Item = NodeFencing<'_, 'c>>> {
         let nodes = self.nodes()?.iter();
         Some(nodes.map(|node| self.fencing_of(node)))
-    }
-
-    /// Returns the nodes that cannot be fenced. This is faster than filtering [`Cluster::fencing`].
-    pub fn unfenceable_nodes(
-        &self,
-        companions: &Companions<'_>,
-    ) -> impl Iterator<Item = NodeFencing<'_, 'c>> {
-        let nodes = self.nodes().unwrap_or_default().iter();
-        nodes.filter_map(|node| self.unfenceable_unless(node, companions, |_| false))
-    }
-
-    /// Returns the fencing analysis of a node if it cannot be fenced and `skip` is false for all its devices.
-    ///
-    /// Without levels, every device with unknown targets is a candidate for every node. To keep the work linear, the
-    /// search ends at the first device that works or for which `skip` is true.
-    pub fn unfenceable_unless(
-        &self,
-        node: &ClusterNode<'c>,
-        companions: &Companions<'_>,
-        skip: impl Fn(&StepDevice<'_, 'c>) -> bool,
-    ) -> Option<NodeFencing<'_, 'c>> {
-        if self.has_direct_device(node, companions, &skip) {
-            return None;
-        }
-        let fencing = self.fencing_with(node, companions);
-        let mut devices = fencing.steps.iter().flat_map(|step| &step.devices);
-        let is_unfenceable = fencing.verdict.can_be_fenced() == Some(false) && !devices.any(skip);
-        is_unfenceable.then_some(fencing)
-    }
-
-    /// Returns whether a node has no levels, and a device that may work or for which `skip` is true.
-    fn has_direct_device(
-        &self,
-        node: &ClusterNode<'c>,
-        companions: &Companions<'_>,
-        skip: impl Fn(&StepDevice<'_, 'c>) -> bool,
-    ) -> bool {
-        let ends_search = |device: &FenceDevice<'c>| {
-            let device = self.step_device(device.id(), device.span(), Some(device), node, false);
-            let works = device.is_usable() != Some(false)
-                && !device.stops_nothing()
-                && !device.connects_to(node, companions);
-            works || skip(&device)
-        };
-        let levels = self.levels_for(node);
-        self.fencing_enabled() != Some(false)
-            && levels.is_some_and(|levels| levels.is_empty())
-            && self.iter_possible_devices(&node.name).any(ends_search)
     }
 
     /// Analyzes which devices Pacemaker would use to fence a node.
@@ -156,19 +102,16 @@ impl<'c> Cluster<'c> {
         node: &ClusterNode<'c>,
         companions: &Companions<'_>,
     ) -> NodeFencing<'_, 'c> {
-        let is_guest = node.kind == NodeKind::Guest;
-        let steps = if is_guest {
-            Some(Vec::new())
-        } else {
-            self.fencing_steps(node)
-        };
-        let verdict = if is_guest {
-            FencingVerdict::WithItsHost
+        let (steps, verdict) = if node.kind == NodeKind::Guest {
+            (None, FencingVerdict::WithItsHost)
         } else if self.fencing_enabled() == Some(false) {
-            FencingVerdict::Disabled
+            (self.fencing_steps(node), FencingVerdict::Disabled)
         } else {
-            self.certain_verdict(steps.as_deref(), node, companions)
+            let steps = self.fencing_steps(node);
+            let verdict = self.certain_verdict(steps.as_deref(), node, companions);
+            (steps, verdict)
         };
+
         let steps = steps.unwrap_or_default();
         NodeFencing {
             node: node.clone(),
@@ -176,21 +119,6 @@ impl<'c> Cluster<'c> {
             steps,
             verdict,
         }
-    }
-
-    /// Returns the BMC of a node that is [`FencingVerdict::Covered`] but has [`Weakness::OnlyOnboard`]. This is faster
-    /// than [`Cluster::fencing_of`].
-    pub fn required_bmc_of(&self, node: &ClusterNode<'c>) -> Option<Endpoint<'c>> {
-        let is_fenced = node.kind != NodeKind::Guest && self.fencing_enabled() != Some(false);
-        // Without levels, every device with unknown targets is a candidate for every node, but none of them covers it.
-        let has_way = self.devices_known_to_target(&node.name).next().is_some()
-            || !self.levels_for(node)?.is_empty();
-        if !is_fenced || !has_way {
-            return None;
-        }
-        let steps = self.fencing_steps(node)?;
-        let verdict = || self.verdict(Some(&steps), node, &Companions::default());
-        required_bmc(&steps).filter(|_| verdict() == FencingVerdict::Covered)
     }
 
     /// Like [`verdict`](Self::verdict), but undecided if a script may disable fencing, or skip a device.
@@ -212,6 +140,7 @@ impl<'c> Cluster<'c> {
         }
     }
 
+    /// Decides whether these steps fence a failed node, if fencing is enabled. They are `None` if the topology is unknown.
     pub(super) fn verdict(
         &self,
         steps: Option<&[FencingStep<'_, 'c>]>,
@@ -221,41 +150,46 @@ impl<'c> Cluster<'c> {
         let Some(steps) = steps else {
             return FencingVerdict::Undecided;
         };
-        let unsure =
-            |step: &FencingStep<'_, '_>| step.may_report_false_success() && step.works().is_none();
+
         // A hypervisor that is the node itself fails with it.
         let steps: Vec<_> = steps
             .iter()
             .map(|step| step.without_devices_hosted_on(node, companions))
             .collect();
-        let steps = &steps[..];
-        match any(stopping_steps(steps).map(FencingStep::stops_target)) {
-            Some(true) => FencingVerdict::Covered,
-            None => FencingVerdict::Undecided,
-            // A working step follows one that may end fencing with a false success.
-            Some(false) if steps.iter().any(unsure) && any_step_may_stop_target(steps) => {
-                FencingVerdict::Undecided
-            }
-            // Pacemaker does not wait for the watchdog after a device has reported success.
-            Some(false)
-                if self.is_fenced_by_watchdog(node)
-                    && !steps.iter().any(FencingStep::may_report_false_success) =>
-            {
-                FencingVerdict::ByWatchdog
-            }
-            // It may be unknown whether the devices can fence the node, but no other node may use them.
-            Some(false)
-                if any(stopping_steps(steps).map(FencingStep::works_with_self_fencing))
-                    != Some(false) =>
-            {
-                FencingVerdict::OnlyByItself
-            }
-            // The document may lack a device, or the option that enables watchdog fencing.
-            Some(false) if !self.knows_fence_devices() || !self.knows_options() => {
-                FencingVerdict::Undecided
-            }
-            Some(false) => FencingVerdict::Uncovered,
+
+        // The usual case: the fencer reaches a step that stops the node.
+        match any(stopping_steps(&steps).map(FencingStep::stops_target)) {
+            Some(true) => return FencingVerdict::Covered,
+            None => return FencingVerdict::Undecided,
+            Some(false) => {}
         }
+
+        // Level 2 would work, but level 1 may end the fencing with a false success first.
+        let may_end_early = steps
+            .iter()
+            .any(|step| step.may_report_false_success() && step.works().is_none());
+        if may_end_early && steps.iter().any(|step| step.stops_target() != Some(false)) {
+            return FencingVerdict::Undecided;
+        }
+
+        // Pacemaker does not wait for the watchdog after a device has reported success.
+        if self.is_fenced_by_watchdog(node)
+            && !steps.iter().any(FencingStep::may_report_false_success)
+        {
+            return FencingVerdict::ByWatchdog;
+        }
+
+        // `fence-a` is banned from all nodes but `a`.
+        if stopping_steps(&steps).any(|step| step.works_with_self_fencing() != Some(false)) {
+            return FencingVerdict::OnlyByItself;
+        }
+
+        // A fragment may lack a device, or the option that enables watchdog fencing.
+        if !self.knows_fence_devices() || !self.knows_options() {
+            return FencingVerdict::Undecided;
+        }
+
+        FencingVerdict::Uncovered
     }
 
     /// Returns whether the node's own watchdog fences it if no device does.

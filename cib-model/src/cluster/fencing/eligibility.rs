@@ -3,6 +3,7 @@
 use super::attempt::all;
 use super::device::plug_conflict::plug_conflict;
 use super::device::plug_defect::plug_defect;
+use super::executors::UsableBy;
 use super::{Connection, FenceDevice, WATCHDOG};
 use crate::cib::FencingLevel;
 use crate::cluster::{Cluster, ClusterNode};
@@ -13,13 +14,13 @@ pub(super) struct Eligibility {
     pub(super) can_fence: Option<bool>,
     pub(super) is_stopped: bool,
     pub(super) connection: Connection,
-    pub(super) usable: [Option<bool>; 2],
+    pub(super) usable_by: UsableBy,
 }
 
 impl Eligibility {
     /// Returns whether the device is known not to work after the target has failed.
     pub(super) fn is_unusable(&self) -> bool {
-        self.usable[1] == Some(false)
+        self.usable_by.other_node == Some(false)
     }
 }
 
@@ -91,9 +92,10 @@ impl<'c> Cluster<'c> {
                 can_fence: Some(is_watchdog),
                 is_stopped: false,
                 connection: Connection::Possible,
-                usable: [is_known.then_some(is_watchdog); 2],
+                usable_by: UsableBy::both(is_known.then_some(is_watchdog)),
             };
         };
+
         let can_fence = self.can_be_fenced_by(&node.name, device);
         let is_stopped = self.is_stopped(&device.resource).is_some();
         let connection = match can_fence {
@@ -105,6 +107,7 @@ impl<'c> Cluster<'c> {
             Connection::OfOneUser => None,
             Connection::Possible | Connection::Pretended => Some(true),
         };
+
         let is_presumed = can_fence.is_none()
             && (self.target_condition(device).is_some()
                 || self.asks_for_mapped_plug(device, &node.name));
@@ -113,15 +116,18 @@ impl<'c> Cluster<'c> {
             && self
                 .meta(&device.resource, "target-role")
                 .is_some_and(|role| role.is_hidden());
-        let able = all([(!has_open_role).then_some(!is_stopped), is_target, reaches]);
+
+        let allowed = self.usable_by_target_and_others(device, node);
+        let works = all([(!has_open_role).then_some(!is_stopped), is_target, reaches]);
         Eligibility {
             is_watchdog: false,
             can_fence,
             is_stopped,
             connection,
-            usable: self
-                .usable_by_target_and_others(device, node)
-                .map(|by| all([able, by])),
+            usable_by: UsableBy {
+                target: all([works, allowed.target]),
+                other_node: all([works, allowed.other_node]),
+            },
         }
     }
 }

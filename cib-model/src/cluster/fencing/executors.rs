@@ -19,8 +19,22 @@ pub(crate) struct Executors {
     by_node: BTreeMap<usize, Option<bool>>,
     /// The answer for all other nodes.
     default: Option<bool>,
-    /// The number of cluster nodes for which the answer is yes, no and unknown.
-    tally: [usize; 3],
+    counts: Counts,
+}
+
+/// The numbers of cluster nodes that may execute a device, that may not, and for which that is unknown.
+#[derive(Debug, Clone, Copy, Default)]
+struct Counts {
+    allowed: usize,
+    banned: usize,
+    unknown: usize,
+}
+
+/// Whether a device is usable by its target, and by another cluster node. `None` is unknown.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct UsableBy {
+    pub(super) target: Option<bool>,
+    pub(super) other_node: Option<bool>,
 }
 
 /// A subset of the cluster nodes, such as one partition.
@@ -29,36 +43,52 @@ pub(super) struct MemberSubset {
     count: usize,
 }
 
-/// Returns the index of an answer in `Executors::tally`.
-fn tally_index(may: Option<bool>) -> usize {
-    match may {
-        Some(true) => 0,
-        Some(false) => 1,
-        None => 2,
+impl Counts {
+    fn for_answer(&mut self, may_execute: Option<bool>) -> &mut usize {
+        match may_execute {
+            Some(true) => &mut self.allowed,
+            Some(false) => &mut self.banned,
+            None => &mut self.unknown,
+        }
+    }
+}
+
+impl UsableBy {
+    pub(super) fn both(answer: Option<bool>) -> Self {
+        Self {
+            target: answer,
+            other_node: answer,
+        }
     }
 }
 
 impl Executors {
     fn may_execute(&self, index: usize) -> Option<bool> {
-        let by_node = self.by_node.get(&index);
-        by_node.copied().unwrap_or(self.default)
+        self.by_node.get(&index).copied().unwrap_or(self.default)
     }
 
-    /// Counts the cluster nodes with this answer, except the node with the given index.
-    fn count_except(&self, index: Option<usize>, answer: Option<bool>) -> usize {
-        let is_it = index.is_some_and(|index| self.may_execute(index) == answer);
-        self.tally[tally_index(answer)] - usize::from(is_it)
+    /// Counts the cluster nodes, except the one with this index.
+    fn counts_without(&self, index: Option<usize>) -> Counts {
+        let mut counts = self.counts;
+        if let Some(index) = index {
+            *counts.for_answer(self.may_execute(index)) -= 1;
+        }
+        counts
     }
 
     /// Returns whether any node of the subset may execute the device.
-    fn any_may_execute(&self, member_subset: &MemberSubset) -> Option<bool> {
-        let by_node = self.by_node.iter();
-        let by_node = by_node.filter(|(index, _)| member_subset.indexes.contains(**index));
-        let by_node: Vec<_> = by_node.map(|(_, may)| *may).collect();
-        let has_others = member_subset.count > by_node.len();
-        any(by_node
-            .into_iter()
-            .chain(has_others.then_some(self.default)))
+    fn any_may_execute(&self, subset: &MemberSubset) -> Option<bool> {
+        let mut answers = Vec::new();
+        for (index, answer) in &self.by_node {
+            if subset.indexes.contains(*index) {
+                answers.push(*answer);
+            }
+        }
+
+        if subset.count > answers.len() {
+            answers.push(self.default);
+        }
+        any(answers)
     }
 }
 
@@ -71,35 +101,37 @@ impl<'c> Cluster<'c> {
         &self,
         device: &FenceDevice<'c>,
     ) -> impl Iterator<Item = (&ClusterNode<'c>, Option<bool>)> {
-        let runners = self.cached_executors(device);
+        let executors = self.cached_executors(device);
         self.indexed_members()
-            .map(move |(index, node)| (node, runners.may_execute(index)))
+            .map(move |(index, node)| (node, executors.may_execute(index)))
     }
 
     /// Returns whether `node` itself, and whether another cluster node, may execute a device. Both are `None` if the
     /// nodes are unknown.
-    ///
-    /// The node of a single-node cluster counts as both: it is fenced only after a failed stop, and then fences itself.
     pub(super) fn usable_by_target_and_others(
         &self,
         device: &FenceDevice<'c>,
         node: &ClusterNode<'_>,
-    ) -> [Option<bool>; 2] {
+    ) -> UsableBy {
         if fencing_nodes(self).is_none() {
-            return [None; 2];
+            return UsableBy::both(None);
         }
-        let runners = self.cached_executors(device);
+
+        let executors = self.cached_executors(device);
         let itself = self.member_index(node);
-        if let Some(index) = itself.filter(|_| self.member_indexes().len() == 1) {
-            return [runners.may_execute(index); 2];
+        let target = itself.map_or(Some(false), |index| executors.may_execute(index));
+
+        // The only node of a cluster is fenced only after a failed stop, and then fences itself.
+        if itself.is_some() && self.member_indexes().len() == 1 {
+            return UsableBy::both(target);
         }
-        let others = [Some(true), None]
-            .into_iter()
-            .find(|answer| runners.count_except(itself, *answer) > 0);
-        [
-            itself.map_or(Some(false), |index| runners.may_execute(index)),
-            others.unwrap_or(Some(false)),
-        ]
+
+        let other_node = match executors.counts_without(itself) {
+            Counts { allowed: 1.., .. } => Some(true),
+            Counts { unknown: 1.., .. } => None,
+            _ => Some(false),
+        };
+        UsableBy { target, other_node }
     }
 
     /// Returns the only cluster node other than `node` that may possibly execute the device, if there is exactly one.
@@ -108,17 +140,18 @@ impl<'c> Cluster<'c> {
         device: &FenceDevice<'c>,
         node: &ClusterNode<'_>,
     ) -> Option<&ClusterNode<'c>> {
-        let runners = self.cached_executors(device);
+        let executors = self.cached_executors(device);
         let itself = self.member_index(node);
-        let count = |answer| runners.count_except(itself, answer);
-        if count(Some(true)) + count(None) != 1 {
+        let others = executors.counts_without(itself);
+        if others.allowed + others.unknown != 1 {
             return None;
         }
-        let mut others = self.indexed_members();
-        let other = others.find(|(index, _)| {
-            Some(*index) != itself && runners.may_execute(*index) != Some(false)
-        });
-        other.map(|(_, other)| other)
+
+        self.indexed_members()
+            .find(|(index, _)| {
+                Some(*index) != itself && executors.may_execute(*index) != Some(false)
+            })
+            .map(|(_, other)| other)
     }
 
     /// Returns whether a node may execute the device, or `None` if that is unknown. Only cluster nodes can.
@@ -131,10 +164,10 @@ impl<'c> Cluster<'c> {
 
     /// Returns whether every cluster node other than `node` may definitely execute the device.
     pub fn may_all_others_use(&self, device: &FenceDevice<'c>, node: &ClusterNode<'_>) -> bool {
-        let runners = self.cached_executors(device);
-        let itself = self.member_index(node);
-        let mut doubts = [Some(false), None].into_iter();
-        doubts.all(|answer| runners.count_except(itself, answer) == 0)
+        let others = self
+            .cached_executors(device)
+            .counts_without(self.member_index(node));
+        others.banned == 0 && others.unknown == 0
     }
 
     /// Returns whether any node of the subset may execute the device.
@@ -177,30 +210,38 @@ impl<'c> Cluster<'c> {
     fn find_executors(&self, device: &FenceDevice<'c>) -> Executors {
         let constraints = self.constraints_on(&device.resource);
         let members = self.member_indexes();
-        let ask = |index: &usize| {
-            self.placement_on_node_index(&constraints, *index)
+        let is_allowed = |index: usize| {
+            self.placement_on_node_index(&constraints, index)
                 .is_allowed()
         };
-        let by_node: BTreeMap<_, _> = match self.node_indexes_named_by(&constraints) {
-            Some(named) => {
-                let named = named.iter().filter(|index| self.is_member(**index));
-                named.map(|index| (*index, ask(index))).collect()
-            }
-            None => members.iter().map(|index| (*index, ask(index))).collect(),
+
+        // Evaluate each node that a constraint names. A rule can match any node.
+        let named = self.node_indexes_named_by(&constraints);
+        let by_node: BTreeMap<_, _> = match named {
+            Some(named) => named
+                .iter()
+                .filter(|index| self.is_member(**index))
+                .map(|index| (*index, is_allowed(*index)))
+                .collect(),
+            None => members
+                .iter()
+                .map(|index| (*index, is_allowed(*index)))
+                .collect(),
         };
-        // All nodes that no constraint names have the same score, so one represents them all.
-        let mut others = members.iter();
-        let other = others.find(|index| !by_node.contains_key(index));
-        let default = other.and_then(ask);
-        let mut tally = [0; 3];
-        tally[tally_index(default)] = members.len() - by_node.len();
-        for may in by_node.values() {
-            tally[tally_index(*may)] += 1;
+
+        // All other nodes have the same score, so one represents them.
+        let representative = members.iter().find(|index| !by_node.contains_key(index));
+        let default = representative.copied().and_then(is_allowed);
+
+        let mut counts = Counts::default();
+        *counts.for_answer(default) = members.len() - by_node.len();
+        for answer in by_node.values() {
+            *counts.for_answer(*answer) += 1;
         }
         Executors {
             by_node,
             default,
-            tally,
+            counts,
         }
     }
 

@@ -1,7 +1,8 @@
 //! `fence-device-stopped`: a fence device is disabled
 
-use std::cell::LazyCell;
-
+use cib_model::cib::Setting;
+use cib_model::cluster::FenceDevice;
+use cib_model::{Cluster, Span};
 use foldhash::HashMap;
 
 use crate::finding::{Finding, describe_scope};
@@ -49,45 +50,65 @@ pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    // The setting can be in a template, or in a clone or group around the device.
-    let holders = LazyCell::new(|| {
-        let settings = cluster
-            .effective_metas_where("target-role", |_, _| true)
-            .into_iter();
-        let holders = settings.map(|(holder, it)| (it.value.span(), describe_scope(holder)));
-        holders.collect::<HashMap<_, _>>()
-    });
-    for device in cluster.fence_devices() {
-        let Some(setting) = cluster.is_stopped(&device.resource) else {
-            continue;
-        };
-        let id = quote_value(device.id());
-        let default = cluster.default_meta("target-role");
-        let (by, plural, help) = if default.is_some_and(|it| std::ptr::eq(it.pair, setting.pair)) {
-            (
-                " by `rsc_defaults`",
-                "fence devices are disabled by `rsc_defaults`: no node can use them",
-                "set `target-role=Started` on each fence device; removing `target-role` from `rsc_defaults` instead also starts all other resources".to_owned(),
-            )
+    let stopped: Vec<_> = cluster
+        .fence_devices()
+        .iter()
+        .filter_map(|device| Some((device, cluster.is_stopped(&device.resource)?)))
+        .collect();
+    if stopped.is_empty() {
+        return;
+    }
+
+    let owners = owners_of_target_roles(cluster);
+    let default = cluster
+        .default_meta("target-role")
+        .map(|role| role.value.span());
+    for (device, role) in stopped {
+        let span = role.value.span();
+        let mut finding = if default == Some(span) {
+            disabled_by_default(device, &role)
         } else {
-            let holder = holders.get(&setting.value.span()).unwrap_or(&id);
-            (
-                "",
-                "fence devices are disabled: no node can use them",
-                format!("remove `target-role` from {holder}, or set it to `Started`"),
-            )
+            disabled_explicitly(device, &role, owners.get(&span))
         };
-        let message = format!("the fence device {id} is disabled{by}: no node can use it");
-        let mut finding = Finding::for_device(device, setting.value.span(), message)
-            .plural(plural)
-            .corrected_by(setting.value.span(), "Started")
-            .help(help);
+
         for level in cluster.cib.fencing_levels() {
-            let mut names = level.device_names();
-            if let Some((_, span)) = names.find(|(name, _)| *name == device.id()) {
-                finding = finding.related(span, "this level fails");
+            if let Some((_, entry)) = level.device_names().find(|(name, _)| *name == device.id()) {
+                finding = finding.related(entry, "this level fails");
             }
         }
-        cx.report(finding);
+        cx.report(finding.corrected_by(span, "Started"));
     }
+}
+
+/// Names the element that has each `target-role`. For a device, that can be its template, group or clone.
+fn owners_of_target_roles(cluster: &Cluster<'_>) -> HashMap<Span, String> {
+    cluster
+        .effective_metas_where("target-role", |_, _| true)
+        .into_iter()
+        .map(|(owner, role)| (role.value.span(), describe_scope(owner)))
+        .collect()
+}
+
+fn disabled_explicitly(
+    device: &FenceDevice<'_>,
+    role: &Setting<'_>,
+    owner: Option<&String>,
+) -> Finding {
+    let id = quote_value(device.id());
+    let owner = owner.unwrap_or(&id);
+    let message = format!("the fence device {id} is disabled: no node can use it");
+    Finding::for_device(device, role.value.span(), message)
+        .plural("fence devices are disabled: no node can use them")
+        .help(format!(
+            "remove `target-role` from {owner}, or set it to `Started`"
+        ))
+}
+
+fn disabled_by_default(device: &FenceDevice<'_>, role: &Setting<'_>) -> Finding {
+    let id = quote_value(device.id());
+    let message =
+        format!("the fence device {id} is disabled by `rsc_defaults`: no node can use it");
+    Finding::for_device(device, role.value.span(), message)
+        .plural("fence devices are disabled by `rsc_defaults`: no node can use them")
+        .help("set `target-role=Started` on each fence device; removing `target-role` from `rsc_defaults` instead also starts all other resources")
 }

@@ -1,9 +1,8 @@
 //! `fence-device-without-ban`: a fence device can run on its own target
 
-use std::cell::LazyCell;
-
+use cib_model::Cluster;
 use cib_model::change::Change;
-use cib_model::cluster::OnOwnTarget;
+use cib_model::cluster::{FenceDevice, OnOwnTarget, Target};
 use cib_model::internal::fencing_nodes;
 use foldhash::HashSet;
 
@@ -74,40 +73,37 @@ fn check(cx: &mut Context<'_>) {
     if !cluster.knows_constraints() && !is_fencing_script {
         return;
     }
-    let colocated = cx.colocations();
-    let colocated = LazyCell::new(|| -> HashSet<_> {
-        colocated
-            .flat_map(|pair| [pair.dependent.resource.id(), pair.primary.resource.id()])
-            .collect()
-    });
+
+    let mut colocated = None;
     for (device, target, relation) in cx.single_target_devices() {
-        // Pacemaker also uses the device for a node with the name of the plug, and a ban could prevent that.
-        let plug = target
-            .plug
-            .filter(|plug| !target.is(plug) && device.can_fence(plug) == Some(true));
-        let has_second_target = plug.is_some_and(|plug| cluster.node(plug).is_some());
-        if !matches!(relation, OnOwnTarget::Free) || has_second_target || cx.has_broken_list(device)
+        if !matches!(relation, OnOwnTarget::Free)
+            || has_second_target(cluster, device, &target)
+            || cx.has_broken_list(device)
         {
             continue;
         }
-        let (id, name) = (quote_value(device.id()), quote_value(target.name));
+
+        let id = quote_value(device.id());
+        let name = quote_value(target.name);
         let message = format!(
             "the fence device {id} can run on its own target {name}: its monitor then does not test the connection from other nodes"
         );
-        let is_libvirt = LIBVIRT_AGENTS.contains(&device.agent());
-        let mut finding = Finding::for_device(device, device.span(), message);
-        if is_libvirt {
+        let mut finding = Finding::for_device(device, device.span(), message)
+            .related(target.span, "its only target");
+        if LIBVIRT_AGENTS.contains(&device.agent()) {
             finding = finding.severity(Severity::Warning);
         }
-        finding = finding.related(target.span, "its only target");
-        let ban = format!("a location constraint for {id} on {name} with the score -INFINITY");
+
         // A ban would also apply to the rest of a group, and to colocated resources.
+        let ban = format!("a location constraint for {id} on {name} with the score -INFINITY");
+        let colocated = colocated.get_or_insert_with(|| colocated_resources(cx));
         if device.resource.container.is_some() || colocated.contains(device.id()) {
             let help =
                 format!("separate {id} from its group, clone or colocations, then add {ban}");
             cx.report(finding.help(help));
             continue;
         }
+
         let node = cluster
             .node(target.name)
             .map_or(target.name, |node| &node.name);
@@ -117,4 +113,19 @@ fn check(cx: &mut Context<'_>) {
             allowed: false,
         }));
     }
+}
+
+/// Returns whether the plug has the name of another node, as in `hostlist=a:b`. Pacemaker then uses the device for that
+/// node too, which a ban could prevent.
+fn has_second_target(cluster: &Cluster<'_>, device: &FenceDevice<'_>, target: &Target<'_>) -> bool {
+    let Some(plug) = target.plug else {
+        return false;
+    };
+    !target.is(plug) && device.can_fence(plug) == Some(true) && cluster.node(plug).is_some()
+}
+
+fn colocated_resources<'c>(cx: &Context<'c>) -> HashSet<&'c str> {
+    cx.colocations()
+        .flat_map(|pair| [pair.dependent.resource.id(), pair.primary.resource.id()])
+        .collect()
 }

@@ -1,6 +1,6 @@
 //! `hypervisor-uri-on-target`: a `hypervisor_uri` points to the node that the device fences
 
-use cib_model::cluster::Target;
+use cib_model::cluster::{HypervisorUri, Target};
 
 use crate::prelude::*;
 
@@ -48,39 +48,49 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::SelfFencing, FencingEffect::DeviceFails);
 
 fn check(cx: &mut Context<'_>) {
-    let cluster = cx.cluster;
-    for found in cluster.hypervisor_uris() {
-        let Ok(uri) = &found.uri else {
-            continue;
-        };
-        let Some(host) = uri.host.as_ref().filter(|_| !uri.is_command()) else {
-            continue;
-        };
-        // A trailing dot only marks the name as fully qualified.
-        let name = host.text.trim_end_matches('.');
-        let address = |target: &Target<'_>| cx.companions.link_address(target.name, name);
-        let mut targets = found.device.known_targets().iter();
-        let Some(target) = targets.find(|target| target.is(name) || address(target).is_some())
-        else {
-            continue;
-        };
-        let id = quote_value(found.device.id());
-        let name = quote_value(target.name);
-        let message = format!(
-            "the `hypervisor_uri` of the fence device {id} points to its own target {name}: fencing fails if that node hangs"
-        );
-        let (driver, path) = (uri.driver.text, uri.expected_path());
-        let transport = if uri.direct().is_some() { "" } else { "+ssh" };
-        let mut finding =
-            Finding::for_device(found.device, found.setting.value.part(&host.range), message)
-                .related(target.span, "the target")
-                .corrected_by_other_value(&found.setting)
-                .help(format!(
-                    "write the hypervisor of the node: `{driver}{transport}://root@HOST{path}`"
-                ));
-        if let Some((file, span)) = address(target) {
-            finding = finding.related_in(file, span, "an address of the target");
-        }
-        cx.report(finding);
+    for parameter in cx.cluster.hypervisor_uris() {
+        cx.report_if(finding(cx, &parameter));
     }
+}
+
+fn finding(cx: &Context<'_>, parameter: &HypervisorUri<'_, '_>) -> Option<Finding> {
+    // With `qemu+ext://`, a command makes the connection.
+    let uri = parameter.uri.as_ref().ok()?;
+    if uri.is_command() {
+        return None;
+    }
+
+    // A trailing dot only marks the name as fully qualified.
+    let host = uri.host.as_ref()?;
+    let host_name = host.text.trim_end_matches('.');
+
+    // The host can be the name of the target, or one of its addresses in `corosync.conf`.
+    let link_of = |target: &Target<'_>| cx.companions.link_address(target.name, host_name);
+    let device = parameter.device;
+    let target = device
+        .known_targets()
+        .iter()
+        .find(|target| target.is(host_name) || link_of(target).is_some())?;
+
+    let message = format!(
+        "the `hypervisor_uri` of the fence device {} points to its own target {}: fencing fails if that node hangs",
+        quote_value(device.id()),
+        quote_value(target.name)
+    );
+    let transport = if uri.direct().is_some() { "" } else { "+ssh" };
+    let help = format!(
+        "write the hypervisor of the node: `{}{transport}://root@HOST{}`",
+        uri.driver.text,
+        uri.expected_path()
+    );
+
+    let mut finding =
+        Finding::for_device(device, parameter.setting.value.part(&host.range), message)
+            .related(target.span, "the target")
+            .corrected_by_other_value(&parameter.setting)
+            .help(help);
+    if let Some((file, span)) = link_of(target) {
+        finding = finding.related_in(file, span, "an address of the target");
+    }
+    Some(finding)
 }

@@ -1,8 +1,8 @@
 //! `node-without-fencing`: no fence device can fence a node
 
-use cib_model::Cluster;
 use std::cell::Cell;
 
+use cib_model::Cluster;
 use cib_model::cib::Attr;
 use cib_model::cluster::{
     ClusterNode, Connection, FenceDevice, FencingVerdict, NodeFencing, NodeKind, StepDevice, Target,
@@ -62,8 +62,19 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Fencing, FencingEffect::NodeUnfenced);
 
-/// The number of checks of one node's devices after which a broken device ends the search, so that the work stays linear.
-const MAX_DEVICE_CHECKS: usize = 32;
+/// The reason why a node cannot be fenced.
+#[derive(Clone, Copy)]
+enum Obstacle<'f, 'c> {
+    /// No device has the node as a target.
+    NoDevice,
+    /// The constraints of this device show that its host list names the wrong node.
+    WrongTarget(&'f StepDevice<'c, 'c>),
+    /// Only the node itself may use its devices, possibly because of the ban with this id.
+    OnlyByItself(Option<&'c Attr<'c, Id>>),
+    AllLevelsFail,
+    /// The node has no levels, and this is the first of its devices, which all fail.
+    DeviceFails(&'f StepDevice<'c, 'c>),
+}
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
@@ -71,74 +82,21 @@ fn check(cx: &mut Context<'_>) {
     if cluster.fencing_enabled() == Some(false) || cluster.fence_devices().is_empty() {
         return;
     }
+
     let mut suggestions = SuggestionBudget::new();
     for node in fencing_nodes(cluster).unwrap_or_default() {
-        // Devices without a list of targets are tried for every node. Each broken one has an error of its own.
-        let tried = Cell::new(0);
-        let is_one_of_many = |device: &StepDevice<'_, '_>| {
-            tried.replace(tried.get() + 1) > MAX_DEVICE_CHECKS
-                && (device.connection == Connection::Refused
-                    || (device.stops_nothing() && !device.is_heuristic()))
-        };
-        let Some(fencing) = &cluster.unfenceable_unless(node, cx.companions, is_one_of_many) else {
+        let Some(fencing) = failing_fencing(cx, node) else {
             continue;
         };
-        if node.kind == NodeKind::Leftover || has_only_heuristics(cluster, fencing) {
+        if node.kind == NodeKind::Leftover || has_only_heuristics(cluster, &fencing) {
             continue;
         }
-        let name = quote_value(&node.name);
-        let devices = || fencing.steps.iter().flat_map(|step| &step.devices);
-        let misdirected = devices().find(|device| {
-            device
-                .device
-                .is_some_and(|device| cx.wrong_target(device).is_some())
-        });
-        let mut ban = None;
-        if misdirected.is_none() && fencing.verdict == FencingVerdict::OnlyByItself {
-            ban = confining_ban(cluster, fencing);
-        }
-        let (problem, help) = if let Some(device) = misdirected {
-            // Other constraints would put the wrong list into effect.
-            (
-                format!("no fence device of the node {name} can be used"),
-                format!(
-                    "correct the target of {}, and keep its constraints",
-                    quote_value(device.name)
-                ),
-            )
-        } else if fencing.verdict == FencingVerdict::OnlyByItself {
-            describe_self_fencing(fencing, ban)
-        } else if fencing.steps.iter().any(|step| step.level.is_some()) {
-            (
-                format!("every fencing level of the node {name} fails or stops nothing"),
-                "correct one level: all its devices must exist and be able to fence the node"
-                    .to_owned(),
-            )
-        } else if let Some(device) = devices().next() {
-            (
-                format!("no fence device of the node {name} can be used"),
-                unusable_device_help(cx, device, node),
-            )
-        } else {
-            (
-                format!("no fence device can fence the node {name}"),
-                format!(
-                    "add {name} to the targets of a device that can stop it, with its domain or plug if that has another name"
-                ),
-            )
-        };
-        let message = format!("{problem}: if the node fails, its resources are not recovered");
-        let mut finding =
-            Finding::new(Subject::new("node", node.name.as_ref()), node.span, message)
-                .plural("nodes cannot be fenced: if one fails, its resources are not recovered")
-                .help(help);
-        for device in devices().filter(|device| device.is_usable() == Some(false)) {
-            finding = finding.related(device.span, "fails for this node");
-        }
-        if let Some(ban) = ban {
-            finding = finding.related(ban.span(), "bans the device from another node");
-        }
-        if devices().next().is_none()
+
+        let obstacle = obstacle(cx, &fencing);
+        let mut finding = finding(cx, &fencing, obstacle);
+
+        // `node1.example.com` in a host list is probably meant for `node1`.
+        if devices(&fencing).next().is_none()
             && let Some((device, target)) =
                 suggestions.find(|| target_differing_by_dns_domain(cluster, node))
         {
@@ -152,15 +110,107 @@ fn check(cx: &mut Context<'_>) {
     }
 }
 
+/// Returns the fencing of a node if it fails.
+///
+/// A device without a host list is tried for every node, so many broken ones would take quadratic time. The search
+/// then gives up: each of them has an error of its own.
+fn failing_fencing<'c>(cx: &Context<'c>, node: &ClusterNode<'c>) -> Option<NodeFencing<'c, 'c>> {
+    const MAX_CHECKS: usize = 32;
+
+    let checks = Cell::new(0);
+    let gives_up_at = |device: &StepDevice<'_, '_>| {
+        let earlier_checks = checks.replace(checks.get() + 1);
+        let is_broken = device.connection == Connection::Refused
+            || (device.stops_nothing() && !device.is_heuristic());
+        is_broken && earlier_checks > MAX_CHECKS
+    };
+    cx.cluster
+        .unfenceable_unless(node, cx.companions, gives_up_at)
+}
+
+fn obstacle<'f, 'c>(cx: &Context<'c>, fencing: &'f NodeFencing<'c, 'c>) -> Obstacle<'f, 'c> {
+    // This comes first, because other constraints would put the wrong list into effect.
+    for entry in devices(fencing) {
+        if entry
+            .device
+            .is_some_and(|device| cx.wrong_target(device).is_some())
+        {
+            return Obstacle::WrongTarget(entry);
+        }
+    }
+
+    if fencing.verdict == FencingVerdict::OnlyByItself {
+        Obstacle::OnlyByItself(confining_ban(cx.cluster, fencing))
+    } else if has_levels(fencing) {
+        Obstacle::AllLevelsFail
+    } else {
+        devices(fencing)
+            .next()
+            .map_or(Obstacle::NoDevice, Obstacle::DeviceFails)
+    }
+}
+
+fn finding(cx: &Context<'_>, fencing: &NodeFencing<'_, '_>, obstacle: Obstacle<'_, '_>) -> Finding {
+    let node = &fencing.node;
+    let name = quote_value(&node.name);
+    let (problem, help) = match obstacle {
+        Obstacle::NoDevice => (
+            format!("no fence device can fence the node {name}"),
+            format!(
+                "add {name} to the targets of a device that can stop it, with its domain or plug if that has another name"
+            ),
+        ),
+        Obstacle::WrongTarget(device) => (
+            format!("no fence device of the node {name} can be used"),
+            format!(
+                "correct the target of {}, and keep its constraints",
+                quote_value(device.name)
+            ),
+        ),
+        Obstacle::OnlyByItself(ban) => describe_self_fencing(fencing, ban),
+        Obstacle::AllLevelsFail => (
+            format!("every fencing level of the node {name} fails or stops nothing"),
+            "correct one level: all its devices must exist and be able to fence the node"
+                .to_owned(),
+        ),
+        Obstacle::DeviceFails(device) => (
+            format!("no fence device of the node {name} can be used"),
+            unusable_device_help(cx, device, node),
+        ),
+    };
+
+    let message = format!("{problem}: if the node fails, its resources are not recovered");
+    let mut finding = Finding::new(Subject::new("node", node.name.as_ref()), node.span, message)
+        .plural("nodes cannot be fenced: if one fails, its resources are not recovered")
+        .help(help);
+
+    for device in devices(fencing).filter(|device| device.is_usable() == Some(false)) {
+        finding = finding.related(device.span, "fails for this node");
+    }
+    if let Obstacle::OnlyByItself(Some(ban)) = obstacle {
+        finding = finding.related(ban.span(), "bans the device from another node");
+    }
+    finding
+}
+
+fn devices<'f, 'v, 'c>(
+    fencing: &'f NodeFencing<'v, 'c>,
+) -> impl Iterator<Item = &'f StepDevice<'v, 'c>> {
+    fencing.steps.iter().flat_map(|step| &step.devices)
+}
+
+fn has_levels(fencing: &NodeFencing<'_, '_>) -> bool {
+    fencing.steps.iter().any(|step| step.level.is_some())
+}
+
 /// Returns whether the node has devices, and all are heuristics that stop nothing. Another rule reports that.
 fn has_only_heuristics<'c>(cluster: &Cluster<'c>, fencing: &NodeFencing<'_, 'c>) -> bool {
-    let mut devices = fencing.steps.iter().flat_map(|step| &step.devices);
-
     // No other rule sees a node without levels whose `fence_kdump` is in the levels of other nodes.
-    let has_levels = fencing.steps.iter().any(|step| step.level.is_some());
-    let mut configured = devices.clone().filter_map(|device| device.device);
-    let is_reported = has_levels || configured.any(|device| !cluster.is_in_topology(device));
-    is_reported && devices.all(|device| device.is_heuristic() && device.is_usable() != Some(false))
+    let mut configured = devices(fencing).filter_map(|device| device.device);
+    let is_reported =
+        has_levels(fencing) || configured.any(|device| !cluster.is_in_topology(device));
+    is_reported
+        && devices(fencing).all(|device| device.is_heuristic() && device.is_usable() != Some(false))
 }
 
 /// Returns the id of a constraint without which another node could use the device that runs only on its target.
@@ -168,8 +218,7 @@ fn confining_ban<'c>(
     cluster: &Cluster<'c>,
     fencing: &NodeFencing<'_, 'c>,
 ) -> Option<&'c Attr<'c, Id>> {
-    let mut devices = fencing.steps.iter().flat_map(|step| &step.devices);
-    let device = devices
+    let device = devices(fencing)
         .find(|device| device.runs_only_on_target())?
         .device?;
     let (other, _) = cluster
@@ -189,8 +238,7 @@ fn describe_self_fencing(
     ban: Option<&Attr<'_, Id>>,
 ) -> (String, String) {
     let name = quote_value(&fencing.node.name);
-    let mut devices = fencing.steps.iter().flat_map(|step| &step.devices);
-    let device = devices.find(|device| device.runs_only_on_target());
+    let device = devices(fencing).find(|device| device.runs_only_on_target());
     let id = device.map_or_else(
         || "its fence device".to_owned(),
         |device| quote_value(device.name),

@@ -4,7 +4,7 @@ use crate::cib::Location;
 use crate::cluster::constraints::placement::ResourceConstraints;
 use crate::cluster::fencing::named_nodes::fencing_nodes;
 use crate::cluster::fencing::{FenceDevice, Target};
-use crate::cluster::{Cluster, ClusterNode, NodeKind, PlacementScore};
+use crate::cluster::{Cluster, ClusterNode, NodeKind};
 use crate::value::Score;
 
 /// The placement of a single-target fence device relative to its own target.
@@ -33,69 +33,99 @@ impl<'c> Cluster<'c> {
         if device.known.is_some_and(|agent| agent.storage) {
             return None;
         }
+
         let target = *device.only_target()?;
-        let node = self
-            .target_node(&target)
-            .filter(|node| node.kind == NodeKind::Member)?;
-        let on = self.constraints_on(&device.resource);
-        let own = self.placement_with_constraints(&on, &node);
-        let relation = match own.score {
-            None => OnOwnTarget::Undecided,
-            Some(score) if score < Score::ZERO => OnOwnTarget::Forbidden,
-            Some(score) => self.compare_with_other_nodes(&on, &node, &own, score)?,
-        };
-        Some((target, relation))
+        let node = self.target_node(&target)?;
+        if node.kind != NodeKind::Member {
+            return None;
+        }
+
+        Some((target, self.relation_to_target(device, &node)?))
     }
 
-    /// Compares a device's `score` on its target with its scores on the other cluster nodes. `on` has the device's
-    /// constraints.
-    fn compare_with_other_nodes(
+    fn relation_to_target(
         &self,
-        on: &ResourceConstraints<'c>,
-        node: &ClusterNode<'_>,
-        own: &PlacementScore<'c>,
-        score: Score,
+        device: &FenceDevice<'c>,
+        target: &ClusterNode<'_>,
     ) -> Option<OnOwnTarget<'c>> {
-        let draws = own
+        let constraints = self.constraints_on(&device.resource);
+        let on_target = self.placement_with_constraints(&constraints, target);
+        let Some(score) = on_target.score else {
+            return Some(OnOwnTarget::Undecided);
+        };
+
+        // `location ban fence-a -inf: a`, as it should be.
+        if score < Score::ZERO {
+            return Some(OnOwnTarget::Forbidden);
+        }
+
+        let preference = on_target
             .reasons
             .iter()
             .find(|reason| reason.score > Some(Score::ZERO));
-        let preferred = draws.map_or(OnOwnTarget::Free, |reason| {
+        let preferred = preference.map_or(OnOwnTarget::Free, |reason| {
             OnOwnTarget::Preferred(reason.location)
         });
+
+        // If the other nodes are unknown, only `INFINITY` is certain to win.
         if fencing_nodes(self).is_none() {
-            // If the other nodes are unknown, only `INFINITY` is certain to win.
             return Some(match score {
                 Score::ZERO => OnOwnTarget::Free,
                 Score::INFINITY => preferred,
                 _ => OnOwnTarget::Undecided,
             });
         }
-        let mut best = None;
-        let mut bans = Vec::new();
-        let others = self.representative_members(on).into_iter();
-        for other in others.filter(|other| !other.is_named(&node.name)) {
-            let placement = self.placement_with_constraints(on, other);
-            let Some(score) = placement.score else {
-                return Some(OnOwnTarget::Undecided);
-            };
-            best = best.max(Some(score));
+
+        let Some(elsewhere) = self.placement_elsewhere(&constraints, target) else {
+            return Some(OnOwnTarget::Undecided);
+        };
+        let best_other_score = elsewhere.best_score?;
+
+        // `location ban fence-a -inf: b` in a pair. An opt-in cluster has no ban, but only `location l fence-a 0: a`.
+        let opt_in = on_target.reasons.first().map(|reason| reason.location);
+        if score == Score::ZERO
+            && best_other_score < Score::ZERO
+            && let Some(location) = elsewhere.first_ban.or(opt_in)
+        {
+            return Some(OnOwnTarget::Confined(location));
+        }
+
+        // `location l fence-a 100: a`, unless another node has as much.
+        Some(if score > best_other_score {
+            preferred
+        } else {
+            OnOwnTarget::Free
+        })
+    }
+
+    /// Returns `None` if the score on one of the other nodes is unknown.
+    fn placement_elsewhere(
+        &self,
+        constraints: &ResourceConstraints<'c>,
+        target: &ClusterNode<'_>,
+    ) -> Option<Elsewhere<'c>> {
+        let mut elsewhere = Elsewhere::default();
+        for node in self.representative_members(constraints) {
+            if node.is_named(&target.name) {
+                continue;
+            }
+
+            let placement = self.placement_with_constraints(constraints, node);
             let ban = placement
                 .reasons
                 .iter()
                 .find(|reason| reason.score < Some(Score::ZERO));
-            bans.extend(ban.map(|reason| reason.location));
+            elsewhere.best_score = elsewhere.best_score.max(Some(placement.score?));
+            elsewhere.first_ban = elsewhere.first_ban.or(ban.map(|reason| reason.location));
         }
-        let confining = bans
-            .first()
-            .copied()
-            .or(own.reasons.first().map(|reason| reason.location));
-        Some(match (best?, confining) {
-            (best, Some(location)) if best < Score::ZERO && score == Score::ZERO => {
-                OnOwnTarget::Confined(location)
-            }
-            (best, _) if score > best => preferred,
-            _ => OnOwnTarget::Free,
-        })
+        Some(elsewhere)
     }
+}
+
+/// The placement of a device on the cluster nodes other than its target.
+#[derive(Default)]
+struct Elsewhere<'c> {
+    /// `None` if there is no other node.
+    best_score: Option<Score>,
+    first_ban: Option<&'c Location<'c>>,
 }
