@@ -21,7 +21,7 @@ use situation::ChecklistInput;
 use crate::base::context::ClusterContext;
 use crate::diagnostic::error::Error;
 use crate::diagnostic::note::Note;
-use crate::generate::with_prepared_inputs;
+use crate::generate::Inputs;
 use crate::plan::build_plan;
 use crate::spec::Spec;
 
@@ -54,8 +54,7 @@ pub struct Checklist {
 ///
 /// As for [`generate`](crate::review::generate).
 pub fn checklist(spec: &Spec, context: &ClusterContext<'_>) -> Result<Checklist, Error> {
-    let (checklist, _) = with_prepared_inputs(spec, context, plan_checklist)?;
-    Ok(checklist)
+    Inputs::prepare(spec, context)?.pass_to(plan_checklist)
 }
 
 fn plan_checklist(spec: &Spec, context: &ClusterContext<'_>) -> Result<Checklist, Error> {

@@ -31,47 +31,72 @@ use crate::spec::Spec;
 
 /// Generates a new configuration, or merges the specification into the base. The caller reviews the result.
 pub(crate) fn draft(spec: &Spec, context: &ClusterContext<'_>) -> Result<Generated, Error> {
-    context
-        .read(|base, _| base.map_or(Ok(()), |base| check_default_domains(spec, &base.cluster)))?;
+    context.read(|base, _| match base {
+        Some(base) => check_default_domains(spec, &base.cluster),
+        None => Ok(()),
+    })?;
+
     // Devices that are no longer wanted are removed first, and the rest is merged into what remains.
-    let (mut generated, pruned) = with_prepared_inputs(spec, context, generate_or_merge)?;
-    if let Some(pruned) = pruned {
+    let inputs = Inputs::prepare(spec, context)?;
+    let mut generated = inputs.pass_to(generate_or_merge)?;
+    if let Some(pruned) = inputs.pruned {
         pruned.map_to_base(&mut generated);
     }
+
     // The result must switch off the right machine for each node.
     let warnings = machines::verify(spec, &generated, context)?;
     generated.plan.notes.extend(warnings);
+
     if context.base.is_some() && generated.edits.is_empty() {
         generated.plan.notes.push(Note::NothingToChange);
     }
     Ok(generated)
 }
 
-/// Calls `make` with the specification for the platform and the delays of the base, and with the pruned base, which is
-/// also returned.
-pub(crate) fn with_prepared_inputs<T>(
-    spec: &Spec,
-    context: &ClusterContext<'_>,
-    make: impl FnOnce(&Spec, &ClusterContext<'_>) -> Result<T, Error>,
-) -> Result<(T, Option<Pruned>), Error> {
-    let (spec, pruned) = context.read(|base, corosync| {
-        let Some(base) = base else {
-            return Ok((Cow::Borrowed(spec), None));
+/// The specification, adapted to the platform and the delays of the base, and the base without what `--prune` removes.
+pub(crate) struct Inputs<'i> {
+    spec: Cow<'i, Spec>,
+    context: &'i ClusterContext<'i>,
+    pruned: Option<Pruned>,
+}
+
+impl<'i> Inputs<'i> {
+    pub(crate) fn prepare(spec: &'i Spec, context: &'i ClusterContext<'i>) -> Result<Self, Error> {
+        context.read(|base, corosync| {
+            let Some(base) = base else {
+                return Ok(Self {
+                    spec: Cow::Borrowed(spec),
+                    context,
+                    pruned: None,
+                });
+            };
+
+            let mut spec = spec.for_platform(&base.cluster)?;
+            spec.to_mut().cluster_delay = cluster_delay(&base.cluster);
+            let pruned = prune(&spec, base, corosync)?;
+            Ok(Self {
+                spec,
+                context,
+                pruned,
+            })
+        })
+    }
+
+    /// Calls `step` with these inputs. The span of an error refers to the original base.
+    pub(crate) fn pass_to<T>(
+        &self,
+        step: impl FnOnce(&Spec, &ClusterContext<'_>) -> Result<T, Error>,
+    ) -> Result<T, Error> {
+        let Some(pruned) = &self.pruned else {
+            return step(&self.spec, self.context);
         };
-        let mut spec = spec.for_platform(&base.cluster)?;
-        spec.to_mut().cluster_delay = cluster_delay(&base.cluster);
-        let pruned = prune(&spec, base, corosync)?;
-        Ok((spec, pruned))
-    })?;
-    let Some(pruned) = pruned else {
-        return Ok((make(&spec, context)?, None));
-    };
-    let context = ClusterContext {
-        base: Some(&pruned.source),
-        ..*context
-    };
-    let result = make(&spec, &context).map_err(|error| pruned.map_error(error))?;
-    Ok((result, Some(pruned)))
+
+        let context = ClusterContext {
+            base: Some(&pruned.source),
+            ..*self.context
+        };
+        step(&self.spec, &context).map_err(|error| pruned.map_error(error))
+    }
 }
 
 /// Generates a new configuration, or merges into a base that is already pruned.
@@ -79,21 +104,14 @@ fn generate_or_merge(spec: &Spec, context: &ClusterContext<'_>) -> Result<Genera
     context.read(|base, corosync| {
         let mut plan = build_plan(spec, base, corosync, context.pacemaker)?;
         let Some(base) = base else {
-            let document = render_standalone_cib(&plan);
-            return Ok(Generated {
-                configuration: document.clone(),
-                document,
-                edits: Vec::new(),
-                plan,
-            });
+            return Ok(standalone(plan));
         };
+
         if base.cluster.is_symmetric() == Some(false) {
-            add_opt_ins(
-                &mut plan,
-                base,
-                &Membership::new(Some(&base.cluster), corosync),
-            )?;
+            let membership = Membership::new(Some(&base.cluster), corosync);
+            add_opt_ins(&mut plan, base, &membership)?;
         }
+
         let merged = merge(&plan, base)?;
         let warnings = verify_merged_result(spec, context, &plan, &merged, base)?;
         plan.notes.extend(merged.notes.into_iter().chain(warnings));
@@ -104,6 +122,16 @@ fn generate_or_merge(spec: &Spec, context: &ClusterContext<'_>) -> Result<Genera
             plan,
         })
     })
+}
+
+fn standalone(plan: Plan) -> Generated {
+    let document = render_standalone_cib(&plan);
+    Generated {
+        configuration: document.clone(),
+        document,
+        edits: Vec::new(),
+        plan,
+    }
 }
 
 /// In an opt-in cluster, a device runs only where a constraint allows it. A trial merge shows which ones are missing.
@@ -141,10 +169,9 @@ fn add_opt_ins(
 ///
 /// Fails if the specification conflicts with the cluster; see [`Problem`].
 pub fn plan(spec: &Spec, context: &ClusterContext<'_>) -> Result<Plan, Error> {
-    let (plan, _) = with_prepared_inputs(spec, context, |spec, context| {
+    Inputs::prepare(spec, context)?.pass_to(|spec, context| {
         context.read(|base, corosync| build_plan(spec, base, corosync, context.pacemaker))
-    })?;
-    Ok(plan)
+    })
 }
 
 /// Verifies the merged result: it must be valid, a second merge must change nothing, and some node must be able to run
@@ -166,20 +193,19 @@ fn verify_merged_result(
             return Ok(Vec::new());
         };
         base::schema::check_valid(result.parsed, before.parsed)?;
+
+        // If a second merge would still edit something, the base overrides a value that the first has written.
         let again = build_plan(spec, Some(result), corosync, context.pacemaker)?;
-        let Some(edit) = merge::configuration_edits(&again, result)
-            .into_iter()
-            .next()
-        else {
-            let (result, before) = (&result.cluster, &before.cluster);
-            verify::check_fencing_possible(planned, result, before)?;
-            return Ok(startup::note_stopped_devices(
-                &planned.devices,
-                result,
-                before,
-            ));
-        };
-        Err(override_error(&again, result, &edit, before))
+        if let Some(edit) = merge::configuration_edits(&again, result).first() {
+            return Err(override_error(&again, result, edit, before));
+        }
+
+        verify::check_fencing_possible(planned, &result.cluster, &before.cluster)?;
+        Ok(startup::note_stopped_devices(
+            &planned.devices,
+            &result.cluster,
+            &before.cluster,
+        ))
     })
 }
 
@@ -195,6 +221,7 @@ fn override_error(again: &Plan, result: &Base<'_>, edit: &Edit, before: &Base<'_
         }
         .at(Input::Base, span);
     }
+
     let at = edit.span.start();
     let mut devices = result.cluster.fence_devices().iter();
     let device = devices.find(|device| {
@@ -203,6 +230,7 @@ fn override_error(again: &Plan, result: &Base<'_>, edit: &Edit, before: &Base<'_
     });
     let first = || again.devices.first().map_or("", |device| &device.id);
     let id = device.map_or_else(first, FenceDevice::id);
+
     let mut known = before.cluster.fence_devices().iter();
     let span = known
         .find(|device| device.id() == id)

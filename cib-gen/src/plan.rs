@@ -86,25 +86,32 @@ pub(crate) fn build_plan(
     corosync: Option<&CorosyncConf<'_>>,
     pacemaker: Option<Version>,
 ) -> Result<Plan, Error> {
-    let mut notes = spec.notes.clone();
     let cluster = base.map(|base| &base.cluster);
-    let mut ids = base.map_or_else(Ids::default, |base| base.ids.clone());
     let version = match cluster {
         Some(cluster) => cluster.version,
         None => pacemaker.unwrap_or_else(default_release),
     };
     let membership = Membership::new(cluster, corosync);
+    let mut ids = base.map_or_else(Ids::default, |base| base.ids.clone());
+
+    let mut notes = spec.notes.clone();
     notes.extend(hypervisor::check_hypervisors_are_not_nodes(
         spec,
         &membership,
     )?);
+
+    // The devices, each with its ban.
     let mut devices = plan_devices(spec, &membership, &mut ids)?;
     devices::shared::note_targets_not_in_spec(&devices, spec, &mut notes);
+
+    // The levels, if a guest has several devices.
     let levels = topology::plan_fencing_levels(spec, cluster, &devices, &mut ids, &mut notes)?;
     let topology = Topology {
         levels: &levels,
         cluster,
     };
+
+    // The delays, which decide who survives a split.
     let delay_planner = DelayPlanner {
         spec,
         membership: &membership,
@@ -112,46 +119,24 @@ pub(crate) fn build_plan(
         topology,
     };
     delay_planner.assign_delays(&mut devices, &mut notes)?;
-    let mut options = options::fencing::plan_options(base, version, &mut notes)?;
-    options.extend(options::timeout::plan_options(
-        spec,
-        base,
-        version,
-        &mut devices,
-    )?);
-    options.extend(delay::plan_priority_delay(spec, base, version, &mut notes)?);
-    options.extend(devices::watchdog::plan_options(spec, base, version)?);
-    options.extend(options::quorum::plan_options(
-        spec, base, version, &mut notes,
-    )?);
+
+    let options = plan_options(spec, base, version, &mut devices, &mut notes)?;
     topology.note_untried(&devices, &mut notes);
     notes.extend(devices::watchdog::sbd_requirement_notes(
         spec,
         &membership,
         &devices,
     ));
+
+    // Existing devices keep what the specification leaves open.
     if let Some(cluster) = cluster {
         for device in &mut devices {
             notes.extend(existing::settings::reconcile(device, spec, cluster));
         }
         note_base(spec, cluster, &devices, topology, &mut notes);
     }
-    devices::virsh::note_ssh_options(&devices, cluster, &mut notes);
-    notes.extend(devices::ban::note_only_node(&membership, &devices));
-    notes.extend(existing::foreign::note_uncovered_nodes(
-        &membership,
-        &devices,
-        topology,
-    ));
-    notes.extend(options::quorum::note_quorum_critical_hosts(
-        spec,
-        &membership,
-    ));
-    let migrating = spec.distinct_guests().filter(|guest| guest.migrates);
-    let names: Vec<_> = migrating.map(|guest| guest.node.clone()).collect();
-    if !names.is_empty() {
-        notes.push(Note::StaysOff { nodes: names });
-    }
+
+    note_risks(spec, &membership, &devices, topology, &mut notes);
     Ok(Plan {
         version,
         devices,
@@ -159,6 +144,51 @@ pub(crate) fn build_plan(
         options,
         notes,
     })
+}
+
+/// Plans the cluster options, and the timeouts of the devices that depend on them.
+fn plan_options(
+    spec: &Spec,
+    base: Option<&Base<'_>>,
+    version: Version,
+    devices: &mut [Device],
+    notes: &mut Vec<Note>,
+) -> Result<Vec<ClusterOption>, Error> {
+    let mut all = options::fencing::plan_options(base, version, notes)?;
+    all.extend(options::timeout::plan_options(
+        spec, base, version, devices,
+    )?);
+    all.extend(delay::plan_priority_delay(spec, base, version, notes)?);
+    all.extend(devices::watchdog::plan_options(spec, base, version)?);
+    all.extend(options::quorum::plan_options(spec, base, version, notes)?);
+    Ok(all)
+}
+
+/// Adds notes about what can still go wrong with the planned fencing.
+fn note_risks(
+    spec: &Spec,
+    membership: &Membership<'_, '_>,
+    devices: &[Device],
+    topology: Topology<'_, '_>,
+    notes: &mut Vec<Note>,
+) {
+    devices::virsh::note_ssh_options(devices, membership.cluster, notes);
+    notes.extend(devices::ban::note_only_node(membership, devices));
+    notes.extend(existing::foreign::note_uncovered_nodes(
+        membership, devices, topology,
+    ));
+    notes.extend(options::quorum::note_quorum_critical_hosts(
+        spec, membership,
+    ));
+
+    let migrating: Vec<_> = spec
+        .distinct_guests()
+        .filter(|guest| guest.migrates)
+        .map(|guest| guest.node.clone())
+        .collect();
+    if !migrating.is_empty() {
+        notes.push(Note::StaysOff { nodes: migrating });
+    }
 }
 
 /// Adds notes about how the plan affects the base: overruled constraints, removed delays, foreign and stale devices.
@@ -171,8 +201,10 @@ fn note_base(
 ) {
     devices::ban::note_overruled_constraints(cluster, devices, notes);
     delay::note_removed(cluster, devices, notes);
+
     let stale = existing::stale::stale_devices(cluster, devices);
     existing::foreign::note_foreign_devices(cluster, devices, topology, &stale, notes);
+
     let mut left = existing::stale::stale_levels(spec, cluster, devices);
     let planned = topology.levels;
     left.retain(|level| {
@@ -181,9 +213,11 @@ fn note_base(
             .any(|own| own.id == topology::level_id_or_empty(level))
     });
     notes.extend(devices::watchdog::note_leftover_timeout(&left, cluster));
+
     let opt_ins = existing::stale::stale_opt_ins(cluster, devices);
     let left = existing::stale::reported_ids(&stale, &left, &opt_ins).into_iter();
     notes.extend(left.map(|id| Note::LeftBehind { id }));
+
     notes.extend(note_schema(cluster));
     if cluster.node_statuses().is_empty() && is_configured_for_state(cluster) {
         notes.push(Note::StatusMissing);

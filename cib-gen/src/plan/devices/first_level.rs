@@ -1,5 +1,7 @@
 //! Plans the devices that fence guests through their hypervisor: one per guest, or one shared device.
 
+use cib_model::Cluster;
+
 use super::parameter::Parameter;
 use super::{parameters, shared, virsh};
 use crate::agent::{Agent, Layout};
@@ -7,7 +9,7 @@ use crate::base::ids::{self, Ids};
 use crate::base::membership::Membership;
 use crate::diagnostic::error::Error;
 use crate::plan::device::{Device, Target};
-use crate::plan::existing::matching::DeviceMatcher;
+use crate::plan::existing::matching::{DeviceMatcher, MatchedDevice};
 use crate::spec::{Guest, Hypervisor, Spec, migration};
 
 /// Adds the devices of all guests.
@@ -42,87 +44,124 @@ fn wanted_devices(spec: &Spec) -> Vec<WantedDevice<'_>> {
     let mut all: Vec<WantedDevice<'_>> = Vec::new();
     for guest in &spec.guests {
         let hypervisor = spec.hypervisor_of(guest);
-        let shared = (hypervisor.layout == Layout::Hypervisor || guest.migrates).then(|| {
-            all.iter_mut().rfind(|own| {
-                std::ptr::eq(own.hypervisor, hypervisor) && own.is_for_migration == guest.migrates
-            })
-        });
-        match shared.flatten() {
-            Some(own) => own.guests.push(guest),
-            None => all.push(WantedDevice {
+        let is_shared = hypervisor.layout == Layout::Hypervisor || guest.migrates;
+        let is_alike = |device: &&mut WantedDevice<'_>| {
+            std::ptr::eq(device.hypervisor, hypervisor) && device.is_for_migration == guest.migrates
+        };
+
+        if is_shared && let Some(device) = all.iter_mut().rfind(is_alike) {
+            device.guests.push(guest);
+        } else {
+            all.push(WantedDevice {
                 spec,
                 hypervisor,
                 guests: vec![guest],
                 is_for_migration: guest.migrates,
-            }),
+            });
         }
     }
     all
 }
 
 impl WantedDevice<'_> {
+    /// Plans the primitive and its ban. `planned` has the devices before this one.
     fn plan_device(
         &self,
         membership: &Membership<'_, '_>,
         ids: &mut Ids,
         planned: &[Device],
     ) -> Result<Device, Error> {
-        let targets = self
-            .guests
-            .iter()
-            .map(|guest| target_from_guest(guest, membership));
-        let mut targets = targets.collect::<Result<Vec<_>, _>>()?;
-        let name = self.id_stem(&targets).to_owned();
-        let cluster = membership.cluster;
-        let known = match cluster {
-            Some(cluster) => {
-                let matcher = DeviceMatcher {
-                    spec: self.spec,
-                    hypervisor: self.hypervisor,
-                    name: &name,
-                    targets: &targets,
-                    is_for_migration: self.is_for_migration,
-                    planned,
-                    cluster,
-                };
-                matcher.find()?
-            }
+        let mut targets = Vec::new();
+        for guest in &self.guests {
+            targets.push(target_from_guest(guest, membership)?);
+        }
+
+        // A device that the cluster already has keeps its id.
+        let existing = match membership.cluster {
+            Some(cluster) => self.take_over(cluster, &mut targets, planned)?,
             None => None,
         };
-        let (known, foreign) = known.map_or((None, None), |known| (Some(known.id), known.foreign));
-        let current = known.as_ref().zip(cluster);
-        let current = current.and_then(|(id, cluster)| Some((cluster, cluster.fence_device(id)?)));
-        if let Some((cluster, current)) = current {
-            shared::keep_existing_targets(&mut targets, current, self.spec, cluster);
-        }
-        let per_guest = self.hypervisor.layout == Layout::Guest && !self.is_for_migration;
-        let monitor = match self.guests.as_slice() {
-            [guest, ..] if per_guest => &guest.monitor,
+        let id = match &existing {
+            Some(device) => device.id.clone(),
+            None => ids.take(&self.new_id(&targets)),
+        };
+
+        let monitor = match self.guests.first() {
+            Some(guest) if self.is_per_guest() => &guest.monitor,
             _ => &self.hypervisor.monitor,
         };
-        let own = targets.iter().filter(|_| per_guest || targets.len() == 1);
-        let mut parameters = parameters::agent_parameters(self.hypervisor, &targets);
-        let id = if self.is_for_migration {
-            parameters
-                .extend(migration::PARAMETERS.map(|(name, value)| Parameter::new(name, value)));
-            ids::migration_device_id(self.hypervisor.host())
-        } else {
-            ids::device_id(&name)
-        };
         Ok(Device {
+            id,
+            agent: self.hypervisor.agent.name().to_owned(),
+            parameters: self.parameters(&targets),
+            monitor: monitor.clone(),
+            bans: self.bans(&targets),
+            targets,
             hypervisor: self.guests.first().map(|guest| guest.hypervisor),
             is_for_migration: self.is_for_migration,
-            exists: known.is_some(),
-            foreign,
-            id: known.unwrap_or_else(|| ids.take(&id)),
-            agent: self.hypervisor.agent.name().to_owned(),
-            parameters,
-            monitor: monitor.clone(),
-            bans: own.map(|target| target.node.clone()).collect(),
-            targets,
+            exists: existing.is_some(),
+            foreign: existing.and_then(|device| device.foreign),
             opt_ins: Vec::new(),
             needs_target_role: false,
         })
+    }
+
+    /// Returns the nodes on which the device gets a location constraint with the score `-INFINITY`.
+    ///
+    /// A device is banned from its only target, so that its monitor tests the login of a node that would use it. A device
+    /// for several guests gets no ban, because each of them needs it to fence the others.
+    fn bans(&self, targets: &[Target]) -> Vec<String> {
+        if !self.is_per_guest() && targets.len() > 1 {
+            return Vec::new();
+        }
+        targets.iter().map(|target| target.node.clone()).collect()
+    }
+
+    fn parameters(&self, targets: &[Target]) -> Vec<Parameter> {
+        let mut parameters = parameters::agent_parameters(self.hypervisor, targets);
+        if self.is_for_migration {
+            parameters
+                .extend(migration::PARAMETERS.map(|(name, value)| Parameter::new(name, value)));
+        }
+        parameters
+    }
+
+    /// Finds this device in the base, and adds the targets that it must keep.
+    fn take_over(
+        &self,
+        cluster: &Cluster<'_>,
+        targets: &mut Vec<Target>,
+        planned: &[Device],
+    ) -> Result<Option<MatchedDevice>, Error> {
+        let matcher = DeviceMatcher {
+            spec: self.spec,
+            hypervisor: self.hypervisor,
+            name: self.id_stem(targets),
+            targets,
+            is_for_migration: self.is_for_migration,
+            planned,
+            cluster,
+        };
+        let Some(existing) = matcher.find()? else {
+            return Ok(None);
+        };
+
+        if let Some(device) = cluster.fence_device(&existing.id) {
+            shared::keep_existing_targets(targets, device, self.spec, cluster);
+        }
+        Ok(Some(existing))
+    }
+
+    fn is_per_guest(&self) -> bool {
+        self.hypervisor.layout == Layout::Guest && !self.is_for_migration
+    }
+
+    fn new_id(&self, targets: &[Target]) -> String {
+        if self.is_for_migration {
+            ids::migration_device_id(self.hypervisor.host())
+        } else {
+            ids::device_id(self.id_stem(targets))
+        }
     }
 
     /// Returns the name from which the device's id is derived: its guest or its host.
