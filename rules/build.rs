@@ -8,30 +8,47 @@ use std::{env, fs};
 fn main() -> Result<(), Box<dyn Error>> {
     println!("cargo::rerun-if-changed=src/catalogue.rs");
     println!("cargo::rerun-if-changed=src/catalogue");
+
     let catalogue = fs::read_to_string("src/catalogue.rs")?;
-    let (mut area, mut modules) = ("", Vec::new());
-    for line in catalogue.lines() {
-        if let Some(name) = line.strip_prefix("mod ") {
-            area = name.trim_end_matches([' ', '{']);
-        } else if let Some(name) = line.trim().strip_prefix("pub(super) mod ") {
-            modules.push((area, name.trim_end_matches(';')));
-        }
-    }
-    modules.sort_by_cached_key(|(_, name)| name.replace('_', "-"));
-    let (mut rules, mut traits) = (Vec::new(), Vec::new());
-    for (area, name) in modules {
-        rules.push(format!("&{area}::{name}::RULE"));
-        let source = fs::read_to_string(format!("src/catalogue/{area}/{name}.rs"))?;
+    let mut modules = rule_modules(&catalogue);
+    modules.sort_by_cached_key(|path| path.last().map(|name| name.replace('_', "-")));
+
+    let mut rules = Vec::new();
+    let mut traits = Vec::new();
+    for path in modules {
+        let module = path.join("::");
+        let source = fs::read_to_string(format!("src/catalogue/{}.rs", path.join("/")))?;
+        rules.push(format!("&{module}::RULE"));
         traits.push(if source.contains("const TRAITS: Traits") {
-            format!("Some({area}::{name}::TRAITS)")
+            format!("Some({module}::TRAITS)")
         } else {
             "None".to_owned()
         });
     }
+
     let folder = env::var("OUT_DIR")?;
     for (file, items) in [("all.rs", rules), ("traits.rs", traits)] {
         let array = format!("[{}]", items.join(",\n"));
         fs::write(Path::new(&folder).join(file), array)?;
     }
     Ok(())
+}
+
+/// Returns the path of each rule, such as `["fencing", "missing", "no_fence_device"]`.
+fn rule_modules(catalogue: &str) -> Vec<Vec<&str>> {
+    let mut folders = Vec::new();
+    let mut modules = Vec::new();
+    for line in catalogue.lines() {
+        match line.split_whitespace().collect::<Vec<_>>()[..] {
+            [.., "mod", folder, "{"] => folders.push(folder),
+            ["pub(super)" | "pub(crate)", "mod", rule] => {
+                modules.push([&folders[..], &[rule.trim_end_matches(';')]].concat())
+            }
+            ["}"] => {
+                folders.pop();
+            }
+            _ => {}
+        }
+    }
+    modules
 }

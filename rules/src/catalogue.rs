@@ -163,142 +163,174 @@ mod corosync {
 }
 
 mod fencing {
-    pub(super) mod dlm_fencing_disabled;
-    pub(super) mod domain_defined_twice;
-    pub(super) mod domain_definition_invalid;
-    pub(super) mod domain_without_fence_device;
-    pub(super) mod fence_action_stops_nothing;
-    pub(super) mod fence_address_invalid;
-    pub(super) mod fence_agent_for_testing;
-    pub(super) mod fence_agent_not_shipped;
-    pub(super) mod fence_board_shared;
-    pub(super) mod fence_delay_above_limit;
-    pub(super) mod fence_delay_in_larger_cluster;
-    pub(super) mod fence_delay_unreadable;
-    pub(super) mod fence_delay_uses_up_timeout;
-    pub(super) mod fence_delays_equal;
-    pub(super) mod fence_device_cloned;
-    pub(super) mod fence_device_depends_on_resource;
-    pub(super) mod fence_device_grouped;
-    pub(super) mod fence_device_never_unfences;
-    pub(super) mod fence_device_node_expression;
-    pub(super) mod fence_device_prefers_target;
-    pub(super) mod fence_device_stopped;
-    pub(super) mod fence_device_stops_nothing;
-    pub(super) mod fence_device_unusable;
-    pub(super) mod fence_device_with_rules;
-    pub(super) mod fence_device_with_several_sets;
-    pub(super) mod fence_device_without_ban;
-    pub(super) mod fence_device_without_monitor;
-    pub(super) mod fence_disk_name_unstable;
-    pub(super) mod fence_domain_numeric;
-    pub(super) mod fence_domain_of_another_node;
-    pub(super) mod fence_domain_of_other_driver;
-    pub(super) mod fence_domain_unknown;
-    pub(super) mod fence_endpoint_in_cluster;
-    pub(super) mod fence_endpoint_on_target;
-    pub(super) mod fence_file_on_cluster_storage;
-    pub(super) mod fence_file_unusable;
-    pub(super) mod fence_host_unverified;
-    pub(super) mod fence_list_timeout_too_long;
-    pub(super) mod fence_login_without_sudo;
-    pub(super) mod fence_method_cycle;
-    pub(super) mod fence_monitor_proves_nothing;
-    pub(super) mod fence_parameter_ignored;
-    pub(super) mod fence_parameter_misspelt;
-    pub(super) mod fence_parameter_quoted;
-    pub(super) mod fence_parameter_rejected;
-    pub(super) mod fence_parameter_renamed;
-    pub(super) mod fence_parameter_repeated;
-    pub(super) mod fence_plug_fixed;
-    pub(super) mod fence_plug_invalid;
-    pub(super) mod fence_plug_shared;
-    pub(super) mod fence_plugs_differ;
-    pub(super) mod fence_port_invalid;
-    pub(super) mod fence_provides_unknown;
-    pub(super) mod fence_race;
-    pub(super) mod fence_scsi_without_devices;
-    pub(super) mod fence_shared_hypervisor;
-    pub(super) mod fence_success_premature;
-    pub(super) mod fence_target_not_in_hostlist;
-    pub(super) mod fence_target_unknown;
-    pub(super) mod fence_timeout_too_short;
-    pub(super) mod fence_timeout_unit;
-    pub(super) mod fence_virsh_default_driver;
-    pub(super) mod fenced_by_own_board_only;
-    pub(super) mod fencing_disabled;
-    pub(super) mod fencing_not_awaited;
-    pub(super) mod healthy_node_fenced;
-    pub(super) mod host_check_invalid;
-    pub(super) mod host_check_unanswered;
-    pub(super) mod host_check_without_list;
-    pub(super) mod host_list_cut;
-    pub(super) mod host_list_unread;
-    pub(super) mod host_map_ignored;
-    pub(super) mod host_map_malformed;
-    pub(super) mod host_map_read_differently;
-    pub(super) mod hostlist_detached_domain;
-    pub(super) mod hostlist_duplicate;
-    pub(super) mod hostlist_extra_colon;
-    pub(super) mod hostlist_numeric_domain;
-    pub(super) mod hostlist_separator;
-    pub(super) mod hostlist_upper_case;
-    pub(super) mod hypervisor_uri_alias;
-    pub(super) mod hypervisor_uri_implicit_tls;
-    pub(super) mod hypervisor_uri_local;
-    pub(super) mod hypervisor_uri_malformed;
-    pub(super) mod hypervisor_uri_on_target;
-    pub(super) mod hypervisor_uri_parameter_ignored;
-    pub(super) mod hypervisor_uri_parameter_invalid;
-    pub(super) mod hypervisor_uri_password;
-    pub(super) mod hypervisor_uri_socket;
-    pub(super) mod hypervisor_uri_test_driver;
-    pub(super) mod hypervisor_uri_unencrypted;
-    pub(super) mod hypervisor_uri_unknown_driver;
-    pub(super) mod hypervisor_uri_unknown_transport;
-    pub(super) mod hypervisor_uri_without_command;
-    pub(super) mod hypervisor_uri_without_host;
-    pub(super) mod hypervisor_uri_wrong_path;
-    pub(super) mod libvirt_off_unverified;
-    pub(super) mod libvirtd_asks_for_credentials;
-    pub(super) mod libvirtd_conf_malformed;
-    pub(super) mod libvirtd_listen_ignored;
-    pub(super) mod libvirtd_listens_elsewhere;
-    pub(super) mod libvirtd_not_listening;
-    pub(super) mod libvirtd_open_without_need;
-    pub(super) mod libvirtd_port_mismatch;
-    pub(super) mod libvirtd_setting_invalid;
-    pub(super) mod libvirtd_setting_repeated;
-    pub(super) mod libvirtd_setting_unknown;
-    pub(super) mod libvirtd_tcp_without_authentication;
-    pub(super) mod libvirtd_tls_without_verification;
-    pub(super) mod missing_counts_as_off;
-    pub(super) mod no_fence_device;
-    pub(super) mod node_without_fencing;
-    pub(super) mod priority_fencing_delay_too_short;
-    pub(super) mod priority_fencing_delay_without_priority;
-    pub(super) mod reboot_timeout_ignored;
-    pub(super) mod requires_fencing_while_disabled;
-    pub(super) mod requires_invalid;
-    pub(super) mod requires_unfencing_on_fence_device;
-    pub(super) mod requires_unfencing_without_device;
-    pub(super) mod reset_method_reboot;
-    pub(super) mod sbd_differs_from_cib;
-    pub(super) mod sbd_disk_not_dedicated;
-    pub(super) mod sbd_not_running;
-    pub(super) mod sbd_setting_risky;
-    pub(super) mod shared_disk_not_fenced;
-    pub(super) mod shared_storage_without_fencing;
-    pub(super) mod startup_fencing_disabled;
-    pub(super) mod storage_used_before_fencing;
-    pub(super) mod timeout_chain_broken;
-    pub(super) mod unfencing_device_banned;
-    pub(super) mod watchdog_device_refused;
-    pub(super) mod watchdog_fencing_of_two_nodes;
-    pub(super) mod watchdog_timeout_automatic;
-    pub(super) mod watchdog_timeout_exceeds_fencing_timeout;
-    pub(super) mod watchdog_timeout_with_sbd_disk;
-    pub(super) mod watchdog_timeout_without_watchdog;
+    pub(super) mod false_success {
+        pub(crate) mod fence_action_stops_nothing;
+        pub(crate) mod fence_agent_for_testing;
+        pub(crate) mod fence_device_stops_nothing;
+        pub(crate) mod fence_method_cycle;
+        pub(crate) mod fence_success_premature;
+        pub(crate) mod libvirt_off_unverified;
+        pub(crate) mod missing_counts_as_off;
+        pub(crate) mod reset_method_reboot;
+    }
+
+    pub(super) mod hypervisor_uris {
+        pub(crate) mod fence_virsh_default_driver;
+        pub(crate) mod hypervisor_uri_alias;
+        pub(crate) mod hypervisor_uri_implicit_tls;
+        pub(crate) mod hypervisor_uri_local;
+        pub(crate) mod hypervisor_uri_malformed;
+        pub(crate) mod hypervisor_uri_parameter_ignored;
+        pub(crate) mod hypervisor_uri_parameter_invalid;
+        pub(crate) mod hypervisor_uri_password;
+        pub(crate) mod hypervisor_uri_socket;
+        pub(crate) mod hypervisor_uri_test_driver;
+        pub(crate) mod hypervisor_uri_unencrypted;
+        pub(crate) mod hypervisor_uri_unknown_driver;
+        pub(crate) mod hypervisor_uri_unknown_transport;
+        pub(crate) mod hypervisor_uri_without_command;
+        pub(crate) mod hypervisor_uri_without_host;
+        pub(crate) mod hypervisor_uri_wrong_path;
+    }
+
+    pub(super) mod libvirt {
+        pub(crate) mod domain_defined_twice;
+        pub(crate) mod domain_definition_invalid;
+        pub(crate) mod fence_domain_numeric;
+        pub(crate) mod fence_domain_of_another_node;
+        pub(crate) mod fence_domain_of_other_driver;
+        pub(crate) mod fence_domain_unknown;
+        pub(crate) mod libvirtd_asks_for_credentials;
+        pub(crate) mod libvirtd_conf_malformed;
+        pub(crate) mod libvirtd_listen_ignored;
+        pub(crate) mod libvirtd_listens_elsewhere;
+        pub(crate) mod libvirtd_not_listening;
+        pub(crate) mod libvirtd_open_without_need;
+        pub(crate) mod libvirtd_port_mismatch;
+        pub(crate) mod libvirtd_setting_invalid;
+        pub(crate) mod libvirtd_setting_repeated;
+        pub(crate) mod libvirtd_setting_unknown;
+        pub(crate) mod libvirtd_tcp_without_authentication;
+        pub(crate) mod libvirtd_tls_without_verification;
+    }
+
+    pub(super) mod missing {
+        pub(crate) mod dlm_fencing_disabled;
+        pub(crate) mod domain_without_fence_device;
+        pub(crate) mod fence_agent_not_shipped;
+        pub(crate) mod fence_device_stopped;
+        pub(crate) mod fence_device_unusable;
+        pub(crate) mod fencing_disabled;
+        pub(crate) mod fencing_not_awaited;
+        pub(crate) mod no_fence_device;
+        pub(crate) mod node_without_fencing;
+        pub(crate) mod requires_fencing_while_disabled;
+        pub(crate) mod shared_storage_without_fencing;
+        pub(crate) mod startup_fencing_disabled;
+    }
+
+    pub(super) mod parameters {
+        pub(crate) mod fence_address_invalid;
+        pub(crate) mod fence_device_node_expression;
+        pub(crate) mod fence_device_with_rules;
+        pub(crate) mod fence_device_with_several_sets;
+        pub(crate) mod fence_file_on_cluster_storage;
+        pub(crate) mod fence_file_unusable;
+        pub(crate) mod fence_host_unverified;
+        pub(crate) mod fence_login_without_sudo;
+        pub(crate) mod fence_parameter_ignored;
+        pub(crate) mod fence_parameter_misspelt;
+        pub(crate) mod fence_parameter_quoted;
+        pub(crate) mod fence_parameter_rejected;
+        pub(crate) mod fence_parameter_renamed;
+        pub(crate) mod fence_parameter_repeated;
+        pub(crate) mod fence_port_invalid;
+    }
+
+    pub(super) mod reliability {
+        pub(crate) mod fence_device_cloned;
+        pub(crate) mod fence_device_depends_on_resource;
+        pub(crate) mod fence_device_grouped;
+        pub(crate) mod fence_device_without_monitor;
+        pub(crate) mod fence_monitor_proves_nothing;
+        pub(crate) mod fence_shared_hypervisor;
+        pub(crate) mod fenced_by_own_board_only;
+        pub(crate) mod healthy_node_fenced;
+        pub(crate) mod requires_invalid;
+    }
+
+    pub(super) mod sbd {
+        pub(crate) mod sbd_differs_from_cib;
+        pub(crate) mod sbd_disk_not_dedicated;
+        pub(crate) mod sbd_not_running;
+        pub(crate) mod sbd_setting_risky;
+        pub(crate) mod watchdog_device_refused;
+        pub(crate) mod watchdog_fencing_of_two_nodes;
+        pub(crate) mod watchdog_timeout_automatic;
+        pub(crate) mod watchdog_timeout_exceeds_fencing_timeout;
+        pub(crate) mod watchdog_timeout_with_sbd_disk;
+        pub(crate) mod watchdog_timeout_without_watchdog;
+    }
+
+    pub(super) mod self_fencing {
+        pub(crate) mod fence_device_prefers_target;
+        pub(crate) mod fence_device_without_ban;
+        pub(crate) mod fence_endpoint_in_cluster;
+        pub(crate) mod fence_endpoint_on_target;
+        pub(crate) mod hypervisor_uri_on_target;
+    }
+
+    pub(super) mod storage {
+        pub(crate) mod fence_device_never_unfences;
+        pub(crate) mod fence_disk_name_unstable;
+        pub(crate) mod fence_provides_unknown;
+        pub(crate) mod fence_scsi_without_devices;
+        pub(crate) mod requires_unfencing_on_fence_device;
+        pub(crate) mod requires_unfencing_without_device;
+        pub(crate) mod shared_disk_not_fenced;
+        pub(crate) mod storage_used_before_fencing;
+        pub(crate) mod unfencing_device_banned;
+    }
+
+    pub(super) mod targets {
+        pub(crate) mod fence_board_shared;
+        pub(crate) mod fence_plug_fixed;
+        pub(crate) mod fence_plug_invalid;
+        pub(crate) mod fence_plug_shared;
+        pub(crate) mod fence_plugs_differ;
+        pub(crate) mod fence_target_not_in_hostlist;
+        pub(crate) mod fence_target_unknown;
+        pub(crate) mod host_check_invalid;
+        pub(crate) mod host_check_unanswered;
+        pub(crate) mod host_check_without_list;
+        pub(crate) mod host_list_cut;
+        pub(crate) mod host_list_unread;
+        pub(crate) mod host_map_ignored;
+        pub(crate) mod host_map_malformed;
+        pub(crate) mod host_map_read_differently;
+        pub(crate) mod hostlist_detached_domain;
+        pub(crate) mod hostlist_duplicate;
+        pub(crate) mod hostlist_extra_colon;
+        pub(crate) mod hostlist_numeric_domain;
+        pub(crate) mod hostlist_separator;
+        pub(crate) mod hostlist_upper_case;
+    }
+
+    pub(super) mod timing {
+        pub(crate) mod fence_delay_above_limit;
+        pub(crate) mod fence_delay_in_larger_cluster;
+        pub(crate) mod fence_delay_unreadable;
+        pub(crate) mod fence_delay_uses_up_timeout;
+        pub(crate) mod fence_delays_equal;
+        pub(crate) mod fence_list_timeout_too_long;
+        pub(crate) mod fence_race;
+        pub(crate) mod fence_timeout_too_short;
+        pub(crate) mod fence_timeout_unit;
+        pub(crate) mod priority_fencing_delay_too_short;
+        pub(crate) mod priority_fencing_delay_without_priority;
+        pub(crate) mod reboot_timeout_ignored;
+        pub(crate) mod timeout_chain_broken;
+    }
 }
 
 mod fencing_topology {

@@ -10,6 +10,8 @@ use cib_tests::cases;
 
 use crate::examples::linter;
 
+use crate::layers::rust_files;
+
 #[test]
 fn rule_ids_are_sorted_and_unique() {
     let ids: Vec<_> = ALL.iter().map(|rule| rule.id).collect();
@@ -30,8 +32,8 @@ fn rule_file_matches_id_and_area() {
     for rule in ALL {
         let file = format!("{}.rs", rule.id.replace('-', "_"));
         let area = rule.area.name().replace('-', "_");
-        let path = folder.join(area).join(file);
-        assert!(path.is_file(), "{}", path.display());
+        let files = rust_files(&folder.join(area));
+        assert!(files.iter().any(|path| path.ends_with(&file)), "{file}");
     }
 }
 
