@@ -49,3 +49,15 @@ fn table_ends_with_the_result() {
         "{text}"
     );
 }
+
+#[test]
+fn offline_node_can_only_return() {
+    let cib = crate::repair::cluster::without_n2(&crate::repair::cluster::xml(&[]));
+    let text = Sandbox::new(&[])
+        .feed(&["drill", "-"], cib.as_bytes())
+        .stdout;
+    assert!(
+        text.contains("n2 returns") && !text.contains("n2 fails"),
+        "{text}"
+    );
+}

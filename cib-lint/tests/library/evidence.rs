@@ -279,3 +279,29 @@ fn targets_are_compared_with_bans() {
         assert_severities(rule, &banned_from(one, other), &[]);
     }
 }
+
+#[test]
+fn drbd_refuses_only_what_pacemaker_passes_on() {
+    for (unique, expected) in [("", &[][..]), ("globally-unique=true", &[Error])] {
+        let text = format!(
+            "primitive r0 ocf:linbit:drbd params drbd_resource=r0\nclone disk r0 meta promotable=true notify=true clone-max=2 clone-node-max=2 {unique}\n"
+        );
+        assert_severities(
+            "agent-requirement-unmet",
+            &SourceFile::new("cib.crm", text),
+            expected,
+        );
+    }
+}
+
+#[test]
+fn only_folders_within_home_are_writable() {
+    for (path, count) in [("/home/alert.sh", 0), ("/home/anna/alert.sh", 1)] {
+        let source = SourceFile::new("alert.sh", format!("pcs alert create id=a path={path}\n"));
+        assert_eq!(
+            findings("alert-path-writable", &source).len(),
+            count,
+            "{path}"
+        );
+    }
+}

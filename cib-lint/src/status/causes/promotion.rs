@@ -1,6 +1,6 @@
 //! Finds the direct cause of a promotable clone that runs, but is promoted nowhere.
 
-use cib_model::cib::Attr;
+use cib_model::cib::{Attr, Location};
 use cib_model::cluster::ActiveInstance;
 use cib_model::text::quote_value;
 use cib_model::value::{Role, Scalar as _, Score};
@@ -105,6 +105,7 @@ impl<'v> Investigator<'_, 'v> {
                 .is_some_and(|it| it.as_str() == outermost.id())
                 && roles.any(|it| Role::read(it) == Ok(Role::Promoted))
                 && !is_manual(location)
+                && !is_only_negative(location)
         });
         if is_preferred
             || members.any(|member| {
@@ -185,5 +186,16 @@ impl<'v> Investigator<'_, 'v> {
             },
             None => Self::unknown(service, "the scores show no reason"),
         }
+    }
+}
+
+/// Returns whether a constraint can only lower scores, as DRBD's fence constraint does.
+fn is_only_negative(location: &Location<'_>) -> bool {
+    let is_negative = |score: Option<&Attr<'_, Score>>| {
+        score.is_some_and(|score| score.get().is_ok_and(|score| score < Score::ZERO))
+    };
+    match &location.rules[..] {
+        [] => is_negative(location.score.as_ref()),
+        rules => rules.iter().all(|rule| is_negative(rule.score.as_ref())),
     }
 }

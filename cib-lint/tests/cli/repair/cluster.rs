@@ -45,3 +45,10 @@ pub(crate) fn xml(edits: &[(&str, &str)]) -> String {
         translation.source().text()
     )
 }
+
+/// Adds a status in which only `n1` has joined.
+pub(crate) fn without_n2(cib: &str) -> String {
+    let status = r#"<status><node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"/></status>"#;
+    cib.replace("<status/>", status)
+        .replace("<cib ", r#"<cib have-quorum="1" dc-uuid="1" "#)
+}

@@ -1,6 +1,6 @@
 //! A fix costs no more than it is worth, and the report offers only those that pass.
 
-use super::cluster::xml;
+use super::cluster::{without_n2, xml};
 use crate::sandbox::Sandbox;
 
 /// Returns the text after all fixes, and the messages.
@@ -55,12 +55,6 @@ fn no_fix_takes_away_a_failover() {
     assert!(!fix(&with_score("50"), &[]).0.contains("example.com"));
 }
 
-fn without_n2(cib: &str) -> String {
-    let status = r#"<status><node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"/></status>"#;
-    cib.replace("<status/>", status)
-        .replace("<cib ", r#"<cib have-quorum="1" dc-uuid="1" "#)
-}
-
 #[test]
 fn repaired_device_announces_pending_fencing() {
     let broken = xml(&[("list=n2", "list=n2.example.com")]);
@@ -89,8 +83,12 @@ fn repaired_device_announces_pending_fencing() {
 }
 
 #[test]
-fn weak_or_reversed_constraint_gets_its_own_advice() {
+fn advice_corrects_what_exists_instead_of_adding() {
     for (mistake, advice) in [
+        (
+            ("interval=22s", "interval=22s enabled=false"),
+            "remove `enabled`",
+        ),
         (("inf: shop", "100: shop"), "the score `INFINITY`"),
         (
             ("disk:promote shop:start", "shop:start disk:promote"),

@@ -329,3 +329,18 @@ fn warns_of_disabled_monitors() {
     );
     assert_check(&cib, 1, "the monitoring of db is disabled");
 }
+
+#[test]
+fn ban_from_promotion_is_no_promotion_score() {
+    let cib = running(
+        "primitive db ocf:pacemaker:Stateful\nclone all db meta promotable=true\nlocation l all rule $role=Promoted -inf: #uname ne n1\n",
+        &[("n1", "db"), ("n2", "db"), ("n2", "sbd")],
+    );
+    let text = crate::sandbox::Sandbox::new(&[])
+        .feed(&["status", "-"], cib.as_bytes())
+        .stdout;
+    assert!(
+        text.contains("promotion score") && !text.contains("promotes it next"),
+        "{text}"
+    );
+}

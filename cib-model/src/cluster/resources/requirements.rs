@@ -176,7 +176,7 @@ impl<'c> Cluster<'c> {
                 Verdict::unmet_if(self.nodes()?.len() > limit.try_into().ok()?, None)
             }
             // Pacemaker passes 1 to the agent of an anonymous clone.
-            Demand::AtMost("clone-node-max", _) if self.is_globally_unique(&top) == Some(false) => {
+            Demand::AtMost("clone-node-max", _) if self.is_globally_unique(&top) != Some(true) => {
                 Verdict::Met
             }
             Demand::AtMost(name, limit) => {

@@ -21,7 +21,16 @@ impl<'v> Drill<'v, '_> {
         let (Ok(model), Ok(initial_state)) = (&self.model, self.initial_state()) else {
             return events;
         };
-        for node in model.nodes.iter().filter(|it| it.connection.is_none()) {
+        for (index, node) in model
+            .nodes
+            .indexed()
+            .filter(|(_, node)| node.connection.is_none())
+        {
+            if !initial_state.is_online(index) {
+                events.push(Event::NodeReturns(node.name));
+                continue;
+            }
+
             events.extend([
                 Event::NodeFails(node.name),
                 Event::NodeReturns(node.name),

@@ -1,9 +1,10 @@
 //! `corosync-value-ignored`: a value that corosync silently ignores
 
+use cib_model::corosync::Entry;
 use cib_model::facts::{CorosyncValue, Otherwise};
 
 use crate::prelude::*;
-use crate::shared::corosync::{allowed_values_help, corosync_confs, entry_path};
+use crate::shared::corosync::{ConfFile, allowed_values_help, corosync_confs, entry_path};
 
 pub(crate) const RULE: Rule = Rule {
     id: "corosync-value-ignored",
@@ -11,10 +12,11 @@ pub(crate) const RULE: Rule = Rule {
     category: Category::Correctness,
     severity: Severity::Warning,
     since: "0.1.0",
-    summary: "Corosync silently ignores an invalid value",
+    summary: "Corosync silently ignores or misreads a value",
     why: "For some settings, corosync accepts only certain words and ignores all others: \
-          `secauth: yes` does not turn on encryption, only `on` does. Nothing is logged.",
-    remedy: "Write a word that corosync accepts, in the same case.",
+          `secauth: yes` does not turn on encryption, only `on` does. A comment after a name becomes \
+          part of that name. Nothing is logged.",
+    remedy: "Write a word that corosync accepts, in the same case, and put comments on their own lines.",
     references: &[references::COROSYNC_CONF],
     bad: &[
         Example::with_files(
@@ -64,6 +66,8 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     for conf in corosync_confs(cx) {
         for entry in conf.entries().iter().filter(|entry| !entry.is_hidden()) {
+            cx.report_if(comment_after_name(conf, entry));
+
             let Some(key) = conf.known_key(entry) else {
                 continue;
             };
@@ -90,4 +94,23 @@ fn check(cx: &mut Context<'_>) {
             );
         }
     }
+}
+
+/// Reports `name: node2 # rack B`.
+fn comment_after_name(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
+    let (name, _) = entry.value.split_once('#')?;
+    let path = entry_path(conf, entry);
+    if !matches!(&*path, "nodelist.node.name" | "totem.cluster_name")
+        || !name.ends_with([' ', '\t'])
+    {
+        return None;
+    }
+
+    let message = format!(
+        "the comment after {} is part of the name in {}",
+        quote_value(name.trim_end()),
+        quote_value(&path)
+    );
+    let help = "stop the cluster, then put the comment on its own line on all nodes: that changes the name";
+    Some(Finding::for_corosync_value(conf, entry, message).help(help))
 }

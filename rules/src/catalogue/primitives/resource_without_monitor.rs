@@ -107,6 +107,19 @@ fn add_details<'c>(
     recommended: &RecommendedMonitors,
     finding: Finding,
 ) -> Finding {
+    // pcs refuses to add a monitor beside one that is disabled.
+    for operation in cluster.operations(resource) {
+        if let Some(enabled) = &operation.enabled
+            && is_monitor(operation)
+            && operation.is_off()
+            && operation.period() > Duration::ZERO
+        {
+            return finding
+                .related(enabled.span(), "disables the monitor")
+                .help("remove `enabled` from the monitor");
+        }
+    }
+
     let mut finding = finding.help("add a recurring monitor to the operations of the resource");
     for monitor in monitors(cluster, resource, recommended) {
         finding = finding.fix_if(is_forgotten(cluster, resource), monitor);
