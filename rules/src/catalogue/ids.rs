@@ -4,14 +4,17 @@
 
 use super::{fencing, location, primitives, quorum, schema, status};
 
-pub const FENCE_DELAYS_EQUAL: &str = fencing::fence_delays_equal::RULE.id;
-pub const FENCE_RACE: &str = fencing::fence_race::RULE.id;
-pub const FENCE_VIRSH_DEFAULT_DRIVER: &str = fencing::fence_virsh_default_driver::RULE.id;
-pub const FENCING_DISABLED: &str = fencing::fencing_disabled::RULE.id;
-pub const HYPERVISOR_URI_IMPLICIT_TLS: &str = fencing::hypervisor_uri_implicit_tls::RULE.id;
-pub const FENCE_PLUG_FIXED: &str = fencing::fence_plug_fixed::RULE.id;
-pub const HYPERVISOR_URI_UNENCRYPTED: &str = fencing::hypervisor_uri_unencrypted::RULE.id;
-pub const NODE_WITHOUT_FENCING: &str = fencing::node_without_fencing::RULE.id;
+pub const FENCE_DELAYS_EQUAL: &str = fencing::timing::fence_delays_equal::RULE.id;
+pub const FENCE_RACE: &str = fencing::timing::fence_race::RULE.id;
+pub const FENCE_VIRSH_DEFAULT_DRIVER: &str =
+    fencing::hypervisor_uris::fence_virsh_default_driver::RULE.id;
+pub const FENCING_DISABLED: &str = fencing::missing::fencing_disabled::RULE.id;
+pub const HYPERVISOR_URI_IMPLICIT_TLS: &str =
+    fencing::hypervisor_uris::hypervisor_uri_implicit_tls::RULE.id;
+pub const FENCE_PLUG_FIXED: &str = fencing::targets::fence_plug_fixed::RULE.id;
+pub const HYPERVISOR_URI_UNENCRYPTED: &str =
+    fencing::hypervisor_uris::hypervisor_uri_unencrypted::RULE.id;
+pub const NODE_WITHOUT_FENCING: &str = fencing::missing::node_without_fencing::RULE.id;
 pub const PARAMETER_UNKNOWN: &str = primitives::parameter_unknown::RULE.id;
 pub const QUORUM_DEPENDS_ON_ONE_HYPERVISOR: &str =
     quorum::quorum_depends_on_one_hypervisor::RULE.id;
