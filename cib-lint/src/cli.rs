@@ -16,6 +16,7 @@ mod output;
 mod parallel;
 mod select;
 mod settings;
+mod stream;
 
 use std::ffi::OsString;
 use std::process::ExitCode;

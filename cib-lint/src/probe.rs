@@ -5,7 +5,8 @@
 //! |---|---|
 //! | `check` | resolves what the fencer would pass to the agent of a device, for one node |
 //! | `command` | builds each command, and refuses any that could do more than ask |
-//! | `examine`, `libvirt` | decide which commands to run, and read their replies |
+//! | `examination` | sends the queries of one check, and reads the replies |
+//! | `examine`, `libvirt` | decide which queries an agent needs |
 //! | `machine` | the answer of a device, and what contradicts it |
 //! | `diagnose` | translates error messages into a cause and a remedy |
 //! | `claims` | the machines that are in use, which a remedy must not propose |
@@ -23,6 +24,7 @@ mod command;
 #[cfg(feature = "cli")]
 mod configured;
 mod diagnose;
+mod examination;
 mod examine;
 #[cfg(feature = "cli")]
 mod levels;
@@ -44,7 +46,8 @@ pub use check::Check;
 pub use claims::Claims;
 pub use command::{Command, Query, Reply, replaces_action};
 pub use diagnose::packages_with_agent;
-pub use examine::{Ask, examine};
+pub use examination::Ask;
+pub use examine::examine;
 pub use machine::{Machine, Power};
 pub use obstacle::{Obstacle, ObstacleKind};
 #[cfg(feature = "cli")]

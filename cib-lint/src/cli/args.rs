@@ -17,7 +17,7 @@ pub(super) use values::{
 };
 use values::{category, now, parse_severity_override, profile, selector, target};
 
-use super::output::{Stream, default_format};
+use super::stream::Stream;
 use crate::input::UNPACK_LIMIT;
 use crate::linter::selector::RuleSelector;
 use crate::report::hints;
@@ -229,7 +229,12 @@ impl LintArgs {
             // Like this format, the statistics leave it to stderr to say what was not checked.
             return Format::Concise;
         }
-        self.format.unwrap_or_else(|| default_format(stream))
+
+        match self.format {
+            Some(format) => format,
+            None if stream.is_terminal() => Format::Fancy,
+            None => Format::Concise,
+        }
     }
 
     /// Fails if no report would show the title or the author.

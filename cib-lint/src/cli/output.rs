@@ -5,12 +5,13 @@ pub(super) mod overwrite;
 
 use std::env;
 use std::fmt::Display;
-use std::io::{self, BufWriter, IsTerminal as _, Write};
+use std::io::{self, BufWriter, Write};
 use std::path::Path;
 
 use cib_model::SourceFile;
 
 use super::args::{Color, Format, LintArgs};
+pub(super) use super::stream::Stream;
 use crate::linter::suppress::review::Review;
 use crate::render::{self, HtmlOptions, TerminalOptions, TerminalView};
 use crate::system::atomic_write::{self, WriteError};
@@ -30,29 +31,6 @@ pub(super) enum OutputError {
     SameFile(String),
     #[error("cannot write the report to {name}: {reason}")]
     File { name: String, reason: WriteError },
-}
-
-/// The standard stream that output is written to.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Stream {
-    Stdout,
-    Stderr,
-}
-
-impl Stream {
-    fn is_terminal(self) -> bool {
-        match self {
-            Self::Stdout => io::stdout().is_terminal(),
-            Self::Stderr => io::stderr().is_terminal(),
-        }
-    }
-
-    fn lock(self) -> Box<dyn Write> {
-        match self {
-            Self::Stdout => Box::new(io::stdout().lock()),
-            Self::Stderr => Box::new(io::stderr().lock()),
-        }
-    }
 }
 
 /// The data from which every report format is rendered.
@@ -184,15 +162,6 @@ pub(super) fn print_message(error: &dyn Display) {
 pub(super) fn print_messages(messages: &[impl Display]) {
     for message in messages {
         print_message(message);
-    }
-}
-
-/// Returns the format to use without `--format`.
-pub(super) fn default_format(stream: Stream) -> Format {
-    if stream.is_terminal() {
-        Format::Fancy
-    } else {
-        Format::Concise
     }
 }
 

@@ -16,6 +16,7 @@ use cib_model::secrets::{has_secret, password_in_uri};
 use cib_model::{Cluster, Version};
 
 use super::claims::Claims;
+use super::ssh_options;
 
 /// The default of `stonith-timeout`.
 const DEFAULT_LIMIT: Duration = Duration::from_secs(60);
@@ -125,7 +126,7 @@ impl Check {
         };
         check.interface = metadata.map(|agent| check.interface_of(Some(agent)));
         check.add_secrets(&check.parameters.clone());
-        check.libvirt_uri = super::libvirt::uri_of(&check);
+        check.libvirt_uri = libvirt_uri(&check);
         check
     }
 
@@ -146,7 +147,7 @@ impl Check {
             }
         }
         self.add_secrets(&self.parameters.clone());
-        self.libvirt_uri = super::libvirt::uri_of(self);
+        self.libvirt_uri = libvirt_uri(self);
         Ok(())
     }
 
@@ -297,4 +298,40 @@ fn host_check(device: &FenceDevice<'_>, setting: Option<&str>) -> HostCheck {
         Some(setting) if setting.eq_ignore_ascii_case("dynamic-list") => HostCheck::DynamicList,
         Some(_) => HostCheck::NoList,
     }
+}
+
+/// Returns the URI under which this node reaches the libvirt of a device.
+///
+/// For `fence_virsh`, this is the agent's own login. There is none with a password, which `virsh` cannot send.
+fn libvirt_uri(check: &Check) -> Option<String> {
+    if check.agent == "external/libvirt" {
+        return check
+            .parameter(&["hypervisor_uri"])
+            .map(|uri| uri.trim().to_owned());
+    }
+    if check.agent != "fence_virsh" {
+        return None;
+    }
+
+    let key = check.parameter(&["identity_file", "identity-file"])?;
+    let user = check.parameter(&["username", "login"])?;
+    let host = check.parameter(&["ip", "ipaddr"])?;
+    let port = check.parameter(&["ipport"]).unwrap_or("22");
+    let is_plain = |c: char| c.is_ascii_alphanumeric() || "._-/:".contains(c);
+    if ![key, user, host, port].concat().chars().all(is_plain) {
+        return None;
+    }
+
+    let options = check.parameter(&["ssh_options", "ssh-options"]);
+    let local = options.and_then(ssh_options::default_uri);
+    let local = LibvirtUri::parse(local.unwrap_or("qemu:///system")).ok()?;
+    let (driver, path) = (local.driver.text, local.path.text);
+    let host = if host.contains(':') {
+        format!("[{host}]")
+    } else {
+        host.to_owned()
+    };
+    Some(format!(
+        "{driver}+ssh://{user}@{host}:{port}{path}?keyfile={key}&no_tty=1"
+    ))
 }

@@ -1,52 +1,18 @@
 //! Examines the agents that fence libvirt domains.
 
-use cib_model::libvirt::{LibvirtUri, is_readable_uuid, same_uuid};
+use cib_model::libvirt::{is_readable_uuid, same_uuid};
 
 use super::check::Check;
 use super::claims::ListedDomain;
 use super::command::{Query, Reply};
 use super::diagnose::{LIBVIRT_IS_DOWN, NO_SUCH_DOMAIN, diagnose, explain_connection};
-use super::examine::{Examination, power};
+use super::examination::{Examination, power};
 use super::machine::{Machine, Power, VIRSH_REPORTS_OFF};
 use super::obstacle::Obstacle;
 use super::ssh_options;
 
 /// The message of `virsh` for a domain that does not exist.
 const DOMAIN_IS_MISSING: &str = "failed to get domain";
-
-/// Returns the URI under which this node reaches the libvirt of a device.
-///
-/// For `fence_virsh`, this is the agent's own login. There is none with a password, which `virsh` cannot send.
-pub(super) fn uri_of(check: &Check) -> Option<String> {
-    if check.agent == "external/libvirt" {
-        return check
-            .parameter(&["hypervisor_uri"])
-            .map(|uri| uri.trim().to_owned());
-    }
-    if check.agent != "fence_virsh" {
-        return None;
-    }
-    let key = check.parameter(&["identity_file", "identity-file"])?;
-    let user = check.parameter(&["username", "login"])?;
-    let host = check.parameter(&["ip", "ipaddr"])?;
-    let port = check.parameter(&["ipport"]).unwrap_or("22");
-    let is_plain = |c: char| c.is_ascii_alphanumeric() || "._-/:".contains(c);
-    if ![key, user, host, port].concat().chars().all(is_plain) {
-        return None;
-    }
-    let options = check.parameter(&["ssh_options", "ssh-options"]);
-    let local = options.and_then(ssh_options::default_uri);
-    let local = LibvirtUri::parse(local.unwrap_or("qemu:///system")).ok()?;
-    let (driver, path) = (local.driver.text, local.path.text);
-    let host = if host.contains(':') {
-        format!("[{host}]")
-    } else {
-        host.to_owned()
-    };
-    Some(format!(
-        "{driver}+ssh://{user}@{host}:{port}{path}?keyfile={key}&no_tty=1"
-    ))
-}
 
 /// Examines `external/libvirt`, whose own status ignores the domain: `virsh` asks through the same URI.
 pub(super) fn examine_external(examination: &mut Examination<'_>) -> Result<Machine, Obstacle> {
