@@ -48,7 +48,7 @@ pub(crate) fn address_help<'c>(
     device: &FenceDevice<'c>,
     plug: &str,
 ) -> Option<String> {
-    let flag = cluster.agent_flag(device, &["port_as_ip", "port-as-ip"])?;
+    let flag = cluster.port_as_ip(device)?;
     Some(format!(
         "write the address in `ip`, remove `{plug}` and `{}`, and use one device for each node",
         flag.name

@@ -92,7 +92,7 @@ fn check(cx: &mut Context<'_>) {
 
 /// Returns a finding if `port_as_ip` makes the name of a target the address of its BMC.
 fn node_name_as_address<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Option<Finding> {
-    let flag = cluster.agent_flag(device, &["port_as_ip", "port-as-ip"])?;
+    let flag = cluster.port_as_ip(device)?;
     let mut machines = switched_machines(cluster, device).into_iter();
     let machine = machines.find(|machine| matches!(machine.source, PlugSource::NodeName))?;
     let message = format!(

@@ -80,10 +80,7 @@ impl<'c> Cluster<'c> {
         let agent = device.known?;
         let through = agent.through?;
         // With `port_as_ip`, the plug replaces the address, which may then differ for each target.
-        let setting = if self
-            .agent_flag(device, &["port_as_ip", "port-as-ip"])
-            .is_some()
-        {
+        let setting = if self.port_as_ip(device).is_some() {
             self.fixed_plug(device)
         } else {
             self.first_parameter(device, agent.endpoint)

@@ -79,6 +79,12 @@ impl<'c> Cluster<'c> {
         (is_on && !setting.conditional).then_some(setting)
     }
 
+    /// Returns `port_as_ip` if it is unconditionally true. The agent then connects to the plug as its address.
+    #[doc(hidden)]
+    pub fn port_as_ip(&self, device: &FenceDevice<'c>) -> Option<Setting<'c>> {
+        self.agent_flag(device, &["port_as_ip", "port-as-ip"])
+    }
+
     /// Returns whether a `fence_*` agent definitely applies `power_timeout`, `login_timeout` and `shell_timeout` when
     /// the fencer runs it.
     ///

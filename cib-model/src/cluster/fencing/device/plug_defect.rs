@@ -106,9 +106,7 @@ fn unread_host_argument<'c>(
             device.agent(),
             "fence_virsh" | "fence_virt" | "fence_wti" | "fence_xvm"
         )
-        || (cluster
-            .agent_flag(device, &["port_as_ip", "port-as-ip"])
-            .is_some()
+        || (cluster.port_as_ip(device).is_some()
             && !matches!(name, "ip" | "ipaddr")
             && cluster.first_parameter(device, &["ip", "ipaddr"]).is_none());
     (is_required && !is_read).then_some(argument)

@@ -115,9 +115,7 @@ pub(super) fn uses_plug<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> 
 
     // An agent for one machine, such as that of a BMC, reads the plug only as its address.
     if has("port_as_ip") {
-        return cluster
-            .agent_flag(device, &["port_as_ip", "port-as-ip"])
-            .is_some();
+        return cluster.port_as_ip(device).is_some();
     }
 
     let own = facts::plug_parameter(device.agent());
