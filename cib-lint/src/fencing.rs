@@ -226,9 +226,27 @@ pub struct Weakness {
 }
 
 impl Weakness {
+    /// Returns whether this names the findings, or the probe, that have decided the coverage.
+    #[doc(hidden)]
+    pub fn explains_verdict(&self) -> bool {
+        self.kind == labels::VERDICT
+    }
+
+    /// Returns whether the node depends on an endpoint that other nodes need too.
+    #[doc(hidden)]
+    pub fn is_shared_endpoint(&self) -> bool {
+        self.kind == labels::SHARED_ENDPOINT
+    }
+
+    /// Returns whether only the node's own hypervisor can fence it.
+    #[doc(hidden)]
+    pub fn needs_own_hypervisor(&self) -> bool {
+        self.kind == labels::ONLY_OWN_HYPERVISOR
+    }
+
     /// Returns the text, completed if it is only a condition.
     fn sentence(&self) -> String {
-        if self.kind == "condition" {
+        if self.kind == labels::CONDITION {
             format!("can be fenced only {}", self.text)
         } else {
             self.text.clone()

@@ -157,7 +157,7 @@ fn shared_host_risk(report: &FencingReport) -> Option<String> {
         .iter()
         .filter(|node| node.coverage == Coverage::Covered);
     let mut weaknesses = covered.flat_map(|node| &node.weaknesses);
-    let shared = weaknesses.find(|weakness| weakness.kind == "shared-endpoint")?;
+    let shared = weaknesses.find(|weakness| weakness.is_shared_endpoint())?;
     let host = shared.endpoint.as_ref()?.host.as_ref()?;
     Some(format!(
         "all fencing depends on `{host}`: if it cannot be reached, no node can be fenced"
@@ -168,8 +168,8 @@ fn shared_host_risk(report: &FencingReport) -> Option<String> {
 fn host_risks(report: &FencingReport, plan: &Plan) -> Vec<String> {
     let (mut fixed, mut migrating) = (Vec::new(), Vec::new());
     for node in &report.nodes {
-        let mut kinds = node.weaknesses.iter().map(|weakness| weakness.kind);
-        if !kinds.any(|kind| matches!(kind, "only-own-hypervisor" | "shared-endpoint")) {
+        let mut weaknesses = node.weaknesses.iter();
+        if !weaknesses.any(|it| it.needs_own_hypervisor() || it.is_shared_endpoint()) {
             continue;
         }
         if plan

@@ -17,7 +17,7 @@ pub(super) fn note_broken_guests(report: &FencingReport, spec: &Spec) -> Vec<Not
         if let Some(reason) = node
             .weaknesses
             .iter()
-            .find(|weakness| weakness.kind == "verdict")
+            .find(|weakness| weakness.explains_verdict())
         {
             notes.push(Note::FencingBroken {
                 node: node.name.clone(),

@@ -20,7 +20,9 @@ use cib_model::{Cluster, SourceFile, Version};
 pub(crate) use truncate::ListDetail;
 use truncate::nodes_needing_full_lists;
 
-use super::labels::{CANNOT_WORK, CONDITION, FINDING, LEVEL_STOPS_NOTHING, UNLISTED, VERDICT};
+use super::labels::{
+    CANNOT_WORK, CONDITION, FINDING, LEVEL_STOPS_NOTHING, SHARED_ENDPOINT, UNLISTED, VERDICT,
+};
 use super::{
     Coverage, Delay, Device, Endpoint, Fault, FencedNode, FencingReport, Half, IdleDevice, Kind,
     Outcome, Split, Tie, Way, Weakness,
@@ -400,7 +402,7 @@ fn weakness(weakness: &ModelWeakness<'_, '_>, steps: &[FencingStep<'_, '_>]) -> 
             })
         }
         ModelWeakness::SharedEndpoint(endpoint) => {
-            Weakness::with_endpoint("shared-endpoint", endpoint, |host| {
+            Weakness::with_endpoint(SHARED_ENDPOINT, endpoint, |host| {
                 format!("all fencing depends on {host}")
             })
         }

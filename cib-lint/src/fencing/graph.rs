@@ -82,7 +82,7 @@ impl<'r> Graph<'r> {
             }
         }
         let weaknesses = report.nodes.iter().flat_map(|node| &node.weaknesses);
-        for weakness in weaknesses.filter(|weakness| weakness.kind == "shared-endpoint") {
+        for weakness in weaknesses.filter(|weakness| weakness.is_shared_endpoint()) {
             let shared = weakness.endpoint.as_ref().and_then(|it| endpoints.get(it));
             if let Some(shared) = shared.and_then(|at: &usize| graph.endpoints.get_mut(*at)) {
                 shared.is_only_way = true;

@@ -25,6 +25,12 @@ pub(super) const FINDING: &str = "finding";
 /// The kind of weakness that names the findings, or the probe, that have decided the coverage.
 pub(super) const VERDICT: &str = "verdict";
 
+/// The kind of weakness of a node that depends on the same endpoint as other nodes.
+pub(super) const SHARED_ENDPOINT: &str = "shared-endpoint";
+
+/// The kind of weakness of a guest that only its own hypervisor can fence.
+pub(super) const ONLY_OWN_HYPERVISOR: &str = "only-own-hypervisor";
+
 /// The kind of weakness of each node in a document that does not list its nodes, but only names some.
 pub(super) const UNLISTED: &str = "unlisted";
 
