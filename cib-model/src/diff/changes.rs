@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::objects::{self, Object, ObjectKind, PropertyKind, Renames, Value};
+use super::objects::{self, Detail, Object, ObjectKind, PropertyKind, Renames, Value};
 use super::sections::is_text;
 use super::shared;
 use super::unprinted::Unprinted;
@@ -70,6 +70,8 @@ pub struct PropertyChange {
     pub is_secret: bool,
     /// Whether a value depends on a rule.
     pub(crate) is_conditional: bool,
+    /// Set if no other property covers the value.
+    pub(crate) detail: Option<Detail>,
     /// The value's span in the new configuration; in the old one if it was removed.
     pub span: Span,
 }
@@ -391,6 +393,7 @@ impl PropertyChange {
             old: old.map(text),
             new: new.map(text),
             is_conditional: old.into_iter().chain(new).any(|it| it.is_conditional),
+            detail: new.or(old).and_then(|it| it.detail),
             is_secret,
             span: new.or(old).map_or(Span::NONE, |it| it.span),
         }

@@ -118,6 +118,17 @@ pub enum PropertyKind {
     Operation,
 }
 
+/// The origin of a value that no other property covers.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Detail {
+    /// An attribute of the object itself, or an unknown element.
+    Own,
+    /// The `description` of an operation.
+    OperationDescription,
+    /// Any other attribute of an element inside the object.
+    Nested,
+}
+
 #[derive(Debug, Clone)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent")]
 pub(super) struct Value {
@@ -128,8 +139,8 @@ pub(super) struct Value {
     pub(super) is_masked: bool,
     /// Whether the value means the same as none.
     pub(super) is_default: bool,
-    /// Whether the value is one of the [`details`], which pcs may not print.
-    pub(super) is_detail: bool,
+    /// Set if the value is one of the [`details`], which pcs may not print.
+    pub(super) detail: Option<Detail>,
     /// Whether the value depends on a rule.
     pub(super) is_conditional: bool,
 }
@@ -174,7 +185,7 @@ impl Object {
             let value = Value {
                 is_secret: crate::secrets::has_secret("", &text),
                 is_default: false,
-                is_detail: false,
+                detail: None,
                 is_conditional: false,
                 is_masked: text.contains(HIDDEN),
                 text,

@@ -1,5 +1,6 @@
 //! Finds the values of a configuration that pcs does not print, so that its output does not differ in them.
 
+use super::objects::values::ALTERNATIVE_SEPARATOR;
 use super::objects::{Object, PropertyKind, Value};
 use crate::cib::AttributeSet;
 use crate::cib::gap::{Gap, is_pcs_output};
@@ -46,7 +47,7 @@ impl Unprinted {
         if kind == PropertyKind::Operation {
             return self.is_other_from_pcs && object.borrows_operations;
         }
-        (value.is_detail && self.is_other_from_pcs) || self.has_span(value.span)
+        (value.detail.is_some() && self.is_other_from_pcs) || self.has_span(value.span)
     }
 
     /// Returns whether pcs would print a value of the property `name` as `printed`, although the two differ.
@@ -58,7 +59,7 @@ impl Unprinted {
         }
         // A further set adds an alternative: `eth0 if #uname eq a, else eth1`.
         let rest = value.text.strip_prefix(&printed.text);
-        rest.is_some_and(|rest| rest.starts_with(", else ")) && !self.sets.is_empty()
+        rest.is_some_and(|rest| rest.starts_with(ALTERNATIVE_SEPARATOR)) && !self.sets.is_empty()
     }
 
     fn has_span(&self, span: Span) -> bool {

@@ -2,7 +2,8 @@
 
 use super::tree::Tree;
 use super::values::{copy_descriptions, copy_operations, copy_value, set_value};
-use crate::diff::{Change, ChangeKind, ObjectKind, PropertyKind};
+use crate::diff::objects::Detail;
+use crate::diff::{Change, ChangeKind, ObjectKind, PropertyChange, PropertyKind};
 use crate::text::hash::HashMap;
 use crate::value::placeholder::{NOT_SHOWN, is_masked};
 use crate::value::{Role, Scalar as _, Version};
@@ -165,7 +166,7 @@ impl Source {
         for property in &change.properties {
             let tag = match (change.object, property.property) {
                 (_, PropertyKind::Definition) => {
-                    copy_definition(owner, wanted, &property.name);
+                    copy_definition(owner, wanted, property);
                     continue;
                 }
                 (_, PropertyKind::Operation) => {
@@ -190,8 +191,9 @@ impl Source {
                 .map(|shown| written.unwrap_or(shown));
             copy_value(owner, wanted, tag, &property.name, value);
         }
-        let mut names = change.properties.iter().map(|it| &it.name);
-        if names.any(|name| name.starts_with("description of op ")) {
+
+        let mut properties = change.properties.iter();
+        if properties.any(|it| it.detail == Some(Detail::OperationDescription)) {
             copy_descriptions(owner, wanted);
         }
     }
@@ -292,10 +294,13 @@ fn arranged(new: &Tree, old: &HashMap<&str, &Tree>) -> Tree {
     resource
 }
 
-fn copy_definition(owner: &mut Tree, wanted: &Tree, property: &str) {
+fn copy_definition(owner: &mut Tree, wanted: &Tree, change: &PropertyChange) {
+    let property = change.name.as_str();
+    let is_nested = change.detail.is_some_and(|detail| detail != Detail::Own);
+
     match property {
         "members" => {}
-        _ if property.contains(" of ") && owner.tag != "bundle" => {}
+        _ if is_nested && owner.tag != "bundle" => {}
         "agent" | "template" => {
             for name in ["class", "provider", "type", "template"] {
                 owner.set(name, wanted.get(name));

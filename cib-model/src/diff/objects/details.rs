@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::values::operation_key;
-use super::{Builder, Object, ObjectKind, PropertyKind, describe_element};
+use super::{Builder, Detail, Object, ObjectKind, PropertyKind, describe_element};
 use crate::text::Span;
 use crate::text::hash::HashMap;
 use crate::xml::Node;
@@ -62,7 +62,7 @@ impl Builder<'_, '_> {
     pub(super) fn add_details(&mut self) {
         let by_span: HashMap<Span, usize> =
             self.objects.iter().map(|it| it.span).zip(0..).collect();
-        let mut details: BTreeMap<(usize, String), Vec<(String, Span)>> = BTreeMap::new();
+        let mut details: BTreeMap<(usize, String, Detail), Vec<(String, Span)>> = BTreeMap::new();
         // The depth and index of each object around the current element. The first object has the cluster options.
         let mut owners: Vec<(u32, usize)> = Vec::new();
         for (depth, node) in self.cluster.parsed().configured() {
@@ -75,36 +75,41 @@ impl Builder<'_, '_> {
             let owner = owners.last().map_or(0, |(_, index)| *index);
             // The entries of an ACL are compared as a whole.
             if own.is_some() || self.objects[owner].kind != ObjectKind::Acl {
-                for (name, value, span) in uncovered(node, own.is_some()) {
+                for (name, detail, value, span) in uncovered(node, own.is_some()) {
                     details
-                        .entry((owner, name))
+                        .entry((owner, name, detail))
                         .or_default()
                         .push((value, span));
                 }
             }
         }
-        for ((owner, name), mut values) in details {
+        for ((owner, name, detail), mut values) in details {
             values.sort();
             let texts: Vec<_> = values.iter().map(|(text, _)| text.as_str()).collect();
-            self.objects[owner].define_detail(name, texts.join("; "), values[0].1);
+            self.objects[owner].define_detail(name, detail, texts.join("; "), values[0].1);
         }
     }
 }
 
 impl Object {
-    fn define_detail(&mut self, name: String, text: String, span: Span) {
+    fn define_detail(&mut self, name: String, detail: Detail, text: String, span: Span) {
         self.define(&name, text, span);
         if let Some(value) = self.properties.get_mut(&(PropertyKind::Definition, name)) {
-            value.is_detail = true;
+            value.detail = Some(detail);
         }
     }
 }
 
-/// Returns the name, value and span of each property for an element, such as `description of monitor`.
-fn uncovered(node: Node<'_, '_>, is_object: bool) -> Vec<(String, String, Span)> {
+/// Returns the name, origin, value and span of each property for an element, such as `description of monitor`.
+fn uncovered(node: Node<'_, '_>, is_object: bool) -> Vec<(String, Detail, String, Span)> {
     let tag = node.tag();
     let Some(covered) = covered_attributes(tag).or((tag == "cib").then_some("")) else {
-        return vec![(tag.to_owned(), describe_element(node), node.tag_span())];
+        return vec![(
+            tag.to_owned(),
+            Detail::Own,
+            describe_element(node),
+            node.tag_span(),
+        )];
     };
     let mut properties = Vec::new();
     for attribute in node.attributes() {
@@ -116,20 +121,33 @@ fn uncovered(node: Node<'_, '_>, is_object: bool) -> Vec<(String, String, Span)>
         if is_covered {
             continue;
         }
-        let name = if is_object || tag == "cib" {
-            name.to_owned()
+
+        let (name, detail) = if is_object || tag == "cib" {
+            (name.to_owned(), Detail::Own)
         } else {
-            format!("{name} of {}", label(node))
+            nested_property(node, name)
         };
-        properties.push((name, attribute.value.into_owned(), attribute.value_span));
+        properties.push((
+            name,
+            detail,
+            attribute.value.into_owned(),
+            attribute.value_span,
+        ));
     }
     properties
 }
 
-fn label(node: Node<'_, '_>) -> String {
+/// Returns the name and origin of the property for an attribute of an element inside an object.
+fn nested_property(node: Node<'_, '_>, attribute: &str) -> (String, Detail) {
     let value = |name| Some(node.attributes().find(|it| it.name == name)?.value);
-    match (node.tag(), value("name")) {
-        ("op", Some(action)) => format!("op {}", operation_key(&action, value("role").as_deref())),
-        (tag, _) => tag.to_owned(),
-    }
+    let ("op", Some(action)) = (node.tag(), value("name")) else {
+        return (format!("{attribute} of {}", node.tag()), Detail::Nested);
+    };
+
+    let operation = operation_key(&action, value("role").as_deref());
+    let detail = match attribute {
+        "description" => Detail::OperationDescription,
+        _ => Detail::Nested,
+    };
+    (format!("{attribute} of op {operation}"), detail)
 }

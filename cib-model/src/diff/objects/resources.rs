@@ -35,7 +35,7 @@ impl<'c> Builder<'_, 'c> {
                             span: object.span,
                             is_secret: false,
                             is_default: false,
-                            is_detail: false,
+                            detail: None,
                             is_masked: false,
                             is_conditional: false,
                         };
@@ -173,7 +173,7 @@ impl<'c> Builder<'_, 'c> {
                 text: format!("{}; {}", one.text, other.text),
                 is_secret: one.is_secret || other.is_secret,
                 is_default: false,
-                is_detail: false,
+                detail: None,
                 is_masked: one.is_masked || other.is_masked,
                 is_conditional: one.is_conditional || other.is_conditional,
                 span: one.span,
@@ -223,7 +223,7 @@ impl<'c> Builder<'_, 'c> {
             span: operation.place.tag,
             is_secret: sets.properties.values().any(|it| it.is_secret),
             is_default: false,
-            is_detail: false,
+            detail: None,
             is_masked: sets.properties.values().any(|it| it.is_masked),
             is_conditional: sets.properties.values().any(|it| it.is_conditional),
         }

@@ -7,6 +7,9 @@ use crate::facts::{self, OptionKind};
 use crate::secrets::has_secret;
 use crate::value::{Boolean, Duration, Role, Scalar as _, Score, Timeout};
 
+/// Separates the values that several sets give to one name: `eth0 if #uname eq a, else eth1`.
+pub(in crate::diff) const ALTERNATIVE_SEPARATOR: &str = ", else ";
+
 impl<'c> Builder<'_, 'c> {
     pub(super) fn add_sets(
         &self,
@@ -43,7 +46,7 @@ impl<'c> Builder<'_, 'c> {
                     rules => format!("{value} if {}", self.cluster.describe_rules(rules)),
                 }
             });
-            let text = texts.collect::<Vec<_>>().join(", else ");
+            let text = texts.collect::<Vec<_>>().join(ALTERNATIVE_SEPARATOR);
             let mut settings = alternatives.iter().map(|it| it.setting);
             let value = Value {
                 span: alternatives
@@ -53,7 +56,7 @@ impl<'c> Builder<'_, 'c> {
                     .clone()
                     .any(|it| has_secret(name, it.value.as_str()) || it.is_hidden()),
                 is_default: false,
-                is_detail: false,
+                detail: None,
                 is_conditional: alternatives.iter().any(|it| !it.rules.is_empty()),
                 is_masked: settings.any(|it| it.is_hidden() && it.value.as_str() != "lrm://"),
                 text,
