@@ -64,11 +64,7 @@ impl<'c> Word<'c> {
 
     /// Creates an error at this word.
     pub(super) fn error(self, message: impl Into<String>, help: impl Into<String>) -> SyntaxError {
-        SyntaxError {
-            message: message.into(),
-            help: help.into(),
-            span: self.span,
-        }
+        SyntaxError::new(self.span, message, help)
     }
 }
 

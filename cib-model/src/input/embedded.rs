@@ -88,11 +88,11 @@ pub(super) fn cib_fragment(xml: &SpannedText, notes: &mut Draft) -> Option<Draft
     };
     let is_literal = !values::is_unknown(&text.replace('<', "")) && !text.lines().any(is_shortened);
     if !is_literal || (section.is_none() && inner.is_none()) || Document::parse(&wrapped).is_err() {
-        notes.ignored.push(SyntaxError {
-            message: "this XML is incomplete or has placeholders: it is not checked".to_owned(),
-            help: "check the output of `cibadmin --query`".to_owned(),
+        notes.ignored.push(SyntaxError::new(
             span,
-        });
+            "this XML is incomplete or has placeholders: it is not checked",
+            "check the output of `cibadmin --query`",
+        ));
         return None;
     }
     draft.output.push(xml.span());

@@ -142,14 +142,14 @@ impl<'c> HostFiles<'c> {
     ) -> Result<(), SyntaxError> {
         let source = origin.it;
         if source.content().len() > limits::HOST_FILE {
-            return Err(SyntaxError {
-                message: format!(
+            return Err(SyntaxError::new(
+                Span::new(0, 0),
+                format!(
                     "the file is larger than {} MiB, the limit for a host file",
                     limits::HOST_FILE >> 20
                 ),
-                help: "remove the parts that do not concern the cluster".to_owned(),
-                span: Span::new(0, 0),
-            });
+                "remove the parts that do not concern the cluster",
+            ));
         }
         match kind {
             HostFileKind::SbdConfig | HostFileKind::SbdDump => {

@@ -42,6 +42,7 @@ use crate::cib::{Parsed, parse};
 use crate::facts::command_forms::ToolReleases;
 use crate::input::document::play::Play;
 use crate::input::{ansible, document, paste, pcs, script};
+use crate::text::syntax_error::ErrorKind;
 use crate::text::{Language, SourceFile, Span, SyntaxError};
 use crate::xml::{XmlError, root};
 
@@ -318,12 +319,11 @@ impl Translation {
     pub fn ambiguity(&self) -> Option<SyntaxError> {
         let mut alternatives = self.alternatives.iter();
         let other = alternatives.find(|other| other.kind != DraftKind::Example)?;
-        Some(SyntaxError {
-            message: "the file has several alternative configurations".to_owned(),
-            help: "apply one of them to a test cluster, then use the output of `cibadmin --query`"
-                .to_owned(),
-            span: other.start(),
-        })
+        Some(SyntaxError::new(
+            other.start(),
+            "the file has several alternative configurations",
+            "apply one of them to a test cluster, then use the output of `cibadmin --query`",
+        ))
     }
 
     /// Returns an empty span at the first statement of this configuration.
@@ -428,7 +428,7 @@ pub(super) const ADD_BACKSLASH: &str = "add a space and a backslash to the end o
 
 /// Returns whether an error is about a line that should continue the one before.
 pub fn lacks_backslash(error: &SyntaxError) -> bool {
-    error.help == ADD_BACKSLASH
+    error.kind == ErrorKind::MissingBackslash
 }
 
 #[cfg(test)]

@@ -349,9 +349,5 @@ fn too_deep(span: Span) -> SyntaxError {
 }
 
 fn refusal(problem: &str, help: &str, span: Span) -> SyntaxError {
-    SyntaxError {
-        message: problem.to_owned(),
-        help: help.to_owned(),
-        span,
-    }
+    SyntaxError::new(span, problem, help)
 }

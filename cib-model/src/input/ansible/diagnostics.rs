@@ -45,16 +45,16 @@ impl Diagnostics {
 
     pub(super) fn fail(&mut self, span: Span, problem: &str, help: impl Into<String>) {
         let message = format!("{problem}: the role fails");
-        self.errors.push(diagnostic(span, message, help));
+        self.errors.push(SyntaxError::new(span, message, help));
     }
 
     pub(super) fn skip(&mut self, span: Span, message: String, help: impl Into<String>) {
-        self.unchecked.push(diagnostic(span, message, help));
+        self.unchecked.push(SyntaxError::new(span, message, help));
     }
 
     pub(super) fn ignore(&mut self, span: Span, what: &str, help: impl Into<String>) {
         let message = format!("the role ignores {what}");
-        self.ignored.push(diagnostic(span, message, help));
+        self.ignored.push(SyntaxError::new(span, message, help));
     }
 
     /// Sorts the problems, and removes those that an alias has repeated.
@@ -63,13 +63,5 @@ impl Diagnostics {
             list.sort_by(|a, b| (a.span, &a.message).cmp(&(b.span, &b.message)));
             list.dedup_by(|a, b| a.span == b.span && a.message == b.message);
         }
-    }
-}
-
-fn diagnostic(span: Span, message: String, help: impl Into<String>) -> SyntaxError {
-    SyntaxError {
-        message,
-        help: help.into(),
-        span,
     }
 }

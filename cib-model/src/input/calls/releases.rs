@@ -79,15 +79,15 @@ impl CallText {
                 None => Some(found),
             };
             if let Some(word) = word {
-                errors.push(SyntaxError {
-                    message: format!(
+                errors.push(SyntaxError::new(
+                    word.span(),
+                    format!(
                         "{} reject this use of {}",
                         form.rejecting_releases(),
                         quote_value(word.text())
                     ),
-                    help: form.instead.to_owned(),
-                    span: word.span(),
-                });
+                    form.instead,
+                ));
             }
         }
         errors

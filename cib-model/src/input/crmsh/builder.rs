@@ -90,14 +90,14 @@ impl ConfigBuilder {
         if self.is_call_sequence {
             return self.add_alternative(old, &earlier);
         }
-        self.unread.push(SyntaxError {
-            message: format!(
+        self.unread.push(SyntaxError::new(
+            first_word_span(&earlier),
+            format!(
                 "{} is defined again below: crm ignores this definition",
                 quote_value(&id)
             ),
-            help: "remove one of the two definitions, or give one of them another name".to_owned(),
-            span: first_word_span(&earlier),
-        });
+            "remove one of the two definitions, or give one of them another name",
+        ));
     }
 
     pub(super) fn add_raw(&mut self, raw: RawXml, written: &SpannedText) {
@@ -288,11 +288,7 @@ impl ConfigBuilder {
                 format!("define {name}, or correct its name"),
             )
         };
-        errors.push(SyntaxError {
-            message,
-            help,
-            span: member.span(),
-        });
+        errors.push(SyntaxError::new(member.span(), message, help));
     }
 }
 

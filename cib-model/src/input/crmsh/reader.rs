@@ -306,8 +306,9 @@ impl Reader<'_> {
             return;
         }
         self.doubt(&SpannedText::join(words));
-        self.draft.ignored.push(SyntaxError {
-            message: format!(
+        self.draft.ignored.push(SyntaxError::new(
+            words[0].span(),
+            format!(
                 "cib-lint ignores the command {}: it checks the configuration without this change",
                 quote_value(
                     SpannedText::join(
@@ -316,9 +317,8 @@ impl Reader<'_> {
                     .text()
                 )
             ),
-            help: "run the command, then check the output of `crm configure show`".to_owned(),
-            span: words[0].span(),
-        });
+            "run the command, then check the output of `crm configure show`",
+        ));
     }
 
     /// Records the typographic quotes, dashes and no-break spaces that word processors and web pages introduce.

@@ -180,11 +180,13 @@ impl Reader<'_> {
         if self.depth == MAX_DEPTH {
             if self.is_wanted(text) {
                 self.handled.push(text.span());
-                self.contents.errors.push(SyntaxError {
-                    message: format!("scripts are nested more than {MAX_DEPTH} levels deep: this one is not checked"),
-                    help: "move the commands to a separate file".to_owned(),
-                    span: text.slice(0..0).span(),
-                });
+                let message = format!(
+                    "scripts are nested more than {MAX_DEPTH} levels deep: this one is not checked"
+                );
+                let help = "move the commands to a separate file";
+                self.contents
+                    .errors
+                    .push(SyntaxError::new(text.slice(0..0).span(), message, help));
             }
             return;
         }

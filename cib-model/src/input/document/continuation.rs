@@ -6,6 +6,7 @@ use crate::input::draft::{Repair, Repairs, SpannedText};
 use crate::input::shell::{Line, Scanner, Separator, line_end};
 use crate::input::translation::ADD_BACKSLASH;
 use crate::text::SyntaxError;
+use crate::text::syntax_error::ErrorKind;
 
 /// Appends the following lines to the last command of `line`, as long as they look like its arguments. `start` is the
 /// offset of the line.
@@ -48,13 +49,13 @@ pub(super) fn join_arguments(
         if is_wrapped {
             repairs.note(Repair::Joined, span);
         } else {
-            command.error.get_or_insert_with(|| SyntaxError {
-                message: format!(
+            command.error.get_or_insert_with(|| {
+                let message = format!(
                     "the line before does not end in a backslash: {} does not get these arguments",
                     program.name()
-                ),
-                help: ADD_BACKSLASH.to_owned(),
-                span,
+                );
+                SyntaxError::new(span, message, ADD_BACKSLASH)
+                    .with_kind(ErrorKind::MissingBackslash)
             });
         }
         let next = scanner.read_line(line.end);

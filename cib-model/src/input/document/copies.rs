@@ -100,12 +100,12 @@ fn never_pushed(name: &str, first_change: &Part) -> SyntaxError {
             );
         }
     }
-    SyntaxError {
-        message: format!(
+    SyntaxError::new(
+        span,
+        format!(
             "the copy {} of the CIB is never pushed: its changes do not reach the cluster",
             quote_value(name)
         ),
         help,
-        span,
-    }
+    )
 }

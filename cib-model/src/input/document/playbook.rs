@@ -232,11 +232,11 @@ impl<'y> Walker<'y> {
             is_used |= expanded.text() != text.text();
             self.loop_bytes += expanded.text().len().max(text.text().len());
             if self.loop_bytes > MAX_LOOP_BYTES {
-                self.errors.push(SyntaxError {
-                    message: "the loops expand to more than 1 MiB: the remaining items are not checked".to_owned(),
-                    help: "run the playbook on a test cluster, then check the output of `cibadmin --query`".to_owned(),
-                    span: text.slice(0..0).span(),
-                });
+                let message =
+                    "the loops expand to more than 1 MiB: the remaining items are not checked";
+                let help = "run the playbook on a test cluster, then check the output of `cibadmin --query`";
+                self.errors
+                    .push(SyntaxError::new(text.slice(0..0).span(), message, help));
                 break;
             }
             self.blocks.push(block(expanded, usage));

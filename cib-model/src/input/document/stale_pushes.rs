@@ -75,13 +75,13 @@ impl StalePush {
         } else {
             "its push fails or undoes them"
         };
-        SyntaxError {
-            message: format!(
+        SyntaxError::new(
+            self.path.span(),
+            format!(
                 "the copy {} of the CIB lacks the changes that the cluster got after it was saved: {effect}",
                 quote_value(self.path.text())
             ),
-            help: "save the copy after these changes, or make them in the copy too".to_owned(),
-            span: self.path.span(),
-        }
+            "save the copy after these changes, or make them in the copy too",
+        )
     }
 }

@@ -105,13 +105,15 @@ impl<'t> Template<'t> {
 
     /// Returns an error if the variants do not cover all branches.
     pub(super) fn limit_error(&self) -> Option<SyntaxError> {
-        (self.is_too_deep || count(&self.body) > MAX_VARIANTS).then(|| SyntaxError {
-            message: format!(
-                "the template has more than {MAX_VARIANTS} alternative or nested branches: some are not checked"
-            ),
-            help: "render the template, and check the result".to_owned(),
-            span: self.span,
-        })
+        if !self.is_too_deep && count(&self.body) <= MAX_VARIANTS {
+            return None;
+        }
+
+        let message = format!(
+            "the template has more than {MAX_VARIANTS} alternative or nested branches: some are not checked"
+        );
+        let help = "render the template, and check the result";
+        Some(SyntaxError::new(self.span, message, help))
     }
 
     fn render(&self, nodes: &[Node], variant: usize, rendered: &mut SpannedText) {

@@ -47,14 +47,14 @@ impl Repairs {
             .iter()
             .map(|(repair, count, _)| repair.describe(*count));
         let descriptions: Vec<_> = descriptions.collect();
-        Some(SyntaxError {
-            message: format!(
+        Some(SyntaxError::new(
+            span,
+            format!(
                 "this text is damaged or has other text in it: {}",
                 descriptions.join(", ")
             ),
-            help: format!("check the original: save it with `{save}`"),
-            span,
-        })
+            format!("check the original: save it with `{save}`"),
+        ))
     }
 }
 

@@ -80,13 +80,11 @@ pub(crate) fn is_open_agent(agent: &str) -> bool {
 
 /// Returns the note for a command that is only partly checked, because of the [open](is_open) word at `span`.
 pub(crate) fn open_word_note(span: Span) -> SyntaxError {
-    SyntaxError {
-        message: "this placeholder can stand for any arguments: the command is only partly checked"
-            .to_owned(),
-        help: "run the command on a test cluster, then check the output of `cibadmin --query`"
-            .to_owned(),
+    SyntaxError::new(
         span,
-    }
+        "this placeholder can stand for any arguments: the command is only partly checked",
+        "run the command on a test cluster, then check the output of `cibadmin --query`",
+    )
 }
 
 /// Returns the value for an XML attribute. Attributes have no marker for unknown values, so a placeholder only loses

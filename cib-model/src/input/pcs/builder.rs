@@ -94,11 +94,11 @@ impl DraftBuilder {
         } else {
             "pcs rejects this argument"
         };
-        self.unread.push(SyntaxError {
-            message: message.to_owned(),
-            help: format!("correct the line: write {expected} here"),
-            span: line.span(),
-        });
+        self.unread.push(SyntaxError::new(
+            line.span(),
+            message,
+            format!("correct the line: write {expected} here"),
+        ));
     }
 
     /// Reports an entry, including its nested lines, as unreadable.

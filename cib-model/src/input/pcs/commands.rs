@@ -38,14 +38,14 @@ pub(in crate::input) fn apply_to(store: &mut Store, call: &Arguments) -> Outcome
 }
 
 fn not_created_error(id: &SpannedText) -> SyntaxError {
-    SyntaxError {
-        message: format!(
+    SyntaxError::new(
+        id.span(),
+        format!(
             "no earlier command creates {}: this change to it is not checked",
             quote_value(id.text())
         ),
-        help: "run the command, then check the output of `pcs config`".to_owned(),
-        span: id.span(),
-    }
+        "run the command, then check the output of `pcs config`",
+    )
 }
 
 /// Applies a command. Returns false if it has an unknown form.

@@ -269,13 +269,7 @@ fn edit(store: &mut Store, call: &Arguments, words: &[&str], span: Span) -> Outc
 fn check_result(must_differ_from: Option<Store>, store: &Store, span: Span) -> Outcome {
     let new = store.clone().into_sections();
     if must_differ_from.is_some_and(|old| old.into_sections() == new) {
-        let problem =
-            "pcs refuses it, because it does not fit the configuration or is already done";
-        return refuse(
-            span,
-            problem,
-            "check that the script is meant for this configuration",
-        );
+        return refusal::changes_nothing(span);
     }
     // The reader replaces a rule that it cannot parse with a placeholder.
     let is_placeholder =

@@ -8,6 +8,7 @@ use crate::input::draft::SpannedText;
 use crate::input::shell::base_name;
 use crate::input::store::refusal::{self, Outcome};
 use crate::text::Span;
+use crate::text::syntax_error::ErrorKind;
 
 const MISSING: &str =
     "a command for an object that does not exist is skipped, where the script ignores its failure";
@@ -115,7 +116,7 @@ impl Run<'_> {
     pub(super) fn report(&mut self, outcome: Outcome) {
         if let Err(mut error) = outcome {
             refusal::name_program(&mut error, &self.program);
-            let reason = if refusal::suggests_name(&error) {
+            let reason = if error.kind == ErrorKind::MisspeltName {
                 UnfollowedReason::Misspelt
             } else {
                 UnfollowedReason::Refused
@@ -135,7 +136,10 @@ impl Run<'_> {
             Err(error)
                 if invocation.surroundings.ignores_failure
                     && is_removal
-                    && refusal::is_missing(&error) =>
+                    && matches!(
+                        error.kind,
+                        ErrorKind::MissingObject | ErrorKind::MisspeltName
+                    ) =>
             {
                 self.assumptions.push(MISSING);
                 Ok(())

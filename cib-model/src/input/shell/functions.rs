@@ -191,11 +191,14 @@ impl CallOrder {
         if std::mem::replace(&mut function.is_called, true) {
             self.repeated_bytes += body.iter().map(length).sum::<usize>();
             if self.repeated_bytes > MAX_REPEATED_KIB * 1024 {
-                self.limit_error.get_or_insert_with(|| SyntaxError {
-                    message: format!("the function calls expand to more than {MAX_REPEATED_KIB} KiB: the remaining ones are not checked"),
-                    help: "run the script on a test cluster, then check the output of `cibadmin --query`".to_owned(),
-                    span: Span::new(function.name.start(), function.name.start()),
-                });
+                let span = Span::new(function.name.start(), function.name.start());
+                let message = format!(
+                    "the function calls expand to more than {MAX_REPEATED_KIB} KiB: the remaining ones are not checked"
+                );
+                let help =
+                    "run the script on a test cluster, then check the output of `cibadmin --query`";
+                self.limit_error
+                    .get_or_insert_with(|| SyntaxError::new(span, message, help));
                 return;
             }
         }

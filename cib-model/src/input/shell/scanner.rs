@@ -89,15 +89,15 @@ impl<'t> Scanner<'t> {
 
     /// Returns an error if the loops were too long to be unrolled completely.
     pub(in crate::input) fn limit_error(&self) -> Option<SyntaxError> {
-        self.loops.is_exhausted().then(|| SyntaxError {
-            message: format!(
-                "the loops expand to more than {MAX_REPEATED_KIB} KiB: \
-                 the remaining items are not checked"
-            ),
-            help: "run the script on a test cluster, \
-                   then check the output of `cibadmin --query`"
-                .to_owned(),
-            span: self.span(0..0),
+        self.loops.is_exhausted().then(|| {
+            SyntaxError::new(
+                self.span(0..0),
+                format!(
+                    "the loops expand to more than {MAX_REPEATED_KIB} KiB: \
+                     the remaining items are not checked"
+                ),
+                "run the script on a test cluster, then check the output of `cibadmin --query`",
+            )
         })
     }
 
@@ -207,11 +207,12 @@ impl<'t> Scanner<'t> {
             let next = escaped.trim_start_matches(is_space);
             let has_spaces = next.len() < escaped.len();
             if next.starts_with('\n') && has_spaces {
-                command.error.get_or_insert_with(|| SyntaxError {
-                    message: "a space follows the backslash: the shell ends the command here"
-                        .to_owned(),
-                    help: "remove the spaces at the end of the line".to_owned(),
-                    span: self.span(self.at..self.at + 1),
+                command.error.get_or_insert_with(|| {
+                    SyntaxError::new(
+                        self.span(self.at..self.at + 1),
+                        "a space follows the backslash: the shell ends the command here",
+                        "remove the spaces at the end of the line",
+                    )
                 });
             } else if !(has_spaces || next.is_empty() || next.starts_with('\n')) {
                 return;
@@ -291,10 +292,12 @@ impl<'t> Scanner<'t> {
         } else {
             "bracket"
         };
-        command.error.get_or_insert_with(|| SyntaxError {
-            message: format!("the closing {sign} is missing"),
-            help: format!("add the closing {sign}"),
-            span: self.span(self.at..self.at + 1),
+        command.error.get_or_insert_with(|| {
+            SyntaxError::new(
+                self.span(self.at..self.at + 1),
+                format!("the closing {sign} is missing"),
+                format!("add the closing {sign}"),
+            )
         });
         line_end(rest, 0)
     }

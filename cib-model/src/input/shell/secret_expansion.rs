@@ -22,13 +22,11 @@ pub(super) fn check(script: &SpannedText, word: Range<usize>) -> Option<SyntaxEr
     if name_length(name) != name.len() || !facts::is_secret(name) || !expands_literal(value) {
         return None;
     }
-    Some(SyntaxError {
-        message: format!(
-            "the shell expands a dollar sign in `{name}`: the cluster gets another value"
-        ),
-        help: format!("put the value of `{name}` in single quotes"),
-        span: script.slice(word.start..word.start + name.len()).span(),
-    })
+    Some(SyntaxError::new(
+        script.slice(word.start..word.start + name.len()).span(),
+        format!("the shell expands a dollar sign in `{name}`: the cluster gets another value"),
+        format!("put the value of `{name}` in single quotes"),
+    ))
 }
 
 /// Returns whether the first `$` that the shell expands follows literal text, and does not look like a variable.

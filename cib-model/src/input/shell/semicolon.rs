@@ -26,12 +26,10 @@ pub(super) fn rest_of_list(
     if second.is_empty() || is_listed(COMMANDS, second) || first.contains(['"', '\'', '\\']) {
         return None;
     }
-    let error = SyntaxError {
-        message: format!(
-            "the shell ends the command at this `;`: `{name}` gets only its first entry"
-        ),
-        help: format!("quote the value: `{name}=\"{first}{rest}\"`"),
-        span: script.slice(word.end..word.end + 1).span(),
-    };
+    let error = SyntaxError::new(
+        script.slice(word.end..word.end + 1).span(),
+        format!("the shell ends the command at this `;`: `{name}` gets only its first entry"),
+        format!("quote the value: `{name}=\"{first}{rest}\"`"),
+    );
     Some((rest.len(), error))
 }

@@ -145,11 +145,11 @@ impl WordSplitter<'_> {
                 }
             }
         }
-        Err(SyntaxError {
-            message: "the closing quote is missing".to_owned(),
-            help: "add the closing quote".to_owned(),
-            span: self.command.slice(open..open + 1).span(),
-        })
+        Err(SyntaxError::new(
+            self.command.slice(open..open + 1).span(),
+            "the closing quote is missing",
+            "add the closing quote",
+        ))
     }
 
     fn read_typographic_quoted(&mut self, quotes: &[char]) {

@@ -67,14 +67,14 @@ impl Reason {
                 format!("if it is meant to run, write it on its own line, starting with `{tool}`"),
             ),
         };
-        SyntaxError {
-            message: if self.is_error() {
+        SyntaxError::new(
+            span,
+            if self.is_error() {
                 problem
             } else {
                 format!("{problem}: its change is not checked")
             },
             help,
-            span,
-        }
+        )
     }
 }

@@ -1,6 +1,7 @@
 //! The errors for commands that cannot be applied. They quote ids, but never values, which may be secret.
 
 use crate::input::draft::SpannedText;
+use crate::text::syntax_error::ErrorKind;
 use crate::text::{Span, SyntaxError, quote_value, suggest};
 
 pub(in crate::input) type Outcome<T = ()> = Result<T, SyntaxError>;
@@ -9,15 +10,10 @@ pub(in crate::input) type Outcome<T = ()> = Result<T, SyntaxError>;
 pub(in crate::input) const USE_A_COPY: &str = "run the commands on a copy of the CIB (`pcs -f FILE`, `CIB_file=FILE crm`), and compare that file";
 
 const CHECK_SCRIPT: &str = "check that the script is meant for this configuration";
-const SUGGESTION: &str = "did you mean";
 const PREFIX: &str = "cannot apply this command";
 
 pub(in crate::input) fn refuse<T>(span: Span, problem: &str, help: &str) -> Outcome<T> {
-    Err(SyntaxError {
-        message: format!("{PREFIX}: {problem}"),
-        help: help.to_owned(),
-        span,
-    })
+    Err(SyntaxError::new(span, format!("{PREFIX}: {problem}"), help))
 }
 
 /// Adds the name of the program to the message of a refusal.
@@ -25,16 +21,6 @@ pub(in crate::input) fn name_program(error: &mut SyntaxError, program: &str) {
     if let Some(problem) = error.message.strip_prefix(PREFIX) {
         error.message = format!("cannot follow {}{problem}", quote_value(program));
     }
-}
-
-/// Returns whether the error is that of [`missing`].
-pub(in crate::input) fn is_missing(error: &SyntaxError) -> bool {
-    error.help.ends_with(CHECK_SCRIPT)
-}
-
-/// Returns whether [`missing_among`] has found a similar name.
-pub(in crate::input) fn suggests_name(error: &SyntaxError) -> bool {
-    is_missing(error) && error.help.starts_with(SUGGESTION)
 }
 
 /// Returns the span of the first two words of a command.
@@ -94,6 +80,12 @@ pub(in crate::input) fn no_node<T>(span: Span) -> Outcome<T> {
     )
 }
 
+/// Reports a pcs command that finds nothing to change.
+pub(in crate::input) fn changes_nothing<T>(span: Span) -> Outcome<T> {
+    let problem = "pcs refuses it, because it does not fit the configuration or is already done";
+    refuse(span, problem, CHECK_SCRIPT).map_err(|error| error.with_kind(ErrorKind::MissingObject))
+}
+
 /// Reports an id that names no object of this kind: "resource", "member of the group".
 pub(in crate::input) fn missing<T>(kind: &str, id: &SpannedText) -> Outcome<T> {
     missing_among(kind, id, std::iter::empty())
@@ -106,16 +98,17 @@ pub(in crate::input) fn missing_among<'k, T>(
     known: impl Iterator<Item = &'k str>,
 ) -> Outcome<T> {
     let name = id.text().split('=').next().unwrap_or_default();
-    let help = match suggest(name, known) {
-        Some(similar) => format!(
-            "{SUGGESTION} {}? If not, {CHECK_SCRIPT}",
-            quote_value(similar)
+    let problem = format!("there is no {kind} {}", quote_value(name));
+
+    let (cause, help) = match suggest(name, known).map(quote_value) {
+        Some(similar) => (
+            ErrorKind::MisspeltName,
+            format!("did you mean {similar}? If not, {CHECK_SCRIPT}"),
         ),
-        None => format!("correct the name, or {CHECK_SCRIPT}"),
+        None => (
+            ErrorKind::MissingObject,
+            format!("correct the name, or {CHECK_SCRIPT}"),
+        ),
     };
-    refuse(
-        id.span(),
-        &format!("there is no {kind} {}", quote_value(name)),
-        &help,
-    )
+    refuse(id.span(), &problem, &help).map_err(|error| error.with_kind(cause))
 }

@@ -85,13 +85,13 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
 }
 
 fn limit_error() -> SyntaxError {
-    SyntaxError {
-        message: format!(
+    SyntaxError::new(
+        Span::new(0, 0),
+        format!(
             "the file has more than {MAX_CONFIGURATIONS} alternatives: the remaining ones are not checked"
         ),
-        help: "split the file".to_owned(),
-        span: Span::new(0, 0),
-    }
+        "split the file",
+    )
 }
 
 /// Returns the configurations in one variant of a file, and adds its diagnostics to `notes`.

@@ -39,11 +39,11 @@ pub(super) fn report(source: &SourceFile, contents: &Contents, draft: &mut Draft
             && sequence.is_before(id.span(), *creation)
         {
             let name = quote_value(id.text());
-            errors.push(SyntaxError {
-                message: format!("the resource {name} does not exist yet: the command fails"),
-                help: format!("move this command after the one that creates {name}"),
-                span: id.span(),
-            });
+            errors.push(SyntaxError::new(
+                id.span(),
+                format!("the resource {name} does not exist yet: the command fails"),
+                format!("move this command after the one that creates {name}"),
+            ));
         }
     }
 

@@ -121,15 +121,15 @@ pub(super) fn references(constraint: &Element) -> impl Iterator<Item = &SpannedT
 }
 
 fn error(kind: &str, id: &SpannedText, similar: Option<&str>) -> SyntaxError {
-    SyntaxError {
-        message: format!(
+    SyntaxError::new(
+        id.span(),
+        format!(
             "the new cluster has no {kind} {}: the command fails",
             quote_value(id.text())
         ),
-        help: match similar {
+        match similar {
             Some(similar) => format!("did you mean {}?", quote_value(similar)),
             None => format!("correct the name, or add the {kind} before this command"),
         },
-        span: id.span(),
-    }
+    )
 }

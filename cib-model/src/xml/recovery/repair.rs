@@ -66,11 +66,11 @@ impl<'s> Repair<'s> {
     fn record_parser_error(&mut self, error: &RawXmlError) {
         let span = copy::original_span(&self.copies, error.span);
         self.is_reliable = false;
-        self.flaws.push(SyntaxError {
-            message: error.explained_at(span, self.source).message,
-            help: error.help().to_owned(),
+        self.flaws.push(SyntaxError::new(
             span,
-        });
+            error.explained_at(span, self.source).message,
+            error.help(),
+        ));
     }
 
     /// Records the findings of a pass and applies its edits. Mistakes with the same cause are reported once.
@@ -90,10 +90,12 @@ impl<'s> Repair<'s> {
                 None => flaws.push((cause, span, BTreeSet::from([line]))),
             }
         }
-        let flaws = flaws.into_iter().map(|(cause, span, lines)| SyntaxError {
-            message: cause.message() + &other_lines_suffix(&lines),
-            help: cause.help().to_owned(),
-            span,
+        let flaws = flaws.into_iter().map(|(cause, span, lines)| {
+            SyntaxError::new(
+                span,
+                cause.message() + &other_lines_suffix(&lines),
+                cause.help(),
+            )
         });
         self.flaws.extend(flaws);
         if !found.edits.is_empty() {

@@ -7,6 +7,7 @@ use crate::input::crmsh::{CrmText, Trust, has_crm_syntax, is_prose};
 use crate::input::draft::{Repair, Repairs, SpannedText};
 use crate::input::shell::words;
 use crate::input::translation::ADD_BACKSLASH;
+use crate::text::syntax_error::ErrorKind;
 use crate::text::{Span, SyntaxError, quote_value, suggest};
 
 /// The commands of a crm text, and the errors for lines that are not valid commands.
@@ -52,12 +53,11 @@ pub(in crate::input) fn split_commands(text: &CrmText, repairs: &mut Repairs) ->
     }
     if let Some(cut) = &commands.cut {
         commands.rejected.push(cut.span());
-        commands.unread.push(SyntaxError {
-            message: "the text ends in the middle of this command: it is probably truncated"
-                .to_owned(),
-            help: "save the text again, or remove the last backslash".to_owned(),
-            span: cut.span(),
-        });
+        commands.unread.push(SyntaxError::new(
+            cut.span(),
+            "the text ends in the middle of this command: it is probably truncated",
+            "save the text again, or remove the last backslash",
+        ));
     }
     commands
 }
@@ -195,13 +195,11 @@ impl LineJoiner<'_> {
         let span = line.text.slice(0..word.len()).span();
         let follows = matches!(self.last, PreviousLine::Command { .. });
         if follows && LineKind::classify(text) == LineKind::Continuing {
-            self.commands.unread.push(SyntaxError {
-                message:
-                    "the line before does not end in a backslash: crm rejects this line as an unknown command"
-                        .to_owned(),
-                help: ADD_BACKSLASH.to_owned(),
-                span: line.text.span(),
-            });
+            let message = "the line before does not end in a backslash: crm rejects this line as an unknown command";
+            self.commands.unread.push(
+                SyntaxError::new(line.text.span(), message, ADD_BACKSLASH)
+                    .with_kind(ErrorKind::MissingBackslash),
+            );
             return PreviousLine::Unread;
         }
         if self.last == PreviousLine::Unread && LineKind::classify(text) == LineKind::Continuing {
@@ -224,14 +222,14 @@ impl LineJoiner<'_> {
                     || is_like_definition)
         });
         if suggestion.is_some() || (is_input && has_crm_syntax(text)) {
-            self.commands.unread.push(SyntaxError {
-                message: format!("crm has no command {}", quote_value(word)),
-                help: suggestion.map_or_else(
+            self.commands.unread.push(SyntaxError::new(
+                span,
+                format!("crm has no command {}", quote_value(word)),
+                suggestion.map_or_else(
                     || "compare the line with `crm configure help`".to_owned(),
                     |suggestion| format!("write `{suggestion}`"),
                 ),
-                span,
-            });
+            ));
             return PreviousLine::Unread;
         }
         self.repairs.note(Repair::Skipped, line.text.span());

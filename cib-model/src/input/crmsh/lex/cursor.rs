@@ -89,11 +89,7 @@ impl<'w> Cursor<'w> {
                 format!("add {expected}"),
             ),
         };
-        SyntaxError {
-            message,
-            help,
-            span: self.span(),
-        }
+        SyntaxError::new(self.span(), message, help)
     }
 
     /// Returns an error if any words remain.
@@ -102,10 +98,10 @@ impl<'w> Cursor<'w> {
             return Ok(());
         };
         let word_shown = quote_value(word.text());
-        Err(SyntaxError {
-            message: format!("unexpected word {word_shown}"),
-            help: format!("remove {word_shown}, or correct the words before it"),
-            span: word.span(),
-        })
+        Err(SyntaxError::new(
+            word.span(),
+            format!("unexpected word {word_shown}"),
+            format!("remove {word_shown}, or correct the words before it"),
+        ))
     }
 }

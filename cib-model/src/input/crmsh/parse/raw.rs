@@ -26,22 +26,23 @@ pub(in crate::input) fn parse(xml: SpannedText) -> Result<RawXml, SyntaxError> {
     let document = Document::parse(&source).map_err(|error| {
         let error = error.explained(&source);
         let span = xml.slice(error.span.range()).span();
-        SyntaxError {
-            message: format!("the XML is not well-formed: {}", error.message),
-            help: "correct the XML here".to_owned(),
-            span: if span.is_none() { xml.span() } else { span },
-        }
+        SyntaxError::new(
+            if span.is_none() { xml.span() } else { span },
+            format!("the XML is not well-formed: {}", error.message),
+            "correct the XML here",
+        )
     })?;
     let root = document.root();
-    let (section, is_section) =
-        Section::for_element(root.tag(), xml.text()).ok_or_else(|| SyntaxError {
-            message: format!(
+    let (section, is_section) = Section::for_element(root.tag(), xml.text()).ok_or_else(|| {
+        SyntaxError::new(
+            xml.slice(root.tag_span().range()).span(),
+            format!(
                 "{} is not a part of a configuration",
                 crate::text::quote_value(root.tag())
             ),
-            help: "remove this command".to_owned(),
-            span: xml.slice(root.tag_span().range()).span(),
-        })?;
+            "remove this command",
+        )
+    })?;
     let id = |node: crate::xml::Node<'_, '_>| {
         let mut attributes = node.attributes();
         let id = attributes.find(|attribute| attribute.name == "id");

@@ -121,11 +121,11 @@ impl Replay {
             (Some(span), _) => state.ignored.push(values::open_word_note(span)),
             (None, Some(error)) if call.is_in_prose => state.ignored.push(error),
             (None, Some(error)) if is_known && self.is_for_old_pcs && words[0] == "constraint" => {
-                state.ignored.push(SyntaxError {
-                    message: "only pcs 0.9 may accept this argument: the constraint is not checked"
-                        .to_owned(),
-                    ..error
-                });
+                state.ignored.push(SyntaxError::new(
+                    error.span,
+                    "only pcs 0.9 may accept this argument: the constraint is not checked",
+                    error.help,
+                ));
             }
             (None, error) => state.unread.extend(error),
         }
@@ -140,13 +140,11 @@ impl Replay {
         }
         let keyword = words.remove(4);
         if !self.is_for_old_pcs {
-            state_at(&mut self.states, 0).ignored.push(SyntaxError {
-                message:
-                    "only early releases of pcs 0.9 accept `params`: later ones reject the command"
-                        .to_owned(),
-                help: "remove `params`".to_owned(),
-                span: keyword.span(),
-            });
+            state_at(&mut self.states, 0).ignored.push(SyntaxError::new(
+                keyword.span(),
+                "only early releases of pcs 0.9 accept `params`: later ones reject the command",
+                "remove `params`",
+            ));
         }
     }
 
@@ -163,15 +161,14 @@ impl Replay {
             .get(id.text())
             .is_some_and(|(_, is_certain)| *is_certain);
         if (index > 0 && is_certain && was_certain) || index > MAX_ALTERNATIVES {
-            state_at(&mut self.states, 0).unread.push(SyntaxError {
-                message: format!(
+            state_at(&mut self.states, 0).unread.push(SyntaxError::new(
+                id.span(),
+                format!(
                     "pcs rejects this command: an earlier one creates {}, too",
                     quote_value(id.text())
                 ),
-                help: "remove one of the two commands, or give one resource another name"
-                    .to_owned(),
-                span: id.span(),
-            });
+                "remove one of the two commands, or give one resource another name",
+            ));
             return None;
         }
         self.created
@@ -214,13 +211,15 @@ fn misspelt_keyword(call: &Call) -> Option<SyntaxError> {
         let word = arguments.words.get(at)?.clone();
         let keyword = suggest(word.text(), KEYWORDS.split(' '))?;
         arguments.words[at] = SpannedText::replaced(keyword, word.span());
-        apply_command(&arguments, &mut DraftBuilder::default()).then(|| SyntaxError {
-            message: format!(
-                "pcs rejects {}; did you mean `{keyword}`?",
-                quote_value(word.text())
-            ),
-            help: format!("write `{keyword}`"),
-            span: word.span(),
+        apply_command(&arguments, &mut DraftBuilder::default()).then(|| {
+            SyntaxError::new(
+                word.span(),
+                format!(
+                    "pcs rejects {}; did you mean `{keyword}`?",
+                    quote_value(word.text())
+                ),
+                format!("write `{keyword}`"),
+            )
         })
     })
 }

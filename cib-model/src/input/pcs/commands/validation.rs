@@ -156,9 +156,9 @@ fn check_operation(words: &[SpannedText]) -> Outcome {
 }
 
 fn reject(word: &SpannedText, problem: &str, help: &str) -> Outcome {
-    Err(SyntaxError {
-        message: format!("pcs rejects this command: {problem}"),
-        help: help.to_owned(),
-        span: word.span(),
-    })
+    Err(SyntaxError::new(
+        word.span(),
+        format!("pcs rejects this command: {problem}"),
+        help,
+    ))
 }

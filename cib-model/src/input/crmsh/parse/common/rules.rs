@@ -57,11 +57,11 @@ pub(in crate::input) fn parse_rule(
     let mut operator: Option<&SpannedText> = None;
     while let Some(word) = cursor.next_if(is_boolean_operator) {
         if operator.is_some_and(|known| !known.text().eq_ignore_ascii_case(word.text())) {
-            return Err(SyntaxError {
-                message: "`and` and `or` in one rule".to_owned(),
-                help: "write a rule for each alternative".to_owned(),
-                span: word.span(),
-            });
+            return Err(SyntaxError::new(
+                word.span(),
+                "`and` and `or` in one rule",
+                "write a rule for each alternative",
+            ));
         }
         operator = Some(word);
         rule.push(parse_expression(cursor, &owner)?);
@@ -196,14 +196,14 @@ fn parse_date_expression(
             date.push(spec);
             Ok(date)
         }
-        _ => Err(SyntaxError {
-            message: format!(
+        _ => Err(SyntaxError::new(
+            word.span(),
+            format!(
                 "{} is not a comparison of dates",
                 crate::text::quote_value(word.text())
             ),
-            help: format!("write {what}"),
-            span: word.span(),
-        }),
+            format!("write {what}"),
+        )),
     }
 }
 

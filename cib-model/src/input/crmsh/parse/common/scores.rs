@@ -39,11 +39,11 @@ pub(in crate::input) fn parse_score(written: &SpannedText) -> Option<SpannedText
 /// Returns the error for a missing score, with specific advice if only the colon is missing.
 pub(in crate::input) fn missing_score_error(cursor: &Cursor<'_>, expected: &str) -> SyntaxError {
     match cursor.peek() {
-        Some(word) if parse_score(word).is_some() => SyntaxError {
-            message: format!("the colon after {} is missing", quote_value(word.text())),
-            help: format!("write {}", quote_value(&format!("{}:", word.text()))),
-            span: word.span(),
-        },
+        Some(word) if parse_score(word).is_some() => SyntaxError::new(
+            word.span(),
+            format!("the colon after {} is missing", quote_value(word.text())),
+            format!("write {}", quote_value(&format!("{}:", word.text()))),
+        ),
         _ => cursor.expected_error(expected),
     }
 }

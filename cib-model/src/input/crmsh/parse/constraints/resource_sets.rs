@@ -65,11 +65,11 @@ impl SuffixKind {
                     Self::Role => "a role",
                     Self::Action => "an action",
                 };
-                Err(SyntaxError {
-                    message: format!("{} is not {kind}", quote_value(text)),
-                    help: format!("write {}", format_choices(known)),
-                    span: written.span(),
-                })
+                Err(SyntaxError::new(
+                    written.span(),
+                    format!("{} is not {kind}", quote_value(text)),
+                    format!("write {}", format_choices(known)),
+                ))
             }
         }
     }
@@ -101,11 +101,11 @@ pub(in crate::input) fn parse(
         }
     }
     if let Some((_, span)) = reader.bracket {
-        return Err(SyntaxError {
-            message: "the closing bracket is missing".to_owned(),
-            help: "add the closing bracket behind the last resource of the set".to_owned(),
+        return Err(SyntaxError::new(
             span,
-        });
+            "the closing bracket is missing",
+            "add the closing bracket behind the last resource of the set",
+        ));
     }
     reader.close_set();
     if !reader.is_plain {
@@ -154,11 +154,11 @@ impl SetParser<'_> {
         }
         if end < text.len() {
             if self.bracket.is_none() {
-                return Err(SyntaxError {
-                    message: "the opening bracket is missing".to_owned(),
-                    help: "add it before the first resource of the set".to_owned(),
-                    span: word.span(),
-                });
+                return Err(SyntaxError::new(
+                    word.span(),
+                    "the opening bracket is missing",
+                    "add it before the first resource of the set",
+                ));
             }
             self.close_set();
             self.bracket = None;
