@@ -240,12 +240,8 @@ impl Parsed<'_> {
     /// ```
     pub fn raw_configuration(&self) -> Option<RawElement<'_>> {
         let root = self.document.root();
-        let mut children = root.content().filter_map(|content| match content {
-            Content::Element(child) => Some(child),
-            Content::Text(..) => None,
-        });
         let configuration = match root.tag() {
-            "cib" => children.find(|child| child.tag() == "configuration"),
+            "cib" => root.children().find(|child| child.tag() == "configuration"),
             "configuration" => Some(root),
             _ => None,
         };

@@ -16,7 +16,7 @@ use crate::cluster::{BOOTSTRAP_OPTIONS, Cluster};
 use crate::text::Span;
 use crate::text::hash::HashMap;
 use crate::value::placeholder::HIDDEN;
-use crate::xml::{Content, Node};
+use crate::xml::Node;
 
 /// The cluster writes these options itself, so they differ between a saved and a live CIB.
 const WRITTEN_BY_CLUSTER: [&str; 4] = [
@@ -417,19 +417,12 @@ impl Builder<'_, '_> {
                     id.map(|it| it.value).unwrap_or_default()
                 );
                 let mut object = Object::new(ObjectKind::Acl, &id, node.tag_span());
-                let entries: Vec<_> = children(node).map(describe_element).collect();
+                let entries: Vec<_> = node.children().map(describe_element).collect();
                 object.define("entries", entries.join("; "), node.tag_span());
                 self.objects.push(object);
             }
         }
     }
-}
-
-fn children<'d, 'a>(node: Node<'d, 'a>) -> impl Iterator<Item = Node<'d, 'a>> {
-    node.content().filter_map(|content| match content {
-        Content::Element(child) => Some(child),
-        Content::Text(..) => None,
-    })
 }
 
 /// Returns the sorted attributes of an element, as in `kind=read xpath=/cib`. An id counts only where it is a reference.

@@ -55,8 +55,9 @@ impl<'c> Domain<'c> {
 
     fn from_root(root: Node<'_, 'c>) -> Self {
         // In libvirt's runtime state files, `<domstatus>` wraps the domain.
-        let inner =
-            children(root).find(|child| root.tag() == "domstatus" && child.tag() == "domain");
+        let inner = root
+            .children()
+            .find(|child| root.tag() == "domstatus" && child.tag() == "domain");
         let domain = inner.unwrap_or(root);
         let kind = domain
             .attributes()
@@ -108,7 +109,8 @@ pub(crate) struct GuestDisks {
 impl GuestDisks {
     pub(crate) fn parse(source: &SourceFile) -> Option<Self> {
         let document = Document::parse(source).ok()?;
-        let inside = |node, tag: &'static str| children(node).filter(move |it| it.tag() == tag);
+        let inside =
+            |node, tag: &'static str| Node::children(node).filter(move |it| it.tag() == tag);
         let disks = inside(document.root(), "devices").flat_map(|it| inside(it, "disk"));
         // A guest can start without a medium that has a `startupPolicy`.
         let needed = disks
@@ -159,15 +161,8 @@ pub fn same_uuid(one: &str, other: &str) -> bool {
     digits(one) == digits(other)
 }
 
-fn children<'d, 'c>(node: Node<'d, 'c>) -> impl Iterator<Item = Node<'d, 'c>> {
-    node.content().filter_map(|content| match content {
-        Content::Element(child) => Some(child),
-        Content::Text(..) => None,
-    })
-}
-
 fn child_text<'c>(domain: Node<'_, 'c>, tag: &str) -> Option<DomainText<'c>> {
-    let child = children(domain).find(|child| child.tag() == tag)?;
+    let child = domain.children().find(|child| child.tag() == tag)?;
     child.content().find_map(|content| match content {
         Content::Text(text, span) => Some(DomainText { text, span }),
         Content::Element(_) => None,

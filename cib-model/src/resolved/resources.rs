@@ -193,7 +193,7 @@ impl<'c> Resolver<'c> {
             values.add_sets(cluster, sets, origin, Subject::Resource(Some(resource)));
         }
         values.is_partial |= !self.knows_defaults;
-        let mut kinds: Vec<_> = chain.iter().map(|it| meta_kind(it)).collect();
+        let mut kinds: Vec<_> = chain.iter().map(|it| it.meta_kind()).collect();
 
         let is_bundled = kinds == [MetaKind::Primitive, MetaKind::Bundle];
         kinds.extend(is_bundled.then_some(MetaKind::Clone));
@@ -285,7 +285,7 @@ impl<'c> Resolver<'c> {
         }
         let is_of_clone = |name: &str| {
             facts::meta_attribute(name).is_some_and(|it| {
-                it.kinds.contains(&MetaKind::Clone) && !it.kinds.contains(&meta_kind(own))
+                it.kinds.contains(&MetaKind::Clone) && !it.kinds.contains(&own.meta_kind())
             })
         };
         values.by_name.retain(|name, _| !is_of_clone(name));
@@ -426,14 +426,5 @@ fn parameter_sets<'c>(resource: &ClusterResource<'c>) -> &'c [AttributeSet<'c>] 
         ResourceElement::Group(group) => &group.instance_attributes,
         ResourceElement::Clone { clone, .. } => &clone.instance_attributes,
         ResourceElement::Bundle(bundle) => &bundle.instance_attributes,
-    }
-}
-
-fn meta_kind(resource: &ClusterResource<'_>) -> MetaKind {
-    match resource.element {
-        ResourceElement::Primitive(_) => MetaKind::Primitive,
-        ResourceElement::Group(_) => MetaKind::Group,
-        ResourceElement::Clone { .. } => MetaKind::Clone,
-        ResourceElement::Bundle(_) => MetaKind::Bundle,
     }
 }

@@ -155,6 +155,14 @@ impl<'d, 'a> Node<'d, 'a> {
         })
     }
 
+    /// Iterates over the child elements.
+    pub(crate) fn children(self) -> impl Iterator<Item = Self> + use<'d, 'a> {
+        self.content().filter_map(|content| match content {
+            Content::Element(child) => Some(child),
+            Content::Text(..) => None,
+        })
+    }
+
     /// Iterates over this element and its descendants in document order, each with its relative depth.
     pub(crate) fn walk(self) -> impl Iterator<Item = (u32, Self)> + use<'d, 'a> {
         let (document, depth) = (self.document, self.entry().depth);

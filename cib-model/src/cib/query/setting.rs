@@ -3,6 +3,7 @@
 use crate::cib::attr::Attr;
 use crate::cib::elements::nvset::{AttributeSet, NvPair};
 use crate::facts;
+use crate::text::Span;
 use crate::value::placeholder::is_masked;
 
 /// The value of an option, parameter or meta-attribute, with the nvpair that sets it.
@@ -27,6 +28,13 @@ impl<'c> Setting<'c> {
             value: pair.value.as_ref()?,
             conditional: !set.rules.is_empty(),
         })
+    }
+
+    /// Returns the span of the name, or of the tag if the nvpair has no name.
+    #[doc(hidden)]
+    pub fn name_span(&self) -> Span {
+        let name = self.pair.name.as_ref();
+        name.map_or(self.pair.place.tag, Attr::span)
     }
 
     /// Returns whether the value means "not set": `#default`, or `default` for names that accept it.

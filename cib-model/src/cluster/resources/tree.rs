@@ -6,6 +6,7 @@ use crate::cib::{
 };
 use crate::cluster::settings::LayeredSets;
 use crate::cluster::{Cluster, ResolvedPrimitive};
+use crate::facts::MetaKind;
 use crate::text::Span;
 use crate::text::hash::HashMap;
 use crate::value::{Boolean, Id, Scalar as _};
@@ -74,6 +75,17 @@ impl<'c> ClusterResource<'c> {
     /// Returns the resource's id, or an empty string if it has none.
     pub fn id(&self) -> &'c str {
         self.id_attr().map_or("", Attr::as_str)
+    }
+
+    /// Returns the kind of meta-attributes that apply to the resource.
+    #[doc(hidden)]
+    pub fn meta_kind(&self) -> MetaKind {
+        match self.element {
+            ResourceElement::Primitive(_) => MetaKind::Primitive,
+            ResourceElement::Group(_) => MetaKind::Group,
+            ResourceElement::Clone { .. } => MetaKind::Clone,
+            ResourceElement::Bundle(_) => MetaKind::Bundle,
+        }
     }
 
     /// Returns the spans of the resource's element.

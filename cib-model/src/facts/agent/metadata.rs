@@ -203,10 +203,7 @@ fn grandchildren<'d, 'a>(
 }
 
 fn children<'d, 'a>(node: Node<'d, 'a>, name: &'static str) -> impl Iterator<Item = Node<'d, 'a>> {
-    node.content().filter_map(move |content| match content {
-        Content::Element(child) if child.tag() == name => Some(child),
-        Content::Element(_) | Content::Text(..) => None,
-    })
+    node.children().filter(move |child| child.tag() == name)
 }
 
 fn attribute(node: Node<'_, '_>, name: &str) -> Option<String> {

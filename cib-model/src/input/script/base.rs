@@ -20,7 +20,7 @@ pub(super) fn read(base: &Parsed<'_>) -> (Option<Element>, Option<Element>) {
     let root = base.document.root();
     let is_cib = root.tag() == "cib";
     let candidates: Vec<_> = if is_cib {
-        children(root).collect()
+        root.children().collect()
     } else {
         vec![root]
     };
@@ -42,13 +42,6 @@ pub(super) fn assemble(mut cib: Element, configuration: Element, status: Element
 pub(super) fn element(node: Node<'_, '_>) -> Option<Element> {
     let tag = TAGS.split(' ').find(|it| *it == node.tag())?;
     Some(convert(node, tag, 0))
-}
-
-fn children<'d, 'a>(node: Node<'d, 'a>) -> impl Iterator<Item = Node<'d, 'a>> {
-    node.content().filter_map(|content| match content {
-        Content::Element(child) => Some(child),
-        Content::Text(..) => None,
-    })
 }
 
 fn without_children(node: Node<'_, '_>, tag: &'static str) -> Element {

@@ -1,7 +1,5 @@
 //! `promoted-limit-without-promotable`: a limit for promoted instances of a clone that is not promotable
 
-use cib_model::cib::Attr;
-
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -74,11 +72,7 @@ fn check(cx: &mut Context<'_>) {
             setting.name,
             quote_value(resource.id())
         );
-        let span = setting
-            .pair
-            .name
-            .as_ref()
-            .map_or(setting.pair.place.tag, Attr::span);
+        let span = setting.name_span();
         cx.report(Finding::for_resource(resource, span, message).help(format!(
             "set `promotable=true`, or remove `{}`",
             setting.name

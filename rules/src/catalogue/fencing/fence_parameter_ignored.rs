@@ -4,7 +4,7 @@ use cib_model::cib::{Attr, Setting};
 use cib_model::cluster::{FenceDevice, ResolvedPrimitive};
 use cib_model::facts::{self, FenceAction};
 use cib_model::internal::later_release_of_fence_parameter;
-use cib_model::{Cluster, Span, Version};
+use cib_model::{Cluster, Version};
 
 use crate::prelude::*;
 
@@ -95,7 +95,7 @@ fn check(cx: &mut Context<'_>) {
             Safety::Safe
         };
         cx.report(
-            Finding::for_device(device, name_span(&setting), message)
+            Finding::for_device(device, setting.name_span(), message)
                 .severity(severity)
                 .help(help)
                 .fix_by_removing(cluster, setting.pair, safety),
@@ -116,7 +116,7 @@ fn check_release(cx: &mut Context<'_>) {
                 quote_value(device.id())
             );
             let help = format!("remove {name}, or upgrade to Pacemaker {since} or later");
-            cx.report(Finding::for_device(device, name_span(&setting), message).help(help));
+            cx.report(Finding::for_device(device, setting.name_span(), message).help(help));
         }
     }
 }
@@ -143,7 +143,8 @@ fn legacy_action_finding(
         "the fence device {} sets `action`, which Pacemaker 3.0 and later ignore",
         quote_value(device.id())
     );
-    let finding = Finding::for_device(device, name_span(setting), message).severity(Severity::Info);
+    let finding =
+        Finding::for_device(device, setting.name_span(), message).severity(Severity::Info);
     let name = setting.pair.name.as_ref().filter(|_| action == "off");
     let Some(name) = name else {
         return Some(finding.help("set `pcmk_reboot_action` and `pcmk_off_action` instead"));
@@ -158,10 +159,4 @@ fn legacy_action_finding(
     };
     let title = "rename `action` to `pcmk_reboot_action`";
     Some(finding.help(title).fix(Fix::new(safety, title, edits)))
-}
-
-/// Returns the span of a parameter's name.
-fn name_span(setting: &Setting<'_>) -> Span {
-    let name = setting.pair.name.as_ref();
-    name.map_or(setting.pair.place.tag, Attr::span)
 }

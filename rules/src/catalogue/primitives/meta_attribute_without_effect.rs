@@ -293,7 +293,7 @@ fn check_resource_kind<'c>(
         return None;
     }
     let outer = resource.map(|resource| cluster.outermost(resource));
-    let outer = outer.filter(|outer| known.kinds.contains(&resource_meta_kind(outer)));
+    let outer = outer.filter(|outer| known.kinds.contains(&outer.meta_kind()));
     let why = format!("it applies only to {}", describe_kinds(known));
     Some(match outer {
         Some(outer) => Cause::belongs_on(why, outer),
@@ -364,15 +364,6 @@ fn is_fence_device(cluster: &Cluster<'_>, meta: &ScopedMeta<'_>) -> bool {
         }
     };
     class.is_none_or(|class| class == "stonith" || class.is_empty())
-}
-
-fn resource_meta_kind(resource: &ClusterResource<'_>) -> MetaKind {
-    match resource.element {
-        ResourceElement::Primitive(_) => MetaKind::Primitive,
-        ResourceElement::Group(_) => MetaKind::Group,
-        ResourceElement::Clone { .. } => MetaKind::Clone,
-        ResourceElement::Bundle(_) => MetaKind::Bundle,
-    }
 }
 
 /// Lists the resource kinds that a meta-attribute applies to, such as "clones and bundles".

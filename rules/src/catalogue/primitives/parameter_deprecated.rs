@@ -97,13 +97,8 @@ fn deprecated_settings<'v, 'c>(
             written.deprecated && !is_ignored && !is_plug
         });
     let mut old: Vec<_> = old.collect();
-    old.sort_by_key(|(setting, _)| name_span(setting).start());
+    old.sort_by_key(|(setting, _)| setting.name_span().start());
     old
-}
-
-fn name_span(setting: &Setting<'_>) -> cib_model::Span {
-    let name = setting.pair.name.as_ref();
-    name.map_or(setting.pair.place.tag, Attr::span)
 }
 
 fn finding(
@@ -127,14 +122,14 @@ fn finding(
         more => format!(" (and {more} more old names)"),
     };
     let subject = Subject::new("primitive", primitive.id());
-    let mut finding = Finding::new(subject, name_span(setting), what + &more)
+    let mut finding = Finding::new(subject, setting.name_span(), what + &more)
         .plural("resources have deprecated parameters");
     for (other, written) in others {
         let text = match written.replaced_by.first() {
             Some(new) => format!("now {}", quote_value(new)),
             None => "deprecated".to_owned(),
         };
-        finding = finding.related(name_span(other), text);
+        finding = finding.related(other.name_span(), text);
     }
     let mut edits = cluster.edits();
     let mut renamed = Vec::new();

@@ -1,6 +1,6 @@
 //! `parameter-given-twice`: one parameter under two names
 
-use cib_model::cib::{Attr, Setting};
+use cib_model::cib::Setting;
 use cib_model::cluster::KnownParameter;
 use foldhash::{HashSet, HashSetExt as _};
 
@@ -81,8 +81,8 @@ fn check(cx: &mut Context<'_>) {
                 quote_value(primitive.id())
             );
             let subject = Subject::new("primitive", primitive.id());
-            let mut finding = Finding::new(subject, name_span(&old), message)
-                .related(name_span(&other), "the other name")
+            let mut finding = Finding::new(subject, old.name_span(), message)
+                .related(other.name_span(), "the other name")
                 .help(format!("keep only {}", quote_value(&known.parameter.name)));
             if is_same {
                 finding = finding.severity(Severity::Info).fix_by_removing(
@@ -106,9 +106,4 @@ fn duplicate_settings<'c>(known: &KnownParameter<'_, 'c>) -> Option<(Setting<'c>
     })?;
     let mut others = certain.iter().filter(|(_, written)| written.name != *name);
     Some((old, others.next()?.0))
-}
-
-fn name_span(setting: &Setting<'_>) -> cib_model::Span {
-    let name = setting.pair.name.as_ref();
-    name.map_or(setting.pair.place.tag, Attr::span)
 }

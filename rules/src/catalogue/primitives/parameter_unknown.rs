@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use cib_model::Cluster;
 use cib_model::change::{Change, ChangeTarget};
-use cib_model::cib::{Attr, Setting};
+use cib_model::cib::Setting;
 use cib_model::cluster::{GivenParameter, ResolvedPrimitive};
 use cib_model::facts::{self, Agent, MetaKind};
 use cib_model::internal::newest_package_of_agent;
@@ -231,8 +231,7 @@ fn finding(
     };
     let setting = unknown.given.setting;
     let message = [&quote_value(setting.name), words, effect, &what].concat();
-    let place = setting.pair.name.as_ref();
-    let span = place.map_or(setting.pair.place.tag, Attr::span);
+    let span = setting.name_span();
     Finding::new(Subject::new("primitive", first.id()), span, message).severity(severity)
 }
 
