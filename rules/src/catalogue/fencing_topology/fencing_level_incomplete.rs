@@ -122,20 +122,23 @@ fn forgotten_device<'c>(
     if left_out.is_empty() {
         return None;
     }
+
     // The hosts of guests that never migrate often share one list of targets, and fail for a domain that they lack.
-    let may_pass_in_vain = |entry: &&StepDevice<'_, 'c>| {
+    let may_falsely_succeed = |entry: &&StepDevice<'_, 'c>| {
         through == Through::Switch
             || entry
                 .device
                 .is_some_and(|device| cluster.agent_flag(device, &["missing_as_off"]).is_some())
     };
     let listed = || steps.iter().flat_map(|step| &step.devices);
-    let device = *devices_by_host(listed().filter(may_pass_in_vain), through)
+    let device = *devices_by_host(listed().filter(may_falsely_succeed), through)
         .values()
         .next()?;
+
     let asked = devices_by_host(listed(), through);
     let mut others = devices_by_host(left_out.iter(), through).into_iter();
     let (_, other) = others.find(|(host, _)| !asked.contains_key(host))?;
+
     let (name, used, unused) = (
         quote_value(&node.name),
         quote_value(device.name),
