@@ -111,13 +111,10 @@ impl<'b> Stale<'b> {
             .flat_map(|device| device_elements(device, base))
             .collect();
         for level in &self.levels {
-            gone.push((topology::level_id_or_empty(level), level.place));
+            gone.push((level.id(), level.place));
         }
         for location in &self.opt_ins {
-            gone.push((
-                location.id.as_ref().map_or("", Attr::as_str),
-                location.place,
-            ));
+            gone.push((location.id(), location.place));
         }
         for (device, nodes) in &self.targets {
             remove_targets(device, nodes, &base.cluster, &mut edits);
@@ -179,10 +176,7 @@ fn note_lost_additions(device: &FenceDevice<'_>) -> Option<Note> {
         .chain(&primitive.meta_attributes)
         .flat_map(|set| &set.pairs)
     {
-        let [id, name] = [
-            pair.id.as_ref().map_or("", Attr::as_str),
-            pair.name.as_ref().map_or("", Attr::as_str),
-        ];
+        let [id, name] = [pair.id(), pair.name.as_ref().map_or("", Attr::as_str)];
         // pcs gives its own ids also to the parameters from cib-gen.
         let is_basic = matches!(
             name,

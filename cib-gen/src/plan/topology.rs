@@ -46,7 +46,7 @@ pub(super) fn plan_fencing_levels(
             || names.len() > 1 || cluster.is_some_and(|it| is_left_out(it, node, &names));
         if let Some(level) = known.uncertain_level.filter(|_| needs_levels()) {
             let problem = Problem::LevelForMany {
-                level: level_id_or_empty(level).to_owned(),
+                level: level.id().to_owned(),
                 node: node.to_owned(),
             };
             return Err(problem.at(Input::Base, level.span()));
@@ -147,7 +147,7 @@ impl<'c> ExistingLevels<'c> {
         for (index, level) in &self.levels {
             notes.push(Note::LevelCopied {
                 node: node.to_owned(),
-                level: level_id_or_empty(level).to_owned(),
+                level: level.id().to_owned(),
             });
             levels.push(Level {
                 id: ids.take(&ids::level_copy_id(node, *index)),
@@ -174,7 +174,7 @@ impl<'c> ExistingLevels<'c> {
         let theirs = self.foreign_levels(node, &found);
         notes.extend(theirs.iter().map(|(_, level)| Note::LevelOfOthers {
             node: node.to_owned(),
-            level: level_id_or_empty(level).to_owned(),
+            level: level.id().to_owned(),
         }));
         let last_index = theirs.iter().map(|(index, _)| *index).max();
         let mut taken: Vec<_> = self.levels.iter().map(|(index, _)| *index).collect();
@@ -202,7 +202,7 @@ impl<'c> ExistingLevels<'c> {
             last = index;
             if is_generated(level, node) {
                 levels.push(Level {
-                    id: level_id_or_empty(level).to_owned(),
+                    id: level.id().to_owned(),
                     exists: true,
                     node: node.to_owned(),
                     index,
@@ -291,18 +291,18 @@ fn names_any(level: &FencingLevel<'_>, devices: &[&str]) -> bool {
 
 /// Whether cib-gen created the level, regardless of its current devices.
 pub(super) fn is_generated(level: &FencingLevel<'_>, node: &str) -> bool {
-    level.target.is_some() && ids::is_level_id(level_id_or_empty(level), node)
+    level.target.is_some() && ids::is_level_id(level.id(), node)
 }
 
 /// Whether cib-gen created the level as a copy of one that matches its node by pattern or attribute.
 pub(super) fn is_copy(level: &FencingLevel<'_>) -> bool {
     let id = |index| ids::level_copy_id(level_target_or_empty(level), index);
     let id = level.valid_index().map(id);
-    id.is_some_and(|id| ids::is_numbered_id(level_id_or_empty(level), &id))
+    id.is_some_and(|id| ids::is_numbered_id(level.id(), &id))
 }
 
-pub(crate) fn level_id_or_empty<'c>(level: &'c FencingLevel<'_>) -> &'c str {
-    level.id.as_ref().map_or("", Attr::as_str)
+pub(super) fn level_id_or_empty<'c>(level: &'c FencingLevel<'_>) -> &'c str {
+    level.id()
 }
 
 pub(crate) fn level_target_or_empty<'c>(level: &'c FencingLevel<'_>) -> &'c str {
@@ -378,12 +378,9 @@ impl Topology<'_, '_> {
         let theirs = self
             .cluster
             .map_or(Some(Vec::new()), |it| effective_levels(it, node))?;
-        let theirs = theirs.into_iter().filter(|level| {
-            !self
-                .levels
-                .iter()
-                .any(|own| own.id == level_id_or_empty(level))
-        });
+        let theirs = theirs
+            .into_iter()
+            .filter(|level| !self.levels.iter().any(|own| own.id == level.id()));
         let theirs = theirs.filter_map(|level| {
             let names = level.device_names().map(|(name, _)| name).collect();
             Some((level.valid_index()?, names))

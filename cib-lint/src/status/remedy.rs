@@ -292,6 +292,6 @@ impl<'v> Remedies<'_, 'v> {
 
 /// Returns whether `crm_resource`, crm or pcs has created a constraint to move or ban a resource.
 pub(super) fn is_manual(location: &Location<'_>) -> bool {
-    let id = location.id.as_ref().map_or("", Attr::as_str);
+    let id = location.id();
     left_by(id).is_some()
 }

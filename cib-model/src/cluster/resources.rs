@@ -237,7 +237,7 @@ impl<'c> ResolvedPrimitive<'c> {
 
     /// Returns the primitive's id, or an empty string if it has none.
     pub fn id(&self) -> &'c str {
-        self.primitive.id.as_ref().map_or("", Attr::as_str)
+        self.primitive.id()
     }
 
     /// Returns the agent's class, such as `ocf` or `stonith`.

@@ -149,7 +149,7 @@ impl<'c> Cluster<'c> {
             .iter()
             .flat_map(|status| &status.node_states);
         let statuses = states.map(|state| {
-            let id = state.id.as_ref().map_or("", Attr::as_str);
+            let id = state.id();
             let uname = state.uname.as_ref().map(Attr::as_str);
             let by_id = || names.get(id).and_then(|name| self.node(name));
             let node = uname.and_then(|name| self.node(name)).or_else(by_id);

@@ -277,11 +277,7 @@ impl<'v> Steps<'v> {
             },
             Some(RestartReason::Ordered { order, first }) => Trigger::Order {
                 first: model.units[last_restarted(model, order, first, restarts)].id,
-                order: model.orderings[order]
-                    .order
-                    .id
-                    .as_ref()
-                    .map_or("", |id| id.as_str()),
+                order: model.orderings[order].order.id(),
             },
         }
     }

@@ -411,7 +411,7 @@ fn add_implicit_clone<'c>(values: &mut Values<'c>, parent: &ClusterResource<'c>)
 }
 
 fn template_origin<'c>(template: &'c Template<'c>) -> Origin<'c> {
-    Origin::Template(template.id.as_ref().map_or("", Attr::as_str))
+    Origin::Template(template.id())
 }
 
 /// Returns whether a primitive refers to a template that is not in the input.

@@ -1,6 +1,5 @@
 //! Message helpers for the rules about agents.
 
-use cib_model::cib::Attr;
 use cib_model::cluster::ResolvedPrimitive;
 use cib_model::text::quote_value;
 
@@ -25,7 +24,7 @@ pub(crate) fn describe_resource(primitive: &ResolvedPrimitive<'_>) -> String {
 pub(crate) fn agent_subject(primitive: &ResolvedPrimitive<'_>) -> Subject {
     match primitive.template {
         Some(template) if primitive.primitive.kind.is_none() => {
-            Subject::new("template", template.id.as_ref().map_or("", Attr::as_str))
+            Subject::new("template", template.id())
         }
         _ => Subject::new("primitive", primitive.id()),
     }

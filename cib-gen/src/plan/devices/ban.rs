@@ -23,7 +23,7 @@ pub(crate) fn is_generated_ban(location: &Location<'_>, device: &Device, node: &
 
 /// Whether cib-gen created this constraint as a ban for the device with this id.
 pub(crate) fn is_generated_ban_of(location: &Location<'_>, device: &str) -> bool {
-    let id = location.id.as_ref().map_or("", Attr::as_str);
+    let id = location.id();
     ids::is_ban_id(id, device)
         && location.rsc.as_ref().map(Attr::as_str) == Some(device)
         && location.node.is_some()
@@ -59,17 +59,10 @@ pub(in crate::plan) fn note_overruled_constraints(
             reason.score > Some(Score::ZERO) && !is_generated_ban(reason.location, device, node)
         };
         let draws = placement.reasons.iter().filter(draws);
-        notes.extend(draws.map(|reason| {
-            Note::BanOverrules {
-                constraint: reason
-                    .location
-                    .id
-                    .as_ref()
-                    .map_or("", Attr::as_str)
-                    .to_owned(),
-                device: device.id.clone(),
-                node: node.clone(),
-            }
+        notes.extend(draws.map(|reason| Note::BanOverrules {
+            constraint: reason.location.id().to_owned(),
+            device: device.id.clone(),
+            node: node.clone(),
         }));
     }
 }

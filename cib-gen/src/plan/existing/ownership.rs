@@ -1,7 +1,7 @@
 //! Recognizes the devices that cib-gen created, by their ids and settings.
 
 use cib_model::Cluster;
-use cib_model::cib::{Attr, Operation, Primitive};
+use cib_model::cib::{Operation, Primitive};
 use cib_model::cluster::FenceDevice;
 
 use super::targets::has_no_list;
@@ -126,13 +126,7 @@ pub(in crate::plan) fn is_id_for_host(
 /// Whether the device's nvset has the id that cib-gen writes. pcs replaces it with its own.
 pub(super) fn has_generated_nvset(device: &FenceDevice<'_>) -> bool {
     let mut sets = device.resource.primitive.instance_attributes.iter();
-    sets.any(|set| {
-        ids::is_part_id(
-            set.id.as_ref().map_or("", Attr::as_str),
-            device.id(),
-            "params",
-        )
-    })
+    sets.any(|set| ids::is_part_id(set.id(), device.id(), "params"))
 }
 
 /// Whether cib-gen created the device's nvset, one of its bans, or one of its levels.

@@ -190,7 +190,7 @@ fn is_from_earlier_spec(
     if setting.name == AGENT_DELAY && !spec.states_delay() {
         return false;
     }
-    let id = setting.pair.id.as_ref().map_or("", Attr::as_str);
+    let id = setting.pair.id();
     device.foreign.is_none()
         && has_generated_nvset(existing)
         && ids::is_part_id(id, &device.id, setting.name)

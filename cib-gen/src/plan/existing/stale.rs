@@ -73,10 +73,7 @@ pub(crate) fn stale_levels<'c>(
 
 /// Whether a level has an id of cib-gen, or one that pcs or crmsh gives to the levels in cib-gen's commands.
 fn may_be_generated(level: &FencingLevel<'_>) -> bool {
-    let (id, node) = (
-        topology::level_id_or_empty(level),
-        topology::level_target_or_empty(level),
-    );
+    let (id, node) = (level.id(), topology::level_target_or_empty(level));
     let is_from_tool =
         !node.is_empty() && (id.starts_with("fl-") || ids::is_numbered_id(id, "fencing"));
     topology::is_generated(level, node)
@@ -119,7 +116,7 @@ pub(crate) fn reported_ids(
     let is_stale = |name: &str| devices.iter().any(|device| device.id() == name);
     let own = levels.iter();
     let own = own.filter(|level| !topology::level_devices(level).any(is_stale));
-    let own = own.map(|level| topology::level_id_or_empty(level));
+    let own = own.map(|level| level.id());
     let opt_ins = opt_ins
         .iter()
         .filter_map(|it| it.id.as_ref().map(Attr::as_str));

@@ -104,7 +104,7 @@ fn recover_diskless_sbd(spec: &Spec, cluster: &Cluster<'_>) -> Option<Sbd> {
     let timeout = cluster.option(WATCHDOG_TIMEOUT)?;
     let mut levels = cluster.cib.fencing_levels();
     let waits = levels.any(|level| {
-        let id = level.id.as_ref().map_or("", |id| id.as_str());
+        let id = level.id();
         let mut guests = spec.guests.iter();
         guests.any(|guest| ids::is_level_id(id, &guest.node))
             && level.device_names().any(|(name, _)| name == WATCHDOG)

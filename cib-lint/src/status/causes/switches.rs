@@ -1,6 +1,6 @@
 //! The causes that apply on every node: `target-role`, maintenance, quorum, tickets and the limits of clones.
 
-use cib_model::cib::{Attr, Setting};
+use cib_model::cib::Setting;
 use cib_model::cluster::ResolvedPrimitive;
 use cib_model::internal::{Management, ManagementSwitch, is_held_by_other_site, management};
 use cib_model::text::quote_value;
@@ -158,7 +158,7 @@ impl<'v> Investigator<'_, 'v> {
             (false, false) => ("is not granted", Some(self.remedies.grant(missing))),
         };
         let line = self.snapshot.line(missing.constraint.place.tag);
-        let id = missing.constraint.id.as_ref().map_or("", Attr::as_str);
+        let id = missing.constraint.id();
         let source = source(&format!("constraint {}", quote_value(id)), line);
         let summary = format!("the ticket {ticket} {state}");
         let message = format!("it needs the ticket {ticket}, which {state}{source}");

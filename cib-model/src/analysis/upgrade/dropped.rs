@@ -114,7 +114,7 @@ impl<'c> RemovalCollector<'c> {
     }
 
     fn visit_primitive(&mut self, primitive: &'c Primitive<'c>, upgrade: Upgrade) -> bool {
-        let id = primitive.id.as_ref().map_or("", Attr::as_str);
+        let id = primitive.id();
         let template = primitive.template.as_ref();
         let template = template.filter(|template| self.dropped.contains(template.as_str()));
         if let Some(template) = template {
@@ -170,7 +170,7 @@ impl<'c> RemovalCollector<'c> {
             return;
         };
         for location in &constraints.locations {
-            let id = location.id.as_ref().map_or("", Attr::as_str);
+            let id = location.id();
             let references = [location.rsc.as_ref(), None];
             self.visit_constraint(
                 "rsc_location",
@@ -181,13 +181,13 @@ impl<'c> RemovalCollector<'c> {
             );
         }
         for colocation in &constraints.colocations {
-            let id = colocation.id.as_ref().map_or("", Attr::as_str);
+            let id = colocation.id();
             let references = [colocation.rsc.as_ref(), colocation.with_rsc.as_ref()];
             let sets = &colocation.resource_sets;
             self.visit_constraint("rsc_colocation", id, colocation.place, references, sets);
         }
         for order in &constraints.orders {
-            let id = order.id.as_ref().map_or("", Attr::as_str);
+            let id = order.id();
             let references = [order.first.as_ref(), order.then.as_ref()];
             self.visit_constraint(
                 "rsc_order",
@@ -198,7 +198,7 @@ impl<'c> RemovalCollector<'c> {
             );
         }
         for ticket in &constraints.tickets {
-            let id = ticket.id.as_ref().map_or("", Attr::as_str);
+            let id = ticket.id();
             let references = [ticket.rsc.as_ref(), None];
             self.visit_constraint(
                 "rsc_ticket",
@@ -244,7 +244,7 @@ impl<'c> RemovalCollector<'c> {
             for member in members.filter(|member| self.dropped.contains(member.as_str())) {
                 self.found.push(DroppedWith {
                     tag: "resource_ref",
-                    id: set.id.as_ref().map_or("", Attr::as_str),
+                    id: set.id(),
                     reason: DropReason::Refers(member),
                 });
             }

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use crate::cib::Attr;
 use crate::cluster::{Cluster, ClusterResource, OrderKind};
 use crate::diff::{Change, ObjectKind};
 use crate::text::hash::{HashMap, HashSet};
@@ -61,7 +60,7 @@ impl<'c> Relations<'c> {
             }
         }
         for pair in cluster.colocations() {
-            let id = pair.colocation.id.as_ref().map_or("", Attr::as_str);
+            let id = pair.colocation.id();
             let verb = if pair.score < Some(Score::ZERO) {
                 "avoids"
             } else {
@@ -83,7 +82,7 @@ impl<'c> Relations<'c> {
             .iter()
             .filter(|it| it.kind == OrderKind::Mandatory && !it.is_inverse)
         {
-            let id = ordering.order.id.as_ref().map_or("", Attr::as_str);
+            let id = ordering.order.id();
             let then: Vec<_> = ordering.then.iter().map(|it| it.resource).collect();
             for first in &ordering.first {
                 let reason = format!("comes after {} (order {id})", first.resource.id());

@@ -72,7 +72,7 @@ impl<'m, 'v> Intent<'m, 'v> {
             let is_designed = *known
                 .entry(location.place.tag)
                 .or_insert_with(|| is_designed(cluster, location));
-            let id = location.id.as_ref().map_or("", Attr::as_str);
+            let id = location.id();
             if is_designed && score == Score::MINUS_INFINITY {
                 self.bans.entry((unit, node, role)).or_insert(id);
             } else if is_designed && score >= Score::ZERO {
@@ -123,7 +123,7 @@ impl<'m, 'v> Intent<'m, 'v> {
                 if let Some(constraint) = colocation.constraint
                     && self.yields(state, (unit, node, role), colocation)
                 {
-                    let id = constraint.id.as_ref().map_or("", Attr::as_str);
+                    let id = constraint.id();
                     return Some(Exclusion::Constraint(id));
                 }
                 if colocation.score == Score::INFINITY {
@@ -230,7 +230,7 @@ fn primary_role(colocation: &ModelColocation<'_>) -> InstanceRole {
 }
 
 fn is_designed(cluster: &Cluster<'_>, location: &Location<'_>) -> bool {
-    let id = location.id.as_ref().map_or("", Attr::as_str);
+    let id = location.id();
     left_by(id).is_none()
         && !is_drbd_constraint(id)
         && !location.rules.iter().any(|rule| tests_state(cluster, rule))

@@ -1,6 +1,6 @@
 //! Location constraints with `resource-discovery="exclusive"`, which limit a resource to the nodes that they match.
 
-use crate::cib::{Attr, Condition, Location};
+use crate::cib::{Condition, Location};
 use crate::cluster::Cluster;
 use crate::drill::index::NodeId;
 
@@ -23,7 +23,7 @@ impl<'v> ExclusiveNodes<'v> {
         let discovery = location.resource_discovery.as_ref()?.as_str();
         discovery.eq_ignore_ascii_case("exclusive").then(|| Self {
             nodes: Vec::new(),
-            constraint: location.id.as_ref().map_or("", Attr::as_str),
+            constraint: location.id(),
             missing_attribute: missing_attribute(cluster, location),
         })
     }

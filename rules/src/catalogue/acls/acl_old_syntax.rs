@@ -104,7 +104,7 @@ fn rights_with_kinds<'r>(
 
 /// Creates the finding for an `<acl_user>`, with its roles and permissions as related locations.
 fn user_finding(upgrade: Upgrade, user: &AclUser<'_>) -> Finding {
-    let id = user.id.as_ref().map_or("", Attr::as_str);
+    let id = user.id();
     let message = if upgrade.transforms(NEW_SYNTAX_SCHEMA) {
         format!(
             "the upgrade replaces the `<acl_user>` {} with an `<acl_target>`",
@@ -129,7 +129,7 @@ fn user_finding(upgrade: Upgrade, user: &AclUser<'_>) -> Finding {
 }
 
 fn permission_finding(upgrade: Upgrade, kind: &'static str, right: &AclRight<'_>) -> Finding {
-    let id = right.id.as_ref().map_or("", Attr::as_str);
+    let id = right.id();
     let subject = Subject::new(kind, id);
     if let Some(attribute) = lost_attribute(right).filter(|_| upgrade.transforms(NEW_SYNTAX_SCHEMA))
     {

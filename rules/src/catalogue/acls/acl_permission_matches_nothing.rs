@@ -1,6 +1,6 @@
 //! `acl-permission-matches-nothing`: an ACL permission can never match anything
 
-use cib_model::cib::{AclPermission, Attr};
+use cib_model::cib::AclPermission;
 use cib_model::schema::{element_names, is_element};
 use cib_model::text::{quote_value, suggest};
 use cib_model::xml::{xpath_problem, xpath_steps};
@@ -66,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
 }
 
 fn check_permission(permission: &AclPermission<'_>) -> Option<Finding> {
-    let id = permission.id.as_ref().map_or("", Attr::as_str);
+    let id = permission.id();
     let subject = Subject::new("acl_permission", id);
     // Another rule reports permissions with two selectors.
     let kind = permission.object_type.as_ref();

@@ -73,7 +73,7 @@ fn check(cx: &mut Context<'_>) {
             ) else {
                 continue;
             };
-            let id = role.id.as_ref().map_or("", Attr::as_str);
+            let id = role.id();
             let message = format!(
                 "the ACL role {} allows and denies {} access to the same element: the denial wins",
                 quote_value(id),

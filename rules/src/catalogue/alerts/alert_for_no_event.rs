@@ -1,7 +1,5 @@
 //! `alert-for-no-event`: an alert selects no events, or the changes of all node attributes
 
-use cib_model::cib::Attr;
-
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -57,7 +55,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(select) = &alert.select else {
             continue;
         };
-        let id = alert.id.as_ref().map_or("", Attr::as_str);
+        let id = alert.id();
         let subject = Subject::new("alert", id);
         let all = [&select.fencing, &select.nodes, &select.resources];
         if let Some(attributes) = &select.attributes {

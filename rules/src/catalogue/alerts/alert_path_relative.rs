@@ -1,7 +1,5 @@
 //! `alert-path-relative`: the path of an alert is not absolute
 
-use cib_model::cib::Attr;
-
 use crate::finding::{Finding, Subject, shown_uri};
 use crate::prelude::*;
 
@@ -53,7 +51,7 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
-        let id = alert.id.as_ref().map_or("", Attr::as_str);
+        let id = alert.id();
         let message = match path.as_str() {
             "" => format!(
                 "the path of the alert {} is empty: Pacemaker cannot run its program",

@@ -1,6 +1,5 @@
 //! `alert-path-writable`: other users can replace the program of an alert
 
-use cib_model::cib::Attr;
 use cib_model::facts;
 
 use crate::prelude::*;
@@ -52,7 +51,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(folder) = writable.find(|folder| path.as_str().starts_with(**folder)) else {
             continue;
         };
-        let id = alert.id.as_ref().map_or("", Attr::as_str);
+        let id = alert.id();
         let message = format!(
             "the program of the alert {} is in {}, where other users can replace it",
             quote_value(id),

@@ -1,7 +1,5 @@
 //! `alert-recipient-empty`: the recipient of an alert is empty
 
-use cib_model::cib::Attr;
-
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -44,7 +42,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(value) = value.filter(|value| value.as_str().trim().is_empty()) else {
             continue;
         };
-        let id = recipient.id.as_ref().map_or("", Attr::as_str);
+        let id = recipient.id();
         let message = format!(
             "the alert recipient {} is empty: the program does not know which address to notify",
             quote_value(id)

@@ -1,6 +1,5 @@
 //! `alert-recipient-repeated`: an alert has the same recipient twice
 
-use cib_model::cib::Attr;
 use foldhash::{HashMap, HashMapExt as _};
 
 use crate::prelude::*;
@@ -52,7 +51,7 @@ fn check(cx: &mut Context<'_>) {
             let Some(first) = seen.insert(value.as_str(), value.span()) else {
                 continue;
             };
-            let id = alert.id.as_ref().map_or("", Attr::as_str);
+            let id = alert.id();
             let message = format!(
                 "the alert {} has the same recipient twice: every message is sent twice",
                 quote_value(id)

@@ -1,6 +1,6 @@
 //! `alert-timeout-ignored`: the timeout of an alert is invalid: Pacemaker uses 30 seconds
 
-use cib_model::cib::{Attr, AttributeSet};
+use cib_model::cib::AttributeSet;
 use cib_model::value::{Duration, Scalar as _};
 
 use crate::prelude::*;
@@ -53,10 +53,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     for alert in cx.cluster.cib.alerts() {
         for set in alert.meta_sets() {
-            cx.report_if(check_timeout(
-                set,
-                alert.id.as_ref().map_or("", Attr::as_str),
-            ));
+            cx.report_if(check_timeout(set, alert.id()));
         }
     }
 }

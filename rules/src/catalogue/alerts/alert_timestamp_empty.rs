@@ -1,6 +1,6 @@
 //! `alert-timestamp-empty`: the `timestamp-format` of an alert contains no time
 
-use cib_model::cib::{Attr, AttributeSet};
+use cib_model::cib::AttributeSet;
 
 use crate::prelude::*;
 
@@ -51,10 +51,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     for alert in cx.cluster.cib.alerts() {
         for set in alert.meta_sets() {
-            cx.report_if(check_timestamp_format(
-                set,
-                alert.id.as_ref().map_or("", Attr::as_str),
-            ));
+            cx.report_if(check_timestamp_format(set, alert.id()));
         }
     }
 }

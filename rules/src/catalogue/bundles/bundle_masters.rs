@@ -1,7 +1,7 @@
 //! `bundle-masters`: the old name of `promoted-max`
 
 use cib_model::analysis::Upgrade;
-use cib_model::cib::{Attr, Bundle, Container, Resource};
+use cib_model::cib::{Bundle, Container, Resource};
 use cib_model::{Cluster, Version};
 
 use crate::prelude::*;
@@ -95,7 +95,7 @@ fn finding(
     container: &Container<'_>,
 ) -> Option<Finding> {
     let masters = container.masters.as_ref()?;
-    let id = bundle.id.as_ref().map_or("", Attr::as_str);
+    let id = bundle.id();
     let message = if upgrade.transforms(REMOVED_IN_SCHEMA) {
         format!(
             "the upgrade renames `masters` of the bundle {} to `promoted-max`",

@@ -1,7 +1,7 @@
 //! `bundle-rkt`: a bundle uses rkt, which Pacemaker 3.0 removed
 
 use cib_model::Version;
-use cib_model::cib::{Attr, Resource};
+use cib_model::cib::Resource;
 
 use crate::prelude::*;
 
@@ -64,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let Some(rkt) = &bundle.rkt else { continue };
-        let id = bundle.id.as_ref().map_or("", Attr::as_str);
+        let id = bundle.id();
         let (severity, message) = if upgrade.transforms(SCHEMA) {
             let message = format!(
                 "the upgrade removes the bundle {}: Pacemaker no longer supports rkt",

@@ -81,7 +81,7 @@ fn check(cx: &mut Context<'_>) {
         let Resource::Master(master) = resource else {
             continue;
         };
-        let id = master.id.as_ref().map_or("", Attr::as_str);
+        let id = master.id();
         let message = if upgrade.transforms(REMOVED_IN_SCHEMA) {
             format!(
                 "the upgrade replaces the `<master>` {} with a promotable `<clone>`",

@@ -74,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
         if is_reported_by_upgrade_rule(cx, is_same_name, is_same_set) {
             continue;
         }
-        let id = winning_set.id.as_ref().map_or("", |id| id.as_str());
+        let id = winning_set.id();
         let what = if value.setting.is_hidden() {
             format!("this value of {name}")
         } else {

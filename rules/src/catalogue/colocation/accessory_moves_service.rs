@@ -1,6 +1,5 @@
 //! `accessory-moves-service`: the failure of a console, a backup or a monitoring agent moves or stops a service that users need
 
-use cib_model::cib::Attr;
 use cib_model::cluster::{ClusterResource, ColocatedPair};
 use cib_model::drill::{Event, InstanceRole, Placement};
 use cib_model::{Cluster, facts};
@@ -122,7 +121,7 @@ fn check(cx: &mut Context<'_>) {
 }
 
 fn finding(pair: &ColocatedPair<'_, '_>, accessory: &str, node: &str, follows: &str) -> Finding {
-    let id = pair.colocation.id.as_ref().map_or("", Attr::as_str);
+    let id = pair.colocation.id();
     let message = format!(
         "if {} fails on {}, {} {follows}: the colocation {} is mandatory",
         quote_value(accessory),

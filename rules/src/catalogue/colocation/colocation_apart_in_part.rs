@@ -72,7 +72,7 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
-        let id = colocation.id.as_ref().map_or("", Attr::as_str);
+        let id = colocation.id();
         let message = format!(
             "the colocation {} does not keep all resources apart: {} and {} can run on one node",
             quote_value(id),

@@ -1,6 +1,5 @@
 //! `colocation-attribute-undefined`: a colocation uses a node attribute that no node has
 
-use cib_model::cib::Attr;
 use cib_model::cluster::ClusterNode;
 use cib_model::internal::hides_node_attributes;
 use cib_model::value::Score;
@@ -88,7 +87,7 @@ fn check(cx: &mut Context<'_>) {
         if is_known {
             continue;
         }
-        let id = colocation.id.as_ref().map_or("", Attr::as_str);
+        let id = colocation.id();
         let score = colocation.score.as_ref().and_then(|score| score.get().ok());
         let then = if score.is_some_and(Score::is_ban) {
             "the dependent resource cannot run"

@@ -1,7 +1,6 @@
 //! `colocation-impossible`: resources must run together, but no node may run all of them
 
 use cib_model::analysis::ColocationConflict;
-use cib_model::cib::Attr;
 
 use crate::prelude::*;
 
@@ -69,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
     for conflict in cx.colocation_conflicts() {
         let (mut finding, bans) = match conflict {
             ColocationConflict::NoCommonNode { pair, bans } => {
-                let id = pair.colocation.id.as_ref().map_or("", Attr::as_str);
+                let id = pair.colocation.id();
                 let message = format!(
                     "{} must run with {} (colocation {}), but no node may run both",
                     quote_value(pair.dependent.resource.id()),

@@ -1,7 +1,5 @@
 //! `colocation-influence-invalid`: the `influence` of a colocation is not a boolean
 
-use cib_model::cib::Attr;
-
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -53,7 +51,7 @@ fn check(cx: &mut Context<'_>) {
         if influence.get().is_ok() {
             continue;
         }
-        let id = colocation.id.as_ref().map_or("", Attr::as_str);
+        let id = colocation.id();
         let message = format!(
             "`influence` of the colocation {1} is {0}, which is not a boolean: Pacemaker uses the default",
             quote_value(influence.as_str()),

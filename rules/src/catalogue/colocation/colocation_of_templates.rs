@@ -64,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
         if !stands_for_some(rsc) || !stands_for_some(with) {
             continue;
         }
-        let id = colocation.id.as_ref().map_or("", Attr::as_str);
+        let id = colocation.id();
         let message = format!(
             "the colocation {} has templates or tags on both sides, {} and {}: Pacemaker ignores it",
             quote_value(id),

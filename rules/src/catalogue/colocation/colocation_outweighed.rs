@@ -121,10 +121,7 @@ fn check_positive_scores(cx: &mut Context<'_>) {
             quote_value(dependent.id()),
             quote_value(pair.primary.resource.id())
         );
-        let subject = Subject::new(
-            "rsc_colocation",
-            pair.colocation.id.as_ref().map_or("", Attr::as_str),
-        );
+        let subject = Subject::new("rsc_colocation", pair.colocation.id());
         cx.report(
             Finding::new(subject, written.span(), message)
                 .severity(Severity::Warning)
@@ -228,7 +225,7 @@ fn first_primitive_ids<'c>(
 
 fn finding(pair: &ColocatedPair<'_, '_>, node: &str) -> Finding {
     let colocation = pair.colocation;
-    let id = colocation.id.as_ref().map_or("", Attr::as_str);
+    let id = colocation.id();
     let score = colocation.score.as_ref();
     let place = score.map_or(colocation.place.tag, Attr::span);
     let message = format!(

@@ -1,7 +1,6 @@
 //! `colocation-score-attribute`: `score-attribute` has no effect in a colocation
 
 use cib_model::Version;
-use cib_model::cib::Attr;
 
 use crate::prelude::*;
 
@@ -63,7 +62,7 @@ fn check(cx: &mut Context<'_>) {
         return;
     }
     for colocation in cx.cluster.cib.colocations() {
-        let id = colocation.id.as_ref().map_or("", Attr::as_str);
+        let id = colocation.id();
         let attributes = [
             ("score-attribute", &colocation.score_attribute),
             ("score-attribute-mangle", &colocation.score_attribute_mangle),

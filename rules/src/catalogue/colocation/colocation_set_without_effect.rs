@@ -70,7 +70,7 @@ fn check(cx: &mut Context<'_>) {
         let count: usize = meant.map(|meant| meant.resources().len()).sum();
         let unordered = set.sequential.as_ref();
         let unordered = unordered.filter(|it| Boolean::read(it.as_str()) != Ok(true));
-        let id = colocation.id.as_ref().map_or("", Attr::as_str);
+        let id = colocation.id();
         let set_id = set.id.as_ref();
         let (place, why, help) = match (unordered, count) {
             (_, 1) => (

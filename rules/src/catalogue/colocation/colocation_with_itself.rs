@@ -88,7 +88,7 @@ fn finding(
     name: &Attr<'_, IdRef>,
     other: &Attr<'_, IdRef>,
 ) -> Finding {
-    let id = colocation.id.as_ref().map_or("", Attr::as_str);
+    let id = colocation.id();
     let is = |role: &Option<Attr<'_, Role>>, wanted| {
         role.as_ref()
             .is_some_and(|role| Role::read(role.as_str()) == Ok(wanted))

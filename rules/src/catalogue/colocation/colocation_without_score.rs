@@ -69,7 +69,7 @@ fn check(cx: &mut Context<'_>) {
             if let Some(score) = &set.score
                 && is_zero_or_unset(Some(score))
             {
-                let id = set.id.as_ref().map_or("", Attr::as_str);
+                let id = set.id();
                 cx.report(finding("resource_set", id, score.span(), true));
             }
         }

@@ -61,7 +61,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let colocation = pair.colocation;
-        let id = colocation.id.as_ref().map_or("", Attr::as_str);
+        let id = colocation.id();
         let message = format!(
             "the colocation {} keeps {} and {} apart, but they must run together",
             quote_value(id),

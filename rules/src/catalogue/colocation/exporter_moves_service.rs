@@ -1,6 +1,5 @@
 //! `exporter-moves-service`: the failure of a metrics exporter can move the service that it monitors
 
-use cib_model::cib::Attr;
 use cib_model::cluster::{ClusterResource, ColocatedPair};
 use cib_model::{Cluster, facts};
 
@@ -59,7 +58,7 @@ fn check(cx: &mut Context<'_>) {
         {
             continue;
         }
-        let id = pair.colocation.id.as_ref().map_or("", Attr::as_str);
+        let id = pair.colocation.id();
         let message = format!(
             "if {} fails, it can move {} to another node: the colocation {} is mandatory",
             quote_value(exporter.id()),

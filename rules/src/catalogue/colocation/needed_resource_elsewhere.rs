@@ -2,7 +2,6 @@
 
 use cib_model::Cluster;
 use cib_model::analysis::{ApartReason, Need, NeedOrder, NeedPlace, Uncolocated};
-use cib_model::cib::Attr;
 use cib_model::cluster::ClusterResource;
 use cib_model::value::Score;
 use foldhash::HashSet;
@@ -236,7 +235,7 @@ fn finding<'v, 'c>(cluster: &'v Cluster<'c>, need: &Need<'v, 'c>) -> Finding {
         ""
     };
     if let NeedPlace::AnyRole(colocation) = need.place {
-        let id = quote_value(colocation.id.as_ref().map_or("", Attr::as_str));
+        let id = quote_value(colocation.id());
         let but = format!("can run where {provider} is not promoted");
         let help =
             format!("change the colocation {id}: run with the promoted instance of {provider}");

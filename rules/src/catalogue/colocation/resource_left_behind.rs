@@ -3,7 +3,6 @@
 use std::cell::OnceCell;
 
 use cib_model::Cluster;
-use cib_model::cib::Attr;
 use cib_model::cluster::{ClusterNode, ClusterResource, ColocatedPair};
 use cib_model::drill::{Event, Placement};
 
@@ -146,7 +145,7 @@ fn can_strand_dependent<'c>(cluster: &Cluster<'c>, pair: &ColocatedPair<'_, 'c>)
 }
 
 fn finding(pair: &ColocatedPair<'_, '_>, event: &Event<'_>, node: &str) -> Finding {
-    let id = pair.colocation.id.as_ref().map_or("", Attr::as_str);
+    let id = pair.colocation.id();
     let when = match event {
         Event::NodeReturns(node) => format!("after {} fails and returns", quote_value(node)),
         _ => "after a start of the cluster".to_owned(),

@@ -92,7 +92,7 @@ fn check(cx: &mut Context<'_>) {
         if count <= nodes {
             continue;
         }
-        let id = colocation.id.as_ref().map_or("", Attr::as_str);
+        let id = colocation.id();
         let message = format!(
             "the colocation {} keeps {count} resources apart, but the cluster has only {nodes} nodes",
             quote_value(id)

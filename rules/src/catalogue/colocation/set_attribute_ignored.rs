@@ -68,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
                 continue;
             }
             // Another constraint may reference the set and use the attribute.
-            let id = held.set.id.as_ref().map_or("", Attr::as_str);
+            let id = held.set.id();
             if cluster.refers_to(id) {
                 continue;
             }

@@ -1,7 +1,6 @@
 //! `set-order-listed`: a resource set uses `ordering="listed"`, which is deprecated
 
 use cib_model::Version;
-use cib_model::cib::Attr;
 
 use crate::prelude::*;
 
@@ -76,7 +75,7 @@ fn check(cx: &mut Context<'_>) {
         if ordering.as_str().eq_ignore_ascii_case("group") {
             continue;
         }
-        let id = set.id.as_ref().map_or("", Attr::as_str);
+        let id = set.id();
         let message = format!(
             "the `ordering` of the resource set {} is {}, which is deprecated since Pacemaker 2.1.7",
             quote_value(id),

@@ -149,7 +149,7 @@ fn check_dependent_services(cx: &mut Context<'_>, devices: &HashSet<&str>) {
                     .iter()
                     .find(|then| then.action.is_upward() && !is_device(then.resource))
             {
-                let subject = Subject::new("rsc_order", order.id.as_ref().map_or("", Attr::as_str));
+                let subject = Subject::new("rsc_order", order.id());
                 cx.report(dependent_service(
                     subject,
                     device.named,
@@ -165,7 +165,7 @@ fn check_dependent_services(cx: &mut Context<'_>, devices: &HashSet<&str>) {
         let (device, service) = (pair.primary.resource, pair.dependent.resource);
         let span = pair.primary.name.span();
         if pair.is_together() && is_device(device) && !is_device(service) && reported.insert(span) {
-            let id = pair.colocation.id.as_ref().map_or("", Attr::as_str);
+            let id = pair.colocation.id();
             cx.report(dependent_service(
                 Subject::new("rsc_colocation", id),
                 span,

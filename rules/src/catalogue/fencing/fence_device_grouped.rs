@@ -53,7 +53,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         seen.push(group);
-        let name = group.id.as_ref().map_or("", Attr::as_str);
+        let name = group.id();
         let span = group.id.as_ref().map_or(group.place.tag, Attr::span);
         let (severity, consequence) = match service_after(cx.cluster, group, device.id()) {
             Some(service) => (

@@ -1,6 +1,5 @@
 //! `fencing-level-board-without-power`: a fencing level cuts the power before it uses the BMC
 
-use cib_model::cib::Attr;
 use cib_model::facts::Through;
 
 use crate::prelude::*;
@@ -64,7 +63,7 @@ fn check(cx: &mut Context<'_>) {
         let (Some((switch, first)), Some((board, span))) = (switch, board) else {
             continue;
         };
-        let id = level.id.as_ref().map_or("", Attr::as_str);
+        let id = level.id();
         let message = format!(
             "the fencing level {} uses the BMC {} after {} has cut its power: the level fails",
             quote_value(id),

@@ -1,7 +1,7 @@
 //! `fencing-level-device-repeated`: a fencing level names a device twice
 
 use cib_model::Cluster;
-use cib_model::cib::{Attr, FencingLevel};
+use cib_model::cib::FencingLevel;
 use cib_model::facts::Through;
 use foldhash::HashMap;
 
@@ -55,7 +55,7 @@ fn check(cx: &mut Context<'_>) {
             let Some((_, first)) = before.iter().find(|(other, _)| other == name) else {
                 continue;
             };
-            let id = level.id.as_ref().map_or("", Attr::as_str);
+            let id = level.id();
             let message = format!(
                 "the fencing level {} contains {} twice: it fails if only one node can use the device",
                 quote_value(id),
@@ -115,7 +115,7 @@ fn repeated_outlet<'c>(cluster: &Cluster<'c>, level: &'c FencingLevel<'c>) -> Op
         let Some(first) = outlets.insert(outlet, name).filter(|first| *first != name) else {
             continue;
         };
-        let id = level.id.as_ref().map_or("", Attr::as_str);
+        let id = level.id();
         let message = format!(
             "{} and {} in the fencing level {} switch the same outlet: a second power supply stays on",
             quote_value(first),

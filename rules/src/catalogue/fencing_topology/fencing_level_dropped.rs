@@ -1,7 +1,6 @@
 //! `fencing-level-dropped`: the upgrade removes a fencing level with an index above 9
 
 use cib_model::Version;
-use cib_model::cib::Attr;
 
 use crate::prelude::*;
 
@@ -65,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(index) = level.index_too_high() else {
             continue;
         };
-        let id = level.id.as_ref().map_or("", Attr::as_str);
+        let id = level.id();
         let message = format!(
             "the upgrade removes the fencing level {}: its index is {}, the highest is 9",
             quote_value(id),

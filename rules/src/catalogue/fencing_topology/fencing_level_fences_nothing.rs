@@ -1,7 +1,7 @@
 //! `fencing-level-fences-nothing`: a fencing level has no device that stops the node
 
 use cib_model::Cluster;
-use cib_model::cib::{Attr, FencingLevel};
+use cib_model::cib::FencingLevel;
 use cib_model::cluster::ClusterNode;
 use cib_model::facts::FenceAgent;
 
@@ -66,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
         let is_first = levels
             .first()
             .is_some_and(|first| std::ptr::eq(*first, level));
-        let id = level.id.as_ref().map_or("", Attr::as_str);
+        let id = level.id();
         let (severity, message) = if all_agents_match(cluster, level, lies) {
             let message = format!(
                 "the fencing level {} succeeds without stopping the node: {} only runs a check",

@@ -1,7 +1,6 @@
 //! `fencing-level-heuristic-late`: a fencing level runs a check or `fence_kdump` too late
 
 use cib_model::Cluster;
-use cib_model::cib::Attr;
 use cib_model::facts::{FenceAction, FenceAgent};
 
 use crate::prelude::*;
@@ -97,7 +96,7 @@ fn check(cx: &mut Context<'_>) {
             }
         }
         for (name, span, words, confirms) in found {
-            let id = level.id.as_ref().map_or("", Attr::as_str);
+            let id = level.id();
             let message = format!(
                 "the fence device {} in the fencing level {} {words}",
                 quote_value(name),

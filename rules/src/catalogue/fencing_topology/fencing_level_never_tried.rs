@@ -1,7 +1,7 @@
 //! `fencing-level-never-tried`: Pacemaker ignores a fencing level with an index above 9
 
 use cib_model::Version;
-use cib_model::cib::{Attr, FencingLevel};
+use cib_model::cib::FencingLevel;
 
 use crate::prelude::*;
 
@@ -54,7 +54,7 @@ fn check(cx: &mut Context<'_>) {
         if violations.any(|violation| violation.span == index.span()) {
             continue;
         }
-        let id = level.id.as_ref().map_or("", Attr::as_str);
+        let id = level.id();
         let message = format!(
             "the fencing level {} is ignored: its index is {}, the highest is {}",
             quote_value(id),

@@ -1,6 +1,6 @@
 //! `fencing-level-replaced`: two fencing levels of one target have the same index
 
-use cib_model::cib::{Attr, FencingLevel};
+use cib_model::cib::FencingLevel;
 use foldhash::HashMap;
 
 use crate::prelude::*;
@@ -61,8 +61,8 @@ fn check(cx: &mut Context<'_>) {
         let Some(later) = last.filter(|last| !std::ptr::eq(**last, level)) else {
             continue;
         };
-        let id = level.id.as_ref().map_or("", Attr::as_str);
-        let other = later.id.as_ref().map_or("", Attr::as_str);
+        let id = level.id();
+        let other = later.id();
         let message = format!(
             "the fencing level {} is ignored: {} has the same target and index, and replaces it",
             quote_value(id),

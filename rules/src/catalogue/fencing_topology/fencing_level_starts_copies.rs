@@ -1,6 +1,5 @@
 //! `fencing-level-starts-copies`: a fencing level starts a guest on several hypervisors
 
-use cib_model::cib::Attr;
 use cib_model::cluster::FenceDevice;
 use cib_model::facts::FenceAction;
 use cib_model::{Cluster, Version};
@@ -92,7 +91,7 @@ fn check(cx: &mut Context<'_>) {
         if let Some((first, _)) = hosts.next()
             && let Some((second, span)) = hosts.find(|(host, _)| *host != first)
         {
-            let id = level.id.as_ref().map_or("", Attr::as_str);
+            let id = level.id();
             let message = format!(
                 "the fencing level {} starts its guest on both {} and {}: two copies can run",
                 quote_value(id),

@@ -2,7 +2,6 @@
 
 use std::cell::LazyCell;
 
-use cib_model::cib::Attr;
 use cib_model::cluster::{FenceDevice, ResolvedPrimitive, WATCHDOG};
 use cib_model::internal::suggest_name;
 use foldhash::HashSet;
@@ -94,7 +93,7 @@ fn check(cx: &mut Context<'_>) {
             } else {
                 "which does not exist"
             };
-            let id = level.id.as_ref().map_or("", Attr::as_str);
+            let id = level.id();
             let message = format!(
                 "the fencing level {} needs {}, {what}: it always fails",
                 quote_value(id),

@@ -61,7 +61,7 @@ fn check(cx: &mut Context<'_>) {
         let Some((place, words)) = describe_unmatched_target(level) else {
             continue;
         };
-        let id = level.id.as_ref().map_or("", Attr::as_str);
+        let id = level.id();
         let message = match meant {
             Some(_) => {
                 format!(

@@ -1,6 +1,5 @@
 //! `fencing-level-wrong-device`: a fencing level needs a device that cannot fence its target
 
-use cib_model::cib::Attr;
 use cib_model::cluster::ClusterNode;
 
 use crate::prelude::*;
@@ -61,7 +60,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(nodes) = cluster.meant_by(level) else {
             continue;
         };
-        let id = level.id.as_ref().map_or("", Attr::as_str);
+        let id = level.id();
         for (name, span) in level.device_names() {
             let Some(device) = cluster.fence_device(name) else {
                 continue;

@@ -60,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for colocation in cluster.cib.colocations() {
-        let id = colocation.id.as_ref().map_or("", Attr::as_str);
+        let id = colocation.id();
         for (name, place) in mandatory_primaries(colocation) {
             let Some(setting) = collocated_false_setting(cluster, name) else {
                 continue;

@@ -77,7 +77,7 @@ fn check(cx: &mut Context<'_>) {
         for rule in &location.rules {
             let Some(role) = &rule.role else { continue };
             if never_has_role(cluster, name, role.as_str(), false) {
-                let id = location.id.as_ref().map_or("", Attr::as_str);
+                let id = location.id();
                 cx.report(finding(
                     "rsc_location",
                     id,
@@ -111,7 +111,7 @@ fn check_ticket(cx: &mut Context<'_>, ticket: &Ticket<'_>) {
         if !never_has_role(cx.cluster, name, role.as_str(), false) {
             continue;
         }
-        let id = ticket.id.as_ref().map_or("", Attr::as_str);
+        let id = ticket.id();
         let message = format!(
             "the ticket constraint {} applies to {} in the role {}, which it never has: the \
              resource runs without the ticket",

@@ -70,7 +70,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let Some(ban) = bans.get(&key) else { continue };
-        let (id, other) = (constraint_id(location), constraint_id(ban));
+        let (id, other) = (location.id(), ban.id());
         let (resource, node, _) = key;
         let message = format!(
             "the location constraint {} places {} on {}, but {} bans it there: the ban wins",
@@ -103,8 +103,4 @@ fn key_and_score<'c>(location: &'c Location<'c>) -> Option<((&'c str, String, bo
         role == Some(Role::Promoted),
     );
     (location.lifetime.is_none() && role != Some(Role::Stopped)).then_some((key, score))
-}
-
-fn constraint_id<'c>(location: &'c Location<'c>) -> &'c str {
-    location.id.as_ref().map_or("", Attr::as_str)
 }

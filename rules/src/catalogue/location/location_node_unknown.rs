@@ -69,7 +69,7 @@ fn check(cx: &mut Context<'_>) {
     };
     let mut suggestions = SuggestionBudget::new();
     for location in cluster.cib.locations() {
-        let id = location.id.as_ref().map_or("", Attr::as_str);
+        let id = location.id();
         // Another rule reports constraints that remain from a move or ban.
         if facts::left_by(id).is_some() {
             continue;

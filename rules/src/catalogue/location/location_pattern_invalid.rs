@@ -1,6 +1,5 @@
 //! `location-pattern-invalid`: the pattern of a location constraint is not a valid regular expression
 
-use cib_model::cib::Attr;
 use cib_model::cluster::pattern_refusal;
 
 use crate::prelude::*;
@@ -61,7 +60,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(why) = pattern_refusal(pattern.as_str()) else {
             continue;
         };
-        let id = location.id.as_ref().map_or("", Attr::as_str);
+        let id = location.id();
         let message = format!(
             "the pattern {} of the location constraint {} is invalid ({why}): Pacemaker ignores the constraint",
             quote_value(pattern.as_str()),

@@ -1,6 +1,5 @@
 //! `location-pattern-without-match`: the pattern of a location constraint matches no resource
 
-use cib_model::cib::Attr;
 use cib_model::cluster::PatternMatch;
 
 use crate::prelude::*;
@@ -61,7 +60,7 @@ fn check(cx: &mut Context<'_>) {
         let PatternMatch::None(inner) = cluster.match_pattern(pattern.as_str()) else {
             continue;
         };
-        let id = location.id.as_ref().map_or("", Attr::as_str);
+        let id = location.id();
         let message = format!(
             "the pattern {} of the location constraint {} matches no resource: it has no effect",
             quote_value(pattern.as_str()),

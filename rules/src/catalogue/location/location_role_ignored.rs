@@ -1,6 +1,6 @@
 //! `location-role-ignored`: Pacemaker ignores the role of a location constraint that has a rule
 
-use cib_model::cib::{Attr, Rule as Conditions};
+use cib_model::cib::Rule as Conditions;
 use cib_model::value::{Role, Scalar as _};
 
 use crate::prelude::*;
@@ -75,7 +75,7 @@ fn check(cx: &mut Context<'_>) {
         if meant.is_none() || location.rules.iter().all(|rule| in_rule(rule) == meant) {
             continue;
         }
-        let id = location.id.as_ref().map_or("", Attr::as_str);
+        let id = location.id();
         let message = format!(
             "the location constraint {} has a rule: Pacemaker ignores the role {} of the constraint",
             quote_value(id),

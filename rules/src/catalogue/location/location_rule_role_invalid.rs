@@ -1,6 +1,5 @@
 //! `location-rule-role-invalid`: a rule of a location constraint has an invalid role
 
-use cib_model::cib::Attr;
 use cib_model::text::{quote_value, suggest};
 use cib_model::value::{Role, Scalar as _};
 
@@ -69,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
             if Role::read(role.as_str()).is_ok() {
                 continue;
             }
-            let id = location.id.as_ref().map_or("", Attr::as_str);
+            let id = location.id();
             let message = format!(
                 "the role {} in a rule of the location constraint {} is invalid: Pacemaker ignores the rule",
                 quote_value(role.as_str()),

@@ -1,7 +1,5 @@
 //! `location-rule-without-score`: a rule of a location constraint has no score
 
-use cib_model::cib::Attr;
-
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -57,7 +55,7 @@ fn check(cx: &mut Context<'_>) {
             if has || rule.id_ref.is_some() {
                 continue;
             }
-            let id = location.id.as_ref().map_or("", Attr::as_str);
+            let id = location.id();
             let message = format!(
                 "a rule of the location constraint {} has no score: it has no effect",
                 quote_value(id)

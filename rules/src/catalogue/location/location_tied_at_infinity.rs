@@ -87,7 +87,7 @@ fn check(cx: &mut Context<'_>) {
             quote_value(first.node.as_ref().map_or("", Attr::as_str)),
             quote_value(node.as_str())
         );
-        let id = location.id.as_ref().map_or("", Attr::as_str);
+        let id = location.id();
         let first = first.score.as_ref().map_or(first.place.tag, Attr::span);
         cx.report(
             Finding::new(Subject::new("rsc_location", id), score.span(), message)

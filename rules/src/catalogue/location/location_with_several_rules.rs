@@ -85,7 +85,7 @@ fn check(cx: &mut Context<'_>) {
         } else {
             "this is deprecated since Pacemaker 2.1.8"
         };
-        let id = location.id.as_ref().map_or("", Attr::as_str);
+        let id = location.id();
         let message = format!(
             "the location constraint {} has several rules: {then}",
             quote_value(id)

@@ -183,7 +183,7 @@ fn attribute_expressions<'c>(rule: &'c NodeRule<'c>) -> Vec<&'c Expression<'c>> 
 }
 
 fn finding(cluster: &Cluster<'_>, location: &Location<'_>, attribute: &Attr<'_>) -> Finding {
-    let id = location.id.as_ref().map_or("", Attr::as_str);
+    let id = location.id();
     let subject = Subject::new("rsc_location", id);
     let resource = location.rsc.as_ref();
     let what = resource.map_or("its resources".to_owned(), |it| quote_value(it.as_str()));

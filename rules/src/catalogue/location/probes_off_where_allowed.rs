@@ -1,6 +1,6 @@
 //! `probes-off-where-allowed`: Pacemaker does not probe a resource on a node that may run it
 
-use cib_model::cib::{Attr, Location};
+use cib_model::cib::Location;
 use foldhash::HashSet;
 
 use crate::prelude::*;
@@ -89,7 +89,7 @@ fn check(cx: &mut Context<'_>) {
         if placement.is_allowed() != Some(true) {
             continue;
         }
-        let id = location.id.as_ref().map_or("", Attr::as_str);
+        let id = location.id();
         let message = format!(
             "the resource {} may run on {}, but is never probed there: it can run twice",
             quote_value(name.as_str()),

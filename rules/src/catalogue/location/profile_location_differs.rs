@@ -102,7 +102,7 @@ fn check(cx: &mut Context<'_>) {
                     "a location constraint uses {}, which is not recommended ({by})",
                     quote_value(&format!("{attribute}…")),
                 );
-                let id = quote_value(location.id.as_ref().map_or("", Attr::as_str));
+                let id = quote_value(location.id());
                 let help = format!("remove the constraint {id}; see {see}");
                 Some(location_finding(location, message).help(help))
             }

@@ -1,6 +1,6 @@
 //! `score-attribute-without-score`: `score-attribute` has no valid score on some nodes
 
-use cib_model::cib::{Attr, Setting};
+use cib_model::cib::Setting;
 use cib_model::cluster::NodeKind;
 use cib_model::internal::hides_node_attributes;
 use cib_model::value::{Scalar as _, Score};
@@ -81,7 +81,7 @@ fn check(cx: &mut Context<'_>) {
             let Some(attribute) = &rule.score_attribute else {
                 continue;
             };
-            let id = location.id.as_ref().map_or("", Attr::as_str);
+            let id = location.id();
             let mut lacking = None;
             let mut is_listed = false;
             for node in nodes {

@@ -140,7 +140,7 @@ struct OperationWithRequires<'c> {
 
 impl OperationWithRequires<'_> {
     fn id(&self) -> &str {
-        self.operation.id.as_ref().map_or("", Attr::as_str)
+        self.operation.id()
     }
 
     fn finding(&self, span: Span) -> Finding {

@@ -90,7 +90,7 @@ fn check(cx: &mut Context<'_>) {
                 if name.as_str() != advice.row.name || should_skip(operation, advice.row.field) {
                     continue;
                 }
-                let subject = Subject::new("op", operation.id.as_ref().map_or("", Attr::as_str));
+                let subject = Subject::new("op", operation.id());
                 let of = format!(
                     "{} of {}",
                     quote_value(name.as_str()),

@@ -1,6 +1,6 @@
 //! `order-action-impossible`: an order constraint needs the promotion of a resource that is not promotable
 
-use cib_model::cib::{Attr, Order};
+use cib_model::cib::Order;
 use cib_model::cluster::{OrderAction, OrderKind, OrderedAction};
 
 use crate::prelude::*;
@@ -89,7 +89,7 @@ fn finding(
     never: OrderedAction<'_, '_>,
     blocked: Option<OrderedAction<'_, '_>>,
 ) -> Finding {
-    let id = order.id.as_ref().map_or("", Attr::as_str);
+    let id = order.id();
     let verb = never.action.verb();
     let name = quote_value(never.resource.id());
     let effect = match blocked {

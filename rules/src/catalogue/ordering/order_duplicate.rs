@@ -92,7 +92,7 @@ fn is_weaker(one: &Ordering<'_, '_>, other: &Ordering<'_, '_>) -> bool {
 }
 
 fn finding(idle: &Ordering<'_, '_>, decides: &Ordering<'_, '_>) -> Finding {
-    let name = |it: &Ordering<'_, '_>| quote_value(it.order.id.as_ref().map_or("", Attr::as_str));
+    let name = |it: &Ordering<'_, '_>| quote_value(it.order.id());
     let place = |ordering: &Ordering<'_, '_>| {
         let id = ordering.order.id.as_ref();
         id.map_or(ordering.order.place.tag, Attr::span)
@@ -110,7 +110,7 @@ fn finding(idle: &Ordering<'_, '_>, decides: &Ordering<'_, '_>) -> Finding {
             name(decides)
         )
     };
-    let id = idle.order.id.as_ref().map_or("", Attr::as_str);
+    let id = idle.order.id();
     Finding::new(Subject::new("rsc_order", id), place(idle), message)
         .related(place(decides), "the other constraint")
         .help(format!("remove the constraint {}", name(idle)))

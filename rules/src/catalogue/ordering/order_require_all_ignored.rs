@@ -1,6 +1,6 @@
 //! `order-require-all-ignored`: `require-all` of an order constraint has no effect, or an unexpected one
 
-use cib_model::cib::{Attr, Order, ResourceSet};
+use cib_model::cib::{Order, ResourceSet};
 use cib_model::cluster::ResourceElement;
 
 use crate::prelude::*;
@@ -82,7 +82,7 @@ fn check_order(cx: &Context<'_>, order: &Order<'_>) -> Option<Finding> {
     if is_counted || cx.cluster.is_instance(resource) {
         return None;
     }
-    let id = order.id.as_ref().map_or("", Attr::as_str);
+    let id = order.id();
     let message = format!(
         "`require-all` of the order constraint {} has no effect: {} is not a clone",
         quote_value(id),
@@ -114,8 +114,8 @@ fn check_set(order: &Order<'_>, set: &ResourceSet<'_>, is_last: bool) -> Option<
     } else {
         return None;
     };
-    let id = order.id.as_ref().map_or("", Attr::as_str);
-    let name = set.id.as_ref().map_or("", Attr::as_str);
+    let id = order.id();
+    let name = set.id();
     let message = format!(
         "`require-all` of the resource set {} {why}",
         quote_value(name)

@@ -1,6 +1,5 @@
 //! `order-symmetrical-ignored`: `symmetrical` has no effect with `kind="Serialize"`
 
-use cib_model::cib::Attr;
 use cib_model::cluster::OrderKind;
 
 use crate::prelude::*;
@@ -62,7 +61,7 @@ fn check(cx: &mut Context<'_>) {
         if order.binding() != OrderKind::Serialize {
             continue;
         }
-        let id = order.id.as_ref().map_or("", Attr::as_str);
+        let id = order.id();
         let message = format!(
             "`symmetrical` of the order constraint {} has no effect with `kind=\"Serialize\"`",
             quote_value(id)

@@ -1,7 +1,6 @@
 //! `order-with-itself`: an order constraint puts a resource before itself
 
 use cib_model::Span;
-use cib_model::cib::Attr;
 use cib_model::cluster::Ordering;
 
 use crate::prelude::*;
@@ -83,5 +82,5 @@ fn check(cx: &mut Context<'_>) {
 }
 
 fn order_id<'c>(ordering: &Ordering<'_, 'c>) -> &'c str {
-    ordering.order.id.as_ref().map_or("", Attr::as_str)
+    ordering.order.id()
 }

@@ -1,7 +1,6 @@
 //! `order-with-require-all`: `require-all` of an order constraint is deprecated
 
 use cib_model::Version;
-use cib_model::cib::Attr;
 use cib_model::cluster::{ClusterResource, ResourceElement};
 
 use crate::prelude::*;
@@ -84,7 +83,7 @@ fn check(cx: &mut Context<'_>) {
         if first.is_some_and(|first| !has_instances(first)) {
             continue;
         }
-        let id = order.id.as_ref().map_or("", Attr::as_str);
+        let id = order.id();
         let message = format!(
             "`require-all` of the order constraint {} is deprecated since Pacemaker 2.0",
             quote_value(id)

@@ -1,7 +1,6 @@
 //! `order-with-score`: an order constraint has a `score` instead of a `kind`
 
 use cib_model::Version;
-use cib_model::cib::Attr;
 use cib_model::value::Score;
 
 use crate::prelude::*;
@@ -69,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
         } else {
             "Mandatory"
         };
-        let id = order.id.as_ref().map_or("", Attr::as_str);
+        let id = order.id();
         let message = format!(
             "the score {} of the order constraint {} is deprecated: it means `kind=\"{kind}\"`",
             quote_value(score.as_str()),

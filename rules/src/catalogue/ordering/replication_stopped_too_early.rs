@@ -1,7 +1,6 @@
 //! `replication-stopped-too-early`: SAP enqueue replication stops before the central services have read its locks
 
 use cib_model::Cluster;
-use cib_model::cib::Attr;
 use cib_model::cluster::{ClusterResource, OrderAction, OrderedAction, Ordering, SapRole};
 use foldhash::HashSet;
 
@@ -95,7 +94,7 @@ fn check(cx: &mut Context<'_>) {
         if right.contains(&(ascs.resource.number(), ers.resource.number())) {
             continue;
         }
-        let id = ordering.order.id.as_ref().map_or("", Attr::as_str);
+        let id = ordering.order.id();
         let message = format!(
             "{} can stop before {} has read its locks: the order constraint {} must name the stop, not the start",
             quote_value(ers.resource.id()),

@@ -1,6 +1,5 @@
 //! `stop-waits-for-start`: an order constraint makes a stop or demotion wait for a start
 
-use cib_model::cib::Attr;
 use cib_model::cluster::{OrderKind, OrderedAction, Ordering};
 
 use crate::prelude::*;
@@ -53,7 +52,7 @@ fn check(cx: &mut Context<'_>) {
         let Some((first, then)) = orderings.iter().find_map(stop_after_start) else {
             continue;
         };
-        let id = order.id.as_ref().map_or("", Attr::as_str);
+        let id = order.id();
         let does = |ordered: OrderedAction<'_, '_>| {
             format!(
                 "{} {}",

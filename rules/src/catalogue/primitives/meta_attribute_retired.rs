@@ -109,7 +109,7 @@ fn check(cx: &mut Context<'_>) {
         let Some(attr) = &operation.record_pending else {
             continue;
         };
-        let id = operation.id.as_ref().map_or("", Attr::as_str);
+        let id = operation.id();
         let (severity, message) = severity_and_message(
             old,
             &format!("{} of {}", quote_value(old.name), quote_value(id)),

@@ -97,10 +97,7 @@ fn check(cx: &mut Context<'_>) {
         quote_value(node.as_str())
     );
     let more = strength.plus(Score::new(1)).number().to_string();
-    let subject = Subject::new(
-        "rsc_location",
-        location.id.as_ref().map_or("", |id| id.as_str()),
-    );
+    let subject = Subject::new("rsc_location", location.id());
     cx.report(
         Finding::new(subject, score.span(), message)
             .help("set `resource-stickiness` in the resource defaults to more than this score")

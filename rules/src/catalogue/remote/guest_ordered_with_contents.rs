@@ -1,7 +1,7 @@
 //! `guest-ordered-with-contents`: a guest node that is ordered with a resource that may run on it
 
 use cib_model::Cluster;
-use cib_model::cib::{Attr, Order, Setting};
+use cib_model::cib::{Order, Setting};
 use cib_model::cluster::ConstraintTarget;
 use foldhash::HashMap;
 
@@ -114,7 +114,7 @@ fn check(cx: &mut Context<'_>) {
 }
 
 fn order_subject(order: &Order<'_>) -> Subject {
-    Subject::new("rsc_order", order.id.as_ref().map_or("", Attr::as_str))
+    Subject::new("rsc_order", order.id())
 }
 
 /// Returns whether location constraints allow any resource that `meant` refers to on the node.

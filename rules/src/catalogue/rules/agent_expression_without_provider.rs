@@ -81,7 +81,7 @@ fn check(cx: &mut Context<'_>) {
             {
                 continue;
             }
-            let id = expression.id.as_ref().map_or("", Attr::as_str);
+            let id = expression.id();
             let message = format!(
                 "the `rsc_expression` {} has no `provider`: it matches no OCF agent",
                 quote_value(id)

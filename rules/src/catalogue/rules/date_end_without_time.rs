@@ -1,7 +1,5 @@
 //! `date-end-without-time`: a date range ends at the start of its last day
 
-use cib_model::cib::Attr;
-
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -82,7 +80,7 @@ fn check(cx: &mut Context<'_>) {
                 );
                 (Severity::Info, message)
             };
-            let id = expression.id.as_ref().map_or("", Attr::as_str);
+            let id = expression.id();
             cx.report(
                 Finding::new(Subject::new("date_expression", id), end.span(), message)
                     .severity(severity)

@@ -89,7 +89,7 @@ fn check(cx: &mut Context<'_>) {
 }
 
 fn subject(kind: &'static str, parts: &DateParts<'_>) -> Subject {
-    Subject::new(kind, parts.id.as_ref().map_or("", Attr::as_str))
+    Subject::new(kind, parts.id())
 }
 
 fn ignored_duration_parts<'p, 'a>(

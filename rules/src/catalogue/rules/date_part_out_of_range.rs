@@ -1,6 +1,6 @@
 //! `date-part-out-of-range`: a part of a date has a value that never occurs
 
-use cib_model::cib::{Attr, DateParts};
+use cib_model::cib::DateParts;
 use cib_model::cluster::SpecPart;
 
 use crate::prelude::*;
@@ -101,7 +101,7 @@ fn check_part_range(spec: &DateParts<'_>, part: &SpecPart<'_, '_>) -> Option<Fin
         .fact
         .high
         .map_or(String::new(), |most| format!(" to {most}"));
-    let id = spec.id.as_ref().map_or("", Attr::as_str);
+    let id = spec.id();
     Some(
         Finding::new(Subject::new("date_spec", id), part.attr.span(), message)
             .severity(severity)

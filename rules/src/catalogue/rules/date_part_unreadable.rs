@@ -111,7 +111,7 @@ fn invalid_part_finding(
     attr: &Attr<'_>,
     then: &str,
 ) -> Finding {
-    let id = of.id.as_ref().map_or("", Attr::as_str);
+    let id = of.id();
     let message = format!(
         "{} is not a valid value of {}: {then}",
         quote_value(attr.as_str()),

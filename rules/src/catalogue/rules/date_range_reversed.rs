@@ -1,7 +1,7 @@
 //! `date-range-reversed`: a time range ends before it starts
 
 use cib_model::Cluster;
-use cib_model::cib::{Attr, DateExpression};
+use cib_model::cib::DateExpression;
 use cib_model::value::NumberRange;
 
 use crate::prelude::*;
@@ -60,7 +60,7 @@ fn check(cx: &mut Context<'_>) {
     for held in cx.cluster.scoped_rules() {
         for expression in held.rule().date_expressions() {
             for spec in &expression.date_specs {
-                let id = spec.id.as_ref().map_or("", Attr::as_str);
+                let id = spec.id();
                 for part in spec.spec_parts() {
                     if part.range.is_some_and(NumberRange::is_reversed) {
                         let (value, name) =
@@ -90,7 +90,7 @@ fn check_reversed_dates(cluster: &Cluster<'_>, expression: &DateExpression<'_>) 
     }
     let Some(end) = end else {
         let duration = expression.durations.first()?;
-        let id = duration.id.as_ref().map_or("", Attr::as_str);
+        let id = duration.id();
         let message = format!(
             "the duration {} ends before it starts: the comparison is never true",
             quote_value(id)
@@ -99,7 +99,7 @@ fn check_reversed_dates(cluster: &Cluster<'_>, expression: &DateExpression<'_>) 
             .help("write numbers greater than 0");
         return Some(finding);
     };
-    let id = expression.id.as_ref().map_or("", Attr::as_str);
+    let id = expression.id();
     let message = format!(
         "the end {} is before the start {}: the comparison is never true",
         quote_value(end.as_str()),

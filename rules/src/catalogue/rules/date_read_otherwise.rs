@@ -71,7 +71,7 @@ fn check(cx: &mut Context<'_>) {
         for expression in held.rule().date_expressions() {
             for attr in expression.dates().into_iter().flatten() {
                 if let Some(date) = cx.cluster.date(attr.as_str()) {
-                    let id = expression.id.as_ref().map_or("", Attr::as_str);
+                    let id = expression.id();
                     let subject = Subject::new("date_expression", id);
                     let found = check_unspaced_offset(cx.cluster, &subject, attr)
                         .or_else(|| check_misparsed_date(subject, attr, date));

@@ -1,6 +1,5 @@
 //! `date-spec-between-rechecks`: a time window can pass before the cluster checks the clock
 
-use cib_model::cib::Attr;
 use cib_model::value::Duration;
 
 use crate::prelude::*;
@@ -76,7 +75,7 @@ fn check(cx: &mut Context<'_>) {
             let Some(spec) = expression.date_specs.first() else {
                 continue;
             };
-            let id = spec.id.as_ref().map_or("", Attr::as_str);
+            let id = spec.id();
             let Some(length) = spec.shortest_stretch() else {
                 continue;
             };

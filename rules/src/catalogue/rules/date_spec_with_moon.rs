@@ -1,7 +1,6 @@
 //! `date-spec-with-moon`: a `date_spec` uses `moon`, which was removed in Pacemaker 3.0
 
 use cib_model::Version;
-use cib_model::cib::Attr;
 
 use crate::prelude::*;
 
@@ -76,7 +75,7 @@ fn check(cx: &mut Context<'_>) {
                 let Some(moon) = &spec.moon else {
                     continue;
                 };
-                let id = quote_value(spec.id.as_ref().map_or("", Attr::as_str));
+                let id = quote_value(spec.id());
                 let (severity, message) = if upgrade.reaches(Version::new(3, 0, 0)) {
                     let message = format!(
                         "the `moon` of {id} has no effect in Pacemaker 3.0: the rule is true on more days"
@@ -86,7 +85,7 @@ fn check(cx: &mut Context<'_>) {
                     let message = format!("the `moon` of {id} is deprecated since Pacemaker 2.1.6");
                     (Severity::Info, message)
                 };
-                let subject = Subject::new("date_spec", spec.id.as_ref().map_or("", Attr::as_str));
+                let subject = Subject::new("date_spec", spec.id());
                 cx.report(
                     Finding::new(subject, moon.name_span(), message)
                         .severity(severity)

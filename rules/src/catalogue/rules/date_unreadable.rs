@@ -1,7 +1,6 @@
 //! `date-unreadable`: Pacemaker cannot parse a date
 
 use cib_model::Version;
-use cib_model::cib::Attr;
 
 use crate::prelude::*;
 
@@ -57,7 +56,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     for held in cx.cluster.scoped_rules() {
         for expression in held.rule().date_expressions() {
-            let id = expression.id.as_ref().map_or("", Attr::as_str);
+            let id = expression.id();
             let [start, end] = expression.dates();
             let bounds = [(start, end, "start"), (end, start, "end")];
             for (attr, other, bound) in bounds {

@@ -1,7 +1,6 @@
 //! `defined-with-value`: an expression with `defined` or `not_defined` has a value
 
 use cib_model::Version;
-use cib_model::cib::Attr;
 
 use crate::prelude::*;
 
@@ -82,7 +81,7 @@ fn check(cx: &mut Context<'_>) {
             if !matches!(operation.as_str(), "defined" | "not_defined") {
                 continue;
             }
-            let id = expression.id.as_ref().map_or("", Attr::as_str);
+            let id = expression.id();
             let message = format!(
                 "the expression {} has a value for {}: it is never true in Pacemaker 3.0 and later",
                 quote_value(id),

@@ -1,7 +1,5 @@
 //! `duration-with-end`: Pacemaker ignores a duration if the range has an end
 
-use cib_model::cib::Attr;
-
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -73,7 +71,7 @@ fn check(cx: &mut Context<'_>) {
             if cx.cluster.date(end.as_str()).is_none() {
                 continue;
             }
-            let id = duration.id.as_ref().map_or("", Attr::as_str);
+            let id = duration.id();
             let message = format!(
                 "the duration {} has no effect, because the range has an `end`",
                 quote_value(id)

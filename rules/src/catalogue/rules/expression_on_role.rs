@@ -1,7 +1,6 @@
 //! `expression-on-role`: a rule compares the node attribute `#role`, which does not exist
 
 use cib_model::Version;
-use cib_model::cib::Attr;
 
 use crate::prelude::*;
 
@@ -69,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
             else {
                 continue;
             };
-            let id = expression.id.as_ref().map_or("", Attr::as_str);
+            let id = expression.id();
             let message = format!(
                 "the expression {} compares `#role`, which was removed in Pacemaker 2.1.8",
                 quote_value(id)

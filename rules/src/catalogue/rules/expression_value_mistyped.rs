@@ -64,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
             else {
                 continue;
             };
-            let id = expression.id.as_ref().map_or("", Attr::as_str);
+            let id = expression.id();
             let attribute = expression.attribute.as_ref().map_or("", Attr::as_str);
             let message = format!("{} {then}", quote_masked(attribute, value.as_str()));
             cx.report(

@@ -68,7 +68,7 @@ fn check(cx: &mut Context<'_>) {
                 "ne" => "it is true if the attribute is set",
                 _ => "it is never true",
             };
-            let id = expression.id.as_ref().map_or("", Attr::as_str);
+            let id = expression.id();
             let message = format!(
                 "the expression {} has no value to compare with {}: {then}",
                 quote_value(id),

@@ -78,7 +78,7 @@ fn check(cx: &mut Context<'_>) {
             else {
                 continue;
             };
-            let id = expression.id.as_ref().map_or("", Attr::as_str);
+            let id = expression.id();
             let message = format!(
                 "no node has the attribute {}: the comparison is the same on every node",
                 quote_value(name.as_str())

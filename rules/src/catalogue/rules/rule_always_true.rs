@@ -1,7 +1,5 @@
 //! `rule-always-true`: a rule is always true
 
-use cib_model::cib::Attr;
-
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -57,7 +55,7 @@ fn check(cx: &mut Context<'_>) {
     for held in cx.cluster.scoped_rules() {
         let decided = cx.cluster.decided(held.rule());
         for pair in decided.iter().filter(|pair| pair.holds) {
-            let id = pair.rule.id.as_ref().map_or("", Attr::as_str);
+            let id = pair.rule.id();
             let message = format!(
                 "the rule {} is always true: one of two conditions always applies",
                 quote_value(id)
@@ -76,7 +74,7 @@ fn check(cx: &mut Context<'_>) {
             if !spec.spec_parts().is_empty() || spec.moon.is_some() || spec.yearsdays.is_some() {
                 continue;
             }
-            let id = spec.id.as_ref().map_or("", Attr::as_str);
+            let id = spec.id();
             let message = format!(
                 "the `date_spec` {} has no parts: the comparison is always true",
                 quote_value(id)

@@ -1,7 +1,7 @@
 //! `rule-expired`: a rule has expired
 
 use cib_model::change::Change;
-use cib_model::cib::{Attr, ScopedRule};
+use cib_model::cib::ScopedRule;
 use cib_model::value::DateTime;
 
 use crate::finding::{Finding, Subject, describe_scope};
@@ -69,10 +69,10 @@ fn check(cx: &mut Context<'_>) {
         if span.is_never() || span.until >= now {
             continue;
         }
-        let id = rule.id.as_ref().map_or("", Attr::as_str);
+        let id = rule.id();
         let (subject, what) = match held {
             ScopedRule::Location(_, location) => {
-                let id = location.id.as_ref().map_or("", Attr::as_str);
+                let id = location.id();
                 (
                     Subject::new("rsc_location", id),
                     format!("the constraint {}", quote_value(id)),
@@ -96,7 +96,7 @@ fn check(cx: &mut Context<'_>) {
         cx.report(match held {
             ScopedRule::Location(_, location) if location.rules.len() == 1 => {
                 finding.change(Change::RemoveConstraint {
-                    id: location.id.as_ref().map_or("", Attr::as_str).to_owned(),
+                    id: location.id().to_owned(),
                 })
             }
             _ => finding,

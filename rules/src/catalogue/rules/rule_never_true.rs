@@ -64,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
     for held in cx.cluster.scoped_rules() {
         let decided = cx.cluster.decided(held.rule());
         for pair in decided.iter().filter(|pair| !pair.holds) {
-            let id = pair.rule.id.as_ref().map_or("", Attr::as_str);
+            let id = pair.rule.id();
             let message = format!(
                 "the rule {} is never true: two of its conditions exclude each other",
                 quote_value(id)
@@ -103,7 +103,7 @@ fn check(cx: &mut Context<'_>) {
             if !parts.iter().all(is_sound) || spec.has_possible_day() {
                 continue;
             }
-            let id = spec.id.as_ref().map_or("", Attr::as_str);
+            let id = spec.id();
             let message = format!(
                 "the `date_spec` {} matches no day: the comparison is never true",
                 quote_value(id)

@@ -1,7 +1,7 @@
 //! `rule-score-ignored`: a rule outside a location constraint has a score
 
 use cib_model::Version;
-use cib_model::cib::{Attr, ScopedRule};
+use cib_model::cib::ScopedRule;
 
 use crate::prelude::*;
 
@@ -75,7 +75,7 @@ fn check(cx: &mut Context<'_>) {
         let ScopedRule::Set(rule, set) = held else {
             continue;
         };
-        let id = quote_value(rule.id.as_ref().map_or("", Attr::as_str));
+        let id = quote_value(rule.id());
         let message =
             format!("the score of the rule {id} has no effect outside a location constraint");
         if let Some(score) = &rule.score {

@@ -1,6 +1,6 @@
 //! `submatch-without-group`: a rule uses a capture group that does not exist
 
-use cib_model::cib::{Attr, ScopedRule};
+use cib_model::cib::ScopedRule;
 use cib_model::cluster::pattern_groups;
 
 use crate::prelude::*;
@@ -87,7 +87,7 @@ fn check(cx: &mut Context<'_>) {
                     )
                 }
             };
-            let id = rule.id.as_ref().map_or("", Attr::as_str);
+            let id = rule.id();
             let mut finding = Finding::new(Subject::new("rule", id), name.span(), message).help(
                 "add the missing capture group to `rsc-pattern`, or write the name of the node attribute without `%`",
             );

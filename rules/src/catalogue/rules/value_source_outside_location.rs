@@ -1,6 +1,6 @@
 //! `value-source-outside-location`: `value-source` works only in location rules
 
-use cib_model::cib::{Attr, Condition, ScopedRule};
+use cib_model::cib::{Condition, ScopedRule};
 
 use crate::prelude::*;
 
@@ -69,7 +69,7 @@ fn check(cx: &mut Context<'_>) {
             {
                 continue;
             }
-            let id = expression.id.as_ref().map_or("", Attr::as_str);
+            let id = expression.id();
             let message = format!(
                 "the expression {} uses `value-source`, which works only in location constraints",
                 quote_value(id)

@@ -103,7 +103,7 @@ fn check(cx: &mut Context<'_>) {
                 let own = NvPair {
                     id: Some(Attr::new(cx.cluster.free_id(&format!(
                         "{}-{}",
-                        held.set.id.as_ref().map_or("", Attr::as_str),
+                        held.set.id(),
                         name.as_str()
                     )))),
                     id_ref: None,

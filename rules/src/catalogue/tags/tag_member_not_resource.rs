@@ -1,7 +1,5 @@
 //! `tag-member-not-resource`: a tag in a constraint contains something that is not a resource
 
-use cib_model::cib::Attr;
-
 use crate::prelude::*;
 
 pub(crate) const RULE: Rule = Rule {
@@ -66,7 +64,7 @@ fn check(cx: &mut Context<'_>) {
     }
     let named = cluster.named_in_constraints();
     for tag in cluster.cib.tags() {
-        let id = tag.id.as_ref().map_or("", Attr::as_str);
+        let id = tag.id();
         if !named.contains(id) || cluster.resource(id).is_some() {
             continue;
         }

@@ -1,6 +1,5 @@
 //! `tag-member-repeated`: a tag lists the same id twice, or its own id
 
-use cib_model::cib::Attr;
 use foldhash::{HashMap, HashMapExt as _};
 
 use crate::prelude::*;
@@ -41,7 +40,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     for tag in cx.cluster.cib.tags() {
-        let id = tag.id.as_ref().map_or("", Attr::as_str);
+        let id = tag.id();
         let mut first = HashMap::new();
         for member in tag
             .references

@@ -122,7 +122,7 @@ fn check(cx: &mut Context<'_>) {
 /// Returns the members of all tags, each with the id of its tag.
 fn all_tag_members<'c>(cluster: &Cluster<'c>) -> impl Iterator<Item = (&'c str, &'c Attr<'c>)> {
     cluster.cib.tags().flat_map(|tag| {
-        let id = tag.id.as_ref().map_or("", Attr::as_str);
+        let id = tag.id();
         let members = tag.references.iter();
         members.filter_map(move |member| Some((id, member.id.as_ref()?)))
     })

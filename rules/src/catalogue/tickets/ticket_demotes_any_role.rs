@@ -71,7 +71,7 @@ fn check(cx: &mut Context<'_>) {
         if has_role || !policy.as_str().eq_ignore_ascii_case("demote") {
             continue;
         }
-        let id = ticket.id.as_ref().map_or("", Attr::as_str);
+        let id = ticket.id();
         let message = format!(
             "the ticket constraint {} is not limited to the promoted role: without the ticket, Pacemaker stops all instances instead of demoting them",
             quote_value(id)

@@ -1,7 +1,6 @@
 //! `ticket-fence-without-fencing`: a ticket has `loss-policy="fence"`, but fencing is disabled
 
 use cib_model::Span;
-use cib_model::cib::Attr;
 
 use crate::prelude::*;
 
@@ -67,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
         if !policy.as_str().eq_ignore_ascii_case("fence") {
             continue;
         }
-        let id = ticket.id.as_ref().map_or("", Attr::as_str);
+        let id = ticket.id();
         let message = format!(
             "the ticket constraint {} needs fencing, which is disabled: Pacemaker only stops the resource",
             quote_value(id)

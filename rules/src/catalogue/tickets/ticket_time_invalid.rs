@@ -1,6 +1,5 @@
 //! `ticket-time-invalid`: the time at which a ticket was granted is not a number
 
-use cib_model::cib::Attr;
 use cib_model::value::{Integer, Scalar as _};
 
 use crate::prelude::*;
@@ -67,7 +66,7 @@ fn check(cx: &mut Context<'_>) {
         if Integer::read(granted.as_str()).is_ok() {
             continue;
         }
-        let id = state.id.as_ref().map_or("", Attr::as_str);
+        let id = state.id();
         let message = format!(
             "`last-granted` of the ticket {} is {}, which is not a number: Pacemaker uses 0",
             quote_value(id),

@@ -1,7 +1,7 @@
 //! The reasons why a service cannot run on a node, and their descriptions.
 
 use cib_model::Span;
-use cib_model::cib::{Attr, Location, Setting};
+use cib_model::cib::{Location, Setting};
 use cib_model::cluster::NodeKind;
 use cib_model::internal::attribute_setter;
 use cib_model::text::quote_value;
@@ -40,10 +40,6 @@ pub(in crate::status::causes) enum Obstacle<'v> {
     NotAllowed,
 }
 
-fn id<'l>(location: &'l Location<'_>) -> &'l str {
-    location.id.as_ref().map_or("", Attr::as_str)
-}
-
 impl Obstacle<'_> {
     /// Returns a key that is equal for obstacles that one clause describes. The likeliest root cause sorts first.
     fn key(&self) -> (u8, String) {
@@ -55,7 +51,7 @@ impl Obstacle<'_> {
             Self::Standby(_) => (4, String::new()),
             Self::Maintenance(_) => (5, String::new()),
             Self::Unhealthy(attributes) => (6, attributes.join(" ")),
-            Self::Attribute(location, _, state) => (7, format!("{} {state}", id(location))),
+            Self::Attribute(location, _, state) => (7, format!("{} {state}", location.id())),
             Self::Changing(words) => (8, (*words).to_owned()),
             Self::Offline => (9, String::new()),
             Self::Scheduler(words, _) => (10, words.clone()),
@@ -179,7 +175,7 @@ impl<'v> Investigator<'_, 'v> {
             );
             remedy = disabled.remedy;
         }
-        let source = source(&format!("location {}", quote_value(id(location))), line);
+        let source = source(&format!("location {}", quote_value(location.id())), line);
         let message = format!("a rule keeps it off {nodes}, where {summary}{source}");
         Explanation {
             line,
@@ -223,7 +219,7 @@ impl<'v> Investigator<'_, 'v> {
         locations: &[&Location<'_>],
     ) -> (String, Option<u32>) {
         let line = self.snapshot.line(locations[0].place.tag);
-        let ids = names(locations.iter().map(|it| id(it)));
+        let ids = names(locations.iter().map(|it| it.id()));
         (source(&format!("location {ids}"), line), line)
     }
 
