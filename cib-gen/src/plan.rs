@@ -207,11 +207,7 @@ fn note_base(
 
     let mut left = existing::stale::stale_levels(spec, cluster, devices);
     let planned = topology.levels;
-    left.retain(|level| {
-        !planned
-            .iter()
-            .any(|own| own.id == topology::level_id_or_empty(level))
-    });
+    left.retain(|level| !planned.iter().any(|own| own.id == level.id()));
     notes.extend(devices::watchdog::note_leftover_timeout(&left, cluster));
 
     let opt_ins = existing::stale::stale_opt_ins(cluster, devices);

@@ -14,8 +14,10 @@ mod first_word;
 mod input;
 mod output;
 mod parallel;
+mod results;
 mod select;
 mod settings;
+mod stream;
 
 use std::ffi::OsString;
 use std::process::ExitCode;

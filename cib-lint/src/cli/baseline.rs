@@ -6,9 +6,9 @@ use std::path::Path;
 use cib_model::SourceFile;
 use cib_model::input::{FileKind, SourceError, Translation};
 
-use super::commands::check::LintResults;
 use super::input::{self, Inputs};
 use super::output;
+use super::results::LintResults;
 use super::settings::scope::SettingsScope;
 use crate::input::reports::is_report;
 use crate::linter::suppress::baseline::{Baseline, BaselineError};

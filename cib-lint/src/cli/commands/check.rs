@@ -1,13 +1,10 @@
 //! The default command: checks the clusters, writes the reports, and exits with their outcome.
 
-mod results;
 mod test_data;
 
 use cib_model::SourceFile;
 use cib_model::input::Translation;
 use cib_model::internal::RollingUpgrade;
-pub(in crate::cli) use results::LintResults;
-use results::lint_all;
 
 use super::coverage::Coverage;
 use super::fix::{self, WriteBackError};
@@ -15,6 +12,7 @@ use crate::cli::args::{Color, Format, LintArgs};
 use crate::cli::input::{self, Input, InputError, InputFile, Inputs};
 use crate::cli::output::cluster_reports::{ClusterReports, releases_and_fencing};
 use crate::cli::output::{self, ReportData, Stream, overwrite};
+use crate::cli::results::lint_all;
 use crate::cli::settings::scope::{self, ClusterJob, SettingsScope};
 use crate::cli::{CommandResult, EXIT_CLEAN, EXIT_ERROR, EXIT_FINDINGS, baseline};
 use crate::fix::{FixEffect, Fixed};

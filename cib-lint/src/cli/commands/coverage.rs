@@ -5,9 +5,9 @@ use std::collections::{BTreeSet, HashSet};
 use cib_model::text::truncated_list;
 use cib_rules::reading;
 
-use super::check::LintResults;
 use crate::cli::input::plays::file_names;
 use crate::cli::input::{Input, Inputs};
+use crate::cli::results::LintResults;
 use crate::cli::settings::scope::SettingsScope;
 use crate::input::Note;
 use crate::linter::selector::RuleSelector;

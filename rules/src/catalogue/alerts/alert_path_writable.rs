@@ -1,6 +1,5 @@
 //! `alert-path-writable`: other users can replace the program of an alert
 
-use cib_model::cib::Attr;
 use cib_model::facts;
 
 use crate::prelude::*;
@@ -57,7 +56,7 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
 
-        let id = alert.id.as_ref().map_or("", Attr::as_str);
+        let id = alert.id();
         let message = format!(
             "the program of the alert {} is in {}, where other users can replace it",
             quote_value(id),

@@ -13,12 +13,12 @@ const MAX_VERIFIED_SIZE: usize = 256 << 10;
 
 /// The findings of all clusters.
 #[derive(Default)]
-pub(in crate::cli) struct LintResults {
-    pub(in crate::cli) review: Review,
+pub(super) struct LintResults {
+    pub(super) review: Review,
     /// The source of each file of the report.
-    pub(in crate::cli) sources: Vec<SourceFile>,
+    pub(super) sources: Vec<SourceFile>,
     /// The index of the scope of each file of the report.
-    pub(in crate::cli) scopes: Vec<usize>,
+    pub(super) scopes: Vec<usize>,
     /// The files that were linted together.
     jobs: Vec<Range<usize>>,
     plays: Vec<SplitPlay>,
