@@ -305,3 +305,18 @@ fn only_folders_within_home_are_writable() {
         );
     }
 }
+
+#[test]
+fn flag_counts_in_both_spellings() {
+    for name in ["missing_as_off", "missing-as-off"] {
+        let source = SourceFile::new(
+            "f.sh",
+            format!("pcs stonith create f fence_virsh ip=192.0.2.1 {name}=1\n"),
+        );
+        assert_eq!(
+            findings("missing-counts-as-off", &source).len(),
+            1,
+            "{name}"
+        );
+    }
+}

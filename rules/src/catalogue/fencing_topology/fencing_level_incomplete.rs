@@ -128,7 +128,7 @@ fn forgotten_device<'c>(
         through == Through::Switch
             || entry
                 .device
-                .is_some_and(|device| cluster.agent_flag(device, &["missing_as_off"]).is_some())
+                .is_some_and(|device| cluster.missing_as_off(device).is_some())
     };
     let listed = || steps.iter().flat_map(|step| &step.devices);
     let device = *devices_by_host(listed().filter(may_falsely_succeed), through)

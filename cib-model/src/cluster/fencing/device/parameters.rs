@@ -79,6 +79,12 @@ impl<'c> Cluster<'c> {
         (is_on && !setting.conditional).then_some(setting)
     }
 
+    /// Returns `missing_as_off` if it is unconditionally true. The agent then reports an unknown machine as fenced.
+    #[doc(hidden)]
+    pub fn missing_as_off(&self, device: &FenceDevice<'c>) -> Option<Setting<'c>> {
+        self.agent_flag(device, &["missing_as_off", "missing-as-off"])
+    }
+
     /// Returns `port_as_ip` if it is unconditionally true. The agent then connects to the plug as its address.
     #[doc(hidden)]
     pub fn port_as_ip(&self, device: &FenceDevice<'c>) -> Option<Setting<'c>> {

@@ -194,7 +194,7 @@ impl<'c> PlugConflict<'c> {
 
     /// Returns the result of a request that misses the machine.
     pub fn result(&self, cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Connection {
-        let ignores_missing = cluster.agent_flag(device, &["missing_as_off", "missing-as-off"]);
+        let ignores_missing = cluster.missing_as_off(device);
         if self.setting.name == "nodename"
             || (ignores_missing.is_some() && self.reading != PlugReading::Rejects)
         {

@@ -62,7 +62,7 @@ pub(crate) const TRAITS: Traits = Traits {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for device in cluster.fence_devices() {
-        let flag = cluster.agent_flag(device, &["missing_as_off"]);
+        let flag = cluster.missing_as_off(device);
         let Some(flag) = flag.filter(|_| device.agent().starts_with("fence_")) else {
             continue;
         };

@@ -60,8 +60,8 @@ fn check(cx: &mut Context<'_>) {
     let mut seen: HashMap<_, Vec<(usize, Plug<'_>)>> = HashMap::new();
     let mut numbers = 0..;
     for device in cluster.fence_devices() {
-        let has_addresses = cluster.agent_flag(device, &["port_as_ip"]).is_some()
-            && cluster.fixed_plug(device).is_none();
+        let has_addresses =
+            cluster.port_as_ip(device).is_some() && cluster.fixed_plug(device).is_none();
         let switches = |agent: &FenceAgent| {
             (!agent.is_onboard() || has_addresses) && !agent.storage && !agent.heuristic
         };
