@@ -17,13 +17,15 @@ pub(super) mod tree;
 
 use std::sync::Arc;
 
+use kinds::AgentFacts;
+
 use super::Cluster;
 use super::index::references::References;
 use super::settings::{LayeredSets, PossibleSettings, SettingsByName};
 use crate::cib::{
     Attr, AttributeSet, Cib, Group, Operation, Primitive, Resource, Setting, Template,
 };
-use crate::facts::{self, Agent};
+use crate::facts::{self, Agent, AgentNeeds};
 use crate::text::hash::{HashMap, HashSet};
 use crate::value::{Duration, Role, Scalar as _};
 
@@ -46,6 +48,7 @@ pub struct ResolvedPrimitive<'c> {
     name: AgentName<'c>,
     known_agent: Option<Arc<Agent>>,
     copied_agent: Option<Arc<Agent>>,
+    facts: AgentFacts,
     parameters: PossibleSettings<'c>,
     meta: PossibleSettings<'c>,
 }
@@ -59,6 +62,7 @@ pub(crate) fn resolve_primitives<'c>(
         own: agents,
         by_name: HashMap::default(),
         originals: HashMap::default(),
+        facts: HashMap::default(),
     };
     let mut resolved = Vec::with_capacity(cib.primitives().count());
     for resource in cib.resources() {
@@ -105,13 +109,15 @@ struct AgentCache<'c, 'a> {
     by_name: HashMap<AgentName<'c>, Option<Arc<Agent>>>,
     /// For each unknown agent, the packaged agent of the same type.
     originals: HashMap<AgentName<'c>, Option<Arc<Agent>>>,
+    /// The facts by agent, and by whether the primitive's parameters show it to be a copy of a packaged one.
+    facts: HashMap<(AgentName<'c>, bool), AgentFacts>,
 }
 
 /// An agent's class, provider and type.
 pub(super) type AgentName<'c> = (&'c str, Option<&'c str>, &'c str);
 
 impl<'c> AgentCache<'c, '_> {
-    /// Attaches the agent's metadata to a primitive, and interns the agent name.
+    /// Attaches the agent's metadata and facts to a primitive, and interns the agent name.
     fn attach_metadata(&mut self, of: &mut ResolvedPrimitive<'c>) {
         if of.agent().is_none() {
             return;
@@ -132,6 +138,9 @@ impl<'c> AgentCache<'c, '_> {
                 original.or_insert_with(|| facts::original_agent(&of.agent_name()).map(Arc::new));
             of.copied_agent = original.clone().filter(|it| has_parameters_of(of, it));
         }
+
+        let facts = self.facts.entry((of.name, of.copied_agent.is_some()));
+        of.facts = *facts.or_insert_with(|| AgentFacts::of(of));
     }
 }
 
@@ -202,6 +211,7 @@ impl<'c> ResolvedPrimitive<'c> {
             name: AgentName::default(),
             known_agent: None,
             copied_agent: None,
+            facts: AgentFacts::NONE,
             parameters: parents.with_inherited(
                 parameters,
                 |group| &group.instance_attributes,
@@ -292,6 +302,11 @@ impl<'c> ResolvedPrimitive<'c> {
     pub fn checked_agent_name(&self) -> String {
         self.copied_agent()
             .map_or_else(|| self.agent_name(), |it| it.name.as_ref().to_owned())
+    }
+
+    /// Returns the dependencies that the [checked agent](Self::checked_agent_name) provides and requires.
+    pub(crate) fn agent_needs(&self) -> Option<&'static AgentNeeds> {
+        self.facts.needs
     }
 
     /// Returns whether this is a fence device with a cluster-glue agent. The agents of fence-agents and Pacemaker start

@@ -177,7 +177,7 @@ pub(super) fn requirements_from_constraints<'s, 'v, 'c>(
 fn searchable_parameters<'p, 'c>(
     of: &'p ResolvedPrimitive<'c>,
 ) -> impl Iterator<Item = Setting<'c>> + 'p {
-    let needs = facts::agent_needs(&of.checked_agent_name());
+    let needs = of.agent_needs();
     let names_own_supply = move |name: &str| {
         let gives = needs.into_iter().flat_map(|it| it.gives);
         gives

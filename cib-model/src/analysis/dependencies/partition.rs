@@ -5,7 +5,7 @@ use crate::cib::Colocation;
 use crate::cluster::{
     Cluster, ClusterResource, Colocated, ColocatedPair, ResolvedPrimitive, ResourceElement,
 };
-use crate::facts::{self, AgentNeeds, ResourceKind};
+use crate::facts::{AgentNeeds, ResourceKind};
 use crate::text::hash::HashMap;
 use crate::value::Role;
 
@@ -136,7 +136,7 @@ impl<'v, 'c> Partition<'v, 'c> {
             for outer in std::iter::successors(Some(resource), |it| cluster.container_of(it)) {
                 self.firsts.entry((outer.at, kind)).or_insert(resource);
             }
-            let facts = facts::agent_needs(&primitive.checked_agent_name());
+            let facts = primitive.agent_needs();
             set.by_kind.entry(kind).or_default().push(Member {
                 resource,
                 primitive,

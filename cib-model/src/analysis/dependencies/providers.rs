@@ -133,7 +133,7 @@ pub(super) fn resources_with_needs<'v, 'c>(
             cluster.outermost(resource).element,
             ResourceElement::Bundle(_)
         );
-        let needs = facts::agent_needs(&primitive.checked_agent_name())?;
+        let needs = primitive.agent_needs()?;
         (!is_bundled).then_some((resource, primitive, needs))
     })
 }

@@ -129,7 +129,7 @@ impl<'c> Cluster<'c> {
     fn find_address_holders(&self) -> HashMap<String, usize> {
         let mut holders = HashMap::default();
         for (at, primitive) in self.primitives().iter().enumerate() {
-            let needs = facts::agent_needs(&primitive.checked_agent_name());
+            let needs = primitive.agent_needs();
             let gives = needs.into_iter().flat_map(|needs| needs.gives);
             for given in gives.filter(|given| given.source.thing == facts::ADDRESS) {
                 for (address, _) in self.expand_name_pattern(primitive, given.source.value) {

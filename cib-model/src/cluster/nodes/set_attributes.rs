@@ -42,7 +42,7 @@ impl SetAttributes {
                 set.ids.insert(primitive.id().to_owned());
                 set.id_lengths.insert(primitive.id().len());
             }
-            let needs = facts::agent_needs(&primitive.checked_agent_name());
+            let needs = primitive.agent_needs();
             let sets = needs.into_iter().flat_map(|it| it.sets);
             for (name, _) in sets.flat_map(|pieces| cluster.expand_name_pattern(primitive, pieces))
             {
@@ -103,7 +103,7 @@ impl<'c> Cluster<'c> {
             .iter()
             .filter(|it| self.is_promotable(it) == Some(true));
         replicas.filter_map(|it| self.resolved(it)).any(|replica| {
-            let needs = facts::agent_needs(&replica.checked_agent_name());
+            let needs = replica.agent_needs();
             let sets = needs.into_iter().flat_map(|it| it.sets);
             let mut names = sets.flat_map(|pieces| self.expand_name_pattern(replica, pieces));
             let mut states = states(replica.agent().map_or("", Attr::as_str));
@@ -160,7 +160,7 @@ impl<'c> Cluster<'c> {
 
     /// Returns the attribute that a resource such as `ping` exists to set.
     fn published_attribute(&self, of: &ResolvedPrimitive<'c>) -> Option<String> {
-        let needs = facts::agent_needs(&of.checked_agent_name())?;
+        let needs = of.agent_needs()?;
         let pieces = needs
             .sets
             .first()

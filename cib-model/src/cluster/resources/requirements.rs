@@ -56,7 +56,7 @@ impl<'c> Cluster<'c> {
             let Some(primitive) = self.resolved(resource).filter(|it| it.class() == "ocf") else {
                 continue;
             };
-            for requirement in facts::requirements_of(&primitive.checked_agent_name()) {
+            for requirement in primitive.facts.requirements {
                 if self.applies(requirement, resource, primitive) != Some(true) {
                     continue;
                 }
