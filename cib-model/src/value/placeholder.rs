@@ -24,6 +24,13 @@ pub(crate) fn hidden_text(value: &str) -> Option<&str> {
 /// Returns whether a value is masked or contains a placeholder: `******`, `{{ ip }}`, `$VIP`, `${VIP}`, `$1`,
 /// `$(hostname)`, `%{vip}`, `%VIP%`, `@@VIP@@`, `{vip}`, `<%= vip %>`, `<address>`, or a command in backticks.
 pub fn is_unknown(value: &str) -> bool {
+    // Fast path: every mask and placeholder has some other punctuation than an address, a name or a path.
+    let is_plain =
+        |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b':' | b'/' | b'-' | b'_');
+    if value.bytes().all(is_plain) {
+        return false;
+    }
+
     is_masked(value)
         || value.contains("{{")
         || value.contains("%{")
