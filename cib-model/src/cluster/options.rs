@@ -352,8 +352,16 @@ pub(crate) fn index_by_alias<'c>(
     values: &SettingsByName<'c>,
     version: Version,
 ) -> HashMap<&'static str, Setting<'c>> {
-    let names = facts::cluster_options().iter().map(|option| option.name);
-    let values = names.filter_map(|name| {
+    // `stonith-enabled=false` also gives `fencing-enabled` a value, and the other way round.
+    let mut names = Vec::new();
+    for option in facts::cluster_options() {
+        let aliases = std::iter::once(option.name).chain(option.renamed_to);
+        if aliases.clone().any(|name| values.get(name).is_some()) {
+            names.extend(aliases);
+        }
+    }
+
+    let values = names.into_iter().filter_map(|name| {
         let mut spellings = facts::spellings(name, version);
         let value = spellings.find_map(|option| values.get(option.name))?;
         Some((name, value))
