@@ -2,6 +2,7 @@
 
 mod by_target;
 
+use std::ops::Range;
 use std::sync::OnceLock;
 
 use by_target::DevicesByTarget;
@@ -24,6 +25,8 @@ pub(crate) struct DeviceIndex<'c> {
     watchdog: Option<usize>,
     /// The cached result of [`Cluster::connection`] for each device.
     pub(super) connections: Vec<OnceLock<Connection>>,
+    /// The cached range of the host in the `hypervisor_uri` of each device.
+    pub(super) uri_hosts: Vec<OnceLock<Option<Range<usize>>>>,
     /// The plugs of each device.
     pub(super) plugs: Vec<PlugTable<'c>>,
 }
@@ -33,6 +36,7 @@ impl<'c> DeviceIndex<'c> {
         let mut device_index = Self {
             by_target: DevicesByTarget::new(&cluster.devices, cluster.nodes.all().len()),
             connections: vec![OnceLock::new(); cluster.devices.len()],
+            uri_hosts: vec![OnceLock::new(); cluster.devices.len()],
             ..Self::default()
         };
         device_index.by_id.reserve(cluster.devices.len());

@@ -25,30 +25,6 @@ pub struct Endpoint<'c> {
 }
 
 impl<'c> Endpoint<'c> {
-    /// Reads the endpoint in a parameter. Returns `None` if the value is not certain, or is a URI without a host.
-    fn new(setting: Setting<'c>, through: Through) -> Option<Self> {
-        if setting.conditional || setting.is_hidden() {
-            return None;
-        }
-        let text = setting.value.as_str();
-        let range = if setting.name == "hypervisor_uri" {
-            let uri = LibvirtUri::parse(text).ok();
-            uri.filter(|uri| !uri.is_command())?.host?.range
-        } else {
-            0..text.len()
-        };
-        let host = &text[range.clone()];
-        Some(Self {
-            setting,
-            through,
-            host: match through {
-                Through::Disk => host.to_owned(),
-                _ => host.to_ascii_lowercase(),
-            },
-            range,
-        })
-    }
-
     /// Returns the host with the case that the parameter has.
     pub(in crate::cluster) fn host_as_written(&self) -> &'c str {
         &self.setting.value.as_str()[self.range.clone()]
@@ -88,7 +64,7 @@ impl<'c> Cluster<'c> {
         } else {
             self.first_parameter(device, agent.endpoint)
         };
-        Endpoint::new(setting?, through)
+        self.read_endpoint(device, setting?, through)
     }
 
     /// Returns the host that runs the targets of a device, if its parameters name one.
@@ -101,6 +77,51 @@ impl<'c> Cluster<'c> {
             return None;
         }
         let setting = self.first_parameter(device, parameters.names)?;
-        Endpoint::new(setting, Through::Hypervisor)
+        self.read_endpoint(device, setting, Through::Hypervisor)
+    }
+
+    /// Reads the endpoint in a parameter. Returns `None` if the value is not certain, or is a URI without a host.
+    fn read_endpoint(
+        &self,
+        device: &FenceDevice<'c>,
+        setting: Setting<'c>,
+        through: Through,
+    ) -> Option<Endpoint<'c>> {
+        if setting.conditional || setting.is_hidden() {
+            return None;
+        }
+
+        let text = setting.value.as_str();
+        let range = if setting.name == "hypervisor_uri" {
+            self.uri_host(device)?
+        } else {
+            0..text.len()
+        };
+
+        let host = &text[range.clone()];
+        Some(Endpoint {
+            setting,
+            through,
+            host: match through {
+                Through::Disk => host.to_owned(),
+                _ => host.to_ascii_lowercase(),
+            },
+            range,
+        })
+    }
+
+    /// Returns the byte range of the host in a device's `hypervisor_uri`.
+    fn uri_host(&self, device: &FenceDevice<'c>) -> Option<Range<usize>> {
+        let parse = || {
+            let setting = self.device_parameter(device, "hypervisor_uri")?;
+            let uri = LibvirtUri::parse(setting.value.as_str()).ok();
+            Some(uri.filter(|uri| !uri.is_command())?.host?.range)
+        };
+
+        let index = self.index_of_device(device);
+        match index.and_then(|at| self.device_index.uri_hosts.get(at)) {
+            Some(cached) => cached.get_or_init(parse).clone(),
+            None => parse(),
+        }
     }
 }
