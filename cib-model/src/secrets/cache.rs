@@ -15,6 +15,11 @@ pub(super) struct CheckCache<'t> {
 impl<'t> CheckCache<'t> {
     /// Returns whether a name denotes a secret.
     pub(super) fn is_secret(&self, name: &'t str) -> bool {
+        // Fast path: these are half of all names in a CIB.
+        if matches!(name, "id" | "name" | "value" | "nvpair") {
+            return false;
+        }
+
         let mut names = self.names.borrow_mut();
         *names.entry(name).or_insert_with(|| facts::is_secret(name))
     }

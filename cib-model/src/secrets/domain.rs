@@ -3,6 +3,8 @@
 
 use std::ops::Range;
 
+use memchr::memmem;
+
 use super::tag::Tag;
 use crate::facts;
 
@@ -27,7 +29,7 @@ pub(super) fn secrets(text: &str) -> Vec<Range<usize>> {
 pub(super) fn embedded_secrets(text: &str) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     let mut from = 0;
-    while let Some(at) = text[from..].find(DOMAIN_START) {
+    while let Some(at) = memmem::find(&text.as_bytes()[from..], DOMAIN_START.as_bytes()) {
         let start = from + at;
         from = start + DOMAIN_START.len();
         let ends_name = |c: char| c.is_whitespace() || matches!(c, '>' | '/');

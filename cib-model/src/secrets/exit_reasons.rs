@@ -3,6 +3,8 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+use memchr::memmem;
+
 use crate::cib::query::setting::is_hidden;
 use crate::text::SourceFile;
 
@@ -110,7 +112,7 @@ fn with_masks(text: &str, ranges: Vec<Range<usize>>) -> String {
 
 /// Returns the ranges of an attribute's values that are not empty.
 fn attribute_values(text: &str, attribute: &str) -> Vec<Range<usize>> {
-    let values = text.match_indices(attribute).filter_map(|(at, _)| {
+    let values = memmem::find_iter(text.as_bytes(), attribute).filter_map(|at| {
         let start = at + attribute.len();
         let quote = text[start..].chars().next();
         let quote = quote.filter(|it| matches!(it, '"' | '\''))?;

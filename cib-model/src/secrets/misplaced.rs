@@ -2,6 +2,8 @@
 
 use std::ops::Range;
 
+use memchr::memmem;
+
 use super::chunk_at;
 use super::tag::Tag;
 use crate::facts;
@@ -10,7 +12,7 @@ use crate::facts;
 pub(super) fn passwords(text: &str) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     let mut searched = 0;
-    while let Some(offset) = text[searched..].find("_script") {
+    while let Some(offset) = memmem::find(&text.as_bytes()[searched..], b"_script") {
         let at = searched + offset;
         let Some(start) = text[searched..at].rfind('<') else {
             searched = at + 1;
