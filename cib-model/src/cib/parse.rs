@@ -292,6 +292,5 @@ fn wrap_in_parent<'a, E: element::Element<'a>>(node: Node<'_, 'a>) -> E {
 
 /// Returns whether a document has a mark such as `...` in place of some elements.
 fn has_omission(root: Node<'_, '_>) -> bool {
-    let mut contents = root.walk().flat_map(|(_, element)| element.content());
-    contents.any(|content| matches!(content, Content::Text(text, _) if is_omission(&text)))
+    root.texts().any(|text| is_omission(&text))
 }

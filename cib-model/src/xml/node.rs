@@ -162,4 +162,12 @@ impl<'d, 'a> Node<'d, 'a> {
         let elements = all.filter(|at| document.entries[*at].is_element());
         elements.map(move |at| (document.entries[at].depth - depth, document.node(at)))
     }
+
+    /// Iterates over the text nodes of this element and its descendants.
+    pub(crate) fn texts(self) -> impl Iterator<Item = Cow<'a, str>> + use<'d, 'a> {
+        let document = self.document;
+        let entries = &document.entries[self.at..document.subtree_end(self.at)];
+        let texts = entries.iter().filter(|entry| !entry.is_element());
+        texts.map(move |text| document.value(text.span))
+    }
 }
