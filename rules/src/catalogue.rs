@@ -1,6 +1,10 @@
 //! The list of all rules. To add one, create its file in the folder of its area, and declare the module here. `build.rs`
 //! then adds it to [`ALL`].
 
+use std::sync::LazyLock;
+
+use foldhash::HashMap;
+
 use crate::rule::Rule;
 use crate::traits::Traits;
 
@@ -631,7 +635,10 @@ pub fn declared_traits(rule: &Rule) -> Option<&'static Traits> {
 }
 
 fn position(id: &str) -> Option<usize> {
-    ALL.binary_search_by_key(&id, |rule| rule.id).ok()
+    static POSITIONS: LazyLock<HashMap<&str, usize>> =
+        LazyLock::new(|| ALL.iter().map(|rule| rule.id).zip(0..).collect());
+
+    POSITIONS.get(id).copied()
 }
 
 pub mod ids;

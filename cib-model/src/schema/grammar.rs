@@ -1,6 +1,9 @@
 //! The grammar of all schema versions as static tables, generated from `facts/elements.toml` at build time.
 
+use std::sync::LazyLock;
+
 use crate::schema::Datatype;
+use crate::text::hash::HashMap;
 
 include!(concat!(env!("OUT_DIR"), "/grammar.rs"));
 
@@ -155,8 +158,10 @@ pub(super) fn tags_in(set: u128) -> impl Iterator<Item = Tag> {
 
 /// Returns the tag for an element name, or `None` if no schema version has it.
 pub(super) fn tag(name: &str) -> Option<Tag> {
-    let at = TAGS.binary_search(&name).ok()?;
-    Tag::try_from(at).ok()
+    static BY_NAME: LazyLock<HashMap<&str, Tag>> =
+        LazyLock::new(|| TAGS.iter().copied().zip(0..).collect());
+
+    BY_NAME.get(name).copied()
 }
 
 /// Iterates over the element names of all schema versions.
