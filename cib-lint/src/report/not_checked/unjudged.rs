@@ -263,7 +263,7 @@ pub(crate) fn templates(
         .map(|file| (*file, Cause::Partial, Topic::Template, HOST));
     let quotes_host_file = |source: &SourceFile| {
         let mut markers = ["meta-disk ", "after-sb-0pri ", "SBD_DEVICE=", "auth_tcp"].iter();
-        markers.any(|it| source.text().contains(it)) && Translation::reads(source)
+        Translation::reads(source) && markers.any(|it| source.text().contains(it))
     };
     let quoting = sources
         .iter()
