@@ -45,12 +45,35 @@ impl<'c> Verdict<'c> {
     }
 }
 
+/// The compiled patterns of [`Demand::Format`].
+#[derive(Default)]
+struct Formats(HashMap<&'static str, Option<Regex>>);
+
+impl Formats {
+    /// Returns whether a value matches a pattern, or `None` if the pattern is invalid.
+    fn is_match(&mut self, pattern: &'static str, value: &str) -> Option<bool> {
+        // Fast path: a pattern such as `^[^/]*$`, which every IP address must match, only forbids one character.
+        if let Some(rest) = pattern.strip_prefix("^[^")
+            && let Some(forbidden) = rest.strip_suffix("]*$")
+            && forbidden.len() == 1
+        {
+            return Some(!value.contains(forbidden));
+        }
+
+        let regex = self
+            .0
+            .entry(pattern)
+            .or_insert_with(|| Regex::new(pattern).ok());
+        Some(regex.as_ref()?.is_match(value))
+    }
+}
+
 /// # Primitives: requirements of agents
 impl<'c> Cluster<'c> {
     /// Returns the requirements of agents that are certainly not met, in document order.
     pub fn unmet_requirements(&self) -> Vec<UnmetRequirement<'_, 'c>> {
         let mut unmet = Vec::new();
-        let mut formats = HashMap::default();
+        let mut formats = Formats::default();
         let in_rules = LazyCell::new(|| self.attributes_in_rules());
         for resource in self.resources() {
             let Some(primitive) = self.resolved(resource).filter(|it| it.class() == "ocf") else {
@@ -67,10 +90,7 @@ impl<'c> Cluster<'c> {
                     Demand::Type(name, kind) => check_type(primitive, name, kind),
                     Demand::Format(name, pattern, _) => literal_parameter(primitive, name)
                         .and_then(|setting| {
-                            let regex = formats
-                                .entry(pattern)
-                                .or_insert_with(|| Regex::new(pattern).ok());
-                            let is_valid = regex.as_ref()?.is_match(setting.value.as_str());
+                            let is_valid = formats.is_match(pattern, setting.value.as_str())?;
                             Some(Verdict::unmet_if(!is_valid, Some(setting)))
                         }),
                     demand @ (Demand::Parameter(_)
