@@ -31,10 +31,10 @@ impl<'c> Cluster<'c> {
                 (_, Some(setting)) => extract_parts(piece, setting.value.as_str()),
                 (_, None) => return Vec::new(),
             };
-            let mut longer = Vec::new();
+            let mut longer = Vec::with_capacity(texts.len() * parts.len());
             for (text, named) in &texts {
                 let all = parts.iter();
-                longer.extend(all.map(|part| (format!("{text}{part}"), named.or(setting))));
+                longer.extend(all.map(|part| ([text.as_str(), *part].concat(), named.or(setting))));
             }
             texts = longer;
         }
