@@ -354,8 +354,8 @@ fn check_characters(text: &str) -> Result<(), UriError> {
         return Err(error(UriErrorKind::Quoted, 0..text.len()));
     }
     for (open, close) in [("<", '>'), ("${", '}'), ("{", '}')] {
-        if let Some(start) = text.find(open)
-            && let Some(end) = text.rfind(close).filter(|end| *end > start)
+        if let Some(end) = text.rfind(close)
+            && let Some(start) = text.find(open).filter(|start| *start < end)
         {
             return Err(error(UriErrorKind::Placeholder, start..end + 1));
         }
@@ -454,7 +454,7 @@ fn parse_user(
 
 /// Rejects square brackets outside the host and the fragment, as libvirt's parser does.
 fn check_brackets(text: &str, host: &Range<usize>, end: usize) -> Result<(), UriError> {
-    let brackets: &[char] = &['[', ']'];
+    let brackets = ['[', ']'];
     let literal = text[host.clone()].starts_with('[').then(|| {
         let close = find(text, host.start, &[']']);
         host.start..(close + 1).min(host.end)
