@@ -156,11 +156,17 @@ fn fit(
     let without_indent = ranges[0].start - before.trim_start().len()..line.end;
     (min_reach..=room).rev().find_map(|reach| {
         let cut = |extra| DisplayLine::cut(text, without_indent.clone(), &ranges, reach, extra);
+        let is_narrow = |line: &DisplayLine| display_width(&line.text().replace('\t', " ")) <= room;
+
         // Label texts limit the part before them, but not the part after them.
-        let spare = room.saturating_sub(display_width(cut(0).text()));
-        let filled =
-            Some(cut(spare)).filter(|it| display_width(&it.text().replace('\t', " ")) <= room);
-        let cut = filled.unwrap_or_else(|| cut(0));
+        let shortest = cut(0);
+        let spare = room.saturating_sub(display_width(shortest.text()));
+        if spare == 0 && reach > 0 && !is_narrow(&shortest) {
+            return None;
+        }
+
+        let filled = cut(spare);
+        let cut = if is_narrow(&filled) { filled } else { shortest };
         let shown = cut.text().replace('\t', " ");
         let mut fits = display_width(&shown) <= room;
         let labels = labels.iter().map(|(range, words)| {
