@@ -56,6 +56,15 @@ impl<'r> Rounds<'r> {
         for round in 0..=MAX_ROUNDS {
             let files = self.with_related(&outcome.text);
             let review = self.linter.open_findings(&files);
+
+            // Without a fix to try, the text need not be parsed again.
+            let records = &review.origins[0].records;
+            let mut proposals = records.iter().filter_map(|record| record.proposal.as_ref());
+            if proposals.all(|proposal| proposal.fix.is_none()) {
+                outcome.refused.clear();
+                break;
+            }
+
             let verdicts =
                 self.linter
                     .with_original(&files[0], self.related, |original, translation| {
