@@ -1,7 +1,7 @@
 //! Verifies fixes in a trial, and uses bisection to find those that must be rejected.
 
 use cib_model::change::Commands;
-use cib_model::diff::changes_between;
+use cib_model::diff::{PropertyKind, changes_between};
 use cib_model::input::Translation;
 use cib_model::internal::literal_edit;
 use cib_model::text::{Edit, Language, apply_edits};
@@ -106,7 +106,9 @@ impl FixVerifier<'_, '_> {
                 return Err((FixRejection::Harmful, Some(harm.to_string())));
             }
             self.check_findings(trial, fixes)?;
-            self.check_hazards(trial, fixes[0].purpose)?;
+            if !only_changes_operations(self.original.cluster, trial.copy, effect.as_ref()) {
+                self.check_hazards(trial, fixes[0].purpose)?;
+            }
             self.check_disruption(trial, effect, fixes[0].purpose)?;
             self.fixed_text(trial, &edits)
                 .ok_or((FixRejection::NotLiteral, None))
@@ -234,6 +236,18 @@ impl FixVerifier<'_, '_> {
                 })?;
         is_same.then_some(result)
     }
+}
+
+/// Returns whether fixes only add or adjust operations, and cause no action. Most do, and cannot weaken fencing or a failover.
+fn only_changes_operations(old: &Cluster<'_>, new: &Cluster<'_>, effect: Option<&Effect>) -> bool {
+    if effect.is_none_or(|effect| effect.summary.is_some() || effect.reason.is_some()) {
+        return false;
+    }
+
+    changes_between(old, new)
+        .iter()
+        .flat_map(|change| &change.properties)
+        .all(|changed| changed.property == PropertyKind::Operation)
 }
 
 /// Maps the edits of a translation to its text.
