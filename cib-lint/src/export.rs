@@ -31,7 +31,8 @@ pub fn json(
         #[serde(flatten)]
         model: Json,
     }
-    let (cluster, export) = (project.cluster, Export { project });
+    let cluster = project.cluster;
+    let export = Export { project };
     let model = Model::new(cluster, &|span| project.line(span).is_some());
     let objects =
         |objects: &[Object<'_>]| objects.iter().map(|it| export.object(it)).collect::<Json>();
@@ -154,11 +155,9 @@ impl Export<'_, '_> {
             attributes.retain(|name, _| !matches!(&**name, "id" | "members" | "expression"));
             attributes
         };
-        let (kind, params, meta) = (
-            object.kind,
-            self.values(&object.params),
-            self.values(&object.meta),
-        );
+        let kind = object.kind;
+        let params = self.values(&object.params);
+        let meta = self.values(&object.meta);
         let mut json = match kind {
             "node" => json!({ "type": defined("type"), "params": params }),
             "alert" => {

@@ -335,7 +335,8 @@ fn lost_failover(diff: &Diff) -> Option<Hazard> {
             else {
                 return None;
             };
-            let (service, node) = (quote_value(&event.resource), quote_value(node));
+            let service = quote_value(&event.resource);
+            let node = quote_value(node);
             Some(HazardKind::FailoverLost.with_message(format!(
                 "{service} no longer survives the failure of {node}"
             )))

@@ -76,7 +76,8 @@ fn expected_input_hint(reason: SourceError) -> &'static str {
 /// Reads the files of one cluster, or a single archive, as the command does. Each file is a name and its bytes.
 pub fn read(files: Vec<(String, Vec<u8>)>) -> Inputs {
     let is_alone = files.len() == 1;
-    let (mut sources, mut notes) = (Vec::new(), Vec::new());
+    let mut sources = Vec::new();
+    let mut notes = Vec::new();
     for (name, bytes) in files {
         match ArchiveKind::detect(&*bytes) {
             Some(form) if is_alone => {

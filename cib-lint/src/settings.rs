@@ -112,7 +112,8 @@ impl Settings {
         let file: File =
             toml::from_str(source.text()).map_err(|error| toml_error(&source, &error))?;
         let folder = path.parent().unwrap_or(Path::new("")).to_owned();
-        let (mut standard, mut included) = (Standard::default(), Vec::new());
+        let mut standard = Standard::default();
+        let mut included = Vec::new();
         for name in &file.checks {
             let path = folder.join(name.get_ref());
             let other = read_source(&path)
@@ -275,7 +276,8 @@ fn read_allows(
     source: &SourceFile,
     checks: &[Check],
 ) -> Result<Vec<Allow>, SettingsError> {
-    let (mut allows, mut errors) = (Vec::new(), Vec::new());
+    let mut allows = Vec::new();
+    let mut errors = Vec::new();
     for table in tables {
         match table.read(source, checks) {
             Ok(allow) => allows.push(allow),

@@ -264,7 +264,8 @@ impl Diff {
         new: &Parsed<'_>,
         operations: &[&Operation],
     ) {
-        let (old, has_status) = (cluster.parsed(), !cluster.node_statuses().is_empty());
+        let old = cluster.parsed();
+        let has_status = !cluster.node_statuses().is_empty();
         if !self.changes.is_empty()
             && new
                 .cib

@@ -171,8 +171,10 @@ impl Planner<'_> {
         let old_tree = Tree::of(old).ok_or_else(|| incomplete(old.source))?;
         let (goal_tree, mut notes) = self.goal(&old_tree, new)?;
         let goal = goal_tree.to_source(old);
-        let (wanted, before) = (goal.with_text(goal.text()), old_tree.to_source(old));
-        let (wanted, before) = (read(&wanted)?.0, read(&before)?.0);
+        let wanted = goal.with_text(goal.text());
+        let before = old_tree.to_source(old);
+        let wanted = read(&wanted)?.0;
+        let before = read(&before)?.0;
         let check_secrets = |text: &str| secrets::check(text, &before, &wanted, self.format);
         let diff = self.check_goal(&wanted, new)?;
         notes.extend(safety::check_traps(&diff)?);
@@ -207,7 +209,8 @@ impl Planner<'_> {
                 (with_disabled(&old_tree, &stopped).to_source(old), stopped),
             );
         }
-        let (mut result, mut steps) = (old_tree.to_source(old), Vec::new());
+        let mut result = old_tree.to_source(old);
+        let mut steps = Vec::new();
         for (goal, stopped) in goals {
             let commands = self.commands(tool, &mut result, &goal)?;
             steps.push(Step {
@@ -231,7 +234,8 @@ impl Planner<'_> {
     /// Returns the old configuration with the selected changes, and notes on the others.
     fn goal(&self, old: &Tree, new: &Parsed<'_>) -> Result<(Tree, Vec<String>), PlanError> {
         let tree = Tree::of(new).ok_or_else(|| incomplete(new.source))?;
-        let (source, new) = (self.source(&tree), self.cluster(new));
+        let source = self.source(&tree);
+        let new = self.cluster(new);
         let mut selection = Selection::new(self.old, &new, self.options)?;
         let mut notes = std::mem::take(&mut selection.notes);
         notes.extend(shared::copy_notes(&tree, &selection.changes));
@@ -281,7 +285,8 @@ impl Planner<'_> {
                 quote_value(id)
             )));
         }
-        let (before, after) = (old.raw_configuration().unwrap_or_default(), goal.to_raw());
+        let before = old.raw_configuration().unwrap_or_default();
+        let after = goal.to_raw();
         let release = Some(self.old.version).filter(|release| self.old.surely_runs(*release));
         render_patch(
             &old.cib,

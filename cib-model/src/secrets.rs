@@ -149,10 +149,12 @@ pub fn masked_text(source: &SourceFile) -> Cow<'_, str> {
 
 /// Returns the value of an XML attribute with each secret in it replaced by `****`, and without control characters.
 pub(crate) fn masked_value(source: &SourceFile, span: Span) -> String {
-    let (text, range) = (source.text(), span.range());
+    let text = source.text();
+    let range = span.range();
     let secrets = source.secrets();
     let first = secrets.partition_point(|it| it.end <= range.start);
-    let (mut masked, mut shown) = (String::new(), range.start);
+    let mut masked = String::new();
+    let mut shown = range.start;
     for secret in secrets[first..]
         .iter()
         .take_while(|it| it.start < range.end)

@@ -181,7 +181,8 @@ fn are_plausible(cluster: &Cluster<'_>, entries: &[Entry]) -> bool {
         .iter()
         .map(|it| &*it.name);
     let names = NodeNames::new(nodes.chain(entries.iter().map(|(host, _)| &**host)));
-    let (mut hosts, mut plugs) = (HashSet::default(), HashSet::default());
+    let mut hosts = HashSet::default();
+    let mut plugs = HashSet::default();
     entries.iter().all(|(host, plug)| {
         let mut own = plug.as_ref().unwrap_or(host).split(',');
         (cluster.nodes().is_none() || cluster.node(host).is_some())

@@ -35,7 +35,8 @@ impl<'n> NodeNames<'n> {
 
     /// Returns the other node that a domain of `own` is named after: `node2` for `vm-node2` or `node2.example.com`.
     pub(crate) fn other_in(&self, domain: &str, own: &str) -> Option<&'n str> {
-        let (domain, own) = (normalize(domain), normalize(&host_name(own)));
+        let domain = normalize(domain);
+        let own = normalize(&host_name(own));
         let mut names: Vec<_> = possible_names(&domain).collect();
         // `db-backup` names that node, although it also contains `db`.
         if names.contains(&&*own) {

@@ -32,7 +32,8 @@ pub(super) fn check_not_newer(parsed: &Parsed<'_>, asked: Option<Version>) -> Re
     if let Some(written) = &cib.crm_feature_set {
         let known = written.get().ok().zip(facts::feature_set(release));
         if known.is_some_and(|(written, known)| written > known) {
-            let (value, span) = (written.as_str(), written.span());
+            let value = written.as_str();
+            let span = written.span();
             return Err(
                 unsupported_attribute("crm_feature_set", value, release, NEWER_BASE_HELP)
                     .at(Input::Base, span),

@@ -211,7 +211,8 @@ fn disruptive_tests(hosts: &[Host<'_>], input: &ChecklistInput<'_>) -> Vec<Item>
         );
     }
     for guest in input.spec.distinct_guests().filter(|guest| guest.migrates) {
-        let (node, by) = (&guest.node, describe_other_nodes(&guest.node, &nodes));
+        let node = &guest.node;
+        let by = describe_other_nodes(&guest.node, &nodes);
         let text = format!(
             "On {by}, fence `{node}`. It stays off, also in the tests below: start it on one hypervisor. Repeat this after a migration to each hypervisor."
         );

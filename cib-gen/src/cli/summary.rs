@@ -166,7 +166,8 @@ fn shared_host_risk(report: &FencingReport) -> Option<String> {
 
 /// Describes which guests cannot be fenced after a hypervisor has failed.
 fn host_risks(report: &FencingReport, plan: &Plan) -> Vec<String> {
-    let (mut fixed, mut migrating) = (Vec::new(), Vec::new());
+    let mut fixed = Vec::new();
+    let mut migrating = Vec::new();
     for node in &report.nodes {
         let mut weaknesses = node.weaknesses.iter();
         if !weaknesses.any(|it| it.needs_own_hypervisor() || it.is_shared_endpoint()) {

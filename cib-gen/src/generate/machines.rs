@@ -125,7 +125,8 @@ impl GuestCheck<'_> {
         device: &FenceDevice<'_>,
         omitted: Option<&Device>,
     ) -> Result<(), Error> {
-        let (id, node) = (device.id(), &self.target.node);
+        let id = device.id();
+        let node = &self.target.node;
         let planned = self.planned(device);
         if planned.is_some_and(|planned| planned.hypervisor.is_none()) {
             return self.check_second_level(device);
@@ -151,10 +152,8 @@ impl GuestCheck<'_> {
             );
             return Err(self.error(device, format!("`{id}` fences it through `{host}`"), help));
         }
-        let (plug, domain) = (
-            self.result.plug(device, node).unwrap_or(node),
-            &self.target.domain,
-        );
+        let plug = self.result.plug(device, node).unwrap_or(node);
+        let domain = &self.target.domain;
         // Only the hypervisor knows whether a name and a UUID are the same domain.
         if !plug.eq_ignore_ascii_case(domain) && is_uuid(plug) == is_uuid(domain) {
             return Err(self.error(
@@ -195,7 +194,8 @@ impl GuestCheck<'_> {
     }
 
     fn check_second_level(&self, device: &FenceDevice<'_>) -> Result<(), Error> {
-        let (id, node) = (device.id(), &self.target.node);
+        let id = device.id();
+        let node = &self.target.node;
         let second = self
             .spec
             .entries_of(node)
@@ -233,7 +233,8 @@ impl GuestCheck<'_> {
         {
             return None;
         }
-        let (base, node) = (self.base?, &self.target.node);
+        let base = self.base?;
+        let node = &self.target.node;
         let old_steps = steps(base, node);
         let host = old_steps
             .iter()

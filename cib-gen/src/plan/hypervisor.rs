@@ -15,7 +15,8 @@ pub(super) fn check_hypervisors_are_not_nodes(
 ) -> Result<Vec<Note>, Error> {
     let guests = spec.distinct_guests().map(|guest| guest.node.clone());
     let names: Vec<_> = guests.chain(membership.nodes()).collect();
-    let (mut checked, mut notes) = (HashSet::new(), Vec::new());
+    let mut checked = HashSet::new();
+    let mut notes = Vec::new();
     for guest in spec
         .guests
         .iter()

@@ -142,7 +142,8 @@ impl<'c> Installed<'_, 'c> {
                 changed.push(name);
             }
         }
-        let (id, names) = (quote_value(device.id()), quoted_list(&changed));
+        let id = quote_value(device.id());
+        let names = quoted_list(&changed);
         (!changed.is_empty()).then(|| format!("the cluster's device {id} differs in {names}"))
     }
 

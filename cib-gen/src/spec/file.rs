@@ -321,7 +321,8 @@ fn reword_type_error(message: &str) -> Option<String> {
         other if other.starts_with("struct ") => "a table".to_owned(),
         other => other.to_owned(),
     };
-    let (kind, expected) = (ours(kind), ours(expected));
+    let kind = ours(kind);
+    let expected = ours(expected);
     let to_do = match (&*kind, &*expected) {
         ("a number" | "a boolean", "a string") => ": write it in quotes",
         ("a string", "an array") => ": write it in square brackets",

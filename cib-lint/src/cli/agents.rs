@@ -41,7 +41,8 @@ pub(super) fn load<'s>(
 
 /// Warns that an installed agent gave no metadata, so that the built-in metadata is used.
 fn warn_no_metadata(name: &str, reason: &NoMetadata) {
-    let (name, reason) = (quote_value(name), reason.to_string());
+    let name = quote_value(name);
+    let reason = reason.to_string();
     let reason = plain(&reason);
     output::print_message(&format_args!(
         "the agent {name} {reason}; using the built-in metadata, if there is any"
@@ -52,7 +53,8 @@ fn warn_no_metadata(name: &str, reason: &NoMetadata) {
 fn used_agent_names<'s>(
     sources: impl Iterator<Item = (&'s SourceFile, Option<&'s Play>)>,
 ) -> BTreeSet<String> {
-    let (config, mut names) = (Config::default(), BTreeSet::new());
+    let config = Config::default();
+    let mut names = BTreeSet::new();
     for (source, play) in sources {
         Project::load_each_with_play(std::slice::from_ref(source), play, &config, |project| {
             let primitives = project.cluster.primitives().iter();

@@ -105,10 +105,8 @@ fn name_in_baseline(name: &str, baseline: &Path, scope: &SettingsScope) -> Optio
         baseline.join(inputs.find_map(|input| Path::new(name).strip_prefix(input).ok())?)
     } else {
         let (file, member) = name.split_at(name.find('!').unwrap_or(name.len()));
-        let (file, baseline) = (
-            Path::new(file).canonicalize().ok()?,
-            baseline.canonicalize().ok()?,
-        );
+        let file = Path::new(file).canonicalize().ok()?;
+        let baseline = baseline.canonicalize().ok()?;
         let relative = file.strip_prefix(baseline.parent()?).ok()?;
         return Some(format!("{}{member}", relative.to_string_lossy()));
     };
@@ -179,7 +177,8 @@ fn from_configuration(
     let (cibs, related): (Vec<&SourceFile>, Vec<_>) =
         current.iter().partition(|it| FileKind::is_read_as_cib(it));
     let is_one_cluster = cibs.len() == 1 && inputs.clusters.len() == 1;
-    let (mut all, linter) = (Review::default(), scope.linter.without_previews());
+    let mut all = Review::default();
+    let linter = scope.linter.without_previews();
     for mut cluster in inputs.clusters {
         let play = cluster.first_mut().and_then(|read| read.play.take());
         let mut sources: Vec<_> = cluster.into_iter().map(|read| read.source).collect();

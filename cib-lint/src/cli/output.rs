@@ -108,7 +108,8 @@ fn write_as(
     is_verbose: bool,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let (review, sources) = (&reported.review, &reported.sources);
+    let review = &reported.review;
+    let sources = &reported.sources;
     match format {
         Format::Fancy => TerminalView::new(&review.report, &review.origins, look, is_verbose)
             .write(review, sources, out),

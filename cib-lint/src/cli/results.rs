@@ -103,7 +103,8 @@ pub(super) fn lint_all(
         [job] => vec![parallel::with_progress("checking", || review(job))],
         jobs => parallel::map(jobs, "clusters checked", review),
     };
-    let (mut checked, mut plays) = (LintResults::default(), Vec::new());
+    let mut checked = LintResults::default();
+    let mut plays = Vec::new();
     let mut unused: Vec<Option<Vec<usize>>> = vec![None; scopes.len()];
     for (job, mut review) in jobs.into_iter().zip(reviews) {
         let own = std::mem::take(&mut review.unused);

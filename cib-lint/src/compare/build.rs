@@ -72,7 +72,8 @@ impl Comparison {
         notes.extend((!files.is_empty()).then(|| {
             "the actions do not include the effects of other files than the CIB".to_owned()
         }));
-        let (old, new) = (old.project, new.project);
+        let old = old.project;
+        let new = new.project;
         let (changes, state) = diff
             .changes
             .split_at(diff.changes.partition_point(|it| !it.is_state));
@@ -165,7 +166,8 @@ pub(crate) fn load<T>(
         loader
     };
     let report = loader(old, new).load(Translation::of, |old_project| {
-        let (is_script, refusal) = (Cell::new(false), Cell::new(None));
+        let is_script = Cell::new(false);
+        let refusal = Cell::new(None);
         let translate = |source: &SourceFile| {
             let mut options = options(linter);
             options.use_files_of(old_project.cluster, old_project.cluster);

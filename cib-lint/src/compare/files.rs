@@ -12,7 +12,8 @@ use super::{Change, ChangeKind, Property};
 /// Returns the related files that differ. A side without any keeps those of the other.
 pub(super) fn changed_files(old: &Side<'_, '_>, new: &Side<'_, '_>) -> Vec<Change> {
     let secrets = &new.project.secrets;
-    let (old, new) = (old.related_files(), new.related_files());
+    let old = old.related_files();
+    let new = new.related_files();
     let mut changes = Vec::new();
     if old.is_empty() || new.is_empty() {
         return changes;
@@ -52,10 +53,12 @@ fn kind<T>(old: Option<&T>, new: Option<&T>) -> ChangeKind {
 }
 
 fn changed_settings(old: &SourceFile, new: &SourceFile, secrets: &Secrets<'_>) -> Vec<Property> {
-    let (old, new) = (settings(old), settings(new));
+    let old = settings(old);
+    let new = settings(new);
     let mut properties = Vec::new();
     for name in old.keys().chain(new.keys()).collect::<BTreeSet<_>>() {
-        let (before, after) = (old.get(name), new.get(name));
+        let before = old.get(name);
+        let after = new.get(name);
         let mut values = [before, after].map(|setting| Some(setting?.0.to_owned()));
         if values[0] == values[1] {
             continue;

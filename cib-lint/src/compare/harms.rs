@@ -97,7 +97,8 @@ pub(super) fn stops_by_hand(
     let mut all = Vec::new();
     for stop in manual_stops(old.cluster, translation, options) {
         let line = script.source.position(stop.span.start()).line;
-        let (program, resource) = (name(&stop.program), name(&stop.resource));
+        let program = name(&stop.program);
+        let resource = name(&stop.resource);
         let advice = if stop.is_left_stopped {
             "start it again, or refresh it, before it is managed again"
         } else if stop.has_node {

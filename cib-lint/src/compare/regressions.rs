@@ -62,7 +62,8 @@ impl<'s, 'p> Side<'s, 'p> {
 
     /// Passes on what the related files add to this side and the `new` one.
     pub(crate) fn with_files(&self, new: &Side<'_, '_>, mut options: DiffOptions) -> DiffOptions {
-        let (before, after) = (self.project.cluster, new.project.cluster);
+        let before = self.project.cluster;
+        let after = new.project.cluster;
         match (self.related.is_empty(), new.related.is_empty()) {
             (true, _) => options.use_files_of(after, after),
             (_, true) => options.use_files_of(before, before),

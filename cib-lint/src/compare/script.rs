@@ -68,7 +68,8 @@ pub(super) fn programs(project: &Project<'_>) -> (Vec<Program>, Vec<NotChecked>)
         .collect();
     commands.sort_by_key(|it| (it.span, &it.program));
     commands.dedup_by_key(|it| (it.span, &it.program));
-    let (mut lines, mut entries) = (BTreeMap::<_, Vec<u32>>::new(), Vec::new());
+    let mut lines = BTreeMap::<_, Vec<u32>>::new();
+    let mut entries = Vec::new();
     for command in commands {
         let mut program = command.program.clone();
         project.secrets.hide_in_value(&mut program);

@@ -66,10 +66,8 @@ fn add_change(page: &mut Page, change: &ChangeLine) {
     if change.effect.is_empty() {
         return page.item(&prefix, 6, &change.text, style);
     }
-    let (text, effect) = (
-        page.paint(&change.text, style),
-        format!("# {}", change.effect),
-    );
+    let text = page.paint(&change.text, style);
+    let effect = format!("# {}", change.effect);
     let both = format!("{prefix}{text}  {}", page.paint(&effect, Style::Strong));
     if visible_width(&both) <= page.width {
         return page.line(0, &both, Style::Normal);

@@ -67,7 +67,8 @@ pub(super) fn split_service<'l, 'r>(
 ) -> Vec<ServicePart<'l, 'r>> {
     let mut parts: Vec<ServicePart<'l, 'r>> = Vec::new();
     for resource in &service.resources {
-        let (before, after) = (before.get(resource), after.get(resource));
+        let before = before.get(resource);
+        let after = after.get(resource);
         let same = parts.iter_mut();
         let mut same = same.filter(|it| it.before == before && it.after == after);
         match same.next() {

@@ -566,7 +566,8 @@ fn notes_mention_only_what_occurs() {
 #[test]
 fn long_names_fit_and_stay_whole() {
     let long = "a-long-resource-name.".repeat(3)[..57].to_owned();
-    let (failure, after) = (format!("failure {long} n1"), format!("n2: {long}"));
+    let failure = format!("failure {long} n1");
+    let after = format!("n2: {long}");
     let events = [("fails a-node-with-a-name", &*after), (&*failure, &*after)];
     let table = table_text(&report("n1 n2", &long, &format!("n1: {long}"), &events));
     assert_eq!(table.matches(&long).count(), 4, "{table}");

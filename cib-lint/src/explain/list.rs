@@ -66,7 +66,9 @@ fn cells(rule: &'static Rule) -> [String; 4] {
     } else {
         rule.id.to_owned()
     };
-    let (severity, category, area) = (rule.severity, rule.category, rule.area);
+    let severity = rule.severity;
+    let category = rule.category;
+    let area = rule.area;
     [
         id,
         severity.to_string(),

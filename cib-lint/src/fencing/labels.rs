@@ -97,7 +97,8 @@ fn describe_conditions(report: &FencingReport) -> Option<String> {
         .iter()
         .filter_map(FencedNode::condition)
         .collect();
-    let (first, number) = (conditions.first()?, conditions.len());
+    let first = conditions.first()?;
+    let number = conditions.len();
     if conditions.iter().any(|condition| condition != first) {
         return Some(format!(
             "{number} of them only if their disk or cloud agent knows them"
@@ -205,7 +206,8 @@ impl Device {
         if self.others == 0 && self.runs_on_target == Some(true) {
             return "the node itself".to_owned();
         }
-        let (may, maybe) = (self.runs_on.len(), self.may_run_on.len());
+        let may = self.runs_on.len();
+        let maybe = self.may_run_on.len();
         if may == self.others && may > 1 {
             return "all other nodes".to_owned();
         }
@@ -311,7 +313,8 @@ impl Split {
     /// Describes which partition can fence in a split, which one wins, and with which delay.
     pub(super) fn describe(&self) -> String {
         let [first, second] = &self.halves;
-        let (one, two) = (first.name(), second.name());
+        let one = first.name();
+        let two = second.name();
         let is_pair = first.nodes.len() == 1 && second.nodes.len() == 1;
         let description = match self.outcome {
             Outcome::FirstWins => describe_race(first, second),
@@ -359,7 +362,8 @@ impl Split {
 
 /// Describes a fence race that the delays decide.
 fn describe_race(winner: &Half, loser: &Half) -> String {
-    let (wins, dies) = (winner.name(), loser.name());
+    let wins = winner.name();
+    let dies = loser.name();
     format!(
         "{wins} wins: it fences {dies} {}, and would itself be fenced only {}",
         winner.describe_delay(),

@@ -95,7 +95,8 @@ fn draw_header(canvas: &mut Canvas, report: &FencingReport, graph: &Graph<'_>) {
 /// Returns the path of a box with cut corners, the shape that marks an alarm.
 fn octagon(x: i64, y: i64, width: i64, height: i64) -> String {
     let cut = 10;
-    let (right, bottom) = (x + width, y + height);
+    let right = x + width;
+    let bottom = y + height;
     format!(
         "M{} {y}H{}L{right} {}V{}L{} {bottom}H{}L{x} {}V{}Z",
         x + cut,
@@ -246,7 +247,8 @@ fn draw_device(canvas: &mut Canvas, device: &DeviceBox<'_>, span: Span) {
     };
     canvas.group(&format!("{name} {agent}: {facts}"), |canvas| {
         canvas.rectangle(class, [x, span.top, width, span.height], 8);
-        let (left, right) = (x + PADDING, x + width - PADDING);
+        let left = x + PADDING;
+        let right = x + width - PADDING;
         let max_width = width - 2 * PADDING;
         let y = span.middle();
         // The name has priority; the agent gets the remaining width.
@@ -333,7 +335,8 @@ fn draw_status_icon(canvas: &mut Canvas, node: &FencedNode, [x, y]: [i64; 2]) {
     } else if node.weaknesses.is_empty() {
         canvas.path("mark good", format_args!("M{x} {y}l4 5l8 -10"));
     } else {
-        let (left, top) = (x - 1, y - 7);
+        let left = x - 1;
+        let top = y - 7;
         canvas.path(
             "mark risk",
             format_args!("M{} {top}l7 12h-14zm0 4v4m0 2v.1", left + 7),
@@ -344,7 +347,8 @@ fn draw_status_icon(canvas: &mut Canvas, node: &FencedNode, [x, y]: [i64; 2]) {
 /// Draws a node that cannot be fenced, marked by shape, colour and text. Without devices, it gets a dead-end edge.
 fn draw_unfenceable_node(canvas: &mut Canvas, node: &FencedNode, name: &str, span: Span) {
     let (x, width) = NODES;
-    let (x, width) = (x - 8, width + 8);
+    let x = x - 8;
+    let width = width + 8;
     let y = span.middle();
     if node.is_without_device() {
         let end = DEVICES.0 - 34;

@@ -78,7 +78,8 @@ impl Timeouts {
     /// Collects and compares the timeouts of a cluster.
     pub fn new(cluster: &Cluster<'_>, companions: &Companions<'_>, hosts: &HostFiles<'_>) -> Self {
         let chain = analysis::timeout_chain(cluster, companions, hosts);
-        let (links, secrets) = (chain.links(), cluster.secrets());
+        let links = chain.links();
+        let secrets = cluster.secrets();
         let redacted = |mut text: String| {
             secrets.hide_in_message(&mut text);
             text

@@ -152,7 +152,8 @@ impl FixVerifier<'_, '_> {
 
         // A rule may report its next finding only once the first is gone, so its total says nothing.
         let after = trial.findings(&rules);
-        let (old, new) = (count_by_content(&before), count_by_content(&after));
+        let old = count_by_content(&before);
+        let new = count_by_content(&after);
         if resolved
             .into_iter()
             .map(content)

@@ -100,7 +100,8 @@ pub(crate) fn contents(
         return Ok(packed::read(file, budget));
     }
     let mut contents = Contents::default();
-    let (limit, mut bytes) = (limits::TEXT as u64, Vec::new());
+    let limit = limits::TEXT as u64;
+    let mut bytes = Vec::new();
     match decompress(file, limit)?
         .take(limit + 1)
         .read_to_end(&mut bytes)

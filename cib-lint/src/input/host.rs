@@ -48,10 +48,8 @@ pub(crate) fn is_template(path: &Path, source: &SourceFile) -> bool {
 /// Returns whether a path is where a node or a support tool keeps a host file.
 pub(crate) fn is_usual_path(path: &str) -> bool {
     let mut steps = path.rsplit(['/', '!']);
-    let (name, folder) = (
-        steps.next().unwrap_or_default(),
-        steps.next().unwrap_or_default(),
-    );
+    let name = steps.next().unwrap_or_default();
+    let folder = steps.next().unwrap_or_default();
     let extension = name.rsplit_once('.').unwrap_or_default().1;
     // Targets have links to the units that they want. Other folders of units belong to users or to the initramfs.
     let has_units = !folder.contains('.') && folder != "user";

@@ -21,7 +21,8 @@ impl Linter {
         found: &mut Diagnostics,
         options: RunOptions,
     ) {
-        let (mut spans, mut messages) = (HashSet::default(), HashSet::default());
+        let mut spans = HashSet::default();
+        let mut messages = HashSet::default();
         let mut known = 0;
         let related = RelatedFiles::of_alternatives(translation);
         for (index, alternative) in translation.alternatives().iter().enumerate() {

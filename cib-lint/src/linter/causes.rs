@@ -153,7 +153,8 @@ fn possible_causes(found: &Diagnostics) -> Vec<Found<'_>> {
 fn record(links: &mut Causes, cause: Found<'_>, resolved: &[Found<'_>]) {
     for consequence in resolved {
         // Another mistake in the replaced text disappears too, but is not a consequence.
-        let (own, other) = (&cause.finding.primary, &consequence.finding.primary);
+        let own = &cause.finding.primary;
+        let other = &consequence.finding.primary;
         let covers = |edit: &Edit| {
             edit.span.start() <= other.span.start() && other.span.end() <= edit.span.end()
         };

@@ -175,7 +175,8 @@ impl Check {
 impl Requirement {
     /// Describes a parameter that none of the selected agents has, so that a ban of its values could never fail.
     fn foreign_parameter(&self, selected: &Selected<'_>, input: &Input<'_>) -> Option<String> {
-        let (cluster, name) = (input.cluster, &self.setting.name);
+        let cluster = input.cluster;
+        let name = &self.setting.name;
         let lacks_it = |object: &&Object<'_>| {
             let primitive = cluster
                 .resource(object.id)

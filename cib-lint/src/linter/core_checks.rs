@@ -191,7 +191,8 @@ fn connections(cluster: &Cluster<'_>) -> Outcome {
     if devices.is_empty() {
         return Outcome::new(Status::NotApplicable, "no fence device connects to a host");
     }
-    let (mut unknown_agents, mut unknown_values) = (BTreeSet::new(), BTreeSet::new());
+    let mut unknown_agents = BTreeSet::new();
+    let mut unknown_values = BTreeSet::new();
     for device in devices {
         if device.resource.known_agent().is_none() {
             unknown_agents.insert(device.agent().to_owned());

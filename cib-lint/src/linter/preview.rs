@@ -125,10 +125,8 @@ impl Linter {
         if by_cluster.is_empty() {
             return previews;
         }
-        let (related, none) = (
-            RelatedFiles::with_play(sources, play),
-            RelatedFiles::default(),
-        );
+        let related = RelatedFiles::with_play(sources, play);
+        let none = RelatedFiles::default();
         let secrets = Secrets::of(sources);
         let has_several_cibs = cibs(sources).nth(1).is_some();
         for (main_file, open) in by_cluster {
@@ -169,7 +167,8 @@ impl Linter {
         proposals.sort_by_cached_key(|(record, Proposal { document, turn, .. })| {
             (*document, turn.0, Reverse(severity(record)), turn.1)
         });
-        let (translation, mut previews) = (translate(source, related.play), Vec::new());
+        let translation = translate(source, related.play);
+        let mut previews = Vec::new();
         for own in proposals.chunk_by(|one, other| one.1.document == other.1.document) {
             let preview_all = |parsed: &Parsed<'_>, related: &RelatedFiles<'_>, language| {
                 let cluster = self

@@ -144,10 +144,8 @@ impl<'l> Loader<'l> {
             sources, config, ..
         } = *self;
         let source = self.single_cib()?;
-        let (translation, related) = (
-            translate(source),
-            RelatedFiles::with_play(sources, self.play),
-        );
+        let translation = translate(source);
+        let related = RelatedFiles::with_play(sources, self.play);
         let translation = translation.as_ref();
         let parsed = translation.map_or_else(|| parse(source), Translation::parse);
         let trimmed = if parsed.is_err() {

@@ -61,10 +61,12 @@ fn moved_back(mut found: Diagnostic, edits: &[Edit]) -> Diagnostic {
 
 /// Returns the span that a span of the edited text had before. A part of a replacement gives all that was replaced.
 fn span_before(edits: &[Edit], span: Span) -> Span {
-    let (mut start, mut end) = (span.start(), span.end());
+    let mut start = span.start();
+    let mut end = span.end();
     // Undoing the edits from the first to the last keeps the start of each where it was in the original.
     for edit in edits {
-        let (old_end, length) = (edit.span.end(), edit.text.len());
+        let old_end = edit.span.end();
+        let length = edit.text.len();
         let new_end = edit
             .span
             .start()

@@ -151,7 +151,8 @@ fn keep_what_the_text_shows(
 
 /// Identifies a finding by its rule and position, which stay the same if text is added to the ends of lines in `cib`.
 fn finding_key(found: &Diagnostic, cib: &SourceFile) -> (&'static str, u32, u32) {
-    let (rule, finding) = (found.rule(), &found.finding);
+    let rule = found.rule();
+    let finding = &found.finding;
     let start = finding.primary.span.start();
     match finding.primary.file {
         FileId::Cib => {

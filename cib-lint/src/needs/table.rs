@@ -31,7 +31,8 @@ pub fn table_with_width(
     for need in report.gaps().chain(ensured) {
         add_need(&mut page, need);
     }
-    let (all, gaps) = (report.needs.len(), report.gaps().count());
+    let all = report.needs.len();
+    let gaps = report.gaps().count();
     let noun = if all == 1 {
         "dependency"
     } else {

@@ -325,7 +325,8 @@ fn libvirt_uri(check: &Check) -> Option<String> {
     let options = check.parameter(&["ssh_options", "ssh-options"]);
     let local = options.and_then(ssh_options::default_uri);
     let local = LibvirtUri::parse(local.unwrap_or("qemu:///system")).ok()?;
-    let (driver, path) = (local.driver.text, local.path.text);
+    let driver = local.driver.text;
+    let path = local.path.text;
     let host = if host.contains(':') {
         format!("[{host}]")
     } else {

@@ -112,7 +112,8 @@ impl<'a> Examination<'a> {
         {
             return Ok(());
         }
-        let (agent, name) = (quote_value(&check.agent), check.quote(&check.alias));
+        let agent = quote_value(&check.agent);
+        let name = check.quote(&check.alias);
         let message = format!("{agent} does not list {name} among its targets");
         let help = match check.through() {
             Some(Through::Disk) => "start SBD on that node, which allocates its slot on the disk",

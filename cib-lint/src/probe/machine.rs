@@ -76,7 +76,8 @@ impl Machine {
                 "correct the address or the plug of the device: it seems to control another machine"
             }
         };
-        let (name, state) = (machine_name(check), &self.state);
+        let name = machine_name(check);
+        let state = &self.state;
         Obstacle::false_success(
             format!(
                 "the node is online, but the device reports that {name} is {state}: fencing would succeed without stopping the node"
@@ -91,7 +92,8 @@ impl Machine {
             return Ok(());
         }
         let name = check.mask(&check.machine);
-        let (word, file) = (shell_word(&name), shell_word(&format!("{name}.xml")));
+        let word = shell_word(&name);
+        let file = shell_word(&format!("{name}.xml"));
         Err(Obstacle::failure(
             format!("the domain `{name}` is transient: it cannot be started again after a stop"),
             format!(
@@ -120,7 +122,8 @@ impl Machine {
             return Ok(());
         };
         let is_this_machine = same_uuid(uuid, own_uuid) || same_uuid(uuid, &swap_bytes(own_uuid));
-        let (domain, node) = (check.quote(&check.machine), check.quote(&check.node));
+        let domain = check.quote(&check.machine);
+        let node = check.quote(&check.node);
         match (check.node.eq_ignore_ascii_case(this_node), is_this_machine) {
             (true, false) if self.power == Power::On => Err(Obstacle::false_success(
                 format!(

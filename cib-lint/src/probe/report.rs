@@ -109,7 +109,8 @@ impl ProbeReport {
                 sentences.push(format!("{from} has no device that can fence {target}"));
             }
             for device in failed {
-                let (id, cause) = (quote_value(&device.name), line(&device.message));
+                let id = quote_value(&device.name);
+                let cause = line(&device.message);
                 sentences.push(match node.result {
                     Outcome::Failed if node.name == self.from => {
                         format!("{id} would not fence {target}: {cause}")
@@ -201,7 +202,8 @@ impl ProbeReport {
 fn add_device(page: &mut Page, device: &ProbedDevice) {
     let level = device.level.map(|level| format!("level {level}, "));
     let label = device.result.label().0;
-    let (id, message) = (name(&device.name), line(&device.message));
+    let id = name(&device.name);
+    let message = line(&device.message);
     let text = format!("{}{id}: {label}: {message}", level.unwrap_or_default());
     page.item("  ", 4, &text, Style::Normal);
     if let Some(help) = &device.help {

@@ -89,7 +89,8 @@ fn row_line(row: &Row) -> Line {
 }
 
 fn note_lines(review: &Review, rows: &[Row], fragments: &Fragments) -> Vec<Line> {
-    let (mut lines, main_files) = (Vec::new(), main_files(review));
+    let mut lines = Vec::new();
+    let main_files = main_files(review);
     lines.extend(fragments.summary(review).map(|summary| Line {
         status: Status::NotChecked,
         label: Status::NotChecked.label(),

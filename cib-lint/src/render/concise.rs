@@ -34,7 +34,8 @@ pub(crate) fn concise_with_causes(
             line.clear();
             line.extend_from_slice(name.as_bytes());
             write!(line, ":{}:{}: ", start.line, start.column)?;
-            let (severity, message) = (finding.severity.name(), plain(&finding.message));
+            let severity = finding.severity.name();
+            let message = plain(&finding.message);
             for part in [severity, "[", finding.rule.id, "] ", &message] {
                 line.extend_from_slice(part.as_bytes());
             }

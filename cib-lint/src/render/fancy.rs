@@ -191,7 +191,8 @@ impl<'r> TerminalView<'r> {
 
     /// Writes the line number, the message and the rule.
     fn write_briefly(&self, problem: &Problem<'_>, out: &mut dyn Write) -> io::Result<()> {
-        let (finding, label) = (problem.first.finding, problem.severity.name());
+        let finding = problem.first.finding;
+        let label = problem.severity.name();
         let text = format!(
             "{label}: line {}: {}{} [{}]",
             finding.primary.start.line,

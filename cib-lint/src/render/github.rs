@@ -55,7 +55,8 @@ fn command(problem: &Problem<'_>) -> String {
         Severity::Warning => "warning",
         Severity::Info => "notice",
     };
-    let (start, end) = (finding.primary.start, finding.primary.end);
+    let start = finding.primary.start;
+    let end = finding.primary.end;
     let mut place = format!("line={},endLine={}", start.line, end.line);
     // GitHub ignores columns in a multi-line annotation, and warns about them.
     if start.line == end.line {

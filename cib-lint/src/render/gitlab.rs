@@ -85,7 +85,8 @@ fn write(
     let mut issues = Vec::new();
     let mut subjects: BTreeMap<&str, SubjectFingerprints> = BTreeMap::new();
     for problem in problems(report, origins) {
-        let (name, finding) = (problem.first.file_name, problem.first.finding);
+        let name = problem.first.file_name;
+        let finding = problem.first.finding;
         let subjects = subjects
             .entry(name)
             .or_insert_with(|| SubjectFingerprints::for_file(name));

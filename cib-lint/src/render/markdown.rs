@@ -28,10 +28,8 @@ pub fn markdown_review(review: &Review, out: &mut dyn Write) -> io::Result<()> {
     )?;
 
     let fragments = Fragments::of(review);
-    let (rows, summary) = (
-        core_rows::rows(review, &fragments),
-        fragments.summary(review),
-    );
+    let rows = core_rows::rows(review, &fragments);
+    let summary = fragments.summary(review);
     let mut entries = review.unreported();
     entries.retain(|entry| !fragments.cover_entry(entry));
     if !rows.is_empty() || !entries.is_empty() || summary.is_some() {

@@ -115,7 +115,8 @@ impl Effect {
     /// Returns the effect that the kinds of changes imply.
     pub(crate) fn implied(impacts: impl Iterator<Item = Impact>) -> Self {
         let impacts: Vec<_> = impacts.collect();
-        let (mut stops, mut restarts) = (Vec::new(), Vec::new());
+        let mut stops = Vec::new();
+        let mut restarts = Vec::new();
         for impact in &impacts {
             match impact {
                 Impact::Stop(id) => stops.push(id.clone()),

@@ -38,7 +38,8 @@ pub(crate) fn schema(text: &str) -> Result<&'static Schema, String> {
         let [first, .., last] = facts::schemas() else {
             return String::new();
         };
-        let (first, last) = (first.validate_with, last.validate_with);
+        let first = first.validate_with;
+        let last = last.validate_with;
         format!("unknown schema version; cib-lint knows `{first}` to `{last}`")
     })
 }

@@ -118,7 +118,8 @@ fn nodes(project: &Project<'_>) -> Vec<String> {
         (NodeKind::Remote, "remote: "),
         (NodeKind::Guest, "guests: "),
     ] {
-        let (mut unusual, mut usual) = (Vec::new(), Vec::new());
+        let mut unusual = Vec::new();
+        let mut usual = Vec::new();
         for (node, condition) in conditions.iter().filter(|(node, _)| node.kind == kind) {
             let is_on = |name: &&str| {
                 cluster

@@ -14,10 +14,8 @@ impl Overview {
         let cluster = project.cluster;
         let resource = cluster.resource(id)?;
         let (mut units, indexes) = units::of(project);
-        let (own, mut links) = (
-            *indexes.get(&resource.number())?,
-            links::of(cluster, &indexes),
-        );
+        let own = *indexes.get(&resource.number())?;
+        let mut links = links::of(cluster, &indexes);
         let reach = |ends: fn(&Link) -> (usize, usize)| {
             let mut edges = vec![Vec::new(); units.len()];
             for (from, to) in links
@@ -33,10 +31,8 @@ impl Overview {
             reached.pop();
             reached
         };
-        let (needed, needing) = (
-            reach(|it| (it.dependent, it.primary)),
-            reach(|it| (it.primary, it.dependent)),
-        );
+        let needed = reach(|it| (it.dependent, it.primary));
+        let needing = reach(|it| (it.primary, it.dependent));
         let siblings = cluster.primitives_within(&cluster.outermost(resource));
         let before = siblings
             .iter()
@@ -101,7 +97,8 @@ fn list<'n>(ids: impl Iterator<Item = &'n str>) -> String {
 
 /// Asks the scheduler what happens to the other resources if one is disabled.
 fn effect_of_stop(project: &Project<'_>, id: &str) -> Option<String> {
-    let (cluster, old) = (project.cluster, project.cluster.parsed());
+    let cluster = project.cluster;
+    let old = project.cluster.parsed();
     let mut options = DiffOptions::default();
     (options.pacemaker, options.now, options.skips_failures) =
         (project.config.pacemaker, project.config.now, true);

@@ -42,7 +42,8 @@ pub fn dot(overview: &Overview) -> String {
                 dot_label(&[&unit.heading().unwrap_or_default()])
             ));
             for (index, row) in unit.rows.iter().enumerate() {
-                let (colour, details) = (if row.is_down { "red3" } else { "black" }, row.details());
+                let colour = if row.is_down { "red3" } else { "black" };
+                let details = row.details();
                 let texts = texts(unit, index, &details);
                 lines.push(format!(
                     "  r{number}_{at}_{index} [label={}, color={colour}];",
@@ -63,10 +64,8 @@ pub fn dot(overview: &Overview) -> String {
                 LinkKind::MissingOrder => "color=red3, fontcolor=red3",
                 LinkKind::MissingColocation => "color=red3, fontcolor=red3, arrowhead=dot",
             };
-            let (style, label) = (
-                if link.is_mandatory { "solid" } else { "dashed" },
-                dot_label(&[&link.label]),
-            );
+            let style = if link.is_mandatory { "solid" } else { "dashed" };
+            let label = dot_label(&[&link.label]);
             lines.push(format!("r{from}_0 -> r{to}_0 [ltail=cluster{from}, lhead=cluster{to}, label={label}, style={style}, {look}];"));
         }
     }
@@ -87,7 +86,8 @@ pub fn mermaid(overview: &Overview) -> String {
                 } else {
                     format!("_{index}")
                 };
-                let (class, details) = (if row.is_down { ":::down" } else { "" }, row.details());
+                let class = if row.is_down { ":::down" } else { "" };
+                let details = row.details();
                 let texts = texts(unit, index, &details);
                 lines.push(format!(
                     "u{number}_{at}{suffix}({}){class}",

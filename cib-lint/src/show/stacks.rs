@@ -90,7 +90,8 @@ pub(super) fn retain(
 
 /// Returns `start` and all that it leads to, each after those that it leads to, unless they are `seen` already.
 pub(super) fn walk(edges: &[Vec<usize>], start: usize, seen: &mut [bool]) -> Vec<usize> {
-    let (mut order, mut open) = (Vec::new(), vec![(start, false)]);
+    let mut order = Vec::new();
+    let mut open = vec![(start, false)];
     while let Some((at, is_finished)) = open.pop() {
         if is_finished {
             order.push(at);
@@ -103,8 +104,8 @@ pub(super) fn walk(edges: &[Vec<usize>], start: usize, seen: &mut [bool]) -> Vec
 }
 
 pub(super) fn arrange(units: &[Unit], links: Vec<Link>) -> Vec<Stack> {
-    let (mut neighbours, mut earlier) =
-        (vec![Vec::new(); units.len()], vec![Vec::new(); units.len()]);
+    let mut neighbours = vec![Vec::new(); units.len()];
+    let mut earlier = vec![Vec::new(); units.len()];
     for link in &links {
         neighbours[link.dependent].push(link.primary);
         neighbours[link.primary].push(link.dependent);
@@ -112,8 +113,10 @@ pub(super) fn arrange(units: &[Unit], links: Vec<Link>) -> Vec<Stack> {
             earlier[link.dependent].push(link.primary);
         }
     }
-    let (mut is_grouped, mut is_placed) = (vec![false; units.len()], vec![false; units.len()]);
-    let (mut stacks, mut places) = (Vec::new(), vec![(0, 0); units.len()]);
+    let mut is_grouped = vec![false; units.len()];
+    let mut is_placed = vec![false; units.len()];
+    let mut stacks = Vec::new();
+    let mut places = vec![(0, 0); units.len()];
     for start in 0..units.len() {
         let mut members = walk(&neighbours, start, &mut is_grouped);
         // What no order concerns, such as an address beside a database, comes last.

@@ -53,7 +53,8 @@ impl<'s> Side<'s> {
         }
         let mut spans = Vec::from_iter(spans);
         spans.sort_by_key(|(_, span)| *span);
-        let (mut ends, mut lanes) = (Vec::new(), BTreeMap::new());
+        let mut ends = Vec::new();
+        let mut lanes = BTreeMap::new();
         for (primary, (first, last)) in spans {
             let lane = ends
                 .iter()
@@ -94,10 +95,8 @@ impl<'s> Side<'s> {
             .chunk_by(|one, other| one.dependent == other.dependent)
             .flat_map(|links| links.iter().zip(1..))
         {
-            let (from, to) = (
-                boxes[link.primary].1 - PADDING,
-                boxes[link.dependent].0 + LINE * port,
-            );
+            let from = boxes[link.primary].1 - PADDING;
+            let to = boxes[link.dependent].0 + LINE * port;
             let lane = edge + outwards * (self.label_width + LANE * self.lanes[&link.primary]);
             let (class, style, tip) = match link.kind {
                 LinkKind::Order => ("line", TextStyle::FAINT, to),
@@ -231,8 +230,11 @@ pub(super) fn draw(title: &str, facts: &[(&str, String)], stacks: &[Stack]) -> S
         .flat_map(|stack| &stack.units)
         .map(min_width)
         .fold(MIN_BOX_WIDTH, i64::max);
-    let (box_width, width) = (inner + 2 * PADDING, left + inner + 2 * PADDING + right);
-    let (mut texts, mut frames, mut y) = (Vec::new(), Vec::new(), 0);
+    let box_width = inner + 2 * PADDING;
+    let width = left + inner + 2 * PADDING + right;
+    let mut texts = Vec::new();
+    let mut frames = Vec::new();
+    let mut y = 0;
     if !facts.is_empty() {
         y = 44;
         texts.push((TextStyle::TITLE, [MARGIN, 36], title.to_owned()));

@@ -58,7 +58,8 @@ pub(super) fn of(project: &Project<'_>) -> (Vec<Unit>, Indexes) {
             .now
             .unwrap_or(DateTime::from_epoch_seconds(0)),
     );
-    let (mut units, mut indexes) = (Vec::<Unit>::new(), Indexes::default());
+    let mut units = Vec::<Unit>::new();
+    let mut indexes = Indexes::default();
     for resource in cluster.resources() {
         let top = cluster.outermost(resource);
         let is_device = |it: &&ClusterResource<'_>| cluster.fence_device(it.id()).is_some();

@@ -286,7 +286,8 @@ impl Builder<'_, '_> {
 
     /// Converts a root cause and its consequences.
     fn problem(&self, group: &[Diagnosis<'_>], is_simulated: bool) -> Problem {
-        let (root, explanation) = (&group[0], &group[0].explanation);
+        let root = &group[0];
+        let explanation = &group[0].explanation;
         let consequences = group[1..].iter().filter_map(|diagnosis| {
             Some(Consequence {
                 resource: self.resource(&diagnosis.subject)?,

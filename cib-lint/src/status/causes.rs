@@ -236,7 +236,8 @@ impl<'s, 'v> Investigator<'s, 'v> {
 
     /// Explains a state that Pacemaker is about to end. `verb` is "starts" or "promotes".
     fn pending(&self, service: &Service<'v>, verb: &str, nodes: &[&str]) -> Explanation<'v> {
-        let (id, nodes) = (quote_value(service.id()), names(nodes));
+        let id = quote_value(service.id());
+        let nodes = names(nodes);
         if let Some(explanation) =
             self.awaiting_fencing(&format!("Pacemaker {verb} it on {nodes} after"))
         {

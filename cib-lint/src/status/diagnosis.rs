@@ -96,7 +96,8 @@ impl<'v> Investigator<'_, 'v> {
     }
 
     fn service(&self, index: usize) -> Vec<(State, Explanation<'v>)> {
-        let (snapshot, service) = (self.snapshot, &self.snapshot.services[index]);
+        let snapshot = self.snapshot;
+        let service = &self.snapshot.services[index];
         let mut all = service.instances.iter().chain(&service.parts);
         if let Some(failed) =
             all.find(|it| it.failure.is_some() && snapshot.lost_node_of(it).is_none())
@@ -190,7 +191,8 @@ impl<'v> Investigator<'_, 'v> {
         if nodes.len() < 2 || service.primitive.is_none() || cluster.is_instance(service.resource) {
             return None;
         }
-        let (id, nodes) = (service.id(), names(nodes));
+        let id = service.id();
+        let nodes = names(nodes);
         let policy = cluster.certain_meta(service.resource, "multiple-active");
         let is_left = policy.is_some_and(|it| it.value.as_str() == "block")
             || self.unmanaged(service, true).is_some();
@@ -229,10 +231,8 @@ impl<'v> Investigator<'_, 'v> {
         let diagnoses = orphans
             .chunk_by(|one, other| one.resource == other.resource)
             .map(|instances| {
-                let (id, nodes) = (
-                    instances[0].resource,
-                    names(instances.iter().map(|it| it.node)),
-                );
+                let id = instances[0].resource;
+                let nodes = names(instances.iter().map(|it| it.node));
                 let subject = Subject::Orphan(id.to_owned());
                 let failures = self.snapshot.failures.iter().filter(|it| it.resource == id);
                 let failures: Vec<_> = failures.rev().collect();
@@ -260,10 +260,8 @@ impl<'v> Investigator<'_, 'v> {
 
     fn slow(&self, slow: &SlowOperation<'v>) -> Option<Diagnosis<'v>> {
         let subject = Subject::Service(self.snapshot.service_of(slow.resource)?);
-        let (task, milliseconds) = (
-            quote_value(slow.result.task()),
-            slow.duration.milliseconds(),
-        );
+        let task = quote_value(slow.result.task());
+        let milliseconds = slow.duration.milliseconds();
         let summary = format!(
             "the {task} of {} nearly timed out",
             quote_value(slow.resource)
@@ -287,7 +285,8 @@ impl<'v> Investigator<'_, 'v> {
 }
 
 fn starting_on<'v>(service: &Service<'v>, node: &str) -> Explanation<'v> {
-    let (id, node) = (quote_value(service.id()), quote_value(node));
+    let id = quote_value(service.id());
+    let node = quote_value(node);
     let summary = format!("{id} is still starting");
     Explanation::new(
         Cause::Pending,

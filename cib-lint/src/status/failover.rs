@@ -164,7 +164,8 @@ fn replication_problem(
     if loss.shortfall != Shortfall::Unpromoted {
         return None;
     }
-    let (snapshot, cluster) = (investigator.snapshot, investigator.snapshot.cluster);
+    let snapshot = investigator.snapshot;
+    let cluster = investigator.snapshot.cluster;
     let service = &snapshot.services[snapshot.service_of(loss.service)?];
     let clone = cluster.outermost(service.resource).id();
     let own = cluster

@@ -45,7 +45,8 @@ impl Risks {
         groups: &[Vec<Diagnosis<'_>>],
         verdicts: &[NodeVerdict],
     ) -> Self {
-        let (snapshot, forecast) = (investigator.snapshot, investigator.forecast);
+        let snapshot = investigator.snapshot;
+        let forecast = investigator.forecast;
         let mut risks = Self::default();
         risks
             .messages
@@ -106,10 +107,8 @@ impl Risks {
     fn add_shortfalls(&mut self, investigator: &Investigator<'_, '_>) {
         let snapshot = investigator.snapshot;
         for failure in ignored_failures(snapshot.cluster, snapshot.now) {
-            let (summary, node) = (
-                wording::failure_summary(&failure),
-                quote_value(failure.node),
-            );
+            let summary = wording::failure_summary(&failure);
+            let node = quote_value(failure.node);
             self.messages.push(format!(
                 "{summary} on {node}, and `on-fail=ignore` keeps Pacemaker from recovering it"
             ));
@@ -203,7 +202,8 @@ impl Risks {
             self.unfenceable_nodes = nodes.len();
             return Vec::new();
         }
-        let (mut blocking, mut uncovered) = (Vec::new(), Vec::new());
+        let mut blocking = Vec::new();
+        let mut uncovered = Vec::new();
         for node in nodes {
             let outlook = Outlook::new(snapshot, node);
             let details = outlook.details();

@@ -202,7 +202,8 @@ impl<'v> Snapshot<'v> {
         for count in self.cluster.fail_counts() {
             let threshold = self.cluster.reached_threshold(&count, Some(self.now));
             if let Some(index) = self.service_of(count.resource) {
-                let (service, node) = (&mut self.services[index], count.node.name);
+                let service = &mut self.services[index];
+                let node = count.node.name;
                 service.at_threshold.extend(threshold.map(|_| node));
                 service.fail_counts.push((node, count.total));
             }

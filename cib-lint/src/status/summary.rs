@@ -174,7 +174,8 @@ pub(super) fn of_resource<'v>(
     groups: &[Vec<Diagnosis<'v>>],
 ) -> String {
     let snapshot = investigator.snapshot;
-    let (id, indexes) = (quote_value(resource.id()), snapshot.services_in(resource));
+    let id = quote_value(resource.id());
+    let indexes = snapshot.services_in(resource);
     let outage = groups.iter().find_map(|group| {
         let own = group.iter().find(|diagnosis| {
             matches!(diagnosis.subject, Subject::Service(index) if indexes.contains(&index) && is_outage(investigator, index, diagnosis.state))
@@ -243,11 +244,13 @@ pub(super) fn next(
     investigator: &Investigator<'_, '_>,
     groups: &[Vec<Diagnosis<'_>>],
 ) -> Vec<String> {
-    let (snapshot, forecast) = (investigator.snapshot, investigator.forecast);
+    let snapshot = investigator.snapshot;
+    let forecast = investigator.forecast;
     let fenced = forecast.fenced.iter();
     let mut lines: Vec<_> = fenced
         .map(|fencing| {
-            let (node, reason) = (quote_value(fencing.node), &fencing.reason);
+            let node = quote_value(fencing.node);
+            let reason = &fencing.reason;
             match Outlook::new(snapshot, fencing.node).summary() {
                 Some(obstacle) => {
                     format!("{node} must be fenced, because {reason}, but {obstacle}")

@@ -41,7 +41,8 @@ pub fn text(
         let others = others.map(|it| (&*it.resource, it.state));
         others.chain([(problem.subject(), problem.state)])
     });
-    let (mut names, mut states) = (0, 0);
+    let mut names = 0;
+    let mut states = 0;
     for (subject, state) in rows {
         let width = subject.chars().count();
         if width <= MAX_NAME_WIDTH {

@@ -118,7 +118,8 @@ pub(super) fn failures(id: &str, failures: &[&RecordedFailure<'_>]) -> String {
 
 /// Summarizes a failure as "the start of `db` failed".
 pub(super) fn failure_summary(failure: &RecordedFailure<'_>) -> String {
-    let (operation, resource) = (operation(failure), quote_value(failure.resource));
+    let operation = operation(failure);
+    let resource = quote_value(failure.resource);
     format!("the {operation} of {resource} failed")
 }
 

@@ -60,7 +60,8 @@ fn without_color(before: &SourceFile, after: &SourceFile) -> String {
     if hunks.is_empty() {
         return hunks;
     }
-    let (from, to) = (plain(before.name()), plain(after.name()));
+    let from = plain(before.name());
+    let to = plain(after.name());
     format!("--- {from}\n+++ {to}\n{hunks}")
 }
 

@@ -22,7 +22,8 @@ pub fn completions(shell: Shell, mut command: Command) -> String {
     let mut script = Vec::new();
     clap_complete::generate(shell, &mut command, &name, &mut script);
     // For a name with a hyphen, bash would not find the subcommands: <https://github.com/clap-rs/clap/issues/6421>.
-    let (wrong, right) = (name.replace('-', "__subcmd__"), name.replace('-', "__"));
+    let wrong = name.replace('-', "__subcmd__");
+    let right = name.replace('-', "__");
     String::from_utf8_lossy(&script).replace(&wrong, &right)
 }
 

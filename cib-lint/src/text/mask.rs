@@ -28,7 +28,9 @@ impl<'t> MaskedText<'t> {
 
     /// `starred` is the original with an asterisk for each byte of a secret.
     pub(crate) fn new(original: &str, starred: &str) -> Self {
-        let (mut text, mut masks, mut copied) = (String::new(), Vec::new(), 0);
+        let mut text = String::new();
+        let mut masks = Vec::new();
+        let mut copied = 0;
         while let Some(offset) = starred[copied..].find('*') {
             let start = copied + offset;
             let end = starred.len() - starred[start..].trim_start_matches('*').len();

@@ -161,7 +161,8 @@ impl<'v, 'c> Components<'v, 'c> {
 
     /// Merges two components. Returns `true` if each had an allowed node, but they have none in common.
     fn merge(&mut self, one: usize, other: usize, tie: ColocationLink<'v, 'c>) -> bool {
-        let (to, from) = (self.find_root(one), self.find_root(other));
+        let to = self.find_root(one);
+        let from = self.find_root(other);
         if to == from {
             return false;
         }
@@ -198,7 +199,8 @@ impl<'v, 'c> Components<'v, 'c> {
 
     fn add_pair(&mut self, pair: &ColocatedPair<'v, 'c>) {
         let cluster = self.cluster;
-        let (one, other) = (pair.dependent, pair.primary);
+        let one = pair.dependent;
+        let other = pair.primary;
         if !can_take_effect(cluster, &one) || !can_take_effect(cluster, &other) {
             return;
         }
@@ -234,7 +236,8 @@ impl<'v, 'c> Components<'v, 'c> {
     /// Finds clones that are colocated with a resource that can run on none of the clone's allowed nodes.
     fn find_unplaceable_clones(&mut self, pairs: &[ColocatedPair<'v, 'c>]) {
         for pair in pairs.iter().filter(|pair| pair.is_together()) {
-            let (one, other) = (pair.dependent, pair.primary);
+            let one = pair.dependent;
+            let other = pair.primary;
             let is_effective =
                 can_take_effect(self.cluster, &one) && can_take_effect(self.cluster, &other);
             if runs_on_one_node(one.resource) || !is_effective {
@@ -269,7 +272,8 @@ impl<'v, 'c> Components<'v, 'c> {
             together.insert(unordered_key(pair), pair.colocation);
         }
         for pair in pairs.iter().filter(|pair| pair.is_apart()) {
-            let (one, other) = (pair.dependent, pair.primary);
+            let one = pair.dependent;
+            let other = pair.primary;
             let is_effective = can_take_effect(cluster, &one) && can_take_effect(cluster, &other);
             if !is_effective || are_same_or_nested(cluster, one.resource, other.resource) {
                 continue;
@@ -369,7 +373,8 @@ fn path_between<'v, 'c>(
     from: usize,
     to: usize,
 ) -> Vec<ColocationLink<'v, 'c>> {
-    let (mut ends, mut ways) = ([from, to], [Vec::new(), Vec::new()]);
+    let mut ends = [from, to];
+    let mut ways = [Vec::new(), Vec::new()];
     while ends[0] != ends[1] {
         let depth = ends.map(|end| spanning_forest.get(&end).map_or(0, |(depth, _)| *depth));
         let deeper = usize::from(depth[1] > depth[0]);

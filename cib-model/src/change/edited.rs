@@ -115,7 +115,8 @@ impl Commands<'_, '_> {
 
 /// Returns the change that the edits of a constraint or an operation make.
 fn element_change(node: Node<'_, '_>, edits: &[Edit]) -> Option<Change> {
-    let (tag, id) = (node.tag().to_owned(), id_of(node)?);
+    let tag = node.tag().to_owned();
+    let id = id_of(node)?;
     if is_removal(edits, node.span()) {
         return (tag != "op").then_some(Change::RemoveConstraint { id });
     }
@@ -161,7 +162,8 @@ impl IndexedPair<'_> {
         if !edits.iter().all(is_known) {
             return None;
         }
-        let (new_name, new_value) = (edited_value(name, edits)?, edited_value(value, edits)?);
+        let new_name = edited_value(name, edits)?;
+        let new_value = edited_value(value, edits)?;
         let removal = (new_name != name.as_str()).then(unset);
         let addition = Change::set(among.clone(), new_name, new_value);
         Some(removal.into_iter().chain([addition]).collect())

@@ -102,7 +102,8 @@ impl<'t> Element<'t> {
 
     /// Returns whether two subtrees at the same depth are equal, ignoring attribute order.
     pub(super) fn is_equivalent(self, other: Self) -> bool {
-        let (own, others) = (self.subtree(), other.subtree());
+        let own = self.subtree();
+        let others = other.subtree();
         let same = |(own, other): (&RawNode<'_>, &RawNode<'_>)| {
             own.depth == other.depth
                 && own.tag == other.tag
@@ -160,7 +161,8 @@ impl<'t> Element<'t> {
 }
 
 fn have_the_same_attributes(own: &RawNode<'_>, other: &RawNode<'_>) -> bool {
-    let (own, other) = (&own.attributes, &other.attributes);
+    let own = &own.attributes;
+    let other = &other.attributes;
     own == other || (own.len() == other.len() && own.iter().all(|one| other.contains(one)))
 }
 

@@ -19,7 +19,8 @@ pub(super) struct ElementIndex<'c> {
 
 impl<'c> ElementIndex<'c> {
     pub(super) fn new(parsed: &'c Parsed<'c>) -> Self {
-        let (mut by_tag_and_id, mut replaceable) = (HashMap::default(), Vec::new());
+        let mut by_tag_and_id = HashMap::default();
+        let mut replaceable = Vec::new();
         for (_, node) in parsed.configured() {
             let tag = node.tag();
             if tag == "nvpair" {

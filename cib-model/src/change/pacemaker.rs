@@ -35,7 +35,8 @@ pub(super) fn value_command(
         ChangeTarget::ClusterOptions => "crm_attribute".to_owned(),
         ChangeTarget::NodeAttributes(node) => format!("crm_attribute --node {}", quote_word(node)?),
         ChangeTarget::MetaAttributes(id) => {
-            let (id, value) = (quote_word(id)?, value?);
+            let id = quote_word(id)?;
+            let value = value?;
             return Some(format!(
                 "crm_resource --resource {id} --meta --set-parameter {name} --parameter-value {value}"
             ));

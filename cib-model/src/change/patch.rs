@@ -186,7 +186,8 @@ fn child_path(
     pair: ElementPair<'_>,
     element: Element<'_>,
 ) -> Result<String, Inexpressible> {
-    let (tag, id) = (element.tag(), element.id());
+    let tag = element.tag();
+    let id = element.id();
     let alike = level.pairs.iter().filter(|other| {
         let like = |other: Element<'_>| (other.tag(), other.id()) == (tag, id);
         other.before.is_some_and(like)

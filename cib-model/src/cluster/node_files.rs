@@ -44,7 +44,8 @@ impl Cluster<'_> {
     /// device. `None` unless `corosync.conf` has all members.
     pub(crate) fn keeps_quorum(&self, online: &[&str], lost: &[&str]) -> Option<bool> {
         let votes = self.node_files.votes.as_ref()?;
-        let (mut before, mut after) = (Vec::new(), Vec::new());
+        let mut before = Vec::new();
+        let mut after = Vec::new();
         for name in online {
             let node = self.node(name)?;
             let index = voter_index(self, votes, node)?;

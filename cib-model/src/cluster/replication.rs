@@ -7,10 +7,8 @@ use crate::value::{Scalar as _, Score};
 
 /// Returns the attribute that shows that the replica of a primitive on a node is out of date.
 pub fn broken_replication<'c>(cluster: &Cluster<'c>, id: &str, node: &str) -> Option<Setting<'c>> {
-    let (primitive, node) = (
-        cluster.resolved(cluster.resource(id)?)?,
-        cluster.node(node)?,
-    );
+    let primitive = cluster.resolved(cluster.resource(id)?)?;
+    let node = cluster.node(node)?;
     let text = |setting: Option<Setting<'c>>| setting.map_or("", |setting| setting.value.as_str());
     for state in states(primitive.agent()?.as_str()) {
         if state

@@ -30,7 +30,8 @@ impl<'c> Cluster<'c> {
             .iter()
             .filter(|it| !it.is_inverse && it.kind != OrderKind::Serialize)
         {
-            let (first, mut then) = (vertices(&ordering.first), vertices(&ordering.then));
+            let first = vertices(&ordering.first);
+            let mut then = vertices(&ordering.then);
             then.retain(|it| !first.contains(it));
             let between = next.len();
             next.push(then);
@@ -55,7 +56,8 @@ impl<'c> StartOrder<'_, 'c> {
                     .number(),
             )
         };
-        let (mut open, target) = (Vec::from_iter(vertex(first)), vertex(then));
+        let mut open = Vec::from_iter(vertex(first));
+        let target = vertex(then);
         let mut seen = crate::text::hash::HashSet::default();
         while let Some(vertex) = open.pop() {
             if Some(vertex) == target {

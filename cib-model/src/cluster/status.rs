@@ -250,7 +250,8 @@ impl<'c> Cluster<'c> {
         let is_there = in_cluster == Some(true);
         let has_controller = state.is_controller_online() == Some(true);
         let word = |attr: &'c Option<Attr<'c>>| attr.as_ref().map_or("", Attr::as_str);
-        let (join, expected) = (word(&state.join), word(&state.expected));
+        let join = word(&state.join);
+        let expected = word(&state.expected);
         let online = |is_online| {
             if is_online {
                 Membership::Online

@@ -45,15 +45,14 @@ pub(super) fn check(agent: &str, parameters: &[(&str, &str)]) -> impl Iterator<I
 
 /// Reports that `fence_heuristics_ping` needs more answers than it sends packets. By default, it needs 8 of 10.
 fn check_ping_count(parameters: Parameters<'_>) -> Option<Defect> {
-    let (sent, needed) = (
-        parameters.find(&["ping_count"]),
-        parameters.find(&["ping_good_count"]),
-    );
+    let sent = parameters.find(&["ping_count"]);
+    let needed = parameters.find(&["ping_good_count"]);
     let number = |found: Option<(usize, &str)>, default: u32| {
         found.map_or(Some(default), |(_, value)| value.parse().ok())
     };
     let (index, _) = sent.or(needed)?;
-    let (sent, needed) = (number(sent, 10)?, number(needed, 8)?);
+    let sent = number(sent, 10)?;
+    let needed = number(needed, 8)?;
     (needed > sent).then(|| {
         parameters.defect(
             index,

@@ -17,7 +17,8 @@ pub(super) fn check_port(text: &str, default: Option<u16>) -> Option<Defect> {
         ));
     };
     let default = default.filter(|default| *default != port)?;
-    let (found, expected) = (facts::service_on(port)?, facts::service_on(default)?);
+    let found = facts::service_on(port)?;
+    let expected = facts::service_on(default)?;
     let defect = Defect::fatal(
         DefectKind::Port,
         range,

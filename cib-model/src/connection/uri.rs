@@ -73,7 +73,8 @@ fn check_parameter(uri: &LibvirtUri<'_>, parameter: &UriParameter<'_>) -> Option
         }
     }
     (!is_used && !fact.harmless).then(|| {
-        let (name, transport) = (fact.name, uri.transport_name());
+        let name = fact.name;
+        let transport = uri.transport_name();
         ignored_parameter_defect(
             &parameter.name,
             format!(

@@ -89,10 +89,8 @@ impl<'c> CorosyncConf<'c> {
         let votes = self
             .votes()
             .filter(|votes| votes.split != EvenSplit::Device)?;
-        let (total, all) = (
-            self.node_votes()?,
-            (0..votes.members.len()).collect::<Vec<_>>(),
-        );
+        let total = self.node_votes()?;
+        let all = (0..votes.members.len()).collect::<Vec<_>>();
         let mut essential = Vec::new();
         for (at, member) in self.members().into_iter().enumerate() {
             if member.votes().saturating_mul(2) >= total

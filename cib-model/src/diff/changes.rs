@@ -213,7 +213,8 @@ fn comparable<'v>(
         let names = nodes.filter_map(|node| Some(node.uname.as_ref()?.as_str().to_owned()));
         names.collect::<HashSet<_>>()
     };
-    let (old_names, new_names) = (names(old), names(new));
+    let old_names = names(old);
+    let new_names = names(new);
     let is_from_pcs = is_pcs_output(old.parsed()) || is_pcs_output(new.parsed());
     // `pcs config` lists only the nodes that run corosync.
     let remotes = old.cib.nodes().chain(new.cib.nodes()).filter(|node| {

@@ -19,9 +19,12 @@ const VERSION: &str = "2";
 pub fn checksum(parsed: &Parsed<'_>, ignored: &[String]) -> String {
     let cluster = Cluster::new(parsed, None);
     let state = StateFilter::new(&cluster, ignored);
-    let (mut settings, mut secrets, mut is_masked) = (vec![VERSION.to_owned()], Vec::new(), false);
+    let mut settings = vec![VERSION.to_owned()];
+    let mut secrets = Vec::new();
+    let mut is_masked = false;
     for object in objects::collect(&cluster, &Renames::default()) {
-        let (kind, id) = (object.kind, &object.id);
+        let kind = object.kind;
+        let id = &object.id;
         for ((property, name), value) in &object.properties {
             // Pacemaker adds the entry of a remote node by itself, and only XML shows the attributes of `cib`.
             let is_state = (matches!(kind, ObjectKind::Node | ObjectKind::Options)

@@ -141,10 +141,8 @@ pub(super) fn compare<'v>(
             continue;
         }
         // The outcome can depend on the promotion scores that agents set. Report only what is true for all of them.
-        let (old_harms, new_harms) = (
-            before.possible_harms(&old_event, &expected),
-            after.possible_harms(new_event, &expected),
-        );
+        let old_harms = before.possible_harms(&old_event, &expected);
+        let new_harms = after.possible_harms(new_event, &expected);
         for (is_worse, harms, other_harms, other) in [
             (true, &new_harms, &old_harms, &old_result.0),
             (false, &old_harms, &new_harms, &new_result.0),
@@ -298,7 +296,8 @@ impl<'v> Side<'_, 'v, '_> {
 impl<'v> Expected<'v> {
     fn new(cluster: &'v Cluster<'_>, before: &Side<'_, 'v, '_>, after: &Side<'_, 'v, '_>) -> Self {
         let current = |side: &Side<'_, 'v, '_>| side.locations(&side.drill.initial_placement());
-        let (old, new) = (current(before), current(after));
+        let old = current(before);
+        let new = current(after);
         let is_promoted =
             |nodes: &[(&str, bool)]| nodes.iter().any(|(_, is_promoted)| *is_promoted);
         // A fence device is usually banned from its target, and need not run to be used.
@@ -308,7 +307,8 @@ impl<'v> Expected<'v> {
             .filter(|it| it.class() != "stonith");
         let services = services.filter_map(|primitive| {
             let id = before.new_id(primitive.id());
-            let (old, new) = (old.get(id)?, new.get(id)?);
+            let old = old.get(id)?;
+            let new = new.get(id)?;
             // The cluster does not react to the failure of an unmanaged resource, which then only seems to keep running.
             let is_managed = before.drill.manages(primitive.id()) && after.drill.manages(id);
             is_managed.then(|| (id, is_promoted(old) && is_promoted(new)))

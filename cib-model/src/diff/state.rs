@@ -83,7 +83,8 @@ impl StateFilter {
 
     /// Moves the state into changes of its own, which come last.
     pub(crate) fn separate(&self, changes: Vec<Change>) -> Vec<Change> {
-        let (mut settings, mut state) = (Vec::new(), Vec::new());
+        let mut settings = Vec::new();
+        let mut state = Vec::new();
         for mut change in changes {
             if self.has_object(change.object, &change.id) {
                 state.push(Change {
@@ -93,7 +94,8 @@ impl StateFilter {
                 continue;
             }
             if matches!(change.kind, ChangeKind::Modified | ChangeKind::Renamed) {
-                let (object, id) = (change.object, &change.id);
+                let object = change.object;
+                let id = &change.id;
                 let properties: Vec<_> = change
                     .properties
                     .extract_if(.., |it| {

@@ -173,7 +173,8 @@ fn of_primitive(
     change: &Change,
     effects: Option<&Effects>,
 ) -> Option<(TrapKind, String, String)> {
-    let (id, old_id) = (&change.id, change.old_id.as_ref().unwrap_or(&change.id));
+    let id = &change.id;
+    let old_id = change.old_id.as_ref().unwrap_or(&change.id);
     let old_primitive = primitive(old, old_id)?;
     if old.is_stopped(old_primitive).is_some() {
         return None;

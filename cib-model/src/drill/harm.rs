@@ -59,10 +59,8 @@ impl<'v> Judge<'_, 'v, '_> {
         else {
             return Vec::new();
         };
-        let (before, after) = (
-            self.locations(&self.after.log.first, resource),
-            self.locations(&self.after.state.running, resource),
-        );
+        let before = self.locations(&self.after.log.first, resource);
+        let after = self.locations(&self.after.state.running, resource);
         let fails_over = after
             .iter()
             .any(|it| it.1 >= running.role && !before.contains(it));
@@ -204,7 +202,8 @@ impl<'v> Judge<'_, 'v, '_> {
 
     /// Returns whether a primitive belongs to SAP's ERS, and leaves the node of the instance whose locks it copies.
     fn is_replicator_moving_away(&self, unit: UnitId) -> bool {
-        let (model, cluster) = (self.model, self.drill.cluster);
+        let model = self.model;
+        let cluster = self.drill.cluster;
         let top = model.units[unit].parent.unwrap_or(unit);
         let old_node = self.after.log.first[unit].map(|running| running.node);
         let avoids_partner = || {
@@ -231,7 +230,9 @@ impl<'v> Judge<'_, 'v, '_> {
 
     /// Returns the services that are down, and those that leave a node although nothing that they need has failed.
     fn displaced(&self, initial: &ClusterState) -> Vec<Harm<'v>> {
-        let (model, first, last) = (self.model, &self.after.log.first, &self.after.state.running);
+        let model = self.model;
+        let first = &self.after.log.first;
+        let last = &self.after.state.running;
         let failure = self.failure();
         let is_affected = LazyCell::new(|| {
             let is_emptied = failure.is_some_and(|(.., it)| it.recovery == Recovery::Standby);
@@ -262,7 +263,8 @@ impl<'v> Judge<'_, 'v, '_> {
             if (!loses_quorum && units.iter().all(is_same)) || !self.is_service(id) {
                 continue;
             }
-            let (before, mut after) = (self.locations(first, id), self.locations(last, id));
+            let before = self.locations(first, id);
+            let mut after = self.locations(last, id);
             // Without quorum, a dead node is not fenced, so Pacemaker still lists its resources as started.
             if loses_quorum {
                 after.retain(|(node, _)| self.after.state.is_online(*node));

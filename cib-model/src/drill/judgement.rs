@@ -75,7 +75,8 @@ struct Service<'v, 'c> {
 impl<'d, 'v, 'c> Judgement<'d, 'v, 'c> {
     /// Judges the state that the events of a drill start from.
     pub fn new(drill: &'d Drill<'v, 'c>) -> Result<Self, NotKnown<'v>> {
-        let (cluster, model) = (drill.cluster, drill.model.as_ref().map_err(Clone::clone)?);
+        let cluster = drill.cluster;
+        let model = drill.model.as_ref().map_err(Clone::clone)?;
         let state = drill.initial_state().as_ref().map_err(Clone::clone)?;
         let mut services = BTreeMap::new();
         let mut add = |id, units: Vec<UnitId>| {
@@ -268,7 +269,8 @@ impl<'d, 'v, 'c> Judgement<'d, 'v, 'c> {
             return Some(outage);
         }
         for pair in &service.needs {
-            let (needs, is_promoted) = (pair.provider.id(), pair.is_promoted);
+            let needs = pair.provider.id();
+            let is_promoted = pair.is_promoted;
             let mut providers = self.places(state, self.model.instances_of(needs));
             providers.retain(|(_, role)| !is_promoted || *role == InstanceRole::Promoted);
             // A provider that runs nowhere has a shortfall of its own.

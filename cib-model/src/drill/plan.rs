@@ -119,7 +119,8 @@ impl<'v> Drill<'v, '_> {
     }
 
     fn plan_from(&self, model: &Model<'v>, state: &ClusterState) -> Result<Plan<'v>, NotKnown<'v>> {
-        let (mut steps, mut fenced) = (Steps::default(), BTreeMap::new());
+        let mut steps = Steps::default();
+        let mut fenced = BTreeMap::new();
         let settled = self.settle_observed(
             model,
             state,

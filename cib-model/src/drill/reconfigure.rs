@@ -156,7 +156,8 @@ impl<'v, 'c> Reconfiguration<'v, 'c> {
         for bans in [&mut state.failed, &mut state.stopped] {
             // Pacemaker forgets the failures of a primitive whose definition has changed.
             bans.retain(|(unit, node)| {
-                let (id, node) = (model.units[*unit].id, model.nodes[*node].name);
+                let id = model.units[*unit].id;
+                let node = model.nodes[*node].name;
                 if definitions
                     .compare(id, node)
                     .is_ok_and(|it| it != Difference::None)

@@ -86,7 +86,8 @@ pub(super) struct Release {
 
 impl Release {
     pub(super) fn new(version: Version) -> Self {
-        let (mut possible, mut certain) = (0, 0);
+        let mut possible = 0;
+        let mut certain = 0;
         for (change, first_possible, first_certain) in CHANGES {
             possible |= u32::from(version >= first_possible) << change as u32;
             certain |= u32::from(version >= first_certain) << change as u32;

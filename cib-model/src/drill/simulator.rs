@@ -120,7 +120,8 @@ fn explain_unsettled<'v>(model: &Model<'v>, error: SettleError) -> NotKnown<'v> 
             NotKnown::new("the cluster is too large for a drill")
         }
         SettleError::Schedule(ScheduleError::ReleaseUnsure(unit)) => {
-            let (id, version) = (model.display_name(unit), model.release.version);
+            let id = model.display_name(unit);
+            let version = model.release.version;
             NotKnown::new(format!(
                     "the releases before and after Pacemaker {version} place `{id}` differently, and {version} has a part of that change"
                 )).of(id)

@@ -189,7 +189,8 @@ impl<'v> Steps<'v> {
             .filter(|(at, _)| from.is_managed(model, *at))
         {
             let old = running[index].filter(|it| !fenced.contains_key(&it.node));
-            let (new, keeps_running) = (next.running[index], restarts[index].is_none());
+            let new = next.running[index];
+            let keeps_running = restarts[index].is_none();
             let stays = old.map(|it| it.node) == new.map(|it| it.node);
             let trigger = if stays {
                 self.trigger(model, index, restarts)
@@ -326,7 +327,8 @@ type Combined<'v> = (ActionKind, Option<&'v str>, Option<&'v str>, Trigger<'v>);
 /// Combines the steps of one resource: a stop and a start are a restart on one node, and a move on two.
 fn combine<'v>(history: &[Step<'v>]) -> Vec<Combined<'v>> {
     let mut actions = Vec::new();
-    let (mut stops, mut starts) = (Vec::new(), Vec::new());
+    let mut stops = Vec::new();
+    let mut starts = Vec::new();
     let nodes: BTreeSet<_> = history.iter().map(|it| it.node).collect();
     for node in nodes {
         let on_node = || history.iter().filter(move |it| it.node == node);

@@ -77,7 +77,8 @@ pub(super) fn settle<'v>(
     observe: &mut dyn FnMut(&ClusterState, &Transition),
 ) -> Result<Settled<'v>, SettleError> {
     let mut state = from.clone();
-    let (mut last_change, mut last_changed_unit) = (None, None);
+    let mut last_change = None;
+    let mut last_changed_unit = None;
     let mut log = TransitionLog::default();
     for _ in 0..MAX_TRANSITIONS {
         let decision = schedule(model, cache, &state, traced).map_err(SettleError::Schedule)?;

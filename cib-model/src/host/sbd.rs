@@ -63,7 +63,8 @@ pub fn environment_file(source: &SourceFile) -> Vec<(String, String)> {
 impl<'c> SbdConfig<'c> {
     /// Parses the file. Lines that are not assignments are skipped, as systemd does.
     pub fn parse(source: &'c SourceFile) -> Self {
-        let (mut settings, mut misread) = (Vec::new(), Vec::new());
+        let mut settings = Vec::new();
+        let mut misread = Vec::new();
         for line in word::content_lines(source) {
             if line.text.starts_with("export SBD_") {
                 misread.push(line.error(
@@ -345,7 +346,8 @@ fn unknown_variable(key: Word<'_>) -> Option<SyntaxError> {
 
 fn invalid_value(key: &str, value: Word<'_>) -> Option<SyntaxError> {
     let text = value.text;
-    let (is_boolean, is_time) = (Boolean::read(text).is_ok(), Timeout::read(text).is_ok());
+    let is_boolean = Boolean::read(text).is_ok();
+    let is_time = Timeout::read(text).is_ok();
     let is_action = |it| matches!(it, "flush" | "noflush" | "reboot" | "crashdump" | "off");
     let (effect, expected) = match key {
         "SBD_SYNC_RESOURCE_STARTUP" if !is_boolean => ("sbd reads it as `no`", "`yes` or `no`"),

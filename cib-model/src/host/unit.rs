@@ -59,7 +59,8 @@ impl<'c> UnitFile<'c> {
             start: Span::NONE,
             settings: Vec::new(),
         };
-        let (mut files, mut file) = (Vec::new(), new(source.name()));
+        let mut files = Vec::new();
+        let mut file = new(source.name());
         let mut section = "";
         for line in word::lines(source) {
             if let Some(path) = path_in_comment(line.text) {

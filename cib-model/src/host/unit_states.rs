@@ -62,7 +62,8 @@ impl<'c> UnitState<'c> {
     fn parse(line: Word<'c>) -> Option<Self> {
         let fields = line.part(line.text.trim_start_matches("Loaded: loaded ("));
         let mut fields = fields.split(|c| c.is_whitespace() || matches!(c, ';' | ')'));
-        let (unit, state) = (fields.next()?.text.rsplit('/').next()?, fields.next()?);
+        let unit = fields.next()?.text.rsplit('/').next()?;
+        let state = fields.next()?;
         (has_type(unit) && STATES.contains(&state.text)).then(|| Self {
             unit: unit.to_owned(),
             state,

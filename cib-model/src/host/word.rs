@@ -118,7 +118,8 @@ pub(super) fn content_lines(source: &SourceFile) -> impl Iterator<Item = Word<'_
 /// Returns the command after a shell prompt: `[root@a ~]# `, `a:/etc # `, `root@a:~# `, `# ` or `$ `.
 pub(super) fn command(line: &str) -> Option<&str> {
     let end = line.find(['#', '$'])?;
-    let (prompt, rest) = (line[..end].trim_end(), &line[end + 1..]);
+    let prompt = line[..end].trim_end();
+    let rest = &line[end + 1..];
     let is_bracketed = prompt.starts_with('[') && prompt.ends_with(']') && prompt.contains('@');
     let has_folder = prompt.contains(":~") || prompt.contains(":/");
     let is_prompt =

@@ -48,7 +48,9 @@ pub fn comments_of<'a>(
 
 /// Returns the comment lines of a script, each with the next line of commands and its continuation lines.
 pub fn comments_above_lines(source: &SourceFile) -> Vec<Comment<'_>> {
-    let (mut lines, mut start, mut is_continued) = (Vec::<Span>::new(), 0, false);
+    let mut lines = Vec::<Span>::new();
+    let mut start = 0;
+    let mut is_continued = false;
     for line in source.text().split_inclusive('\n') {
         let content = line.trim();
         let span = Span::from_range(&(start..start + line.trim_end().len()));

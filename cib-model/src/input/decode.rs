@@ -202,7 +202,8 @@ impl SourceFile {
         let bytes = match compression {
             #[cfg(not(feature = "compression"))]
             Some(compression) => {
-                let (format, unpacker) = (compression.name(), compression.unpacker());
+                let format = compression.name();
+                let unpacker = compression.unpacker();
                 return Err(SourceError::UnreadCompression { format, unpacker });
             }
             #[cfg(feature = "compression")]
@@ -259,7 +260,8 @@ impl SourceFile {
 ///
 /// XML is left alone because it is not line-based, and daemon settings because the daemons would read them as one line.
 fn convert_mac_line_endings(source: SourceFile) -> SourceFile {
-    let (text, content) = (source.text(), source.content());
+    let text = source.text();
+    let content = source.content();
     let has = |byte| memchr::memchr(byte, text.as_bytes()).is_some();
     let is_one_line = has(b'\r') && !has(b'\n');
     if is_one_line && !content.starts_with('<') && FileKind::of_settings(content).is_none() {

@@ -298,7 +298,8 @@ fn split_text(text: &SpannedText, format: Format, is_template: bool) -> Contents
 /// Splits a text into these ranges of code, and the prose between them.
 fn with_prose(text: &SpannedText, code: Vec<(std::ops::Range<usize>, SpannedText)>) -> Vec<Block> {
     let prose = |range| Block::new(text.slice(range), BlockKind::Prose);
-    let (mut blocks, mut at) = (Vec::new(), 0);
+    let mut blocks = Vec::new();
+    let mut at = 0;
     for (range, text) in code {
         blocks.push(prose(at..range.start.max(at)));
         blocks.push(Block::new(text, BlockKind::Code));

@@ -44,7 +44,8 @@ pub(crate) fn is_output<'t>(text: &str, lines: impl Iterator<Item = &'t str>) ->
 /// Reads the pcs parts of a file: commands, output, or both. Each draft after the first has further definitions of
 /// resources that already exist, another cluster, or excerpts beside a whole output.
 pub(super) fn read(parts: &[&Part], contents: &Contents, repairs: &mut Repairs) -> Vec<Draft> {
-    let (mut calls, mut outputs) = (Vec::new(), Vec::new());
+    let mut calls = Vec::new();
+    let mut outputs = Vec::new();
     for part in parts {
         match part {
             Part::Call(call) => calls.push(call),
@@ -73,7 +74,8 @@ pub(super) fn read(parts: &[&Part], contents: &Contents, repairs: &mut Repairs) 
 
 /// Returns the last whole output of each cluster in a guide, starting with the last cluster, which gets the commands.
 fn read_dumps(outputs: &[&[SpannedText]], calls: &[&Call], contents: &Contents) -> Vec<Draft> {
-    let (mut dumps, mut names) = (Vec::new(), HashSet::default());
+    let mut dumps = Vec::new();
+    let mut names = HashSet::default();
     for output in outputs.iter().rev() {
         let mut lines = output.iter().map(|line| line.text().trim());
         let Some(name) = lines.find(|line| line.starts_with(FIRST_HEADING)) else {
@@ -177,7 +179,8 @@ fn read_output(
 
 /// Returns the spans of the `Resource:` lines that have an omission mark among their parts.
 fn shortened_resources(lines: &[&Line]) -> Vec<Span> {
-    let (mut found, mut resource) = (Vec::new(), None::<&Line>);
+    let mut found = Vec::new();
+    let mut resource = None::<&Line>;
     for line in lines {
         resource = resource.filter(|resource| line.indent > resource.indent);
         if line.text.text().starts_with("Resource: ") {

@@ -201,7 +201,8 @@ struct Run<'l> {
 
 impl Run<'_> {
     fn invoke_all(&mut self, invocations: &[Invocation]) {
-        let (mut initial_jumps, mut end) = (InitialJumps::default(), None);
+        let mut initial_jumps = InitialJumps::default();
+        let mut end = None;
         for invocation in invocations {
             let surroundings = &invocation.surroundings;
             // After `exit`, only the traps that were set before it run.
@@ -231,7 +232,8 @@ impl Run<'_> {
     }
 
     fn run(&mut self, invocation: &Invocation) {
-        let (surroundings, span) = (&invocation.surroundings, invocation.name_span());
+        let surroundings = &invocation.surroundings;
+        let span = invocation.name_span();
         self.record_test(invocation);
         let local = self.environment.local_node;
         let local = local.map(|node| SpannedText::replaced(node, span));

@@ -186,7 +186,8 @@ impl Translation {
 
     pub(crate) fn new(original: &SourceFile, language: Language, mut draft: Draft) -> Self {
         placeholders::mark_unknown_nodes(&mut draft);
-        let (mut unread, mut ignored) = (draft.unread, draft.ignored);
+        let mut unread = draft.unread;
+        let mut ignored = draft.ignored;
         let mut statements = draft.commands;
         statements.extend(draft.output);
         statements.retain(|span| !span.is_none());

@@ -191,7 +191,8 @@ fn parse_strictly(
     let empty_at = |at| source.slice(at..at).span();
     let content = text.trim_start_matches('\u{feff}');
     let offsets = Offsets::new(text, content);
-    let (mut documents, mut open) = (Vec::new(), Vec::<Collection>::new());
+    let mut documents = Vec::new();
+    let mut open = Vec::<Collection>::new();
     let mut anchors = HashMap::<usize, Measured>::default();
     let mut repeated = 0;
     for event in Parser::new_from_str(content) {

@@ -93,7 +93,8 @@ impl<'c> Domain<'c> {
 
     /// Returns whether two domains have the same UUID, or `None` if either lacks one.
     pub fn same_uuid(&self, other: &Self) -> Option<bool> {
-        let (this, other) = (self.uuid.as_ref()?, other.uuid.as_ref()?);
+        let this = self.uuid.as_ref()?;
+        let other = other.uuid.as_ref()?;
         Some(same_uuid(&this.text, &other.text))
     }
 }

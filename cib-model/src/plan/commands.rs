@@ -23,8 +23,10 @@ impl Planner<'_> {
         goal: &SourceFile,
     ) -> Result<Vec<String>, PlanError> {
         let (goal, goal_tree) = read(goal)?;
-        let (source, goal) = (self.source(&goal_tree), self.cluster(&goal));
-        let (mut all, mut phases) = (Vec::new(), PHASES.into_iter());
+        let source = self.source(&goal_tree);
+        let goal = self.cluster(&goal);
+        let mut all = Vec::new();
+        let mut phases = PHASES.into_iter();
         loop {
             let base = current.with_text(current.text());
             let (parsed, tree) = read(&base)?;
@@ -48,10 +50,8 @@ impl Planner<'_> {
             let renames: Vec<_> = resources
                 .filter_map(|change| Some((change.old_id.clone()?, change.id.clone())))
                 .collect();
-            let (before, after) = (
-                parsed.raw_configuration().unwrap_or_default(),
-                merged.to_raw(),
-            );
+            let before = parsed.raw_configuration().unwrap_or_default();
+            let after = merged.to_raw();
             let difference = Difference::new(
                 ElementPair::new(Element::root(&before), Element::root(&after)),
                 tool,

@@ -35,13 +35,15 @@ impl Secret {
     }
 
     fn note(&self) -> String {
-        let (name, owner) = (quote_value(&self.name), quote_value(&self.owner));
+        let name = quote_value(&self.name);
+        let owner = quote_value(&self.owner);
         format!("the plan contains the secret {name} of {owner}")
     }
 }
 
 fn secrets(parsed: &Parsed<'_>) -> Vec<Secret> {
-    let (mut secrets, mut owners) = (Vec::new(), Vec::new());
+    let mut secrets = Vec::new();
+    let mut owners = Vec::new();
     for (depth, node) in parsed.configured() {
         let value = |name| {
             Some(
@@ -91,7 +93,8 @@ pub(super) fn check(
         }
         // Another format can leave out a pair, but each repeats the other attributes of a changed element.
         if secret.is_pair {
-            let (owner, name) = (quote_value(&secret.owner), quote_value(&secret.name));
+            let owner = quote_value(&secret.owner);
+            let name = quote_value(&secret.name);
             let what = format!("the change to {owner} without repeating its secret {name}");
             return Err(PlanError::inexpressible(format, what));
         }

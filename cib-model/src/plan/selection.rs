@@ -25,10 +25,8 @@ impl Selection {
     ) -> Result<Self, PlanError> {
         let comparison = changes::compare(old, new);
         let state = StateFilter::new(old, &options.diff.ignored);
-        let (mut changes, mut shared) = (
-            state.separate(comparison.changes),
-            state.separate(comparison.shared),
-        );
+        let mut changes = state.separate(comparison.changes);
+        let mut shared = state.separate(comparison.shared);
         sections::check(old, new, &changes).map_err(PlanError::Fragment)?;
         let mut notes = Vec::new();
         if changes.iter().any(|change| change.is_state) {

@@ -44,7 +44,8 @@ pub(super) fn apply(
 
 /// Returns the elements that both configurations refer to, and that differ, as `new` has them.
 fn changed_targets<'n>(old: &Tree, new: &'n Tree) -> HashMap<&'n str, &'n Tree> {
-    let (known, mut wanted) = (targets(old), targets(new));
+    let known = targets(old);
+    let mut wanted = targets(new);
     wanted.retain(|id, wanted| {
         known
             .get(id)

@@ -158,7 +158,8 @@ impl Tree {
                 && !element.is_reference()
                 && let Some(wanted) = element.get("id")
             {
-                let (mut id, mut number) = (wanted.to_owned(), 1);
+                let mut id = wanted.to_owned();
+                let mut number = 1;
                 while !taken.insert(id.clone()) {
                     number += 1;
                     id = format!("{wanted}-{number}");

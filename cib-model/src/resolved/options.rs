@@ -17,7 +17,8 @@ pub(super) fn resolve<'c>(cluster: &'c Cluster<'c>) -> Values<'c> {
     values.add_alternatives(cluster, written, Origin::Own, Subject::Resource(None));
     values.is_partial = !cluster.knows_options();
 
-    let (release, options) = (cluster.version, facts::cluster_options().iter());
+    let release = cluster.version;
+    let options = facts::cluster_options().iter();
     for option in options
         .clone()
         .filter(|it| cluster.known_option(it.name).is_some())

@@ -83,7 +83,8 @@ impl<'c> Resolver<'c> {
         of_resource: fn(&ClusterResource<'c>) -> &'c [AttributeSet<'c>],
         of_template: fn(&'c Template<'c>) -> &'c [AttributeSet<'c>],
     ) -> Values<'c> {
-        let (cluster, mut values) = (self.cluster, Values::default());
+        let cluster = self.cluster;
+        let mut values = Values::default();
         for (depth, resource) in chain.iter().enumerate() {
             let template = cluster.resolved(resource).and_then(|it| it.template);
             let sets = template
@@ -186,10 +187,8 @@ impl<'c> Resolver<'c> {
         // A resource also inherits the defaults that only its parents get (`get_meta_attributes` in
         // `lib/pengine/complex.c`).
         for resource in chain {
-            let (sets, origin) = (
-                self.resource_defaults.clone(),
-                Origin::Defaults("rsc_defaults"),
-            );
+            let sets = self.resource_defaults.clone();
+            let origin = Origin::Defaults("rsc_defaults");
             values.add_sets(cluster, sets, origin, Subject::Resource(Some(resource)));
         }
         values.is_partial |= !self.knows_defaults;
@@ -307,7 +306,8 @@ impl<'c> Resolver<'c> {
         primitive: &ResolvedPrimitive<'c>,
         operation: &'c Operation<'c>,
     ) -> Object<'c> {
-        let (cluster, subject) = (self.cluster, Subject::Operation(resource, operation));
+        let cluster = self.cluster;
+        let subject = Subject::Operation(resource, operation);
         let span = operation
             .name
             .as_ref()

@@ -183,7 +183,8 @@ impl<'c> Values<'c> {
             subject,
         };
         for alternative in values.into_values().flatten() {
-            let (setting, rules) = (alternative.setting, alternative.rules);
+            let setting = alternative.setting;
+            let rules = alternative.rules;
             let results = rules.iter().map(|rule| {
                 cluster
                     .evaluate(cluster.resolved_rule(rule), environment)

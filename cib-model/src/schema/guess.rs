@@ -85,7 +85,8 @@ impl OpenSlots {
     }
 
     fn elements(&self, tags: u128) -> impl Iterator<Item = &'static Element> + use<> {
-        let (path, schema) = (self.path, self.schema);
+        let path = self.path;
+        let schema = self.schema;
         grammar::tags_in(tags).filter_map(move |tag| grammar::element(tag, path, schema))
     }
 }

@@ -56,7 +56,8 @@ impl<'a> Ids<'a> {
         let id = trim_id(attribute.value.clone());
         match self.known.entry(id.clone()) {
             Entry::Occupied(first) => {
-                let (owner, first) = (Owner { name, id }, *first.get());
+                let owner = Owner { name, id };
+                let first = *first.get();
                 self.duplicates.push(Duplicate { owner, site, first });
             }
             Entry::Vacant(free) => {

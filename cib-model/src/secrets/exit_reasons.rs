@@ -102,7 +102,8 @@ pub fn mask_log_message(message: &str, secrets: &BTreeSet<String>) -> String {
 
 /// Replaces each range with a mask of fixed length.
 fn with_masks(text: &str, ranges: Vec<Range<usize>>) -> String {
-    let (mut masked, mut copied) = (String::new(), 0);
+    let mut masked = String::new();
+    let mut copied = 0;
     for range in super::merge_ranges(ranges) {
         masked.extend([&text[copied..range.start], "****"]);
         copied = range.end;

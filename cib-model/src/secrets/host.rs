@@ -9,7 +9,8 @@ use crate::text::{SourceFile, Span};
 /// Returns the byte ranges of the secrets that are specific to this kind of file, including commented-out ones.
 pub(super) fn secrets(kind: HostFileKind, text: &str) -> Vec<Range<usize>> {
     let mut found = Vec::new();
-    let (mut start, mut continues) = (0, false);
+    let mut start = 0;
+    let mut continues = false;
     for line in text.split_inclusive('\n') {
         let content = line.trim_end();
         let secret = match kind {
@@ -43,7 +44,8 @@ pub(super) fn withheld(kind: HostFileKind, source: &SourceFile) -> Vec<Range<usi
             .map(|it| source.line_span(it.state.span.start()));
         merge_ranges(lines.map(Span::range).collect())
     });
-    let (mut found, mut end) = (Vec::new(), 0);
+    let mut found = Vec::new();
+    let mut end = 0;
     for line in source.text().split_inclusive('\n') {
         let content = line.trim_start_matches('\u{feff}').trim();
         let last = end + line.trim_end().len();

@@ -40,9 +40,11 @@ fn after_user_option(text: &str) -> Option<Range<usize>> {
 }
 
 fn after_connector(text: &str) -> Option<Range<usize>> {
-    let (mut arguments, mut at) = (0_usize, 0);
+    let mut arguments = 0_usize;
+    let mut at = 0;
     for piece in text.split_inclusive(char::is_whitespace) {
-        let (word, start) = (piece.trim_end(), at);
+        let word = piece.trim_end();
+        let start = at;
         at += piece.len();
         if word.is_empty() {
             continue;

@@ -86,7 +86,8 @@ impl<'s> Secrets<'s> {
         let is_cut = text.contains(ELLIPSIS);
         let mut shown = String::new();
         let mut is_quoted = is_open;
-        let (mut at, mut done) = (0, 0);
+        let mut at = 0;
+        let mut done = 0;
         let mut begins = is_open;
         while at < text.len() {
             let rest = &text[at..];
@@ -211,7 +212,8 @@ fn unmasked_parts(source: &SourceFile) -> impl Iterator<Item = &str> {
 
 impl SecretIndex {
     fn add_file(&mut self, source: &SourceFile) {
-        let (text, ranges) = (source.text(), source.secrets());
+        let text = source.text();
+        let ranges = source.secrets();
         if ranges.is_empty() || HostFileKind::of(source) != Some(HostFileKind::Unit) {
             for range in ranges {
                 self.add(&text[range.clone()]);

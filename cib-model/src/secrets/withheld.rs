@@ -66,7 +66,9 @@ fn without_prompt(before: &str) -> &str {
 
 /// Returns the comments on their own lines inside a statement, as between the items of a YAML list.
 fn inner_comments(text: &str, statement: &Range<usize>) -> Vec<Range<usize>> {
-    let (mut found, mut at, mut is_continued) = (Vec::new(), statement.start, true);
+    let mut found = Vec::new();
+    let mut at = statement.start;
+    let mut is_continued = true;
     for line in text[statement.clone()].split_inclusive('\n') {
         let content = line.trim();
         let start = if content.starts_with("# ") && !is_continued {

@@ -81,7 +81,8 @@ pub(crate) struct WordSummary {
 impl WordSummary {
     /// Summarizes a word. Returns `None` if it is not ASCII.
     pub(crate) fn of(word: &str) -> Option<Self> {
-        let (mut letters, mut length) = (0, 0);
+        let mut letters = 0;
+        let mut length = 0;
         for byte in word.bytes() {
             match byte {
                 b'-' | b'_' => continue,

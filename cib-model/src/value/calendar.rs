@@ -54,7 +54,9 @@ impl fmt::Display for DateTime {
             ..
         } = time.day;
         write!(f, "{year:04}-{month:02}-{monthday:02}")?;
-        let (hour, minute, second) = (time.hour, time.minute, time.second);
+        let hour = time.hour;
+        let minute = time.minute;
+        let second = time.second;
         write!(f, "T{hour:02}:{minute:02}:{second:02}Z")
     }
 }

@@ -111,7 +111,8 @@ impl WrittenDate {
             ..
         } = CalendarDay::new(days_since_epoch(year + length.years, 1, 1) + yearday - 1);
         let month = year * 12 + month - 1 + length.months;
-        let (year, month) = (month.div_euclid(12), month.rem_euclid(12) + 1);
+        let year = month.div_euclid(12);
+        let month = month.rem_euclid(12) + 1;
         let monthday = monthday.min(days_in_month(year, month));
         let days = days_since_epoch(year, month, monthday) + length.days;
         let second = self.second + length.seconds;
@@ -303,7 +304,8 @@ fn parse_time_of_day(text: &str) -> Option<i64> {
     }
     let mut found = found.into_iter();
     let hour = found.next()?;
-    let (minute, second) = (found.next().unwrap_or(0), found.next().unwrap_or(0));
+    let minute = found.next().unwrap_or(0);
+    let second = found.next().unwrap_or(0);
     let end_of_day = (hour, minute, second) == (24, 0, 0);
     let fits = (hour < 24 || end_of_day) && minute < 60 && second < 60;
     fits.then_some(hour * 3600 + minute * 60 + second)

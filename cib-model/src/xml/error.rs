@@ -104,7 +104,8 @@ fn message(error: &roxmltree::Error, character: Option<char>, before: &str) -> S
             if !ends_with_tag(before) || !ends_with_tag(&before[..start]) {
                 return "an end tag is missing or misspelt before this one".to_owned();
             }
-            let (expected, found) = (truncate_name(expected), truncate_name(found));
+            let expected = truncate_name(expected);
+            let found = truncate_name(found);
             return format!(
                 "expected `</{expected}>`, found `</{found}>`: an end tag is missing or misspelt"
             );

@@ -103,7 +103,8 @@ impl<'d, 'a> Node<'d, 'a> {
     pub(crate) fn count_following_siblings(self, tags: &[&str]) -> usize {
         let document = self.document;
         let is_sibling = |it: &Entry| it.is_element() && it.depth == self.entry().depth;
-        let (mut at, mut count) = (document.subtree_end(self.at), 0);
+        let mut at = document.subtree_end(self.at);
+        let mut count = 0;
         while document.entries.get(at).is_some_and(is_sibling) {
             count += usize::from(tags.contains(&document.node(at).tag));
             at = document.subtree_end(at);
@@ -121,7 +122,8 @@ impl<'d, 'a> Node<'d, 'a> {
     }
 
     pub(crate) fn attributes(self) -> impl Iterator<Item = RawAttr<'a>> + use<'d, 'a> {
-        let (document, own) = (self.document, &self.entry().attributes);
+        let document = self.document;
+        let own = &self.entry().attributes;
         let own = &document.attributes[own.start as usize..own.end as usize];
         own.iter().map(|&(name_span, value_span)| RawAttr {
             name: &document.text[name_span.range()],
@@ -165,7 +167,8 @@ impl<'d, 'a> Node<'d, 'a> {
 
     /// Iterates over this element and its descendants in document order, each with its relative depth.
     pub(crate) fn walk(self) -> impl Iterator<Item = (u32, Self)> + use<'d, 'a> {
-        let (document, depth) = (self.document, self.entry().depth);
+        let document = self.document;
+        let depth = self.entry().depth;
         let all = self.at..document.subtree_end(self.at);
         let elements = all.filter(|at| document.entries[*at].is_element());
         elements.map(move |at| (document.entries[at].depth - depth, document.node(at)))

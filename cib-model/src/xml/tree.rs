@@ -59,7 +59,8 @@ impl<'a> Document<'a> {
         let mut uris: BTreeMap<*const u8, Arc<str>> = BTreeMap::new();
         // The stack of open elements, each with its entry index.
         let mut open = Vec::new();
-        let (mut next, mut index) = (Some(parsed.root_element()), 0);
+        let mut next = Some(parsed.root_element());
+        let mut index = 0;
         loop {
             match next {
                 Some(node) if node.is_element() => {

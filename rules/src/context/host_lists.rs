@@ -26,7 +26,8 @@ pub(super) struct Diagnoses<'c> {
 
 impl<'c> Diagnoses<'c> {
     fn new(cluster: &'c Cluster<'c>) -> Self {
-        let (mut diagnoses, mut seen) = (Self::default(), HashSet::default());
+        let mut diagnoses = Self::default();
+        let mut seen = HashSet::default();
         let names = node_names(cluster);
         for device in cluster.fence_devices() {
             let settings = cluster.parameters_of(device).into_iter();

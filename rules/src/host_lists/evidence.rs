@@ -159,7 +159,8 @@ impl<'c> WrongTarget<'c> {
         let by_address = names
             .node_in(&endpoint.host)
             .filter(|_| endpoint.through == Through::Board);
-        let (mut nodes, mut witnesses) = (Vec::new(), Vec::new());
+        let mut nodes = Vec::new();
+        let mut witnesses = Vec::new();
         for (witness, node) in [
             ("id", names.node_in(device.id())),
             ("address", by_address),

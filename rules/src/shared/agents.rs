@@ -7,7 +7,8 @@ use crate::finding::Subject;
 
 /// Describes the agent and its resource or template for a message: "the agent `x` of `y`".
 pub(crate) fn describe_agent(primitive: &ResolvedPrimitive<'_>) -> String {
-    let (agent, id) = (primitive.agent_name(), agent_subject(primitive).id);
+    let agent = primitive.agent_name();
+    let id = agent_subject(primitive).id;
     format!("the agent {} of {}", quote_value(&agent), quote_value(&id))
 }
 

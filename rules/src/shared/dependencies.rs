@@ -53,7 +53,8 @@ pub(crate) fn constraint_ends<'v, 'c>(
         let outermost = cluster.outermost(resource);
         cluster.resource(outermost.id()).unwrap_or(resource)
     };
-    let (dependent, provider) = (outermost(need.dependent()), outermost(need.provider()));
+    let dependent = outermost(need.dependent());
+    let provider = outermost(need.provider());
     if dependent.is(provider) {
         // Both are in one group, where the order of the members matters.
         [dependent, need.provider()]
@@ -67,7 +68,8 @@ pub(crate) fn dependency<'d, 'c>(
     cluster: &'d Cluster<'c>,
     need: &Need<'d, 'c>,
 ) -> Option<Dependency<'d, 'c>> {
-    let (dependent, provider) = (need.dependent(), need.provider());
+    let dependent = need.dependent();
+    let provider = need.provider();
     let is_apart = !cluster
         .outermost(dependent)
         .is(&cluster.outermost(provider));
@@ -95,7 +97,8 @@ pub(crate) fn never_promoted_finding(
 
 /// Creates a finding with the message "`a` needs ... from `b`, but `problem`".
 pub(crate) fn finding(need: &Need<'_, '_>, problem: &str) -> Finding {
-    let (dependent, provider) = (need.dependent(), need.provider());
+    let dependent = need.dependent();
+    let provider = need.provider();
     let message = format!(
         "{} needs {} from {}, but {problem}",
         quote_value(dependent.id()),

@@ -161,7 +161,8 @@ pub(crate) fn with_host_from_path(text: &str, uri: &LibvirtUri<'_>) -> Option<St
     if uri.host.is_some() || !is_host || !is_default_path(rest) {
         return None;
     }
-    let (before, after) = (&text[..uri.path.range.start], &text[uri.path.range.end..]);
+    let before = &text[..uri.path.range.start];
+    let after = &text[uri.path.range.end..];
     let slashes = if before.contains("//") { "" } else { "//" };
     Some([before, slashes, path, after].concat()).filter(|text| LibvirtUri::parse(text).is_ok())
 }

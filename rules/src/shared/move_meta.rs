@@ -10,7 +10,8 @@ use crate::fix::{Fix, Safety};
 /// Returns whether a meta-attribute can be moved to a parent that does not set it. It must be a plain value that has no
 /// rule and is not referenced.
 pub(crate) fn may_move(cluster: &Cluster<'_>, meta: &ScopedMeta<'_>) -> bool {
-    let (set, pair) = (meta.held.set, meta.setting.pair);
+    let set = meta.held.set;
+    let pair = meta.setting.pair;
     let mut ids = [&set.id, &pair.id].into_iter().flatten();
     let is_shared = ids.any(|id| cluster.refers_to(id.as_str()));
     !is_shared && set.rules.is_empty() && pair.value.is_some()

@@ -56,7 +56,8 @@ pub(crate) fn dlm<'c>(cluster: &'c Cluster<'c>) -> Option<&'c ResolvedPrimitive<
 
 /// Returns the advice and the change that replace the policy `ignore`.
 pub(crate) fn replace_ignore<'c>(cluster: &'c Cluster<'c>) -> (&'static str, Change) {
-    let (options, name) = (ChangeTarget::ClusterOptions, "no-quorum-policy");
+    let options = ChangeTarget::ClusterOptions;
+    let name = "no-quorum-policy";
     match dlm(cluster) {
         Some(_) => (
             "set `no-quorum-policy` to `freeze`, as DLM requires",

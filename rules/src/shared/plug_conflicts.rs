@@ -111,11 +111,9 @@ fn message<'c>(
     conflict: &PlugConflict<'c>,
     when: &str,
 ) -> String {
-    let (id, name, other) = (
-        quote_value(device.id()),
-        conflict.setting.name,
-        conflict.other,
-    );
+    let id = quote_value(device.id());
+    let name = conflict.setting.name;
+    let other = conflict.other;
     let result = if conflict.is_fatal {
         "cannot fence"
     } else {

@@ -273,7 +273,9 @@ impl Recommendation<Advice> {
     }
 
     fn finding(&self, subject: Subject, name: &str, state: &str, span: Span) -> Finding {
-        let (profile, wanted, given) = (self.profile, self.describe_value(), &self.row.given);
+        let profile = self.profile;
+        let wanted = self.describe_value();
+        let given = &self.row.given;
         let action = match self.wanted_value() {
             Some(value) => format!("set {name} to {}", quote_value(&value)),
             None => format!("remove {name}"),

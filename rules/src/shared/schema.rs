@@ -78,7 +78,8 @@ pub(crate) fn describe_range(range: SchemaRange) -> String {
     let is_last = schemas
         .last()
         .is_some_and(|last| last.version == range.last.version);
-    let (first, last) = (version_number(range.first), version_number(range.last));
+    let first = version_number(range.first);
+    let last = version_number(range.last);
     match (is_first, is_last) {
         (true, true) => "every version".to_owned(),
         (true, false) => format!("{last} or earlier"),

@@ -128,7 +128,8 @@ impl<'c> TimeoutAdvice<'c> {
     }
 
     fn change(&self, raised: &TimerValue<'c>) -> Option<Change> {
-        let (cluster, value) = (self.cluster, raised.value);
+        let cluster = self.cluster;
+        let value = raised.value;
         let device = || cluster.fence_device(raised.resource?);
         match raised.timer {
             Timer::WatchdogWait => {

@@ -106,10 +106,8 @@ impl<'c> Merge<'_, 'c> {
         name: &str,
         value: &str,
     ) {
-        let (sets, kind) = (
-            &primitive.instance_attributes,
-            ("instance_attributes", PARAMS),
-        );
+        let sets = &primitive.instance_attributes;
+        let kind = ("instance_attributes", PARAMS);
         self.add_to_nvset(primitive, sets, kind, &device.id, (name, value));
     }
 

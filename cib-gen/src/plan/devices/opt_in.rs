@@ -33,7 +33,8 @@ fn missing_nodes(device: &Device, members: &[String], merged: &Cluster<'_>) -> V
     let is_users_choice = |reason: &LocationScore<'_>| {
         reason.score >= Some(Score::ZERO) && generated_node(reason.location, &device.id).is_none()
     };
-    let (mut chosen, mut missing) = (Vec::new(), Vec::new());
+    let mut chosen = Vec::new();
+    let mut missing = Vec::new();
     for node in members {
         let placement = merged.placement(&own.resource, &node_or_assumed_member(merged, node));
         let mut reasons = placement.reasons.iter();

@@ -76,7 +76,8 @@ fn unavailable_nodes(
             setting.is_some_and(|setting| has_value(&setting, true))
         })
     };
-    let (mut names, mut modes) = (Vec::new(), Vec::new());
+    let mut names = Vec::new();
+    let mut modes = Vec::new();
     for (node, _) in result
         .runners(device)
         .filter(|(_, may)| *may != Some(false))
@@ -87,7 +88,8 @@ fn unavailable_nodes(
     modes.sort_unstable();
     modes.dedup();
     let verb = if names.len() == 1 { "is" } else { "are" };
-    let (nodes, modes) = (abbreviated_list(&names), modes.join(" or "));
+    let nodes = abbreviated_list(&names);
+    let modes = modes.join(" or ");
     (!names.is_empty())
         .then(|| format!("{nodes} {verb} in {modes} mode, and no other node is allowed"))
 }

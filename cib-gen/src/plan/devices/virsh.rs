@@ -83,7 +83,8 @@ pub(in crate::plan) fn note_ssh_options(
     cluster: Option<&Cluster<'_>>,
     notes: &mut Vec<Note>,
 ) {
-    let (mut upgraded, mut translatable) = (Vec::new(), Vec::new());
+    let mut upgraded = Vec::new();
+    let mut translatable = Vec::new();
     for device in devices {
         if device.guest_agent() != Some(Agent::Virsh) {
             continue;

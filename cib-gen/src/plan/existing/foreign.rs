@@ -44,7 +44,8 @@ pub(in crate::plan) fn note_foreign_devices(
             {
                 continue;
             }
-            let (device, node) = (other.id().to_owned(), node.to_owned());
+            let device = other.id().to_owned();
+            let node = node.to_owned();
             if !topology.fencer_may_use_device(&device, &node) {
                 notes.push(Note::NoLongerTried { device, node });
             } else if Agent::named(other.agent()).is_some() {

@@ -94,7 +94,8 @@ fn keep_monitor(device: &mut Device, existing: &FenceDevice<'_>) -> Vec<String> 
         return Vec::new();
     };
     let read = |text: &str| Duration::read(text).ok();
-    let (usual, planned) = (Monitor::default(), &mut device.monitor);
+    let usual = Monitor::default();
+    let planned = &mut device.monitor;
     let mut changes = Vec::new();
     if let Some(interval) = operation.interval.as_ref().map(Attr::as_str) {
         if device.foreign.is_some()
@@ -152,7 +153,8 @@ fn lists_targets(list: &Setting<'_>, device: &Device) -> bool {
 
 /// Whether a value that is not planned would make the device miss its target, or switch another machine.
 fn contradicts(setting: &Setting<'_>, device: &Device, spec: &Spec) -> bool {
-    let (name, value) = (setting.name, setting.value.as_str());
+    let name = setting.name;
+    let value = setting.value.as_str();
     if alias_of(name, &device.agent).is_some_and(|alias| device.parameter(alias).is_some()) {
         return true;
     }
@@ -203,7 +205,8 @@ fn is_from_earlier_spec(
 }
 
 fn describe_change(old: &Setting<'_>, new: &Parameter) -> String {
-    let (name, value) = (old.name, old.value.as_str());
+    let name = old.name;
+    let value = old.value.as_str();
     let is_secret = old.is_hidden() || has_secret(name, value);
     match &new.value {
         None if is_secret => format!("`{name}` is removed"),

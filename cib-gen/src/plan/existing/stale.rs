@@ -73,7 +73,8 @@ pub(crate) fn stale_levels<'c>(
 
 /// Whether a level has an id of cib-gen, or one that pcs or crmsh gives to the levels in cib-gen's commands.
 fn may_be_generated(level: &FencingLevel<'_>) -> bool {
-    let (id, node) = (level.id(), topology::level_target_or_empty(level));
+    let id = level.id();
+    let node = topology::level_target_or_empty(level);
     let is_from_tool =
         !node.is_empty() && (id.starts_with("fl-") || ids::is_numbered_id(id, "fencing"));
     topology::is_generated(level, node)

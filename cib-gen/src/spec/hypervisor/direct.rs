@@ -35,7 +35,8 @@ pub(in crate::spec) fn check_transport(
     let Some(written) = &uri.written_transport else {
         return Ok(());
     };
-    let (driver, rest) = (direct.name, &text[written.range.end..]);
+    let driver = direct.name;
+    let rest = &text[written.range.end..];
     let reason = format!(
         "has the transport `{}`: the driver `{driver}` has none and connects over HTTPS itself",
         written.text

@@ -133,7 +133,8 @@ fn check_driver(uri: &LibvirtUri<'_>) -> Result<(), UriRejection> {
 
 /// Returns help that suggests a working URI, with a placeholder for the host.
 fn suggest_uri(uri: &LibvirtUri<'_>, agent: Agent) -> String {
-    let (driver, path) = (uri.driver.text, uri.expected_path());
+    let driver = uri.driver.text;
+    let path = uri.expected_path();
     let transport = if uri.direct().is_some() { "" } else { "+ssh" };
     let (host, key, more) = match agent {
         Agent::Libvirt | Agent::Xvm => ("HOST", "", ""),

@@ -143,7 +143,8 @@ fn cluster_reports(
     scopes: &[SettingsScope],
     jobs: &[ClusterJob<SourceFile>],
 ) -> (ClusterReports, Vec<Option<[String; 2]>>) {
-    let (mut clusters, mut summaries) = (ClusterReports::default(), Vec::new());
+    let mut clusters = ClusterReports::default();
+    let mut summaries = Vec::new();
     let count = jobs
         .iter()
         .flat_map(|job| project::cibs(&job.files))

@@ -88,7 +88,8 @@ fn print_verdict(verdict: &Verdict) -> CommandResult<bool> {
 /// Runs `cib-lint drill`. Without `--fail-on`, only a service that cannot run anywhere gives exit status 1.
 pub(in crate::cli) fn run(args: &DrillArgs, color: Color) -> CommandResult {
     report::run_with_settings(&args.cluster, |project, not_checked, scope| {
-        let (cluster, now) = (project.cluster, args.cluster.settings.now);
+        let cluster = project.cluster;
+        let now = args.cluster.settings.now;
         let has_json = args
             .report
             .formats(args.format)

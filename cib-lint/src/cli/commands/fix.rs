@@ -94,7 +94,8 @@ pub(in crate::cli) fn write_back(read: &InputFile, fixed: &Fixed) -> Result<(), 
     let is_same = read.source.text() == fixed.source.text();
     match &read.input {
         Input::File(path) | Input::Found(path) if !is_same => {
-            let (old, new) = (bytes(&read.source)?, bytes(&fixed.source)?);
+            let old = bytes(&read.source)?;
+            let new = bytes(&fixed.source)?;
             atomic_write::replace_bytes(path, &old, &new).map_err(|reason| WriteBackError::File {
                 name: plain(read.source.name()).into_owned(),
                 reason,
@@ -161,8 +162,11 @@ pub(in crate::cli) fn diff(
     color: Color,
 ) -> Result<u8, OutputError> {
     let color = output::terminal_options(Stream::Stdout, color).color;
-    let (mut differences, mut effects) = (String::new(), Vec::new());
-    let (mut is_same, mut has_unsafe, mut cibs) = (true, false, 0);
+    let mut differences = String::new();
+    let mut effects = Vec::new();
+    let mut is_same = true;
+    let mut has_unsafe = false;
+    let mut cibs = 0;
     for job in jobs {
         let SettingsScope { linter, .. } = &scopes[job.scope];
         for InputFile { source: before, .. } in job.files.iter().filter(|it| is_wanted(it, job)) {

@@ -173,7 +173,9 @@ fn entries(findings: &[ReportedFinding]) -> Vec<&ReportedFinding> {
 fn text(entries: &[&ReportedFinding]) -> String {
     let mut text = HEADER.to_owned();
     for finding in entries {
-        let (rule, subject, message) = (finding.rule.id, &finding.subject.id, &finding.message);
+        let rule = finding.rule.id;
+        let subject = &finding.subject.id;
+        let message = &finding.message;
         let subject = if subject.is_empty() {
             "*".to_owned()
         } else {

@@ -257,7 +257,8 @@ fn group_into_clusters(parts: Vec<InputItem>, limit_gib: u64, extent: Extent) ->
     let mut unpacked = parallel::map(&archives, "archives read", read).into_iter();
     let mut inputs = Inputs::default();
     let named_cibs = parts.iter().filter(|part| part.has_cib()).count();
-    let (mut of_files, mut of_archives) = (None, HashMap::new());
+    let mut of_files = None;
+    let mut of_archives = HashMap::new();
     for part in parts {
         let is_apart = named_cibs > 1 && part.has_cib();
         match part {

@@ -100,7 +100,9 @@ impl Folder {
 pub(super) fn read(mut paths: Vec<PathBuf>, depth: Discovery) -> Folder {
     let older = take_older_inputs(&mut paths);
     let mut folder = Folder::default();
-    let (mut texts, mut outputs, mut archives) = (Vec::new(), Vec::new(), Vec::new());
+    let mut texts = Vec::new();
+    let mut outputs = Vec::new();
+    let mut archives = Vec::new();
     let has_cib_name = paths.iter().any(|it| names::is_named_like_cib(it));
     for path in paths {
         if is_archive(&path) {
@@ -223,7 +225,8 @@ fn without_copies(files: Vec<(PathBuf, SourceFile)>) -> (Vec<InputFile>, Vec<Cop
                 .map(|(path, _)| path_name(path))
                 .unwrap_or_default()
         };
-        let (copy, original_name) = (name(copy), name(original));
+        let copy = name(copy);
+        let original_name = name(original);
         match all
             .iter_mut()
             .find(|copies| copies.original_name == original_name)

@@ -40,7 +40,8 @@ pub(super) fn add_to(cluster: &mut Folder, path: &Path) {
     };
     let identity = std::cell::LazyCell::new(|| identity(&cib.source));
     let mut open = vec![(path.to_owned(), 0)];
-    let (mut files, mut notes) = (Vec::new(), Vec::new());
+    let mut files = Vec::new();
+    let mut notes = Vec::new();
     while let Some((parent, depth)) = open.pop() {
         for inner in subfolders(&parent) {
             let name = inner.file_name().unwrap_or_default().to_string_lossy();

@@ -19,7 +19,8 @@ pub(super) fn is_yaml(path: &Path) -> bool {
 pub(super) fn read(top: &Path, paths: &[PathBuf]) -> Option<Repository> {
     paths.iter().find(|path| is_yaml(path))?;
     let whole = Path::new(".").join(top).canonicalize().ok()?;
-    let (mut entries, mut folders) = (BTreeMap::new(), BTreeSet::new());
+    let mut entries = BTreeMap::new();
+    let mut folders = BTreeSet::new();
     for path in paths {
         let entry =
             read_file(path, &whole).map_or_else(RepositoryEntry::Unread, RepositoryEntry::Text);

@@ -14,7 +14,8 @@ pub(in crate::cli) fn read(
     is_live: bool,
     limit_gib: u64,
 ) -> (Vec<SavedCib>, Inputs) {
-    let (mut files, mut inputs) = (Vec::new(), Inputs::default());
+    let mut files = Vec::new();
+    let mut inputs = Inputs::default();
     let local = (is_live && !identity::has_other_cib())
         .then(|| PathBuf::from("/var/lib/pacemaker/pengine"));
     match is_live.then(|| Input::Live.bytes()) {

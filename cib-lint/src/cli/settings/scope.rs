@@ -44,7 +44,8 @@ pub(in crate::cli) fn assign(
     args: &LintArgs,
     clusters: Vec<Vec<InputFile>>,
 ) -> Result<ScopesAndJobs, Box<dyn Error>> {
-    let (mut paths, mut jobs) = (Vec::new(), Vec::new());
+    let mut paths = Vec::new();
+    let mut jobs = Vec::new();
     for (path, mut files) in clusters
         .into_iter()
         .flat_map(|it| group_by_settings(&args.settings, it))

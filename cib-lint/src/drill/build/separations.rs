@@ -35,10 +35,8 @@ pub(super) fn add(cluster: &Cluster<'_>, redactor: &Redactor<'_>, events: &mut [
 }
 
 fn separations(pairs: &[Pair], event: &PlayedEvent) -> Vec<Separation> {
-    let (before, after) = (
-        Locations::new(&event.before),
-        Locations::new(&event.placement),
-    );
+    let before = Locations::new(&event.before);
+    let after = Locations::new(&event.placement);
     let found = pairs
         .iter()
         .filter_map(|pair @ (resource, needs, promoted)| {

@@ -178,7 +178,9 @@ impl<'r> Context<'r> {
 
     /// Returns the changes of a clone. An instance that stops and starts with its node is not reported.
     fn clone_changes(&self, result: &PlayedEvent, part: &ServicePart<'_, 'r>) -> Vec<Change<'r>> {
-        let (event, before, after) = (self.event, part.before, part.after);
+        let event = self.event;
+        let before = part.before;
+        let after = part.after;
         let here = event.affected_node();
         let promoted =
             |all: &[Location<'_>]| all.iter().filter(|it| it.1 == Role::Promoted).count();

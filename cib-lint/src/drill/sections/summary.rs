@@ -82,7 +82,8 @@ fn summarize(rows: &[&EventRow<'_>]) -> Row {
 /// Returns a line such as "at most 12 resources move to other nodes".
 fn effect_line(rows: &[&EventRow<'_>], kind: Kind) -> Line {
     let mut places = BTreeSet::new();
-    let (mut fewest, mut most) = (usize::MAX, 0);
+    let mut fewest = usize::MAX;
+    let mut most = 0;
     for row in rows {
         let effects = row.outcome.certain.iter().filter(|it| it.kind == kind);
         places.extend(effects.clone().map(|it| it.place));

@@ -34,7 +34,8 @@ impl Span {
 
     /// Returns the y coordinate of edge `at` out of `of` edges on the side of this box.
     pub(super) fn port(self, at: usize, of: usize) -> i64 {
-        let (at, of) = (to_i64(at), to_i64(of));
+        let at = to_i64(at);
+        let of = to_i64(of);
         self.top + self.height * (2 * at + 1) / (2 * of.max(1))
     }
 }

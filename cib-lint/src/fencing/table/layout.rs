@@ -128,7 +128,8 @@ impl Widths {
             if self.width(last) > 0 {
                 above = self.place(&mut lines, above, last, cell);
             } else {
-                let (below, start) = (lines.len(), self.start(1));
+                let below = lines.len();
+                let start = self.start(1);
                 let cell = Cell::styled(format!("weak point: {}", cell.text), cell.style);
                 stack_cells(
                     &mut lines,

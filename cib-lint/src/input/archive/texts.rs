@@ -141,7 +141,8 @@ impl DecodedFiles {
 
     /// Keeps a file if its content matches its role.
     fn add(&mut self, file: DecodedFile) {
-        let (source, name) = (&file.source, file.source.name());
+        let source = &file.source;
+        let name = file.source.name();
         match file.role {
             role if role != Role::Host && reports::is_report(source) => {}
             _ if has_expected_content(&file) => self.all.push(file),
@@ -206,7 +207,8 @@ fn describes_cib(role: Role) -> bool {
 }
 
 fn has_expected_content(file: &DecodedFile) -> bool {
-    let (path, source) = (Path::new(&file.path), &file.source);
+    let path = Path::new(&file.path);
+    let source = &file.source;
     match file.role {
         Role::Host => {
             host::is_installed(path, source) || (file.is_part && host::kind(source).is_some())

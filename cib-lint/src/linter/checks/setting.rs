@@ -107,7 +107,8 @@ impl Setting {
         input: &Input<'c>,
         object: Option<&'c Object<'c>>,
     ) -> Vec<Reading<'c>> {
-        let (name, model) = (self.name.as_str(), input.model);
+        let name = self.name.as_str();
+        let model = input.model;
         let Some(object) = object else {
             let (values, place) = match self.section {
                 Section::Corosync => return self.read_corosync(input),
@@ -168,7 +169,8 @@ impl Setting {
     }
 
     fn read_corosync<'c>(&'c self, input: &Input<'c>) -> Vec<Reading<'c>> {
-        let (label, mut readings) = (quote_value(&self.name), Vec::new());
+        let label = quote_value(&self.name);
+        let mut readings = Vec::new();
         for conf in &input.companions.corosync {
             for (span, values) in corosync_values(conf, &self.name) {
                 let mut reading = Reading::of(label.clone(), &values, &self.name, span);

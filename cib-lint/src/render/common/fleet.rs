@@ -34,7 +34,8 @@ pub(crate) fn rows(review: &Review) -> Vec<[String; 6]> {
     }
     let mut rows = Vec::new();
     for at in clusters {
-        let (origin, file) = (&review.origins[at], &review.report.files[at].name);
+        let origin = &review.origins[at];
+        let file = &review.report.files[at].name;
         let problems = by_urgency(std::mem::take(&mut by_cluster[at]));
         let totals = Totals::of(&problems);
         let [release, fencing] = origin

@@ -41,7 +41,9 @@ pub(crate) struct Entry<'r> {
 
 /// Returns the findings of a report in order. A finding has no cause if that is not in the report, because it is accepted.
 pub(crate) fn entries<'r>(report: &'r Report, origins: &'r [Origin]) -> Vec<Entry<'r>> {
-    let (mut entries, mut causes, mut index) = (Vec::new(), Vec::new(), HashMap::default());
+    let mut entries = Vec::new();
+    let mut causes = Vec::new();
+    let mut index = HashMap::default();
     for (at, file) in report.files.iter().enumerate() {
         for finding in &file.findings {
             let record = origins
@@ -259,7 +261,8 @@ impl<'r> Problem<'r> {
     /// Returns a heading that names the worst consequence, and the lines that follow it, starting with the cause. If no
     /// consequence is as severe as the problem, returns the message and its [notes](Self::notes).
     pub(crate) fn by_consequence(&self) -> (String, Vec<(&'static str, String)>) {
-        let (message, mut notes) = (self.message().into_owned(), self.notes());
+        let message = self.message().into_owned();
+        let mut notes = self.notes();
         let is_severe = |entry: &Entry<'_>| entry.finding.severity == self.severity;
         if self.unnamed_consequences().any(is_severe)
             && let Some(worst) = notes.iter().position(|(label, _)| *label == LEADS_TO)

@@ -59,7 +59,8 @@ impl Totals {
             return "Incomplete check: part of the input could not be read.".to_owned();
         }
 
-        let (place, statuses) = (scope(review), fencing_statuses(review));
+        let place = scope(review);
+        let statuses = fencing_statuses(review);
         if statuses.contains(&Status::Failed) {
             let accepted = match review.allowed.len() + review.known {
                 0 => String::new(),

@@ -79,7 +79,8 @@ impl<'a> Excerpts<'a> {
         }
         let digits = by_line.keys().last().map_or(1, |it| it.to_string().len());
         let room = self.width.saturating_sub(digits + MARGIN);
-        let (indent, start) = (" ".repeat(digits + 2), places[0].start);
+        let indent = " ".repeat(digits + 2);
+        let start = places[0].start;
         let name = plain(source.name());
         let mut lines = vec![format!(
             "{indent}╭─[{name}:{}:{}]",
@@ -87,7 +88,8 @@ impl<'a> Excerpts<'a> {
         )];
         for (number, places) in by_line {
             let line = masked.map(source.line_span(places[0].span.start()).range());
-            let (text, labels) = (masked.text(), merged_labels(masked, &line, &places));
+            let text = masked.text();
+            let labels = merged_labels(masked, &line, &places);
             // Labels that do not fit into one line each get their own.
             let each = || {
                 labels

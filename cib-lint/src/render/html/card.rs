@@ -10,7 +10,8 @@ use crate::text::sanitize::plain;
 
 /// Renders a problem with an excerpt of its source. `rank` is its position in the list.
 pub(super) fn card(problem: &Problem<'_>, rank: usize, files: &Files<'_>) -> Markup {
-    let (finding, file_index) = (problem.first.finding, problem.first.file);
+    let finding = problem.first.finding;
+    let file_index = problem.first.file;
     let severity = problem.severity.name();
     let rule = finding.rule;
     let line = finding.primary.start.line;

@@ -160,7 +160,8 @@ fn date(origin: &Origin) -> String {
 
 /// Renders the most urgent errors and warnings, at most one for each rule and value. `problems` are sorted by urgency.
 pub(super) fn priorities(problems: &[Problem<'_>], names_files: bool) -> Markup {
-    let (mut rules, mut values) = (HashSet::default(), HashSet::default());
+    let mut rules = HashSet::default();
+    let mut values = HashSet::default();
     let urgent = problems.iter().zip(1..).filter(|(it, _)| {
         it.severity > Severity::Info
             && values.insert((it.first.file_name, it.first.finding.primary.span))

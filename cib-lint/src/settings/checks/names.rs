@@ -131,7 +131,8 @@ pub(super) fn check_agents(entry: Entry<'_>) -> Result<(), Mistake> {
     /// The classes whose agents have no metadata.
     const SERVICES: [&str; 3] = ["lsb", "service", "systemd"];
     for (item, pattern) in entry.items()?.into_iter().zip(entry.patterns()?) {
-        let (name, known) = (pattern.as_str(), facts::agent_names);
+        let name = pattern.as_str();
+        let known = facts::agent_names;
         if name.starts_with('*') || known().any(|it| matches_agent(&pattern, it)) {
             continue;
         }

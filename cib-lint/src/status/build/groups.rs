@@ -32,7 +32,8 @@ pub(super) fn by_root_cause<'v>(
             .push(index);
     }
     let groups = roots.into_iter().map(|root| {
-        let (mut group, mut stack) = (Vec::new(), vec![root]);
+        let mut group = Vec::new();
+        let mut stack = vec![root];
         while let Some(index) = stack.pop() {
             group.push(diagnoses[index].clone());
             stack.extend(children[index].iter().rev());

@@ -162,7 +162,8 @@ fn unmet_in_group<'v>(
     let previous = snapshot.services[index].resource;
     let group = snapshot.cluster.group_order(previous, service.resource)?;
     (!is_ready(index)).then(|| {
-        let (previous, group) = (quote_value(previous.id()), quote_value(group.id()));
+        let previous = quote_value(previous.id());
+        let group = quote_value(group.id());
         let message = format!("it comes after {previous} in the group {group}");
         follows(snapshot, service, index, message)
     })
@@ -175,7 +176,8 @@ pub(super) fn follows<'v>(
     origin: usize,
     message: String,
 ) -> Explanation<'v> {
-    let (id, other) = (service.id(), snapshot.services[origin].id());
+    let id = service.id();
+    let other = snapshot.services[origin].id();
     let summary = format!("{} depends on {}", quote_value(id), quote_value(other));
     Explanation::new(Cause::Constraint, summary, message).caused_by(Subject::Service(origin))
 }

@@ -152,7 +152,8 @@ impl<'v> Investigator<'_, 'v> {
             return None;
         }
         let (source, line) = self.locations_source(&bans);
-        let (id, nodes) = (quote_value(service.id()), names(&nodes));
+        let id = quote_value(service.id());
+        let nodes = names(&nodes);
         let summary = format!("a manual ban or move prevents the promotion of {id}");
         let message = format!("a manual ban or move prevents its promotion on {nodes}{source}");
         let explanation = Explanation::new(Cause::Ban, summary, message).into_shared(line);

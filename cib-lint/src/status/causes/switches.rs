@@ -198,7 +198,8 @@ impl<'v> Investigator<'_, 'v> {
             .iter()
             .filter_map(|name| cluster.clone_number(&clone, name));
         let (_, setting) = limits.find(|(limit, _)| clone.is_clone() && *limit == 0)?;
-        let (name, id) = (quote_value(setting.name), quote_value(clone.id()));
+        let name = quote_value(setting.name);
+        let id = quote_value(clone.id());
         let line = self.snapshot.line(setting.value.span());
         let summary = format!("{name} of {id} is 0");
         let remedy = Remedy::advice(format!("raise or remove {name}"));

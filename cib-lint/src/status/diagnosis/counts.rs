@@ -49,7 +49,8 @@ impl<'v> Investigator<'_, 'v> {
         if explanation.cause != Cause::Failure {
             *explanation = Explanation::from_failures(service.id(), &[last]);
         }
-        let (operation, id) = (wording::operation(last), quote_value(last.resource));
+        let operation = wording::operation(last);
+        let id = quote_value(last.resource);
         explanation.summary = format!("the {operation} of {id} fails in a loop");
         explanation.message = format!("it fails in a loop: {}", explanation.message);
         let advice = match self.threshold(service) {
@@ -77,7 +78,8 @@ impl<'v> Investigator<'_, 'v> {
 
     /// Adds the fail counts, the threshold and the time of expiry. A single failure without a threshold has no count.
     pub(super) fn add_counts(&self, service: &Service<'v>, explanation: &mut Explanation<'v>) {
-        let (threshold, one) = (self.threshold(service), Score::new(1));
+        let threshold = self.threshold(service);
+        let one = Score::new(1);
         let mut counts: Vec<_> = counted(service)
             .filter(|(_, count)| *count > one || threshold.is_some())
             .collect();
@@ -92,11 +94,13 @@ impl<'v> Investigator<'_, 'v> {
                     format!("{summary}; its fail count {}{limit}", clause(highest));
             }
             let clauses: Vec<_> = counts.iter().take(MAX_NODES).map(clause).collect();
-            let (message, clauses) = (&explanation.message, clauses.join(", "));
+            let message = &explanation.message;
+            let clauses = clauses.join(", ");
             explanation.message = format!("{message}; its fail count {clauses}{limit}");
         }
         if let Some(time) = explanation.expiry() {
-            let (message, time) = (&explanation.message, wording::time(time));
+            let message = &explanation.message;
+            let time = wording::time(time);
             explanation.message = format!("{message}; the failure expires at {time}");
         }
     }

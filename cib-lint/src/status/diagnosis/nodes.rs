@@ -55,7 +55,8 @@ impl<'v> Investigator<'_, 'v> {
         node: &ClusterNode<'v>,
         condition: NodeCondition<'v>,
     ) -> Option<Diagnosis<'v>> {
-        let (snapshot, name) = (self.snapshot, quote_value(&node.name));
+        let snapshot = self.snapshot;
+        let name = quote_value(&node.name);
         let mut fenced = self.forecast.fenced.iter();
         let fencing = fenced.find(|it| node.is_named(it.node));
         let (summary, reason) = match (fencing, condition) {
@@ -94,7 +95,8 @@ impl<'v> Investigator<'_, 'v> {
 
     /// Adds to an explanation why the fencing of a node does not finish, and how to complete it.
     pub(super) fn add_outlook(&self, node: &str, explanation: &mut Explanation<'v>) {
-        let (snapshot, name) = (self.snapshot, quote_value(node));
+        let snapshot = self.snapshot;
+        let name = quote_value(node);
         let outlook = Outlook::new(snapshot, node);
         if let Some((summary, details)) = outlook.summary().zip(outlook.details()) {
             explanation.summary = format!("{}; {summary}", explanation.summary);
@@ -133,7 +135,8 @@ impl<'v> Investigator<'_, 'v> {
         } else {
             "ran"
         };
-        let (place, name) = (quote_value(instance.node), quote_value(node));
+        let place = quote_value(instance.node);
+        let name = quote_value(node);
         if self.forecast.fences(node)
             || matches!(
                 self.snapshot.condition(node),

@@ -49,7 +49,8 @@ impl<'v> Investigator<'_, 'v> {
             self.forecast
                 .nodes_of(self.snapshot.service_of(needs)?, true),
         );
-        let (id, needs) = (quote_value(id), quote_value(needs));
+        let id = quote_value(id);
+        let needs = quote_value(needs);
         let summary = format!("{id} runs apart from the promoted {needs}");
         let message = format!("Pacemaker places it on {own}, but promotes {needs} on {promoted}");
         let remedy = Remedy::advice(format!(
@@ -67,7 +68,8 @@ impl<'v> Investigator<'_, 'v> {
         index: usize,
         needs_promotion: bool,
     ) -> Option<(State, Explanation<'v>)> {
-        let (snapshot, service) = (self.snapshot, &self.snapshot.services[index]);
+        let snapshot = self.snapshot;
+        let service = &self.snapshot.services[index];
         let has_own_cause = !service.failures.is_empty()
             || !self.forecast.fenced.is_empty()
             || snapshot.cluster.lacks_fencing();

@@ -72,7 +72,8 @@ impl<'m> Transition<'m> {
     }
 
     fn events(&self) -> Vec<Numbered> {
-        let (before, after) = (self.places(self.old), self.places(self.new));
+        let before = self.places(self.old);
+        let after = self.places(self.new);
         let is_new_probe = |place| self.new_task(place) == Some("monitor");
         // A cleanup erases the history, so the resource seems to stop until it is probed again.
         let is_erased = |place: &Place| {

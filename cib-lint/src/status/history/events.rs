@@ -40,10 +40,8 @@ pub(super) fn between(old: &Moment<'_>, new: &Moment<'_>) -> Vec<Event> {
 }
 
 fn split(moment: &Moment<'_>) -> Option<Event> {
-    let (dc, rival) = (
-        quote_value(&moment.header.dc),
-        quote_value(moment.header.rival.as_ref()?),
-    );
+    let dc = quote_value(&moment.header.dc);
+    let rival = quote_value(moment.header.rival.as_ref()?);
     let message = format!(
         "the cluster split: {dc} and {rival} both ran, and each had lost the other; this history follows {dc}"
     );
@@ -88,7 +86,8 @@ fn failures(old: Option<&Moment<'_>>, new: &Moment<'_>) -> Vec<Event> {
 
 /// Returns the failures and rules that have ended. Time alone may cause no input, so they have their own time.
 fn expiries(old: Option<&Moment<'_>>, new: &Moment<'_>) -> Vec<Event> {
-    let (is_first, old) = (old.is_none(), old.unwrap_or(new));
+    let is_first = old.is_none();
+    let old = old.unwrap_or(new);
     let mut events = Vec::new();
     for (key @ (place @ (resource, node), failed, _), failure) in &old.failures {
         let Some(expiry) = failure.expiry else {

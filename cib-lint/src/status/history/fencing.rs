@@ -16,7 +16,8 @@ pub(super) fn between(
     new: &Moment<'_>,
     actions: &[Event],
 ) -> Option<Event> {
-    let (before, after) = (old.nodes.get(name)?, new.nodes.get(name)?);
+    let before = old.nodes.get(name)?;
+    let after = new.nodes.get(name)?;
     let has_left = after.presence == Presence::Offline && before.presence != Presence::Offline;
     let is_recorded = has_left && after.is_just_fenced;
     // Disabling fencing also ends the unclean state.

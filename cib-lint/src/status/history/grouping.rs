@@ -98,7 +98,8 @@ pub(super) fn group(steps: Vec<Step>) -> Vec<Group> {
     // The time and the subjects of the last decisions that had no trigger.
     let mut unexplained: (Option<i64>, Vec<String>) = (None, Vec::new());
     for mut step in steps {
-        let (mut latest_trigger, follows_gap) = (None, step.has_gap());
+        let mut latest_trigger = None;
+        let follows_gap = step.has_gap();
         for event in std::mem::take(&mut step.events) {
             if event.source == Source::Gap
                 && let Some(gap) = groups.iter_mut().rfind(|group| group.is_gap())

@@ -128,7 +128,8 @@ fn reasons(group: &Group, evidence: &Evidence) -> Vec<Reason> {
 
 /// Says what is known instead if the first event is not the trigger.
 fn missing_trigger(group: &Group, help: &str) -> Option<String> {
-    let (events, first) = (&group.events, &group.events[0]);
+    let events = &group.events;
+    let first = &group.events[0];
     if let (Some(_), Some(node)) = (&first.requested_on, &first.node) {
         let node = quote_value(node);
         return Some(format!("no input shows why {node} was fenced; {help}"));

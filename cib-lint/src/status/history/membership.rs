@@ -43,7 +43,8 @@ pub(super) fn judge_sides(steps: &mut [Step]) {
         else {
             continue;
         };
-        let (dc, time) = (steps[start].dc.clone(), steps[start].time);
+        let dc = steps[start].dc.clone();
+        let time = steps[start].time;
         let fenced = time.and_then(|time| fencing_after(steps, &dc, time));
         let Some(fenced) = fenced else {
             for event in steps[start]

@@ -25,7 +25,9 @@ struct Axis {
 
 impl Axis {
     fn new(times: &BTreeSet<i64>, left: i64) -> Self {
-        let (mut positions, mut total, mut previous) = (BTreeMap::new(), 0, None);
+        let mut positions = BTreeMap::new();
+        let mut total = 0;
+        let mut previous = None;
         for &time in times {
             total += previous.replace(time).map_or(3, |previous: i64| {
                 1 + i64::from((time - previous).ilog2().min(8))
@@ -148,10 +150,8 @@ fn fencing_mark(event: &Event) -> Option<(i64, String)> {
     } else {
         ""
     };
-    let (time, node) = (
-        event.time.as_ref()?.get(11..19)?,
-        name(event.node.as_ref()?),
-    );
+    let time = event.time.as_ref()?.get(11..19)?;
+    let node = name(event.node.as_ref()?);
     Some((event.seconds?, format!("{time} {node} {doubt}fenced")))
 }
 
@@ -165,7 +165,8 @@ fn draw_marks(
 ) {
     let mut free = 0;
     for (time, label) in marks {
-        let (x, width) = (axis.x(time), style.width(&label));
+        let x = axis.x(time);
+        let width = style.width(&label);
         canvas.group(&label, |canvas| {
             canvas.path(class, format_args!("M{x} {}V{bottom}", y + 6));
         });

@@ -135,7 +135,8 @@ fn group_reason<'v>(
     forecast: &Forecast<'v>,
     actions: &[&PlanAction<'v>],
 ) -> Option<Reason> {
-    let (cluster, failed) = (snapshot.cluster, actions.first()?);
+    let cluster = snapshot.cluster;
+    let failed = actions.first()?;
     let service = &snapshot.services[snapshot.service_of(failed.resource)?];
     service.failures.first()?;
     let group = cluster

@@ -36,10 +36,8 @@ fn logged(planned: &Event, logs: &Logs, next_input: Option<i64>) -> Option<Event
         EventKind::Demote => ("demote", "was demoted on"),
         _ => return None,
     };
-    let (place, start) = (
-        (planned.resource.clone()?, planned.node.clone()?),
-        planned.seconds?,
-    );
+    let place = (planned.resource.clone()?, planned.node.clone()?);
+    let start = planned.seconds?;
     let end = next_input.unwrap_or(i64::MAX).min(start + REBOOT);
     let time = logs.success([task, &place.0, &place.1], (start, end))?;
     let predicate = format!("{words} {}", quote_value(&place.1));

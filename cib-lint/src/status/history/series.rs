@@ -50,7 +50,9 @@ pub(super) struct Header {
 impl Header {
     fn new(file: usize, cluster: &Cluster<'_>) -> Option<Self> {
         check_complete(cluster).ok()?;
-        let (cib, mut dc, mut absent) = (cluster.cib, String::new(), Vec::new());
+        let cib = cluster.cib;
+        let mut dc = String::new();
+        let mut absent = Vec::new();
         for status in cluster.node_statuses() {
             if status.state.id.as_ref().map(Attr::as_str) == cib.dc_uuid.as_ref().map(Attr::as_str)
             {

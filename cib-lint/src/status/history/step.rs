@@ -39,7 +39,8 @@ pub(super) struct Step {
 
 /// Returns one step for each input, and a last one with the actions whose result is in no file.
 pub(super) fn steps(series: &Series<'_>, headers: &[Header], now: DateTime) -> Vec<Step> {
-    let (mut steps, mut last) = (Vec::new(), None);
+    let mut steps = Vec::new();
+    let mut last = None;
     for batch in headers.chunks(BATCH) {
         let indexes: Vec<_> = (0..batch.len()).collect();
         let read = |at: &usize| {

@@ -23,7 +23,8 @@ pub(super) struct Outage<'t> {
 
 impl Timeline {
     pub(super) fn new(steps: &[Step]) -> Self {
-        let (mut timeline, mut previous) = (Self::default(), None);
+        let mut timeline = Self::default();
+        let mut previous = None;
         for step in steps {
             let latest = step.events.iter().filter_map(|event| event.seconds).max();
             let Some(now) = step.time.or(latest.max(previous)) else {

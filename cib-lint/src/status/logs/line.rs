@@ -52,7 +52,8 @@ impl<'t> Line<'t> {
             "trace", "debug", "info", "notice", "warn", "warning", "error", "crit", "alert",
             "emerg",
         ];
-        let (mut level, mut message) = ("", self.rest);
+        let mut level = "";
+        let mut message = self.rest;
         // A servant of SBD writes its name first, as in `/dev/sdb: error: ...`. The message needs it.
         if self.program == "sbd"
             && let Some((_, after_name)) = next_word(message)

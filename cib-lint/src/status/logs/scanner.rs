@@ -103,8 +103,10 @@ impl LogScanner {
     /// Reads a log that is not compressed.
     pub(crate) fn read(&mut self, name: &str, log: &mut dyn Read) -> io::Result<()> {
         let mut log = BufReader::with_capacity(64 << 10, log);
-        let (mut bytes, mut host) = (Vec::new(), String::new());
-        let (mut has_text, mut is_understood) = (false, false);
+        let mut bytes = Vec::new();
+        let mut host = String::new();
+        let mut has_text = false;
+        let mut is_understood = false;
         while log
             .by_ref()
             .take(MAX_LINE_BYTES)

@@ -125,7 +125,8 @@ impl<'t> Stamp<'t> {
                 ))
             }
             Self::WithoutYear { month, day, clock } => {
-                let (year, seconds) = (1970 + near * 4 / (1461 * DAY), seconds(clock)?);
+                let year = 1970 + near * 4 / (1461 * DAY);
+                let seconds = seconds(clock)?;
                 let days = (year - 1..=year + 1)
                     .rev()
                     .filter_map(|year| midnight(year, month, day));

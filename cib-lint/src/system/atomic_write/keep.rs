@@ -29,7 +29,8 @@ fn copy_owner(new: &File, wanted: &Metadata) -> io::Result<()> {
     if has.gid() != wanted.gid()
         && let Err(error) = fchown(new, None, Some(wanted.gid()))
     {
-        let (group, others) = (wanted.mode() >> 3 & 7, wanted.mode() & 7);
+        let group = wanted.mode() >> 3 & 7;
+        let others = wanted.mode() & 7;
         // If group and others have the same permissions, the group makes no difference.
         if error.kind() != io::ErrorKind::PermissionDenied || group != others {
             return Err(metadata_lost_error(

@@ -38,14 +38,16 @@ pub(super) fn masked(
     after: &SourceFile,
     operations: &[DiffOp],
 ) -> [Vec<String>; 2] {
-    let (mut old, mut new) = (DiffSide::new(before), DiffSide::new(after));
+    let mut old = DiffSide::new(before);
+    let mut new = DiffSide::new(after);
     let is_open = |side: &DiffSide<'_>| matches!(side.masked, Cow::Borrowed(_));
     if is_open(&old) && is_open(&new) {
         return [old.shown, new.shown];
     }
     let mut changed = [Vec::new(), Vec::new()];
     for operation in operations {
-        let (was, is) = (operation.old_range(), operation.new_range());
+        let was = operation.old_range();
+        let is = operation.new_range();
         if let DiffOp::Equal { .. } = operation {
             for (was, is) in was.zip(is) {
                 let both = merge_masks(&old.shown[was], &new.shown[is]);

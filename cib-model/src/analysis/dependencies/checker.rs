@@ -113,7 +113,8 @@ impl<'v, 'c> DependencyChecker<'v, 'c> {
         supply: &Supply<'v, 'c>,
     ) -> NeedOrder<'v, 'c> {
         use OrderAction::{Promote, Start, Stop};
-        let (dependent, provider) = (requirement.dependent.at, supply.provider.at);
+        let dependent = requirement.dependent.at;
+        let provider = supply.provider.at;
         let is_before = |first, then, always| self.orders.is_before(first, then, always);
         // A resource in a promotable clone is promoted by promoting the clone.
         let action = if supply.is_promoted { Promote } else { Start };

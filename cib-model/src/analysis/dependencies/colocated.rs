@@ -46,7 +46,8 @@ impl<'v, 'c> ColocationGraph<'v, 'c> {
         provider: &ClusterResource<'c>,
         as_promoted: bool,
     ) -> NeedPlace<'c> {
-        let (cluster, searched) = (self.cluster, (provider.at, as_promoted));
+        let cluster = self.cluster;
+        let searched = (provider.at, as_promoted);
         // All resources in one clone instance have the same role.
         if cluster
             .outermost(dependent)
@@ -76,7 +77,8 @@ impl<'v, 'c> ColocationGraph<'v, 'c> {
         let pairs = self.by_resource.get(&one.at).into_iter().flatten();
         let mut pairs = pairs.filter_map(|number| self.pairs.get(*number));
         pairs.any(|pair| {
-            let (dependent, primary) = (&pair.dependent, &pair.primary);
+            let dependent = &pair.dependent;
+            let primary = &pair.primary;
             let is_pair = dependent.resource.is(one) && primary.resource.is(other);
             is_pair && primary.role == Some(Role::Unpromoted)
         })
@@ -134,7 +136,8 @@ fn colocated_instances<'c>(
     resource: &ClusterResource<'c>,
     promoted: bool,
 ) -> impl Iterator<Item = Instance> {
-    let (dependent, primary) = (&pair.dependent, &pair.primary);
+    let dependent = &pair.dependent;
+    let primary = &pair.primary;
     let plays = |role: Option<Role>| match role {
         None => true,
         Some(Role::Promoted) => promoted,

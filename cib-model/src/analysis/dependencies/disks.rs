@@ -60,7 +60,8 @@ pub fn disks_of<'v, 'c>(
     let Some(list) = disk_list(cluster, device) else {
         return Vec::new();
     };
-    let (mut disks, mut start) = (Vec::new(), 0);
+    let mut disks = Vec::new();
+    let mut start = 0;
     for path in list.value.as_str().split([',', ';', ' ']) {
         if !path.is_empty() {
             disks.push(DiskPath {
@@ -110,7 +111,8 @@ pub fn sbd_disks<'v, 'c>(cluster: &'v Cluster<'c>, hosts: &HostFiles<'c>) -> Vec
 
 /// Returns the disks that resources mount, encrypt, export or give to a guest.
 pub fn data_disks<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<DataDisk<'v, 'c>> {
-    let (supplies, requirements) = (supplies(cluster), requirements(cluster));
+    let supplies = supplies(cluster);
+    let requirements = requirements(cluster);
     let index = SupplyIndex::new(&supplies, &requirements);
     let mut disks = Vec::new();
     for requirement in &requirements {
@@ -144,7 +146,8 @@ pub fn unguarded_disks<'v, 'c>(cluster: &'v Cluster<'c>) -> Vec<UnguardedDisk<'v
         if !is_written_by_several_nodes(cluster, disk.resource) {
             continue;
         }
-        let (mut devices, mut seen) = (Vec::new(), HashSet::default());
+        let mut devices = Vec::new();
+        let mut seen = HashSet::default();
         for group in &groups {
             if group
                 .disks
@@ -229,7 +232,8 @@ impl<'v, 'c> ReservationGroup<'v, 'c> {
         cluster: &Cluster<'c>,
         members: impl IntoIterator<Item = Option<&'v FenceDevice<'c>>>,
     ) -> Option<Self> {
-        let (mut devices, mut disks) = (Vec::new(), Vec::new());
+        let mut devices = Vec::new();
+        let mut disks = Vec::new();
         for member in members {
             let device = member?;
             if device.known?.heuristic {

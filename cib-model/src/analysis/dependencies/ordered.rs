@@ -144,7 +144,8 @@ impl<'v, 'c> OrderGraph<'v, 'c> {
         first: &ClusterResource<'c>,
         then: &ClusterResource<'c>,
     ) -> Option<OrderedAction<'v, 'c>> {
-        let (first, then) = (self.ancestor_indexes(first), self.ancestor_indexes(then));
+        let first = self.ancestor_indexes(first);
+        let then = self.ancestor_indexes(then);
         let starts = |ordered: &&OrderedAction<'v, 'c>, of: &[usize]| {
             ordered.action == OrderAction::Start && of.contains(&ordered.resource.at)
         };

@@ -123,7 +123,8 @@ pub(super) fn loosely_colocated_addresses<'v, 'c>(
     let colocations = LazyCell::new(|| ColocationGraph::new(cluster));
     let mut pairs = Vec::new();
     for pair in cluster.colocations() {
-        let (address, clone) = (pair.dependent.resource, pair.primary.resource);
+        let address = pair.dependent.resource;
+        let clone = pair.primary.resource;
         let mut members = cluster.primitives_within(address).into_iter();
         if pair.primary.role == Some(Role::Promoted)
             && pair.is_about_nodes()

@@ -160,7 +160,8 @@ fn addresses_with_any_role<'v, 'c>(
     pairs: &[ColocatedPair<'v, 'c>],
 ) -> Vec<Uncolocated<'v, 'c>> {
     let apart = pairs.iter().filter_map(|pair| {
-        let (dependent, clone) = (pair.dependent.resource, pair.primary.resource);
+        let dependent = pair.dependent.resource;
+        let clone = pair.primary.resource;
         let is_any_role = !matches!(pair.primary.role, Some(Role::Promoted | Role::Unpromoted))
             && cluster.is_promotable(clone) == Some(true)
             && cluster.several_promoted(clone).is_none()

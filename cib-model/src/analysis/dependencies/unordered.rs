@@ -61,7 +61,8 @@ pub fn unordered_within_limit<'v, 'c>(
         .iter()
         .map(|it| (it.dependent().at, it.thing.name))
         .collect();
-    let (mut found, mut is_over_limit) = (Vec::new(), false);
+    let mut found = Vec::new();
+    let mut is_over_limit = false;
     for set in &partition.sets {
         let providers = |kind| providers_for(&partition, set, kind);
         let storage = match providers(ResourceKind::Mount) {
@@ -128,10 +129,8 @@ fn unordered_services<'v, 'c>(
             .or_insert_with(|| cluster.first_of_kind(of, ResourceKind::Service))
     };
     let found = pairs.iter().filter_map(|pair| {
-        let (dependent, provider) = (
-            service(pair.dependent.resource)?,
-            service(pair.primary.resource)?,
-        );
+        let dependent = service(pair.dependent.resource)?;
+        let provider = service(pair.primary.resource)?;
         let agent = |it| cluster.resolved(it).map(ResolvedPrimitive::agent_name);
         let [top, other] = [dependent, provider].map(|it| cluster.outermost(it));
         let is_known = |it| cluster.resolved(it).is_some_and(has_known_kind);
@@ -167,7 +166,8 @@ pub fn unordered_stops<'n, 'v, 'c>(
     if !cluster.cib.orders().any(is_asymmetrical) {
         return Vec::new();
     }
-    let (orders, unclear) = (OrderGraph::new(cluster), unclear_constraints(cluster));
+    let orders = OrderGraph::new(cluster);
+    let unclear = unclear_constraints(cluster);
     let storage = needs.iter().filter(|it| it.thing.nested && it.is_met());
     let unordered = storage.filter(|need| {
         let action = if need.is_promoted {

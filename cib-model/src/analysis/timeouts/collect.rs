@@ -73,7 +73,8 @@ impl<'c> Collector<'_, 'c> {
         } else {
             TimerOrigin::Default
         };
-        let (values, name) = (&mut self.chain.values, name.into());
+        let values = &mut self.chain.values;
+        let name = name.into();
         let at = values.len();
         values.push(TimerValue {
             timer,

@@ -76,7 +76,8 @@ impl<'c> TimeoutRepair<'c> {
 
     /// Returns the settings that must be raised with this one, directly or not, in the order in which to raise them.
     pub fn dependents(&self, name: &str) -> Vec<&TimerValue<'c>> {
-        let (mut names, mut open) = (BTreeSet::new(), vec![name]);
+        let mut names = BTreeSet::new();
+        let mut open = vec![name];
         while let Some(next) = open.pop() {
             let direct = self.dependents.get(next).into_iter().flatten();
             open.extend(direct.filter(|it| names.insert(*it)).map(String::as_str));

@@ -38,7 +38,8 @@ pub(in crate::change) fn definition(element: Element<'_>, keeps_ids: bool) -> Re
 
 fn node(node: Element<'_>, keeps_ids: bool) -> Result<Statement> {
     node.allow_only(&["uname"], &["instance_attributes", "utilization"])?;
-    let (id, name) = (Crm.word(node, "id")?, Crm.word(node, "uname")?);
+    let id = Crm.word(node, "id")?;
+    let name = Crm.word(node, "uname")?;
     with_children(vec![format!("node {id}: {name}")], node, keeps_ids)
 }
 

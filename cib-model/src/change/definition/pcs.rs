@@ -63,7 +63,8 @@ fn primitive(primitive: Element<'_>) -> Result<Vec<Statement>> {
         "operations",
     ];
     primitive.allow_only(&["class", "provider", "type"], &children)?;
-    let (id, agent) = (Pcs.word(primitive, "id")?, Pcs.agent(primitive)?);
+    let id = Pcs.word(primitive, "id")?;
+    let agent = Pcs.agent(primitive)?;
     let head = if primitive.attribute("class") == Some("stonith") {
         primitive.allow_only(&["class", "type"], &children)?;
         format!("stonith create {id} {}", Pcs.word(primitive, "type")?)
@@ -115,7 +116,8 @@ fn location(location: Element<'_>) -> Result<Statement> {
     let head = format!("constraint location {}", Pcs.word(location, "rsc")?);
     Ok(match location.children().collect::<Vec<_>>()[..] {
         [] => {
-            let (node, score) = (Pcs.word(location, "node")?, Pcs.word(location, "score")?);
+            let node = Pcs.word(location, "node")?;
+            let score = Pcs.word(location, "score")?;
             vec![vec![match score.strip_prefix('-') {
                 Some(score) => format!("{head} avoids {node}={score}"),
                 None => format!("{head} prefers {node}={score}"),
@@ -154,7 +156,8 @@ fn order(order: Element<'_>) -> Result<Statement> {
 }
 
 fn level(level: Element<'_>) -> Result<Statement> {
-    let (target, mut words) = (Pcs.level_target(level)?, Pcs.level_devices(level)?);
+    let target = Pcs.level_target(level)?;
+    let mut words = Pcs.level_devices(level)?;
     // pcs treats `watchdog` as a missing device.
     if words.iter().any(|device| device == WATCHDOG) {
         words.push("--force".to_owned());

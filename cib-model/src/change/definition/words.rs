@@ -101,7 +101,8 @@ impl Tool {
 
     /// Returns the agent of a primitive, such as `ocf:heartbeat:IPaddr2`.
     pub(in crate::change) fn agent(self, primitive: Element<'_>) -> Result<String> {
-        let (class, kind) = (primitive.required("class")?, primitive.required("type")?);
+        let class = primitive.required("class")?;
+        let kind = primitive.required("type")?;
         let parts = [Some(class), primitive.attribute("provider"), Some(kind)];
         let parts: Vec<_> = parts.into_iter().flatten().collect();
         self.quote(primitive, &parts.join(":"))

@@ -184,7 +184,8 @@ fn value_command(
         }
         _ => return None,
     };
-    let (subject, name) = (quote_word(owner.attribute(subject)?)?, quote_word(name)?);
+    let subject = quote_word(owner.attribute(subject)?)?;
+    let name = quote_word(name)?;
     match value {
         Some("") => None,
         Some(value) => Some(format!(
@@ -199,7 +200,8 @@ fn operation_command(owner: Element<'_>, pair: ElementPair<'_>) -> Option<String
     let Some(new) = pair.after else {
         return cibadmin(pair);
     };
-    let (resource, action) = (owner.id()?, new.attribute("name")?);
+    let resource = owner.id()?;
+    let action = new.attribute("name")?;
     if pair.before.is_none() {
         new.allow_only(&["name", "interval", "timeout"], &[]).ok()?;
         let times: Vec<_> = ["interval", "timeout"]

@@ -280,7 +280,8 @@ impl<'t> Difference<'t> {
             .flat_map(members)
             .map(id)
             .collect();
-        let (mut rest, mut staying) = (&wanted[..], Vec::new());
+        let mut rest = &wanted[..];
+        let mut staying = Vec::new();
         for member in members(old).filter(|member| self.survives(*member)) {
             if let Some(at) = rest.iter().position(|name| *name == id(member)) {
                 staying.push(id(member));

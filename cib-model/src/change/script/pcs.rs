@@ -144,8 +144,11 @@ pub(super) fn update_primitive(before: Element<'_>, after: Element<'_>) -> Resul
     } else {
         ("resource", "resource op")
     };
-    let (mut changed, mut commands) = (Vec::new(), Vec::new());
-    let (mut parameters, mut meta, mut ops) = (Vec::new(), Vec::new(), Vec::new());
+    let mut changed = Vec::new();
+    let mut commands = Vec::new();
+    let mut parameters = Vec::new();
+    let mut meta = Vec::new();
+    let mut ops = Vec::new();
     for pair in ElementPair::new(Some(before), Some(after)).changed_children() {
         let first = before.children_named(pair.tag()).next();
         let is_first = first.map(Element::index) == pair.before.map(Element::index);

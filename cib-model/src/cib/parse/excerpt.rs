@@ -43,7 +43,8 @@ fn id<'a>(node: Node<'_, 'a>) -> Option<Cow<'a, str>> {
 /// Builds a CIB by putting each element into the section that it belongs to.
 pub(super) fn read<'a>(found: Vec<Node<'_, 'a>>) -> Excerpt<'a> {
     let mut cib = Cib::default();
-    let (mut has_parts, mut is_unknown) = (false, true);
+    let mut has_parts = false;
+    let mut is_unknown = true;
     for node in found {
         let is_section = cib.take_child(node, DepthLimit::MAX);
         let configuration = cib.configuration.get_or_insert_default();

@@ -34,7 +34,8 @@ pub(crate) fn logical_volume(device: &str) -> Option<String> {
         if is_hyphen(at) && is_hyphen(at + 1) {
             at += 2;
         } else if is_hyphen(at) {
-            let (group, volume) = (name.get(..at)?, name.get(at + 1..)?);
+            let group = name.get(..at)?;
+            let volume = name.get(at + 1..)?;
             let plain = |name: &str| name.replace("--", "-");
             return Some(format!("/dev/{}/{}", plain(group), plain(volume)));
         } else {

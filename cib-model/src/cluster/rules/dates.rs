@@ -203,7 +203,8 @@ impl<'a> DateParts<'a> {
             let high = range.and_then(|range| range.high).unwrap_or(LAST);
             (low.saturating_sub(slack), high.saturating_add(slack))
         };
-        let (years, weekyears) = (range("years", 0), range("weekyears", 1));
+        let years = range("years", 0);
+        let weekyears = range("weekyears", 1);
         let first = years.0.max(weekyears.0).max(1);
         (first, years.1.min(weekyears.1).min(LAST))
     }
@@ -230,7 +231,8 @@ impl<'a> DateParts<'a> {
 impl<'a> DateExpression<'a> {
     /// Returns the `start` and `end` attributes, each only if the expression's operation uses it.
     pub fn dates(&self) -> [Option<&Attr<'a>>; 2] {
-        let (start, end) = (self.start.as_ref(), self.end.as_ref());
+        let start = self.start.as_ref();
+        let end = self.end.as_ref();
         match parse_operation(self) {
             Some(DateOperation::InRange) => [start, end],
             Some(DateOperation::Later) => [start, None],
@@ -321,13 +323,15 @@ impl Cluster<'_> {
             let date = self.date(attr.as_ref()?.as_str());
             Some(date.map(|date| date.in_zone(zone)))
         };
-        let (start, end) = (read(&expression.start), read(&expression.end));
+        let start = read(&expression.start);
+        let end = read(&expression.end);
         match parse_operation(expression) {
             Some(DateOperation::InRange) => {
                 if strict && (start == Some(None) || end == Some(None)) {
                     return false;
                 }
-                let (start, end) = (start.flatten(), self.range_end(expression));
+                let start = start.flatten();
+                let end = self.range_end(expression);
                 let end = end.map(|end| end.in_zone(zone));
                 (start.is_some() || end.is_some())
                     && start.is_none_or(|start| start <= now)

@@ -37,10 +37,8 @@ fn describe(rule: &Rule<'_>) -> String {
             None => format!("({})", describe(inner)),
         },
         Condition::Expression(expression) => {
-            let (attribute, operation) = (
-                text(expression.attribute.as_ref()),
-                text(expression.operation.as_ref()),
-            );
+            let attribute = text(expression.attribute.as_ref());
+            let operation = text(expression.operation.as_ref());
             if operation.ends_with("defined") {
                 return format!("{operation} {attribute}");
             }

@@ -96,7 +96,8 @@ impl<'c> Cluster<'c> {
             ) => Ok(self.matches_agent(self.resolved(resource), wanted)),
             (Condition::Resource(_) | Condition::Operation(_), Subject::Node(_)) => Ok(false),
             (Condition::Operation(wanted), Subject::Operation(_, operation)) => {
-                let (name, interval) = (wanted.name.as_ref(), wanted.interval.as_ref());
+                let name = wanted.name.as_ref();
+                let interval = wanted.interval.as_ref();
                 Ok(name.is_some_and(|it| it.as_str() == operation.action())
                     && interval
                         .is_none_or(|it| Duration::read(it.as_str()) == Ok(operation.period())))

@@ -50,7 +50,8 @@ impl<'c> Cluster<'c> {
             .filter(|it| it.is_active())
             .map(|it| it.id)
             .collect();
-        let (mut active, mut arriving) = (Vec::new(), Vec::new());
+        let mut active = Vec::new();
+        let mut arriving = Vec::new();
         for history in &histories {
             let is_offline = matches!(
                 memberships.get(history.node.name),

@@ -39,7 +39,8 @@ impl FencingHistory {
     /// reports an error.
     pub fn parse(text: &str) -> Option<Self> {
         let xml = ["pacemaker-result", "crm_mon"].iter().find_map(|root| {
-            let (start, end) = (format!("<{root}"), format!("</{root}>"));
+            let start = format!("<{root}");
+            let end = format!("</{root}>");
             text.get(text.rfind(&start)?..text.rfind(&end)? + end.len())
         });
         let source = SourceFile::new("", xml?);

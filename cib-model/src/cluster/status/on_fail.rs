@@ -171,7 +171,8 @@ impl<'c> History<'_, 'c> {
         failed: &'c LrmOperation<'c>,
         settings: &FailureSettings<'c>,
     ) -> Result<OnFail, Span> {
-        let (task, operation) = (failed.task(), settings.operations.get(&failed.key()));
+        let task = failed.task();
+        let operation = settings.operations.get(&failed.key());
         let configured = self.cluster.on_fail(self.of, operation.copied(), task)?;
         let resets = settings.is_connection && !failed.is_probe() && task != "start";
         Ok(match configured {

@@ -149,7 +149,8 @@ impl<'c> History<'_, 'c> {
             if matches!(operation.task(), "notify" | "meta-data") {
                 continue;
             }
-            let (reported, severity) = (operation.reported(), operation.severity());
+            let reported = operation.reported();
+            let severity = operation.severity();
             match (reported, severity) {
                 _ if operation.is_pending() => replay.add_pending(operation, self.cluster.version),
                 (None, None) => continue,

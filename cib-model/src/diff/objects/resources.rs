@@ -88,7 +88,8 @@ impl<'c> Builder<'_, 'c> {
 
     /// `constrained` has the ids that constraints name: only for those does it matter which template a primitive uses.
     fn primitive(&self, resolved: &ResolvedPrimitive<'c>, constrained: &HashSet<&str>) -> Object {
-        let (primitive, template) = (resolved.primitive, resolved.template);
+        let primitive = resolved.primitive;
+        let template = resolved.template;
         let mut object = Object::new(ObjectKind::Primitive, resolved.id(), resolved.span());
         object.summary = resolved.agent_name();
         object.define(

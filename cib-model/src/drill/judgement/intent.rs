@@ -101,7 +101,8 @@ impl<'m, 'v> Intent<'m, 'v> {
         role: InstanceRole,
     ) -> Option<Exclusion<'v>> {
         let model = self.model;
-        let (mut pending, mut seen) = (vec![(unit, role)], BTreeSet::new());
+        let mut pending = vec![(unit, role)];
+        let mut seen = BTreeSet::new();
         while let Some((unit, role)) = pending.pop() {
             if !seen.insert((unit, role)) {
                 continue;

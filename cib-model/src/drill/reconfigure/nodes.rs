@@ -143,7 +143,8 @@ fn check_quorum<'v>(
     let after = online_members(model, state);
     let mut lost = before.to_vec();
     lost.retain(|name| !after.contains(name));
-    let (all, online) = (members(model).count(), after.len());
+    let all = members(model).count();
+    let online = after.len();
     let problem = match cluster.keeps_quorum(before, &lost) {
         _ if online == 0 => return Ok(()),
         Some(false) if !ignores_quorum(cluster, model) => {

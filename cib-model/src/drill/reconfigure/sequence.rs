@@ -47,7 +47,8 @@ fn start_depths<'v>(model: &Model<'v>, cluster: &Cluster<'_>) -> HashMap<&'v str
     let mut add = |first: UnitId, then: UnitId| {
         if let (Some(first), Some(then)) = (model.leaves(first).last(), model.leaves(then).first())
         {
-            let (first, then) = (model.units[*first].id, model.units[*then].id);
+            let first = model.units[*first].id;
+            let then = model.units[*then].id;
             if first != then {
                 successors.entry(first).or_default().push(then);
                 *waiting.entry(then).or_default() += 1;

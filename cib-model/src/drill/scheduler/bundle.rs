@@ -59,7 +59,8 @@ impl Scheduler<'_, '_> {
             return;
         };
         for &at in bundle.as_dependent.iter().chain(&bundle.as_primary) {
-            let (colocation, before) = (&model.colocations[at], self.priorities[instance]);
+            let colocation = &model.colocations[at];
+            let before = self.priorities[instance];
             if bundle.as_dependent.contains(&at) {
                 // The container stands in for the primitive, because the colocation is about its host.
                 self.priorities[container] = before;

@@ -93,7 +93,8 @@ impl AssignmentCache {
         }
         cache.is_used = true;
         for &top in &model.top {
-            let (mut units, mut pending) = (Vec::new(), vec![top]);
+            let mut units = Vec::new();
+            let mut pending = vec![top];
             while let Some(unit) = pending.pop() {
                 if cache.component_of[unit].is_some() {
                     continue;

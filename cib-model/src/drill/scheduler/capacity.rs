@@ -55,10 +55,8 @@ impl Scheduler<'_, '_> {
         let mut at = 0;
         while let Some(one) = found.get(at).copied() {
             at += 1;
-            let (as_dependent, as_primary) = (
-                self.colocations_as_dependent(one),
-                self.colocations_as_primary(one),
-            );
+            let as_dependent = self.colocations_as_dependent(one);
+            let as_primary = self.colocations_as_primary(one);
             let primaries = as_dependent
                 .iter()
                 .map(|at| (*at, self.model.colocations[*at].primary));

@@ -111,7 +111,8 @@ impl Scheduler<'_, '_> {
             return self.keep_unless_needed_elsewhere(instance, node, distribution, unplaced);
         }
         self.ban_occupied_nodes(instance, distribution);
-        let (before, trace_len) = (self.scores[instance].clone(), self.trace.placing.len());
+        let before = self.scores[instance].clone();
+        let trace_len = self.trace.placing.len();
         let placed = self.assign(instance, Some(node));
         // If another node scores higher, retry after the instances that stay. A group cannot be unassigned, so it moves
         // there even if another instance has that node.

@@ -75,10 +75,8 @@ impl Scheduler<'_, '_> {
             .unwrap_or(instance);
         let mut scores = Scores::uniform(self.model.nodes.len(), None);
         scores[node] = Some(Score::ZERO);
-        let (as_dependent, as_primary) = (
-            self.colocations_as_dependent(unit),
-            self.colocations_as_primary(unit),
-        );
+        let as_dependent = self.colocations_as_dependent(unit);
+        let as_primary = self.colocations_as_primary(unit);
         let primaries = as_dependent.iter().map(|at| (*at, false));
         for (at, is_dependent) in primaries.chain(as_primary.iter().map(|at| (*at, true))) {
             if is_dependent && !self.has_influence_on(at, instance) {
@@ -108,13 +106,12 @@ fn merge_sort<T: Copy>(items: &mut [T], stays_first: &impl Fn(&T, &T) -> bool) {
     if items.len() < 2 {
         return;
     }
-    let (mut left, mut right) = (
-        items[..items.len() / 2].to_vec(),
-        items[items.len() / 2..].to_vec(),
-    );
+    let mut left = items[..items.len() / 2].to_vec();
+    let mut right = items[items.len() / 2..].to_vec();
     merge_sort(&mut left, stays_first);
     merge_sort(&mut right, stays_first);
-    let (mut left, mut right) = (&left[..], &right[..]);
+    let mut left = &left[..];
+    let mut right = &right[..];
     for item in items {
         let takes_left = right.is_empty() || (!left.is_empty() && stays_first(&left[0], &right[0]));
         let side = if takes_left { &mut left } else { &mut right };

@@ -49,10 +49,8 @@ impl Scheduler<'_, '_> {
     /// dependents.
     fn apply_colocations(&mut self, unit: UnitId) {
         let model = self.model;
-        let (as_dependent, as_primary) = (
-            self.colocations_as_dependent(unit),
-            self.colocations_as_primary(unit),
-        );
+        let as_dependent = self.colocations_as_dependent(unit);
+        let as_primary = self.colocations_as_primary(unit);
         let is_mandatory_first = self.has(Change::MandatoryColocationsFirst);
         for is_first_pass in [true, false] {
             let is_due = |at: &&usize| {

@@ -111,7 +111,8 @@ impl Scheduler<'_, '_> {
         let stickiness = self.model.units[colocation.primary].stickiness.number();
         let group = self.group_with_locations(from, colocation);
         let mut sum = to.clone();
-        let (clamped, logged) = (self.clamped_nodes.len(), self.trace.propagation_log.len());
+        let clamped = self.clamped_nodes.len();
+        let logged = self.trace.propagation_log.len();
         let is_plain =
             group.is_none() && colocation.attribute.is_none() && self.traced.queried.is_empty();
         let from_scores = &self.scores[from];

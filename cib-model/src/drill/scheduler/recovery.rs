@@ -11,7 +11,8 @@ use crate::value::Score;
 impl<'v> Scheduler<'_, 'v> {
     /// Adds the scores of failures, shutdown locks, unmanaged resources and node health.
     pub(super) fn add_recovery_scores(&mut self) {
-        let (model, state) = (self.model, self.state);
+        let model = self.model;
+        let state = self.state;
         let nodes = model.nodes.ids();
         let whole = |unit: UnitId| {
             model

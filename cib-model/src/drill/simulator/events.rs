@@ -103,10 +103,8 @@ impl<'v> Drill<'v, '_> {
         event: &Event<'v>,
     ) -> Option<(UnitId, Running)> {
         let (resource, instance, node) = event.failing_resource()?;
-        let (model, state) = (
-            self.model.as_ref().ok()?,
-            self.initial_state().as_ref().ok()?,
-        );
+        let model = self.model.as_ref().ok()?;
+        let state = self.initial_state().as_ref().ok()?;
         let node = model.node_index(node)?;
         let units = model.instances_of(resource).iter();
         let mut units =

@@ -24,7 +24,8 @@ pub(in crate::drill) fn placement<'v>(model: &Model<'v>, state: &ClusterState) -
         let bundle = bundle(units);
         let first = instances.len();
         instances.extend(units.iter().filter_map(|at| {
-            let (unit, running) = (&model.units[*at], state.running[*at]?);
+            let unit = &model.units[*at];
+            let running = state.running[*at]?;
             Some(Instance {
                 resource,
                 instance: (unit.is_unique || unit.is_replica).then_some(unit.number),

@@ -10,10 +10,8 @@ use crate::drill::state::ClusterState;
 /// Returns whether the cluster can still act after these nodes have failed, because it has quorum or ignores its loss.
 /// `None` if the input does not show that; the drill then assumes so.
 pub fn acts_without(drill: &Drill<'_, '_>, lost: &[&str]) -> Option<bool> {
-    let (model, state) = (
-        drill.model.as_ref().ok()?,
-        drill.initial_state().as_ref().ok()?,
-    );
+    let model = drill.model.as_ref().ok()?;
+    let state = drill.initial_state().as_ref().ok()?;
     if state.no_quorum.is_some() {
         return Some(false);
     }

@@ -8,7 +8,8 @@ use crate::drill::state::Condition;
 impl Actions<'_, '_> {
     /// Holds back the stops that wait for an impossible one. Returns whether there were any.
     pub(super) fn hold_stops(&mut self, restarts: &PerUnit<Option<RestartReason>>) -> bool {
-        let (model, state) = (self.model, self.state);
+        let model = self.model;
+        let state = self.state;
         let reachable =
             |leaf: UnitId| state.running[leaf].filter(|it| !self.fenced.contains_key(&it.node));
         let is_stuck = |leaf: UnitId| {

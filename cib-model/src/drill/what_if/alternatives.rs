@@ -165,8 +165,9 @@ pub(in crate::drill) fn alternatives<'v>(
     let first =
         instances_in_role(model, usual, InstanceRole::Promoted).filter(|(id, _)| seen.insert(*id));
     let found = first.filter_map(|(resource, node)| {
-        let (mut nodes, mut stranded, mut rescued) =
-            (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
+        let mut nodes = BTreeSet::new();
+        let mut stranded = BTreeSet::new();
+        let mut rescued = BTreeSet::new();
         for (chosen_then, runs_then) in &others {
             let of_it = chosen_then.range(on_any_node(resource));
             for (_, node) in of_it.filter(|it| !chosen.contains(it)) {
@@ -201,7 +202,8 @@ pub(in crate::drill) fn uncertainty_reason<'v>(
     usual: &ClusterState,
     others: &[WhatIfResult<'v>],
 ) -> NotKnown<'v> {
-    let (mut differing, mut all) = (Vec::new(), Vec::new());
+    let mut differing = Vec::new();
+    let mut all = Vec::new();
     for (at, unit) in model.units.indexed() {
         let UnitKind::Clone {
             instances,

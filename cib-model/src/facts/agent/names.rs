@@ -186,7 +186,8 @@ fn is_likely_typo(written: &str, known: &str) -> bool {
         known_words.next();
     }
     let rest = |words: &mut dyn Iterator<Item = &str>| words.collect::<Vec<_>>().join("_");
-    let (written, known) = (rest(&mut written_words), rest(&mut known_words));
+    let written = rest(&mut written_words);
+    let known = rest(&mut known_words);
     known.contains(&written)
         || written.contains(&known)
         || suggest(&written, std::iter::once(known.as_str())).is_some()

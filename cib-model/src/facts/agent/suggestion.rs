@@ -180,7 +180,8 @@ fn typo_distance(written: &str, known: &str) -> Option<usize> {
         return None;
     }
     let plain = |word: &str| word.to_lowercase().replace('_', "-");
-    let (written, known) = (plain(written), plain(known));
+    let written = plain(written);
+    let known = plain(known);
     let most = match known.chars().count() {
         0..=3 => 0,
         4..=11 => 1,

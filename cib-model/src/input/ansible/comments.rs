@@ -7,8 +7,10 @@ use crate::xml::Comment;
 pub(crate) fn comments(text: &str) -> Vec<Comment<'_>> {
     let mut comments: Vec<Comment<'_>> = Vec::new();
     // The comments that cover the current line, with the indentation of their first line; then those before this line.
-    let (mut open, mut waiting) = (Vec::<(usize, usize)>::new(), 0);
-    let (mut offset, mut last_end) = (0, 0);
+    let mut open = Vec::<(usize, usize)>::new();
+    let mut waiting = 0;
+    let mut offset = 0;
+    let mut last_end = 0;
     let close = |comments: &mut [Comment<'_>], at: usize, end: usize| {
         if let Some(covers) = comments.get_mut(at).and_then(|it| it.covers.as_mut()) {
             *covers = Span::from_range(&(covers.range().start..end));

@@ -72,7 +72,8 @@ fn report_ignored(item: &Node, key: &str, condition: &str, diagnostics: &mut Dia
 
 fn location(item: &Node, diagnostics: &mut Diagnostics) -> Option<Command> {
     let resource = item.get("resource")?;
-    let (id, options) = (item.given("id"), item.list("options"));
+    let id = item.given("id");
+    let options = item.list("options");
     let pattern = resource.given("pattern");
     if pattern.is_some() {
         report_ignored(resource, "id", "next to `pattern`", diagnostics);

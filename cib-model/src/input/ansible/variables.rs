@@ -88,7 +88,8 @@ fn read_variable(entry: &Entry, key: &Key, diagnostics: &mut Diagnostics) -> Var
             let is_usable = |item: &&Rc<Node>| validator.check(item, *shape, &entry.key, key.name);
             let usable: Vec<_> = items.iter().filter(is_usable).cloned().collect();
             let is_whole = usable.len() == items.len();
-            let (span, value) = (entry.value.span, Value::List(usable));
+            let span = entry.value.span;
+            let value = Value::List(usable);
             (Some(Rc::new(Node { span, value })), is_whole)
         } else {
             let is_usable = validator.check_entry(entry, key, key.name);
@@ -142,7 +143,8 @@ impl Validator<'_> {
             }
             _ if node.is_unknown() => {
                 self.note_scalar(node, name);
-                let (key, subject) = (key.as_str(), self.subject);
+                let key = key.as_str();
+                let subject = self.subject;
                 let message = format!(
                     "`{key}` depends on a Jinja expression or a vault: {subject} is not checked"
                 );

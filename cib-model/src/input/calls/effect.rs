@@ -140,7 +140,8 @@ impl Effect {
 /// Returns the positional arguments of a call, without quotes and list punctuation. Skips options and their values.
 pub(crate) fn operands(program: Program, arguments: &str) -> impl Iterator<Item = &str> {
     let is_punctuation = |c: char| "\"'`,[]\\*".contains(c);
-    let (mut is_value, mut in_placeholder) = (false, false);
+    let mut is_value = false;
+    let mut in_placeholder = false;
     let words = arguments.split(|c: char| c.is_whitespace() || c == ',');
     let words = words.map(move |word| word.trim_matches(is_punctuation));
     words.filter(|word| !word.is_empty()).filter(move |word| {

@@ -15,7 +15,8 @@ pub(crate) struct CallText {
 
 impl CallText {
     pub(crate) fn new(program: Program, arguments: &[SpannedText]) -> Self {
-        let (mut operands, mut options) = (Vec::new(), Vec::new());
+        let mut operands = Vec::new();
+        let mut options = Vec::new();
         let mut words = arguments.iter();
         while let Some(word) = words.next() {
             let text = word.text();

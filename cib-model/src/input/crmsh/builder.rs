@@ -65,9 +65,11 @@ impl ConfigBuilder {
             self.merged.insert(key);
             return;
         }
-        let (id, span) = (key.1.clone(), first_word_span(written));
+        let id = key.1.clone();
+        let span = first_word_span(written);
         let earlier = self.written.insert(key, written.clone());
-        let (mut new, mut old) = (Some(element), None);
+        let mut new = Some(element);
+        let mut old = None;
         if earlier.is_some() {
             old = self.take(section, &id, &mut new);
         }
@@ -274,7 +276,8 @@ impl ConfigBuilder {
     }
 
     fn report_missing(&mut self, parent: &str, member: &SpannedText) {
-        let (parent, name) = (quote_value(parent), quote_value(member.text()));
+        let parent = quote_value(parent);
+        let name = quote_value(member.text());
         let (errors, message, help) = if self.store.parent(member.text()).is_some() {
             (
                 &mut self.unread,

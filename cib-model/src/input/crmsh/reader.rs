@@ -411,7 +411,8 @@ fn take_open_words(words: &mut Vec<SpannedText>) -> Option<Span> {
         .get(2)
         .filter(|it| words[0].text() == "primitive" && values::is_open_agent(it.text()));
     let mut span = agent.map(SpannedText::span);
-    let (mut at, mut in_rule) = (0, false);
+    let mut at = 0;
+    let mut in_rule = false;
     words.retain(|word| {
         let text = word.text();
         at += 1;

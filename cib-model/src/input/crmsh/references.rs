@@ -66,7 +66,8 @@ impl KnownIds {
         let Some(reference) = element.value("id-ref") else {
             return true;
         };
-        let (id, span) = (reference.text().to_owned(), reference.span());
+        let id = reference.text().to_owned();
+        let span = reference.span();
         if self.ids.contains(&id) {
             return true;
         }

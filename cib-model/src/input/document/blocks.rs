@@ -102,7 +102,9 @@ impl Reader<'_> {
         let mut order = CallOrder::new(syntax, may_call);
         let hash_is_prompt =
             !is_script && self.kind != BlockKind::Data && is_hash_a_prompt(text, self.kind);
-        let (mut others, mut script, mut at) = (Vec::new(), Vec::new(), 0);
+        let mut others = Vec::new();
+        let mut script = Vec::new();
+        let mut at = 0;
         while at < text.len() {
             let end = logical_line_end(text, at, hash_is_prompt);
             let written = &text[at..end];

@@ -140,7 +140,8 @@ impl Contents {
         let mut earlier: HashMap<&str, Vec<&[Condition]>> = HashMap::default();
         let is_relevant = parts().any(|(part, own)| !own.is_empty() && part.replaces());
         for (part, own) in parts().filter(|_| is_relevant) {
-            let (replaces, names) = (part.replaces(), part.names());
+            let replaces = part.replaces();
+            let names = part.names();
             for name in names.iter().filter(|_| replaces) {
                 let known = earlier.get_mut(name).into_iter();
                 let uncertain = known.flat_map(|it| it.extract_if(.., |it| !implies(it, own)));

@@ -76,10 +76,8 @@ pub(super) fn join_arguments(
 /// Returns whether a line looks like arguments of crm or pcs, rather than like a command, an assignment or output.
 fn is_arguments(line: &str, is_indented: bool, kind: BlockKind) -> bool {
     let mut words = line.split_whitespace();
-    let (first, second) = (
-        words.next().unwrap_or_default(),
-        words.next().unwrap_or_default(),
-    );
+    let first = words.next().unwrap_or_default();
+    let second = words.next().unwrap_or_default();
     if let Some((name, _)) = first.split_once('=') {
         let is_name = name.starts_with(|c: char| c.is_ascii_alphabetic() || c == '-')
             && name

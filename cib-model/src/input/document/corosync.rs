@@ -13,7 +13,8 @@ pub(super) fn take_sections(lines: &mut Vec<SpannedText>) -> Vec<Span> {
     {
         return Vec::new();
     }
-    let (mut spans, mut depth) = (Vec::new(), 0_usize);
+    let mut spans = Vec::new();
+    let mut depth = 0_usize;
     lines.retain(|line| {
         let text = line.text().trim();
         let opened = text.strip_suffix('{').filter(|_| !text.starts_with('#'));

@@ -12,7 +12,8 @@ const PLACEHOLDER_TAGS: [&str; 2] = ["var", "replaceable"];
 
 pub(super) fn blocks(text: &SpannedText) -> Vec<Block> {
     let all = text.text();
-    let (mut code, mut at) = (Vec::new(), 0);
+    let mut code = Vec::new();
+    let mut at = 0;
     while let Some(start) = all[at..].find('<').map(|it| at + it) {
         at = start + 1;
         let Some((name, length)) = tag(&all[start..]).filter(|(it, _)| CODE_TAGS.contains(it))
@@ -42,7 +43,8 @@ fn tag(text: &str) -> Option<(&str, usize)> {
 /// Removes the inline markup of a code block, and decodes its entities.
 fn plain_text(code: &SpannedText) -> SpannedText {
     let text = code.text();
-    let (mut plain, mut copied) = (SpannedText::default(), 0);
+    let mut plain = SpannedText::default();
+    let mut copied = 0;
     for (at, _) in text.match_indices(['<', '&', ']']) {
         if let Some((length, replacement)) = markup(&text[at..]).filter(|_| at >= copied) {
             plain.push(&code.slice(copied..at));

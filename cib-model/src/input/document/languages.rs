@@ -21,10 +21,8 @@ pub(super) fn read(mut lines: Vec<SpannedText>, kind: BlockKind, contents: &mut 
         .extend(Some(sections).filter(|it| !it.is_empty()));
     let texts = || lines.iter().map(|line| line.text().trim());
     let mut content = texts().filter(|it| !it.is_empty() && !it.starts_with('#'));
-    let (first, second) = (
-        content.next().unwrap_or_default(),
-        content.next().unwrap_or_default(),
-    );
+    let first = content.next().unwrap_or_default();
+    let second = content.next().unwrap_or_default();
     if kind == BlockKind::Plain && !contents.is_guide {
         let mut sentences = texts().filter(|line| {
             line.starts_with(char::is_alphabetic)

@@ -22,7 +22,8 @@ pub(super) fn restructured_text_blocks(text: &SpannedText) -> Vec<Block> {
             continue;
         }
         // The first line of the block sets its indentation, because a list item is indented further than its marker.
-        let (mut least, mut end) = (None, range.end);
+        let mut least = None;
+        let mut end = range.end;
         while let Some((next, _)) = lines.next_if(|(_, next)| {
             let is_option = least.is_none() && next.trim_start().starts_with(':');
             next.trim().is_empty()
@@ -39,7 +40,8 @@ pub(super) fn restructured_text_blocks(text: &SpannedText) -> Vec<Block> {
 /// Returns the blocks between two lines of `----`, `....` or backticks. Omits comments between two lines of `////`.
 pub(super) fn asciidoc_blocks(text: &SpannedText) -> Vec<Block> {
     let mut lines = lines(text.text());
-    let (mut code, mut previous) = (Vec::new(), "");
+    let mut code = Vec::new();
+    let mut previous = "";
     while let Some((range, line)) = lines.next() {
         let line = line.trim_end();
         let is_rule = |sign| line.len() >= "----".len() && line.bytes().all(|it| it == sign);

@@ -6,7 +6,8 @@ use super::{Block, BlockKind, html, with_prose};
 use crate::input::draft::SpannedText;
 
 pub(super) fn blocks(text: &SpannedText) -> Vec<Block> {
-    let (mut code, mut open) = (Vec::new(), None);
+    let mut code = Vec::new();
+    let mut open = None;
     for (event, range) in Parser::new(text.text()).into_offset_iter() {
         match (event, &mut open) {
             (Event::Start(Tag::CodeBlock(_)), _) => open = Some(SpannedText::default()),

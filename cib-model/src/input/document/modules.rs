@@ -268,7 +268,8 @@ impl<'n> Task<'n> {
             .get("resource_class")
             .is_some_and(|class| class.text() == "promotable")
         {
-            let (name, options) = (self.get("name")?, self.words.pop()?);
+            let name = self.get("name")?;
+            let options = self.words.pop()?;
             let end = options.text().find("promotable")? + "promotable".len();
             self.words.extend([
                 options.slice(0..end),
@@ -331,7 +332,8 @@ impl<'n> Task<'n> {
                 .option("score", "score")
                 .optional("rule"),
             "pcs_constraint_location" => {
-                let (node, score) = (self.get("node_name")?, self.get("score"));
+                let node = self.get("node_name")?;
+                let score = self.get("score");
                 let score = score.unwrap_or_else(|| SpannedText::replaced("INFINITY", node.span()));
                 if self.get("resource_discovery").is_some() {
                     self.word("constraint location add")

@@ -171,9 +171,11 @@ impl<'y> Walker<'y> {
             None => repeated,
         };
         let conditions = self.tasks.enter(node);
-        let (mut is_used, first) = (false, self.blocks.len());
+        let mut is_used = false;
+        let first = self.blocks.len();
         for entry in node.entries() {
-            let (key, value) = (entry.key.as_str(), &entry.value);
+            let key = entry.key.as_str();
+            let value = &entry.value;
             if LOOP_KEYS.contains(&key) {
                 continue;
             }
@@ -298,7 +300,8 @@ fn substitute<'y>(
     read: &mut Vec<Span>,
 ) -> SpannedText {
     let all = text.text();
-    let (mut expanded, mut copied) = (SpannedText::default(), 0);
+    let mut expanded = SpannedText::default();
+    let mut copied = 0;
     for (at, _) in all.match_indices("{{") {
         let Some(length) = values::placeholder_length(&all[at..]).filter(|_| at >= copied) else {
             continue;
@@ -350,10 +353,12 @@ fn block(text: SpannedText, usage: Usage) -> Block {
             ..Block::new(text, kind)
         };
     }
-    let (mut script, mut at) = (SpannedText::default(), 0);
+    let mut script = SpannedText::default();
+    let mut at = 0;
     for word in text.text().split_inclusive([' ', '\n']) {
         let content = word.trim_end_matches([' ', '\n']);
-        let (end, next) = (at + content.len(), at + word.len());
+        let end = at + content.len();
+        let next = at + word.len();
         if !MODULE_PARAMETERS
             .iter()
             .any(|it| word.starts_with(it) && !word.contains("{{"))

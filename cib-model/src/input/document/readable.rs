@@ -14,7 +14,8 @@ use crate::text::SourceFile;
 /// Splits a file into its contents. Returns `None` if it has nothing to translate, or is better read as a whole: as XML,
 /// or as the settings of a daemon.
 pub(in crate::input) fn contents(source: &SourceFile) -> Option<Vec<Contents>> {
-    let (format, text) = (Format::of(source)?, source.content());
+    let format = Format::of(source)?;
+    let text = source.content();
     let other = OtherFormat::of(source);
     // A placeholder such as `<resources>` alone is not XML.
     let is_xml = || {

@@ -37,7 +37,8 @@ impl TaskConditions {
         let mut conditions = Vec::from_iter(self.early_end.map(Condition::Branch));
         let start = task.span.start();
         for entry in task.entries() {
-            let (key, value) = (entry.key.as_str(), &entry.value);
+            let key = entry.key.as_str();
+            let value = &entry.value;
             let tests = value.literals().map(|it| self.named(it.text()));
             let is_loop = key == "loop" || key.starts_with("with_");
             match key {

@@ -49,7 +49,9 @@ impl<'t> Template<'t> {
         let span = text.slice(tags.first()?.0.clone()).span();
         // For each open condition: the nodes before it, and its finished branches.
         let mut open: Vec<(Vec<Node>, Vec<Vec<Node>>)> = Vec::new();
-        let (mut nodes, mut at, mut is_too_deep) = (Vec::new(), 0, false);
+        let mut nodes = Vec::new();
+        let mut at = 0;
+        let mut is_too_deep = false;
         let conditions = conditions(text, &tags);
         let mut statements = Vec::new();
         let end = text.text().len();
@@ -182,10 +184,8 @@ fn tags(text: &str) -> Vec<(Range<usize>, Control)> {
         let Some((length, control)) = parse_tag(&text[start..]) else {
             continue;
         };
-        let (before, end) = (
-            text[done..start].trim_end_matches([' ', '\t']),
-            start + length,
-        );
+        let before = text[done..start].trim_end_matches([' ', '\t']);
+        let end = start + length;
         let after = text[end..].trim_start_matches([' ', '\t', '\r']);
         let line_start = done + before.len();
         let is_alone =

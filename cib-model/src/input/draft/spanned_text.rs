@@ -160,7 +160,8 @@ impl SpannedText {
 
     /// Replaces all occurrences of `from`.
     pub(crate) fn replace(&self, from: &str, to: &str) -> Self {
-        let (mut replaced, mut copied) = (Self::default(), 0);
+        let mut replaced = Self::default();
+        let mut copied = 0;
         for (at, _) in self.text.match_indices(from) {
             replaced.push(&self.slice(copied..at));
             copied = at + from.len();

@@ -46,7 +46,8 @@ pub(crate) fn is_stored_literally(value: &str) -> bool {
 pub(crate) fn without_braces(written: &SpannedText) -> SpannedText {
     let text = written.text();
     let is_name_part = |c: char| c.is_ascii_alphanumeric() || c == '_';
-    let (mut plain, mut copied) = (SpannedText::default(), 0);
+    let mut plain = SpannedText::default();
+    let mut copied = 0;
     for (at, _) in text.match_indices("${") {
         let start = at + "${".len();
         let after_name = text[start..].trim_start_matches(is_name_part);

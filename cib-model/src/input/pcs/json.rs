@@ -33,7 +33,8 @@ pub(crate) fn is_json(text: &str) -> bool {
 /// Translates all JSON documents in a text.
 pub(in crate::input) fn translate(source: &SourceFile) -> Translation {
     let mut state = DraftBuilder::default();
-    let (mut has_resources, mut has_devices) = (false, false);
+    let mut has_resources = false;
+    let mut has_devices = false;
     for (start, text) in documents::split(source.text()) {
         state
             .output

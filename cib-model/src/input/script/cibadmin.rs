@@ -33,7 +33,8 @@ struct Call {
 impl Call {
     /// Returns `None` if an option is not known.
     fn parse(invocation: &Invocation) -> Option<Self> {
-        let (mut call, mut rest) = (Self::default(), invocation.arguments());
+        let mut call = Self::default();
+        let mut rest = invocation.arguments();
         while let Some(word) = rest.split_off_first() {
             let (option, attached) = word.split_once('=').unzip();
             let value = || attached.or_else(|| rest.split_off_first().cloned());
@@ -113,7 +114,8 @@ pub(super) fn define(line: &SpannedText, run: &mut Run<'_>) -> Outcome {
 
 /// Returns the element of an XML text, with the span of that text.
 fn parse(xml: &SpannedText) -> Outcome<Element> {
-    let (source, start) = (SourceFile::new("", xml.text()), xml.slice(0..0).span());
+    let source = SourceFile::new("", xml.text());
+    let start = xml.slice(0..0).span();
     let document = Document::parse(&source).ok();
     let Some((root, mut element)) = document
         .as_ref()

@@ -14,7 +14,8 @@ const TRIAL: &str =
 impl Run<'_> {
     /// Applies `export CIB_shadow=NAME` or `unset CIB_shadow`. Returns `None` for any other command.
     pub(super) fn export_copy(&mut self, invocation: &Invocation) -> Option<Outcome> {
-        let (name, span) = (invocation.name(), invocation.name_span());
+        let name = invocation.name();
+        let span = invocation.name_span();
         let mut arguments = invocation.arguments().iter();
         let word = arguments.find(|word| is_cib_variable(word.text()));
         let word = word.filter(|_| is_listed("declare export local readonly unset", name))?;
@@ -138,7 +139,9 @@ fn named_copy(assignment: &SpannedText) -> Outcome<Option<SpannedText>> {
 
 pub(super) fn run_crm_shadow(invocation: &Invocation, run: &mut Run<'_>) -> Outcome {
     let span = invocation.name_span();
-    let (mut is_batch, mut is_forced, mut words) = (false, false, Vec::new());
+    let mut is_batch = false;
+    let mut is_forced = false;
+    let mut words = Vec::new();
     for word in invocation.arguments() {
         match (word.text(), word.split_once('=')) {
             ("-b" | "--batch", _) => is_batch = true,

@@ -62,7 +62,8 @@ pub(super) fn run_input(text: &SpannedText, level: Level, run: &mut Run<'_>) {
 
 pub(super) fn run(invocation: &Invocation, run: &mut Run<'_>) -> Outcome {
     let mut session = Session::new(Level::Top);
-    let (mut words, mut input) = (invocation.arguments(), invocation.input.clone());
+    let mut words = invocation.arguments();
+    let mut input = invocation.input.clone();
     while let [option, rest @ ..] = words
         && option.text().starts_with('-')
     {
@@ -134,9 +135,12 @@ fn shadow_or_live(name: &SpannedText) -> Option<SpannedText> {
 
 /// Returns the commands of crm's input, with continuation lines joined and without comments.
 fn lines(text: &SpannedText) -> Vec<SpannedText> {
-    let (mut lines, mut open, mut at) = (Vec::new(), SpannedText::default(), 0);
+    let mut lines = Vec::new();
+    let mut open = SpannedText::default();
+    let mut at = 0;
     for line in text.text().split_inclusive('\n') {
-        let (start, content) = (at, line.trim_end());
+        let start = at;
+        let content = line.trim_end();
         at += line.len();
         if content.trim_start().starts_with('#') {
             continue;
@@ -319,7 +323,8 @@ impl Session {
 
 /// Runs `promote` or `demote`, which set `target-role`.
 fn set_role(words: &[SpannedText], run: &mut Run<'_>) -> Outcome {
-    let (verb, id) = (&words[0], &words[1]);
+    let verb = &words[0];
+    let id = &words[1];
     if !is_promotable(&run.store(), id)? {
         let problem = "the resource has no promoted role";
         return refuse(id.span(), problem, "name a promotable clone");

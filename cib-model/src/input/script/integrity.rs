@@ -23,7 +23,8 @@ enum Problem<'e> {
 
 /// Reports the first problem that `new` has and `old` has not.
 pub(super) fn check(old: &Element, new: &Element, span: Span) -> Outcome {
-    let (old, new) = (problems(old), problems(new));
+    let old = problems(old);
+    let new = problems(new);
     let Some(problem) = new.difference(&old).next() else {
         return Ok(());
     };

@@ -31,7 +31,8 @@ pub(super) fn is_promotable(store: &Store, id: &SpannedText) -> Outcome<bool> {
 
 impl Run<'_> {
     pub(super) fn move_resource(&mut self, words: &[SpannedText], command: &Move) -> Outcome {
-        let (store, span) = (self.store().into_owned(), command_span(words));
+        let store = self.store().into_owned();
+        let span = command_span(words);
         self.check_certain(words)?;
         let is_promotable = is_promotable(&store, &command.resource)?;
         command
@@ -94,11 +95,9 @@ impl Run<'_> {
 
     /// Runs a move whose constraint pcs removes as soon as the resource has arrived.
     pub(super) fn move_temporarily(&mut self, words: &[SpannedText], command: &Move) -> Outcome {
-        let (old, first_step, span) = (
-            self.configuration.clone(),
-            self.steps.len(),
-            command_span(words),
-        );
+        let old = self.configuration.clone();
+        let first_step = self.steps.len();
+        let span = command_span(words);
         let before = (self.locate)(&self.steps, command.resource.text());
         self.move_resource(words, command)?;
         self.commit(span);

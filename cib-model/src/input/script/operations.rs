@@ -82,7 +82,8 @@ impl Run<'_> {
 
     /// Runs `start`, `stop` or `restart` of the cluster services. `words` starts with that verb.
     pub(super) fn switch_nodes(&mut self, words: &[SpannedText], nodes: &[SpannedText]) -> Outcome {
-        let (verb, span) = (&words[0], command_span(words));
+        let verb = &words[0];
+        let span = command_span(words);
         let nodes = match self.or_local_node(words, nodes) {
             Err(_) if verb.text() == "start" => Vec::new(),
             nodes => nodes?,

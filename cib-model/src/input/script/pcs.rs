@@ -159,7 +159,8 @@ fn change(mut call: Arguments, words: &[&str], span: Span, run: &mut Run<'_>) ->
 
 /// Runs a command that needs the running cluster, and leaves its configuration as it was.
 fn operate(call: &Arguments, words: &[&str], run: &mut Run<'_>) -> Outcome {
-    let (all, span) = (&call.words, refusal::command_span(&call.words));
+    let all = &call.words;
+    let span = refusal::command_span(&call.words);
     match *words {
         [_, "restart", _] => {
             run.use_cluster(span)?;

@@ -31,7 +31,8 @@ const REBOOT: &str =
 
 /// Returns whether a program cannot affect the cluster.
 pub(super) fn is_harmless(invocation: &Invocation) -> bool {
-    let (name, arguments) = (invocation.name(), invocation.arguments());
+    let name = invocation.name();
+    let arguments = invocation.arguments();
     let has_part = |parts: &[&str]| {
         let mut words = arguments.iter();
         words.any(|word| parts.iter().any(|part| word.text().contains(part)))
@@ -69,7 +70,8 @@ fn written_files(invocation: &Invocation) -> impl Iterator<Item = &str> {
 }
 
 pub(super) fn run(invocation: &Invocation, run: &mut Run<'_>) -> Outcome {
-    let (name, span) = (invocation.name(), invocation.name_span());
+    let name = invocation.name();
+    let span = invocation.name_span();
     match name {
         "cibadmin" => return cibadmin::run(invocation, run),
         "crm_shadow" if !is_harmless(invocation) => return copies::run_crm_shadow(invocation, run),

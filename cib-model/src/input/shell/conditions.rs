@@ -39,7 +39,8 @@ impl Conditions {
     /// Passes the keywords before a command, and gives it the conditions of its branches.
     pub(super) fn enter(&mut self, command: &mut Command, keywords: &[SpannedText]) {
         for keyword in keywords {
-            let (start, innermost) = (keyword.span().start(), self.open.last().copied().flatten());
+            let start = keyword.span().start();
+            let innermost = self.open.last().copied().flatten();
             match keyword.text() {
                 "if" => self.open.push(None),
                 "then" => drop(self.branches.insert(start, innermost)),

@@ -32,7 +32,9 @@ impl Variables {
     ) -> SpannedText {
         let text = &script.text()[..range.end];
         let mut expanded = SpannedText::default();
-        let (mut at, mut copied, mut quote) = (range.start, range.start, None);
+        let mut at = range.start;
+        let mut copied = range.start;
+        let mut quote = None;
         while let Some(c) = text[at..].chars().next() {
             let rest = &text[at..];
             let (length, replacement) = match c {

@@ -116,7 +116,8 @@ impl CallOrder {
                 previous = None;
                 continue;
             }
-            let (indirect, start) = (self.indirect_call(&command), command.start());
+            let indirect = self.indirect_call(&command);
+            let start = command.start();
             previous = Some(self.ordered.len());
             self.ordered.push(command);
             if let Some(body) = body {

@@ -16,7 +16,8 @@ pub(in crate::input) fn length(line: &str) -> Option<usize> {
         ':' => content[at + 1..].starts_with(' ') && content[..*at].contains('@'),
         _ => false,
     })?;
-    let (before, typed) = (content[..end].trim_end(), &content[end + 1..]);
+    let before = content[..end].trim_end();
+    let typed = &content[end + 1..];
     if sign == '\n' || before.contains(['=', '"', '\'', '*', '`']) || before.starts_with("crm(") {
         return None;
     }

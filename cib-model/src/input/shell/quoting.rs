@@ -10,7 +10,8 @@ pub(super) fn enclosed_length(text: &str) -> Option<usize> {
     let mut open = vec![*bytes.get(at)?];
     at += 1;
     while let Some(&innermost) = open.last() {
-        let (byte, next) = (*bytes.get(at)?, bytes.get(at + 1).copied());
+        let byte = *bytes.get(at)?;
+        let next = bytes.get(at + 1).copied();
         if matches!(byte, b'{' | b'<')
             && let Some(length) = values::placeholder_length(&text[at..])
         {

@@ -104,7 +104,8 @@ impl<'t> Scanner<'t> {
     /// Reads the line that starts at this offset.
     pub(in crate::input) fn read_line(&mut self, start: usize) -> Line {
         self.at = start;
-        let (mut line, mut command) = (Line::default(), Command::default());
+        let mut line = Line::default();
+        let mut command = Command::default();
         let mut documents = Vec::new();
         let mut open_sets = 0_usize;
         loop {

@@ -32,7 +32,9 @@ pub(super) fn check(script: &SpannedText, word: Range<usize>) -> Option<SyntaxEr
 /// Returns whether the first `$` that the shell expands follows literal text, and does not look like a variable.
 /// `$PASSWORD`, `${prefix}1` and `bmc$NODE` are meant as variables.
 fn expands_literal(value: &str) -> bool {
-    let (mut quote, mut is_escaped, mut previous) = (None, false, ' ');
+    let mut quote = None;
+    let mut is_escaped = false;
+    let mut previous = ' ';
     for (at, c) in value.char_indices() {
         match c {
             _ if is_escaped => is_escaped = false,

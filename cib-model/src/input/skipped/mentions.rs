@@ -25,7 +25,8 @@ pub(in crate::input) fn find_mentions(
         overlaps
     });
     let text = block.text();
-    let (mut skipped, mut done) = (Vec::new(), 0);
+    let mut skipped = Vec::new();
+    let mut done = 0;
     for word in words(text) {
         let name = &text[word.clone()];
         let is_alias = ["pcs", "crm", "cibadmin", "}}"]

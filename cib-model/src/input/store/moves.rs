@@ -30,7 +30,8 @@ impl Move {
 impl Store {
     /// Adds the ban from a node, or the preference for it, which also lifts such a ban.
     pub(in crate::input) fn add_move(&mut self, command: &Move, node: &SpannedText, is_ban: bool) {
-        let (resource, span) = (command.resource.text(), command.verb.span());
+        let resource = command.resource.text();
+        let span = command.verb.span();
         let ban = format!("cli-ban-{resource}-on-{}", node.text());
         let (id, score) = if is_ban {
             (ban.clone(), "-INFINITY")
@@ -51,10 +52,8 @@ impl Store {
 
     /// Removes the constraints of moves and bans, as `crm_resource --clear` does.
     pub(in crate::input) fn clear_moves(&mut self, resource: &str, node: Option<&str>) {
-        let (prefer, ban) = (
-            format!("cli-prefer-{resource}"),
-            format!("cli-ban-{resource}-on-"),
-        );
+        let prefer = format!("cli-prefer-{resource}");
+        let ban = format!("cli-ban-{resource}-on-");
         self.remove_constraints(resource, |constraint| {
             let id = constraint.effective_id();
             let target = id.strip_prefix(&ban).or(constraint.text("node"));

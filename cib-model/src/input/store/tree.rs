@@ -64,7 +64,8 @@ pub(in crate::input) fn members(parent: &Element) -> impl Iterator<Item = &Eleme
 
 /// Returns an element and its descendants in document order.
 pub(in crate::input) fn walk(root: &Element) -> Vec<&Element> {
-    let (mut all, mut open) = (Vec::new(), vec![root]);
+    let mut all = Vec::new();
+    let mut open = vec![root];
     while let Some(element) = open.pop() {
         all.push(element);
         let first = open.len();

@@ -20,10 +20,15 @@ const MIN_BLOCK_ERRORS: usize = 3;
 /// Translates all variants of a file. The first configuration is the main one, and has all diagnostics.
 pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Translation {
     let mut notes = Draft::empty();
-    let (mut drafts, mut blocks, mut branches) = (Vec::new(), Vec::new(), Vec::new());
-    let (mut corosync, mut secrets) = (Vec::new(), Vec::new());
+    let mut drafts = Vec::new();
+    let mut blocks = Vec::new();
+    let mut branches = Vec::new();
+    let mut corosync = Vec::new();
+    let mut secrets = Vec::new();
     let is_template = variants.len() > 1;
-    let (mut call_texts, mut operations, mut has_commands) = (Vec::new(), Vec::new(), false);
+    let mut call_texts = Vec::new();
+    let mut operations = Vec::new();
+    let mut has_commands = false;
     let mut has_setup = false;
     for mut contents in variants {
         secrets.extend(secret_values(&contents));

@@ -39,7 +39,8 @@ pub(super) fn report(
     let has_open_id = ids.iter().any(|id| values::is_unknown(id));
     let constraints = tree::section(&draft.configuration, "constraints");
     let referenced = constraints.flat_map(references).chain(&draft.unknown_ids);
-    let (mut gaps, mut errors) = (Vec::new(), Vec::new());
+    let mut gaps = Vec::new();
+    let mut errors = Vec::new();
     for id in referenced.filter(|id| !ids.contains(id.text())) {
         if has_open_id || values::is_unknown(id.text()) {
             // The command may be about a fence device.

@@ -17,7 +17,8 @@ pub(super) fn align(value: &str, written: &SpannedText, style: ScalarStyle) -> S
             text.find('\n').map_or(text.len(), |end| end + 1)
         }
     };
-    let (mut aligned, mut start) = (SpannedText::default(), at);
+    let mut aligned = SpannedText::default();
+    let mut start = at;
     for c in value.chars() {
         loop {
             let rest = &text[at..];

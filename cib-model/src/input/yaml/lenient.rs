@@ -18,7 +18,8 @@ const INDENT: usize = 64;
 /// Returns a text without these errors, or `None` if it has another one.
 pub(super) fn repair(source: &SpannedText) -> Option<SpannedText> {
     let mut repaired = source.replace(":\t", ": ");
-    let (mut parsed_bytes, mut last_error) = (0, None);
+    let mut parsed_bytes = 0;
+    let mut last_error = None;
     loop {
         let text = repaired.text();
         let content = text.trim_start_matches('\u{feff}');
@@ -44,7 +45,8 @@ pub(super) fn repair(source: &SpannedText) -> Option<SpannedText> {
 
 /// Indents the line after each line break in a range.
 fn indent(source: &SpannedText, range: Range<usize>) -> SpannedText {
-    let (mut indented, mut copied) = (SpannedText::default(), 0);
+    let mut indented = SpannedText::default();
+    let mut copied = 0;
     for (offset, _) in source.text()[range.clone()].match_indices('\n') {
         let start = range.start + offset + 1;
         indented.push(&source.slice(copied..start));

@@ -81,7 +81,9 @@ impl<'d, 'a> Diagnoser<'_, 'd, 'a> {
         open_slots: &mut OpenSlots,
         stray: &mut Option<usize>,
     ) -> (Option<&'static Element>, Option<Tag>) {
-        let (node, name, parent) = (child.node, child.node.tag(), self.tag());
+        let node = child.node;
+        let name = child.node.tag();
+        let parent = self.tag();
         let before = stray.take();
         if is_foreign_namespace(node, self.reading.node) {
             self.report_child(node, Problem::ForeignNamespace { name });

@@ -23,7 +23,8 @@ impl EditedCopy {
     /// Applies `edits`, which must be sorted and must not overlap.
     pub(super) fn new(original: &SourceFile, edits: &[Edit]) -> Self {
         let mut segments = Vec::with_capacity(edits.len() * 2 + 1);
-        let (mut copy_offset, mut source_offset) = (0, 0);
+        let mut copy_offset = 0;
+        let mut source_offset = 0;
         let mut segment = |copy_offset, source_offset, is_kept| {
             segments.push(Segment {
                 copy_offset,

@@ -81,7 +81,8 @@ fn check(cx: &mut Context<'_>) {
             }
         }
         let number = |attr: &Option<Attr<'_, Integer>>| attr.as_ref()?.get().ok();
-        let (replicas, promoted) = (number(&container.replicas), number(&container.promoted_max));
+        let replicas = number(&container.replicas);
+        let promoted = number(&container.promoted_max);
         if let (Some(replicas), Some(promoted), Some(attr)) =
             (replicas, promoted, &container.promoted_max)
             && promoted > replicas

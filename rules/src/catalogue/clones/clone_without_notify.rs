@@ -64,7 +64,8 @@ fn check(cx: &mut Context<'_>) {
         .unmet_requirements()
         .filter(|it| it.requirement.demand == Demand::Notify)
     {
-        let (member, clone) = (unmet.resource, cluster.outermost(unmet.resource));
+        let member = unmet.resource;
+        let clone = cluster.outermost(unmet.resource);
         let Some(primitive) = cluster
             .resolved(member)
             .filter(|_| reported.insert(clone.number()))

@@ -60,7 +60,8 @@ const CIB: &str = r#"<resources>
 type Resources<'c> = [(DrbdResource<'c, 'c>, Option<Manager<'c, 'c>>)];
 
 fn check(cx: &mut Context<'_>) {
-    let (cluster, resources) = (cx.cluster, drbd_resources(cx));
+    let cluster = cx.cluster;
+    let resources = drbd_resources(cx);
     if resources.is_empty() {
         return;
     }
@@ -144,7 +145,8 @@ fn primaries<'c>(
     resource: &DrbdResource<'_, '_>,
     primitive: &ResolvedPrimitive<'c>,
 ) -> Option<Finding> {
-    let (name, id) = (quote_value(resource.name()), quote_value(primitive.id()));
+    let name = quote_value(resource.name());
+    let id = quote_value(primitive.id());
     let at = |location, message| Finding::on_host(resource.name(), location, message);
     let allowing = resource.connections().filter_map(|connection| {
         let option = connection.allows_two_primaries()?;
@@ -199,7 +201,8 @@ fn mounts<'c>(
     resources: &Resources<'c>,
     is_complete: bool,
 ) -> Vec<Finding> {
-    let (mut devices, mut disks) = (HashMap::default(), HashMap::default());
+    let mut devices = HashMap::default();
+    let mut disks = HashMap::default();
     for (resource, manager) in resources {
         for volume in resource.section.volumes() {
             devices.extend(volume.minor.map(|it| (it.0, (resource, *manager))));

@@ -53,7 +53,8 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(cx: &mut Context<'_>) {
-    let (cluster, release) = (cx.cluster, cx.cluster.version);
+    let cluster = cx.cluster;
+    let release = cx.cluster.version;
     for option in facts::cluster_options().iter().filter(|it| it.internal) {
         let Some(setting) = cluster.option(option.name) else {
             continue;

@@ -92,7 +92,8 @@ fn check(cx: &mut Context<'_>) {
 
 fn finding(option: &RetiredOption<'_>, to: &Destination<'_>) -> Finding {
     let old = quote_value(option.name.as_str());
-    let (section, name) = (to.section, to.name);
+    let section = to.section;
+    let name = to.name;
     let present = to.unconditional_sets().find_map(|set| set.pair(name));
     let (severity, message) = match option.fate {
         UpgradeEffect::Unread(release) | UpgradeEffect::Deprecated(release) => (

@@ -67,10 +67,8 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let name = quote_value(value.setting.name);
-        let (is_same_name, is_same_set) = (
-            winner.name == value.setting.name,
-            std::ptr::eq(winning_set, value.set),
-        );
+        let is_same_name = winner.name == value.setting.name;
+        let is_same_set = std::ptr::eq(winning_set, value.set);
         if is_reported_by_upgrade_rule(cx, is_same_name, is_same_set) {
             continue;
         }
@@ -104,7 +102,8 @@ fn check(cx: &mut Context<'_>) {
 }
 
 fn is_equivalent_value(value: &OptionSetting<'_>, winner: &Setting<'_>, release: Version) -> bool {
-    let (hidden, winning) = (value.setting.value.as_str(), winner.value.as_str());
+    let hidden = value.setting.value.as_str();
+    let winning = winner.value.as_str();
     let option = value.option;
     let read = |text: &str| {
         option

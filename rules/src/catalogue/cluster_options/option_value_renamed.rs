@@ -78,7 +78,8 @@ fn check(cx: &mut Context<'_>) {
         let (Some(fate), Some(new)) = (fate, retired.new_value) else {
             continue;
         };
-        let (option, old) = (quote_value(name.as_str()), quote_value(value.as_str()));
+        let option = quote_value(name.as_str());
+        let old = quote_value(value.as_str());
         let (severity, message) = match fate {
             UpgradeEffect::Rewritten(_) => (
                 Severity::Info,

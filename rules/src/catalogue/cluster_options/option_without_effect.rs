@@ -59,7 +59,8 @@ fn check(cx: &mut Context<'_>) {
         let Some(needs) = option.option.needs.filter(|_| option.hidden_by.is_none()) else {
             continue;
         };
-        let (text, release) = (option.setting.value.as_str(), cluster.version);
+        let text = option.setting.value.as_str();
+        let release = cluster.version;
         let default = option.option.default_in(release);
         let default = default.and_then(|default| option.option.read(default, release));
         let read = option.option.read(text, release);

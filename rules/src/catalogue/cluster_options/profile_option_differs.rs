@@ -78,7 +78,8 @@ fn check(cx: &mut Context<'_>) {
         if let Some(timeout) = &timeout {
             advice.raised = timeouts.above_recommended(timeout).map(|it| it.to_string());
         }
-        let (subject, quoted) = (Subject::new("option", name), quote_value(name));
+        let subject = Subject::new("option", name);
+        let quoted = quote_value(name);
         let mut finding = match (setting, options_span(cluster)) {
             (Some(setting), _) if advice.is_violated_by(&setting) => {
                 let value = setting.value;

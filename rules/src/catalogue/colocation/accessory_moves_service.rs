@@ -156,10 +156,8 @@ fn all_agents_match<'c>(
 /// Returns whether the resource ran before and has since moved or stopped. For a clone, only the promoted instance
 /// counts.
 fn has_moved_or_stopped(resource: &str, before: &Placement<'_>, after: &Placement<'_>) -> bool {
-    let (before, after) = (
-        running_instances(before, resource),
-        running_instances(after, resource),
-    );
+    let before = running_instances(before, resource);
+    let after = running_instances(after, resource);
     match before[..] {
         [(node, _)] => !after.iter().any(|(at, _)| *at == node),
         [(node, InstanceRole::Promoted), ..] => !after.contains(&(node, InstanceRole::Promoted)),

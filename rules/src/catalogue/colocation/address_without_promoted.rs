@@ -91,7 +91,8 @@ fn check(cx: &mut Context<'_>) {
     }
     let mut by_primary = None;
     for apart in cx.uncolocated().filter(|it| it.partners.is_promoted) {
-        let (address, service) = (apart.partners.dependent, apart.partners.provider);
+        let address = apart.partners.dependent;
+        let service = apart.partners.provider;
         let [id, clone] = [address, service].map(|it| top_level_id(cluster, it));
         let message = |cause| {
             format!("{id} can run on another node than the promoted instance of {clone}: {cause}")

@@ -110,7 +110,8 @@ fn unseparated_pair<'c>(sets: &'c [ResourceSet<'c>]) -> Option<(ResourceRef<'c>,
     if has_reference {
         return None;
     }
-    let (ones, others) = (members(first), members(second));
+    let ones = members(first);
+    let others = members(second);
     if is_ordered(first) && ones.len() > 1 {
         return Some((ones.get(1)?, others.last()?));
     }

@@ -93,7 +93,8 @@ fn finding(
         role.as_ref()
             .is_some_and(|role| Role::read(role.as_str()) == Ok(wanted))
     };
-    let (one, with) = (&colocation.rsc_role, &colocation.with_rsc_role);
+    let one = &colocation.rsc_role;
+    let with = &colocation.with_rsc_role;
     let score = colocation.score.as_ref().and_then(|score| score.get().ok());
     let kills = score.is_some_and(Score::is_ban)
         && ((is(one, Role::Promoted) && is(with, Role::Unpromoted))

@@ -50,7 +50,8 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     for pair in cx.colocations() {
-        let (exporter, service) = (pair.dependent.resource, pair.primary.resource);
+        let exporter = pair.dependent.resource;
+        let service = pair.primary.resource;
         if !pair.is_together()
             || !is_exporter(cluster, exporter)
             || is_exporter(cluster, service)

@@ -132,7 +132,8 @@ fn only_preferred(cx: &Context<'_>) -> Vec<Finding> {
         return Vec::new();
     }
 
-    let (mut preferred, mut tied) = (HashSet::default(), HashSet::default());
+    let mut preferred = HashSet::default();
+    let mut tied = HashSet::default();
     for pair in cluster.colocations() {
         let ends = [pair.dependent.resource, pair.primary.resource]
             .map(|end| cluster.outermost(end).number());
@@ -164,7 +165,8 @@ fn only_preferred(cx: &Context<'_>) -> Vec<Finding> {
 /// Returns which resource follows the other. If they are ordered, that is the one that starts later.
 fn direction<'c>(cx: &Context<'c>, apart: &Uncolocated<'c, 'c>) -> Dependency<'c, 'c> {
     let cluster = cx.cluster;
-    let (mut dependent, mut provider) = (apart.partners.dependent, apart.partners.provider);
+    let mut dependent = apart.partners.dependent;
+    let mut provider = apart.partners.provider;
     if let ApartReason::Ordered(span) = apart.reason
         && let Some(first) = order_at(cx, span).and_then(|order| order.first.as_ref())
         && let Some(first) = cluster.resource(first.as_str())

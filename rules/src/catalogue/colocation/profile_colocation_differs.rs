@@ -87,7 +87,8 @@ fn check(cx: &mut Context<'_>) {
                 .flat_map(|of| recommendations.resources(of))
                 .collect()
         };
-        let (these, others) = (all(advice.row.rsc), all(advice.row.with));
+        let these = all(advice.row.rsc);
+        let others = all(advice.row.with);
         let others: HashSet<_> = others.iter().map(ClusterResource::id).collect();
         let (Some(first), false) = (these.first(), others.is_empty()) else {
             continue;

@@ -124,11 +124,9 @@ fn check_nodes(conf: &ConfFile<'_>, udp: Option<&Entry<'_>>) -> Option<Finding> 
 fn check_crypto(conf: &ConfFile<'_>, udp: Option<&Entry<'_>>) -> Option<Finding> {
     let value = |key: &str| conf.value(&format!("totem.{key}"));
     let enabled = |key| value(key).filter(|entry| !matches!(entry.value, "none" | "off"));
-    let (cipher, hash, secauth) = (
-        enabled("crypto_cipher"),
-        enabled("crypto_hash"),
-        enabled("secauth"),
-    );
+    let cipher = enabled("crypto_cipher");
+    let hash = enabled("crypto_hash");
+    let secauth = enabled("secauth");
     let is_disabled = value("crypto_hash").is_some_and(|entry| entry.value == "none");
     let Some(entry) = hash.or(cipher).or(secauth.filter(|_| !is_disabled)) else {
         let totem = conf.section("totem")?;

@@ -82,7 +82,8 @@ fn check(cx: &mut Context<'_>) {
     let Some(recommendations) = Recommendations::new(cx) else {
         return;
     };
-    let (cluster, timeouts) = (cx.cluster, TimeoutAdvice::new(cx));
+    let cluster = cx.cluster;
+    let timeouts = TimeoutAdvice::new(cx);
     let with_dependents = |mut finding: Finding, name| {
         if let Some(timeout) = chain_name(cluster, name) {
             finding.help = finding.help.map(|own| timeouts.help(&timeout, own));

@@ -139,11 +139,9 @@ fn forgotten_device<'c>(
     let mut others = devices_by_host(left_out.iter(), through).into_iter();
     let (_, other) = others.find(|(host, _)| !asked.contains_key(host))?;
 
-    let (name, used, unused) = (
-        quote_value(&node.name),
-        quote_value(device.name),
-        quote_value(other.name),
-    );
+    let name = quote_value(&node.name);
+    let used = quote_value(device.name);
+    let unused = quote_value(other.name);
     let help = format!(
         "add {unused} to the level of {name} that has {used}, or remove {name} from its targets"
     );
@@ -205,11 +203,9 @@ fn finding(
     other: &StepDevice<'_, '_>,
     through: Through,
 ) -> Finding {
-    let (name, used, unused) = (
-        quote_value(&node.name),
-        quote_value(device.name),
-        quote_value(other.name),
-    );
+    let name = quote_value(&node.name);
+    let used = quote_value(device.name);
+    let unused = quote_value(other.name);
     let (consequence, help) = if through == Through::Switch {
         (
             "a second power supply stays on",

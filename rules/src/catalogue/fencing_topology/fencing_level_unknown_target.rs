@@ -101,10 +101,8 @@ fn describe_unmatched_target<'c>(level: &'c FencingLevel<'c>) -> Option<(&'c Att
         let words = format!("no node name matches {}", quote_value(pattern.as_str()));
         return Some((pattern, words));
     }
-    let (name, value) = (
-        level.target_attribute.as_ref()?,
-        level.target_value.as_ref()?,
-    );
+    let name = level.target_attribute.as_ref()?;
+    let value = level.target_value.as_ref()?;
     let words = format!(
         "no node has the attribute {} with the value {}",
         quote_value(name.as_str()),

@@ -109,7 +109,8 @@ fn finding(
     first: Option<&Attr<'_, Id>>,
     [one, other]: [Option<&Attr<'_, Score>>; 2],
 ) -> Option<Finding> {
-    let (one, other) = (one?.get().ok()?, other?.get().ok()?);
+    let one = one?.get().ok()?;
+    let other = other?.get().ok()?;
     let sum = one.plus(other);
     // INFINITY and -INFINITY contradict each other: another rule reports them.
     if (one == Score::INFINITY && other.is_ban()) || (one.is_ban() && other == Score::INFINITY) {

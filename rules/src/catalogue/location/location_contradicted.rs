@@ -70,7 +70,8 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let Some(ban) = bans.get(&key) else { continue };
-        let (id, other) = (location.id(), ban.id());
+        let id = location.id();
+        let other = ban.id();
         let (resource, node, _) = key;
         let message = format!(
             "the location constraint {} places {} on {}, but {} bans it there: the ban wins",

@@ -82,11 +82,9 @@ fn check(cx: &mut Context<'_>) {
     let mut misnamed = HashSet::new();
     let all = cluster.misnamed_attributes();
     for attribute in &all {
-        let (used, set, setter) = (
-            quote_value(attribute.used.as_str()),
-            quote_value(&attribute.set),
-            attribute.setter,
-        );
+        let used = quote_value(attribute.used.as_str());
+        let set = quote_value(&attribute.set);
+        let setter = attribute.setter;
         if !misnamed.insert(attribute.used.as_str()) {
             continue;
         }

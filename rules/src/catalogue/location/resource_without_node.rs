@@ -66,7 +66,8 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let resource = stranded.resource;
-        let (kind, id) = (resource.kind(), quote_value(resource.id()));
+        let kind = resource.kind();
+        let id = quote_value(resource.id());
         let mut finding = Finding::new(
             Subject::new(resource.tag(), resource.id()),
             resource.span(),

@@ -71,7 +71,8 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     // Filter first: most preferences are below the stickiness, and need no simulation.
     let preferences = cluster.cib.locations().filter_map(|location| {
-        let (id, score) = (location.id.as_ref()?.as_str(), location.score.as_ref()?);
+        let id = location.id.as_ref()?.as_str();
+        let score = location.score.as_ref()?;
         let resource = cluster.resource(location.rsc.as_ref()?.as_str())?;
         let stickiness = Score::read(
             cluster

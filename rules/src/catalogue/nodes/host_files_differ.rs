@@ -98,11 +98,13 @@ impl Copies {
 }
 
 fn check(cx: &mut Context<'_>) {
-    let (cluster, hosts) = (cx.cluster, cx.hosts);
+    let cluster = cx.cluster;
+    let hosts = cx.hosts;
     if hosts.is_empty() {
         return;
     }
-    let (mut of_reset, mut copies) = (Copies::default(), Copies::default());
+    let mut of_reset = Copies::default();
+    let mut copies = Copies::default();
     if cluster.uses_sbd(hosts) {
         add_sbd_reset(hosts, &mut of_reset);
         add_sbd_start(hosts, &mut copies);

@@ -72,7 +72,8 @@ const UNIT_SETTINGS: [(&str, &str); 8] = [
 ];
 
 fn check(cx: &mut Context<'_>) {
-    let (cluster, hosts) = (cx.cluster, cx.hosts);
+    let cluster = cx.cluster;
+    let hosts = cx.hosts;
     if hosts.is_empty() {
         return;
     }
@@ -90,7 +91,8 @@ fn check(cx: &mut Context<'_>) {
 
 /// Returns the findings about DRBD, LVM and systemd.
 fn other_settings(cx: &Context<'_>) -> Vec<Finding> {
-    let (cluster, hosts) = (cx.cluster, cx.hosts);
+    let cluster = cx.cluster;
+    let hosts = cx.hosts;
     let mut found = Vec::new();
     for conf in &hosts.drbd {
         for error in conf.invalid_settings() {

@@ -103,7 +103,8 @@ fn check(cx: &mut Context<'_>) {
 
 /// Returns the services that must be enabled on a host, each with what happens otherwise.
 fn needed(cx: &Context<'_>, states: &States<'_>) -> Vec<(&'static str, &'static str)> {
-    let (cluster, hosts) = (cx.cluster, cx.hosts);
+    let cluster = cx.cluster;
+    let hosts = cx.hosts;
     let is_enabled = |name: &str| {
         states
             .get(name)

@@ -138,7 +138,8 @@ fn time_problem(
         "timeout" => "the default of 20s applies",
         _ => "there is no delay",
     };
-    let (text, of) = (quote_value(value.text), of());
+    let text = quote_value(value.text);
+    let of = of();
     Some((
         value.span,
         format!("the {name} {text} of {of} is invalid: {then}"),

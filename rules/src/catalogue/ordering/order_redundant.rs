@@ -99,7 +99,8 @@ fn redundancy_reason(
             (first.action, then.action),
             (Demote, Stop | Start | Promote) | (Stop, Start | Promote) | (Start, Promote)
         );
-        let (does, waits) = (first.action.verb(), then.action.verb());
+        let does = first.action.verb();
+        let waits = then.action.verb();
         let reason = format!("{} always {does} before it {waits}", name(first));
         return natural.then(|| (reason, first.resource.span()));
     }

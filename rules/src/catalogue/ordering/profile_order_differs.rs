@@ -81,7 +81,8 @@ fn check(cx: &mut Context<'_>) {
                 .flat_map(|of| recommendations.resources(of))
                 .collect()
         };
-        let (these, others) = (all(advice.row.rsc), all(advice.row.with));
+        let these = all(advice.row.rsc);
+        let others = all(advice.row.with);
         // A constraint may name the instance or the group that it is in.
         let ids = |of: &[ClusterResource<'_>]| -> HashSet<String> {
             let names = of
@@ -89,7 +90,8 @@ fn check(cx: &mut Context<'_>) {
                 .flat_map(|it| [it.id(), cluster.outermost(it).id()]);
             names.map(str::to_owned).collect()
         };
-        let (firsts, thens) = (ids(&these), ids(&others));
+        let firsts = ids(&these);
+        let thens = ids(&others);
         let Some(first) = these.first().filter(|_| !others.is_empty()) else {
             continue;
         };

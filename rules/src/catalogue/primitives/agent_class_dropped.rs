@@ -71,7 +71,8 @@ fn check(cx: &mut Context<'_>) {
 }
 
 fn finding(upgrade: Upgrade, subject: Subject, class: &Attr<'_>) -> Option<Finding> {
-    let (id, name) = (quote_value(&subject.id), quote_value(class.as_str()));
+    let id = quote_value(&subject.id);
+    let name = quote_value(class.as_str());
     if let Some(platform) = upgrade.platform.filter(|it| lacks_class(it, class)) {
         let title = platform.title;
         let message = format!("the agent class {name} of {id} is not supported on {title}");

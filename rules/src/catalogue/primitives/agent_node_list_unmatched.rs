@@ -105,11 +105,9 @@ fn finding<'c>(
         .into_iter()
         .filter(|it| !is_listed(it) && is_allowed(it))
         .collect();
-    let (id, name, value) = (
-        quote_value(primitive.id()),
-        quote_value(setting.name),
-        quote_value(text),
-    );
+    let id = quote_value(primitive.id());
+    let name = quote_value(setting.name);
+    let value = quote_value(text);
     let message = match missing[..] {
         [] => return None,
         _ if has_listed => {

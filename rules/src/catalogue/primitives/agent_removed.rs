@@ -79,7 +79,8 @@ fn finding(upgrade: Upgrade, primitive: &ResolvedPrimitive<'_>) -> Option<Findin
     };
     let reaches = |release: Option<Version>| release.filter(|it| upgrade.reaches(*it));
     let removed = reaches(former.and_then(|it| it.removed));
-    let (id, agent) = (agents::describe_resource(primitive), quote_value(&name));
+    let id = agents::describe_resource(primitive);
+    let agent = quote_value(&name);
     let (severity, message) = if let Some(release) = removed {
         let message = format!(
             "{id} cannot start after the upgrade: Pacemaker {release} removed its agent {agent}"

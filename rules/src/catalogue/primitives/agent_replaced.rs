@@ -82,7 +82,8 @@ fn finding(
         return None;
     }
     let instead = former.instead_on(platform).next()?;
-    let (id, agent) = (quote_value(primitive.id()), quote_value(&name));
+    let id = quote_value(primitive.id());
+    let agent = quote_value(&name);
     let subject = Subject::new("primitive", primitive.id());
     let message = format!("the agent {agent} of {id} was replaced by `{instead}`");
     let finding = Finding::new(subject, primitive.agent()?.span(), message);

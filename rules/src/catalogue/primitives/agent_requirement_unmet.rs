@@ -63,7 +63,8 @@ fn check(cx: &mut Context<'_>) {
 }
 
 fn finding<'c>(cluster: &Cluster<'c>, unmet: &UnmetRequirement<'_, 'c>) -> Option<Finding> {
-    let (resource, requirement) = (unmet.resource, unmet.requirement);
+    let resource = unmet.resource;
+    let requirement = unmet.requirement;
     let (problem, help) = describe(unmet)?;
     let cause = unmet.cause.map(|setting| {
         format!(

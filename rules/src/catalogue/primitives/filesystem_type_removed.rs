@@ -69,10 +69,8 @@ fn check(cx: &mut Context<'_>) {
             if !platform.without_filesystems.contains(&kind.value.as_str()) {
                 continue;
             }
-            let (id, name) = (
-                quote_value(primitive.id()),
-                quote_value(kind.value.as_str()),
-            );
+            let id = quote_value(primitive.id());
+            let name = quote_value(kind.value.as_str());
             let title = platform.title;
             let message = format!(
                 "the resource {id} cannot start: {title} does not support the file system {name}"

@@ -67,7 +67,8 @@ type Conf<'c> = OnHost<'c, LvmConf<'c>>;
 type Mistake = ((FileId, Span), String, String);
 
 fn check(cx: &mut Context<'_>) {
-    let (cluster, hosts) = (cx.cluster, cx.hosts);
+    let cluster = cx.cluster;
+    let hosts = cx.hosts;
     let mut found = Vec::new();
     for conf in &hosts.lvm {
         found.extend(never_activated(cx, conf));
@@ -103,7 +104,8 @@ fn check(cx: &mut Context<'_>) {
 
 /// Finds the volume groups that are in use, and that neither a resource nor the node activates.
 fn never_activated<'c>(cx: &Context<'c>, conf: &'c Conf<'c>) -> Vec<Finding> {
-    let (cluster, hosts) = (cx.cluster, cx.hosts);
+    let cluster = cx.cluster;
+    let hosts = cx.hosts;
     let managed = cluster.volume_groups();
     // An agent that cib-lint does not know may activate the group.
     let is_unclear = !cluster.knows_resources()

@@ -150,7 +150,8 @@ fn required_clone_feature(meta: &ScopedMeta<'_>) -> Option<&'static str> {
 fn finding(cause: &Cause<'_>, first: &ScopedMeta<'_>, others: &[ScopedMeta<'_>]) -> Finding {
     let metas = std::iter::once(first).chain(others);
     let names: Vec<_> = metas.map(|meta| meta.setting.name).collect();
-    let (names, holder) = (quote_list(&names, "and"), describe_scope(first.held.holder));
+    let names = quote_list(&names, "and");
+    let holder = describe_scope(first.held.holder);
     let message = match (others, &cause.belongs_to) {
         ([_, ..], Some(to)) => format!(
             "{names} of {holder} have no effect: they belong to the {} {}",
@@ -314,7 +315,8 @@ fn check_parent_and_class<'c>(
         "allow-unhealthy-nodes" if is_on => {
             container?;
             let outermost = cluster.outermost(resource);
-            let (kind, id) = (outermost.kind(), quote_value(outermost.id()));
+            let kind = outermost.kind();
+            let id = quote_value(outermost.id());
             let why = format!("Pacemaker uses that of the {kind} {id}");
             Some(Cause::belongs_on(why, outermost))
         }

@@ -107,7 +107,8 @@ fn finding(
     old: &[DeprecatedSetting<'_, '_>],
 ) -> Option<Finding> {
     let ((setting, written), others) = old.split_first()?;
-    let (id, name) = (quote_value(primitive.id()), quote_value(setting.name));
+    let id = quote_value(primitive.id());
+    let name = quote_value(setting.name);
     let agent = quote_value(&primitive.agent_name());
     let what = match written.replaced_by.first() {
         Some(new) => format!(

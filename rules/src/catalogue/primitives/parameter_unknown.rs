@@ -241,7 +241,8 @@ fn add_help_and_fix<'v, 'c>(
     finding: Finding,
     valid_names: &mut ValidNamesCache<'v>,
 ) -> Finding {
-    let (given, meant) = (unknown.given, unknown.intended_name());
+    let given = unknown.given;
+    let meant = unknown.intended_name();
     let setting = given.setting;
     let is_set = |name: &str| given.to.iter().any(|to| is_set(cluster, to, name));
     if let Some(equivalent) = &unknown.equivalent
@@ -300,7 +301,8 @@ fn translate(
 
 /// Returns the changes that remove the parameter, or move it to the meta-attributes if it is one.
 fn remove_or_move_changes(primitive: &str, setting: &Setting<'_>) -> Vec<Change> {
-    let (name, id) = (setting.name, primitive.to_owned());
+    let name = setting.name;
+    let id = primitive.to_owned();
     let meta = facts::meta_attribute(name);
     // A meta-attribute of clones would have no effect on the primitive either.
     if facts::is_option_of_operations(name)

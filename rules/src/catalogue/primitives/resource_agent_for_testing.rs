@@ -54,7 +54,8 @@ fn check(cx: &mut Context<'_>) {
     if pretending.len() > real || (others.is_empty() && is_used_for_election(cx.cluster, first)) {
         return;
     }
-    let (id, agent) = (quote_value(first.id()), quote_value(&first.agent_name()));
+    let id = quote_value(first.id());
+    let agent = quote_value(&first.agent_name());
     let message = match others.len() {
         0 => format!("the resource {id} runs no service: its agent {agent} is for tests"),
         1 => format!("{id} and another resource run no service: their agents are for tests"),

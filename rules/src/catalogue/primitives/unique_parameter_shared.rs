@@ -133,7 +133,8 @@ fn check_system_services(cx: &mut Context<'_>) {
         {
             continue;
         }
-        let (id, unit) = (quote_value(resource.id()), quote_value(name));
+        let id = quote_value(resource.id());
+        let unit = quote_value(name);
         let message = format!(
             "the resources {} and {id} manage the same service {unit}: on one node, stopping either stops both",
             quote_value(first.id())
@@ -180,7 +181,8 @@ fn finding(
     setting: Setting<'_>,
     first: &FirstUser<'_>,
 ) -> Finding {
-    let (id, place) = (quote_value(resource.id()), setting.value.span());
+    let id = quote_value(resource.id());
+    let place = setting.value.span();
     let value = quote_masked(setting.name, setting.value.as_str());
     let others = group.iter().filter(|name| *name != setting.name);
     let others: Vec<_> = others.map(|name| quote_value(name)).collect();

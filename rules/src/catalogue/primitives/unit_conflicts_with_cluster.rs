@@ -55,7 +55,8 @@ const CIB: &str = r#"<resources>
 const PACEMAKER_DROP_IN: &str = "50-pacemaker.conf";
 
 fn check(cx: &mut Context<'_>) {
-    let (cluster, hosts) = (cx.cluster, cx.hosts);
+    let cluster = cx.cluster;
+    let hosts = cx.hosts;
     if hosts.is_empty() {
         return;
     }

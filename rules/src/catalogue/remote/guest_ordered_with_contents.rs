@@ -80,11 +80,9 @@ fn check(cx: &mut Context<'_>) {
         if !may_run_on(cluster, inner.as_str(), node) {
             continue;
         }
-        let (inner_id, vm_id, node) = (
-            quote_value(inner.as_str()),
-            quote_value(vm.as_str()),
-            quote_value(node),
-        );
+        let inner_id = quote_value(inner.as_str());
+        let vm_id = quote_value(vm.as_str());
+        let node = quote_value(node);
         let finding = if guest_second.is_some() {
             let resource = cluster.resource(inner.as_str());
             let is_primitive = resource.and_then(|it| cluster.resolved(it)).is_some();

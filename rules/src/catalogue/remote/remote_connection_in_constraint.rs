@@ -84,7 +84,8 @@ fn check(cx: &mut Context<'_>) {
         let Some(id) = remotes.get(dependent.as_str()) else {
             continue;
         };
-        let (node, other) = (quote_value(id), quote_value(other.as_str()));
+        let node = quote_value(id);
+        let other = quote_value(other.as_str());
         let message = format!(
             "the connection to the remote node {node} {how} {other}: if {other} fails, everything on the node stops"
         );

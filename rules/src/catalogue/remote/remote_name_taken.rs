@@ -87,7 +87,8 @@ fn check(cx: &mut Context<'_>) {
         }
     }
     for (resource, setting) in cluster.guests() {
-        let (name, span) = (setting.value.as_str(), setting.value.span());
+        let name = setting.value.as_str();
+        let span = setting.value.span();
         let (other, what) = if let Some(member) = members.get(&name.to_ascii_lowercase()) {
             (*member, "a cluster node")
         } else if let Some(other) = cluster.resource(name) {

@@ -73,7 +73,8 @@ fn check(cx: &mut Context<'_>) {
 
 fn check_part_range(spec: &DateParts<'_>, part: &SpecPart<'_, '_>) -> Option<Finding> {
     let range = part.range.filter(|range| !range.is_reversed())?;
-    let (name, value) = (quote_value(part.fact.name), quote_value(part.attr.as_str()));
+    let name = quote_value(part.fact.name);
+    let value = quote_value(part.attr.as_str());
     let below = range.low.is_some_and(|low| low < part.fact.low);
     let above = part
         .fact

@@ -63,8 +63,8 @@ fn check(cx: &mut Context<'_>) {
                 let id = spec.id();
                 for part in spec.spec_parts() {
                     if part.range.is_some_and(NumberRange::is_reversed) {
-                        let (value, name) =
-                            (quote_value(part.attr.as_str()), quote_value(part.fact.name));
+                        let value = quote_value(part.attr.as_str());
+                        let name = quote_value(part.fact.name);
                         let message = format!(
                             "the range {value} of {name} ends before it starts: the comparison is never true"
                         );

@@ -103,8 +103,10 @@ fn check(cx: &mut Context<'_>) {
 
 /// Builds the fix that wraps all rules of the set in one `or` rule. Returns `None` if pairs lie between them.
 fn combine_rules_fix(cluster: &Cluster<'_>, held: &ScopedSet<'_>, upgrade: Upgrade) -> Option<Fix> {
-    let (first, last) = (held.set.rules.first()?, held.set.rules.last()?);
-    let (start, end) = (first.place.whole.start(), last.place.whole.end());
+    let first = held.set.rules.first()?;
+    let last = held.set.rules.last()?;
+    let start = first.place.whole.start();
+    let end = last.place.whole.end();
     let within = |pair: &NvPair<'_>| (start..end).contains(&pair.place.whole.start());
     if held.set.pairs.iter().any(within) {
         return None;

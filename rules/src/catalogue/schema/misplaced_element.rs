@@ -74,7 +74,8 @@ fn check(cx: &mut Context<'_>) {
             parent,
             other: "",
         } => {
-            let (name, parent) = (quote_value(name), quote_value(parent));
+            let name = quote_value(name);
+            let parent = quote_value(parent);
             let message = format!("{name} is not allowed in this {parent}");
             Some((message, format!("complete {parent}, or move {name}")))
         }
@@ -83,7 +84,8 @@ fn check(cx: &mut Context<'_>) {
             parent,
             other,
         } => {
-            let (name, other) = (quote_value(name), quote_value(other));
+            let name = quote_value(name);
+            let other = quote_value(other);
             let message = format!(
                 "{name} is not allowed in a {} that has {other}",
                 quote_value(parent)
@@ -95,7 +97,8 @@ fn check(cx: &mut Context<'_>) {
             parent,
             before,
         } => {
-            let (name, before) = (quote_value(name), quote_value(before));
+            let name = quote_value(name);
+            let before = quote_value(before);
             let message = format!(
                 "in {}, {name} must come before {before}",
                 quote_value(parent)

@@ -118,7 +118,8 @@ fn describe_setting<'p>(problem: &'p Problem<'_>) -> Option<(String, &'p str, Sc
             versions: Some(versions),
             ..
         } => {
-            let (name, element) = (quote_value(name), quote_value(element));
+            let name = quote_value(name);
+            let element = quote_value(element);
             let what = format!("{} as {name} of {element}", quote_value(value));
             (what, value.as_ref(), *versions)
         }

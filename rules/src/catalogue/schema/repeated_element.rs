@@ -47,8 +47,9 @@ fn check(cx: &mut Context<'_>) {
             first,
         } => {
             let is_same = name == first;
-            let (name, parent, first) =
-                (quote_value(name), quote_value(parent), quote_value(first));
+            let name = quote_value(name);
+            let parent = quote_value(parent);
+            let first = quote_value(first);
             Some(if is_same {
                 (
                     format!("{parent} has a second {first}: only one is allowed"),

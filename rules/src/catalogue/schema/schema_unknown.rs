@@ -88,7 +88,8 @@ fn check(cx: &mut Context<'_>) {
     let Some(named) = &cx.cluster.cib.validate_with else {
         return;
     };
-    let (version, value) = (cx.cluster.version, named.as_str());
+    let version = cx.cluster.version;
+    let value = named.as_str();
     if !cx.judgement.is_open() || schema::disables_validation(value) {
         return;
     }

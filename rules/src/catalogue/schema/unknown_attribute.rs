@@ -68,7 +68,8 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let has_options = Resource::TAGS.contains(element) || ["template", "op"].contains(element);
-        let (name, element) = (quote_value(name), quote_value(element));
+        let name = quote_value(name);
+        let element = quote_value(element);
         let lacks = match missing.as_slice() {
             [] => String::new(),
             missing => format!(", which must have {}", schema::quote_list(missing, "and")),

@@ -63,7 +63,8 @@ fn check(cx: &mut Context<'_>) {
                 parent,
                 meant,
             } => {
-                let (name, parent) = (quote_value(name), quote_value(parent));
+                let name = quote_value(name);
+                let parent = quote_value(parent);
                 let message = format!("{name} in {parent} is not an element of any schema version");
                 (message, *meant)
             }

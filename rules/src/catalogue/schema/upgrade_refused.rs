@@ -152,7 +152,8 @@ fn check_schema_name(cx: &Context<'_>, upgrade: Upgrade) -> Option<Finding> {
 
 /// Returns a finding if the document has an older major version, and neither its own schema nor a later one accepts it.
 fn check_content(cx: &Context<'_>, upgrade: Upgrade) -> Option<Finding> {
-    let (from, to) = (upgrade.from?, upgrade.to?);
+    let from = upgrade.from?;
+    let to = upgrade.to?;
     let judgement = cx.judgement;
     let is_whole = cx.cluster.cib.validate_with.is_some() && !judgement.is_asked;
     // Pacemaker discards text before it validates.

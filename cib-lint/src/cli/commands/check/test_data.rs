@@ -24,7 +24,8 @@ const FOLDERS: [&str; 12] = [
 /// Returns the hint for a run on these paths.
 pub(super) fn hint(report: &Report, paths: &[PathBuf]) -> Option<String> {
     let searched: Vec<_> = paths.iter().filter(|path| path.is_dir()).collect();
-    let (mut folders, mut in_tests) = (BTreeSet::new(), 0);
+    let mut folders = BTreeSet::new();
+    let mut in_tests = 0;
     for file in report.files.iter().filter(|file| !file.findings.is_empty()) {
         if let Some(folder) = searched
             .iter()

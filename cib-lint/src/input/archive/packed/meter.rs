@@ -33,7 +33,8 @@ impl ByteCounter {
 
     /// Returns the limit that has been exceeded, if any.
     pub(super) fn exceeded_limit(&self) -> Option<Omission> {
-        let (packed, unpacked) = (self.packed.get(), self.unpacked.get());
+        let packed = self.packed.get();
+        let unpacked = self.unpacked.get();
         if unpacked >= self.limit {
             Some(Omission::UnpackLimit)
         } else if unpacked > self.limit / Self::RATIO_CHECK_DIVISOR

@@ -15,7 +15,8 @@ const BLOCK: u64 = 512;
 
 /// Visits every entry. Fails if the archive is damaged or lacks its end marker.
 pub(super) fn for_each_entry(unpacked: &mut dyn Read, visit: Visit<'_>) -> io::Result<()> {
-    let (position, limit) = (Cell::new(0), Cell::new(MAX_HEADER_BYTES));
+    let position = Cell::new(0);
+    let limit = Cell::new(MAX_HEADER_BYTES);
     let mut archive = Archive::new(HeaderLimitReader {
         inner: unpacked,
         position: &position,

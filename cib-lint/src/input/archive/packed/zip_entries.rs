@@ -23,7 +23,8 @@ pub(super) fn for_each_entry(
     let mut buffer = vec![0; RECOMMENDED_BUFFER_SIZE];
     let archive = ZipArchive::from_seekable(file, &mut buffer).map_err(io::Error::other)?;
     let mut records = archive.entries(&mut buffer);
-    let (mut count, mut has_first) = (0, false);
+    let mut count = 0;
+    let mut has_first = false;
     while let Some(record) = records.next_entry().map_err(io::Error::other)? {
         count += 1;
         has_first |= record.local_header_offset() == 0;

@@ -173,7 +173,8 @@ fn failed(mut failures: Vec<&Record>) -> Outcome {
             record.rule.id,
         )
     });
-    let (state, has_cause) = (failures[0].state, failures[0].cause.is_some());
+    let state = failures[0].state;
+    let has_cause = failures[0].cause.is_some();
     failures.retain(|record| record.state == state && record.cause.is_some() == has_cause);
     let mut seen = BTreeSet::new();
     failures.retain(|record| seen.insert(record.rule.id));

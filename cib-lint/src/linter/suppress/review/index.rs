@@ -19,7 +19,8 @@ impl<'c> SettingsIndex<'c> {
     pub(super) fn new(allows: &'c [Allow]) -> Self {
         let mut index = Self::default();
         for (at, allow) in allows.iter().enumerate() {
-            let (rule, subject) = (allow.rule.original_id(), allow.subject.as_str());
+            let rule = allow.rule.original_id();
+            let subject = allow.subject.as_str();
             index
                 .exact
                 .entry((rule, subject))
@@ -64,7 +65,8 @@ impl<'c> CommentSweep<'c> {
 
     /// Returns the indexes of the comments that cover the next finding, in no particular order.
     pub(super) fn covering(&mut self, finding: &ReportedFinding) -> Vec<usize> {
-        let (comments, span) = (self.comments, finding.primary.span);
+        let comments = self.comments;
+        let span = finding.primary.span;
         let has_started = |at: &mut usize| comments[*at].covers.start() <= span.start();
         while let Some(at) = self.ahead.pop_if(has_started) {
             self.open.push(at);

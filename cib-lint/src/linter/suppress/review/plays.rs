@@ -35,10 +35,12 @@ impl Review {
         all: Vec<(usize, Play)>,
         sources: &mut Vec<SourceFile>,
     ) -> Vec<SplitPlay> {
-        let (original_count, mut plays) = (sources.len(), Vec::new());
+        let original_count = sources.len();
+        let mut plays = Vec::new();
         for (owner, play) in all {
             let (name, span) = &play.files[0];
-            let (playbook, count) = (part_of(&sources[owner], name, *span), sources.len());
+            let playbook = part_of(&sources[owner], name, *span);
+            let count = sources.len();
             let joined = std::mem::replace(&mut sources[owner], playbook);
             self.split_play(&joined, &play, owner, original_count, sources);
             let added_files = sources.len() - count;

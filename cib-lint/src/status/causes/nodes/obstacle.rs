@@ -96,7 +96,8 @@ impl<'v> Investigator<'_, 'v> {
         group: &[(&'v str, Obstacle<'v>)],
     ) -> Explanation<'v> {
         let nodes: Vec<_> = group.iter().map(|(node, _)| *node).collect();
-        let (resource, listed) = (quote_value(service.id()), names(&nodes));
+        let resource = quote_value(service.id());
+        let listed = names(&nodes);
         let of_nodes = |cause, state: &str| {
             let message = format!("{} {state}", names_are(&nodes));
             Explanation::new(cause, &message, &message)
@@ -161,7 +162,8 @@ impl<'v> Investigator<'_, 'v> {
         let snapshot = self.snapshot;
         let setter =
             attribute_setter(snapshot.cluster, name).and_then(|id| snapshot.service_of(id));
-        let (line, name) = (snapshot.line(location.place.tag), quote_value(name));
+        let line = snapshot.line(location.place.tag);
+        let name = quote_value(name);
         let mut summary = format!("the node attribute {name} {state}");
         let mut remedy = Some(Remedy::advice(format!(
             "check the resource or script that sets {name}; Pacemaker reacts as soon as it changes"

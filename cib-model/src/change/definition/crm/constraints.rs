@@ -122,7 +122,8 @@ fn sets(constraint: Element<'_>, suffix: &str) -> Result<String> {
     let sets: Vec<_> = constraint.children_named("resource_set").collect();
     // One or two names without brackets are a constraint without sets.
     let is_short = sets.iter().flat_map(|set| set.children()).count() <= 2;
-    let (mut written, mut needs_brackets) = (Vec::new(), is_short);
+    let mut written = Vec::new();
+    let mut needs_brackets = is_short;
     for set in sets {
         set.allow_only(&["sequential", "require-all", suffix], &["resource_ref"])?;
         let qualifier = set

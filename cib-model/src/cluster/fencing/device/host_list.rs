@@ -114,7 +114,9 @@ pub fn host_map_has_escapes(version: Version) -> bool {
 fn parse_legacy_host_map(text: &str, escapes: bool) -> Vec<HostEntry<'_>> {
     let mut entries = Vec::new();
     // The start of the current entry, the start of its current part, and the node's range once its `:` or `=` is seen.
-    let (mut entry, mut part, mut node) = (0, 0, None);
+    let mut entry = 0;
+    let mut part = 0;
+    let mut node = None;
     let mut characters = text.char_indices().chain([(text.len(), ';')]);
     while let Some((at, c)) = characters.next() {
         match c {

@@ -32,7 +32,8 @@ pub fn missing_agent<'c>(
     if device.known.is_some_and(|agent| agent.testing) {
         return None;
     }
-    let (platform, build) = (cluster.platform()?, evidence(cluster));
+    let platform = cluster.platform()?;
+    let build = evidence(cluster);
     let agent = facts::former_agent(&format!("stonith:{}", device.agent()))?;
     agent.is_gone_from(platform).then_some(MissingAgent {
         distribution: platform.title,

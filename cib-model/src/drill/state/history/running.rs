@@ -41,7 +41,8 @@ pub(super) fn read_resources<'v>(
     let histories = cluster.histories();
     let mut reader = Reader::new(model, cluster, &histories, state);
     let by_node = histories.chunk_by(|one, other| std::ptr::eq(one.node.state, other.node.state));
-    let (mut waiting, mut unknown) = (Vec::new(), Vec::new());
+    let mut waiting = Vec::new();
+    let mut unknown = Vec::new();
     for histories in by_node {
         match histories
             .first()

@@ -69,7 +69,8 @@ pub(in crate::input) fn parse_move(
     let mut rest: Vec<_> = rest.iter().collect();
     let is_forced = rest.pop_if(|it| it.text() == "force").is_some() || is_forced;
     let has_lifetime = rest.pop_if(|it| is_lifetime(it.text())).is_some();
-    let (node, is_ban) = (rest.pop(), verb.text() == "ban");
+    let node = rest.pop();
+    let is_ban = verb.text() == "ban";
     if !rest.is_empty() {
         return unsupported(span);
     }
@@ -99,7 +100,8 @@ fn is_lifetime(word: &str) -> bool {
 
 /// Changes a pair in the nvsets that have it, or else adds it to the first nvset.
 fn set_pair(resource: &mut Element, tag: &'static str, pair: &Pair) {
-    let (name, pairs) = (pair.0.text(), std::slice::from_ref(pair));
+    let name = pair.0.text();
+    let pairs = std::slice::from_ref(pair);
     if !tree::has_pair(resource, tag, name) {
         return update_nvset(resource, tag, pair.0.span(), pairs);
     }

@@ -128,7 +128,9 @@ fn set_permission_target(permission: &mut Element, word: &SpannedText, syntax: A
 /// Expands an ACL shortcut such as `meta:db` into its path expression.
 fn expand_shortcut(word: &str) -> String {
     let mut parts = word.splitn(3, ':');
-    let (kind, object, name) = (parts.next().unwrap_or_default(), parts.next(), parts.next());
+    let kind = parts.next().unwrap_or_default();
+    let object = parts.next();
+    let name = parts.next();
     let pair = |name: Option<&str>| name.map(|name| format!("/nvpair[@name='{name}']"));
     let named = |path: &str, name| format!("{path}{}", pair(name).unwrap_or_default());
     let of_resource = |tag: &str| {

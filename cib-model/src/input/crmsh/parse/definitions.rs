@@ -68,7 +68,8 @@ pub(in crate::input) fn parse(
             Ok(in_section(Section::Topology)(topology))
         }
         "property" => {
-            let (tag, id) = ("cluster_property_set", "cib-bootstrap-options");
+            let tag = "cluster_property_set";
+            let id = "cib-bootstrap-options";
             set(Section::Options, tag, id, cursor)
         }
         "rsc_defaults" => set(Section::ResourceDefaults, meta, "rsc-options", cursor),

@@ -30,7 +30,8 @@ impl Reader<'_> {
         let mut piped: Option<Option<SpannedText>> = None;
         let mut is_guarded = false;
         self.contents.record_conditions(&self.conditions);
-        let (outer_conditions, outer) = (self.conditions.len(), self.surroundings.clone());
+        let outer_conditions = self.conditions.len();
+        let outer = self.surroundings.clone();
         let mut commands = commands.into_iter().peekable();
         while let Some(mut command) = commands.next() {
             self.conditions
@@ -205,11 +206,9 @@ impl Reader<'_> {
         match tools::effect(shell::base_name(name), arguments.text()) {
             Some(Effect::Acts) => self.contents.operations.push(name.span()),
             Some(Effect::Unsupported) => {
-                let (program, reason, command) = (
-                    Program::Pcs,
-                    Reason::Unsupported,
-                    name.span().union(arguments.span()),
-                );
+                let program = Program::Pcs;
+                let reason = Reason::Unsupported;
+                let command = name.span().union(arguments.span());
                 self.handled.push(command);
                 self.contents.skipped.push(SkippedCall {
                     program,

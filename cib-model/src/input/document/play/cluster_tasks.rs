@@ -71,8 +71,8 @@ impl Runner<'_> {
                 );
                 substitution.variant += 1;
             }
-            let (is_exact, mut definitions) =
-                (substitution.variants == 0, substitution.definitions);
+            let is_exact = substitution.variants == 0;
+            let mut definitions = substitution.definitions;
             let doubts = self.expressions.take_doubts();
             for (index, entries) in variants.into_iter().enumerate() {
                 self.record_setup(task, &entries, context);

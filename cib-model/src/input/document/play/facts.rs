@@ -56,7 +56,8 @@ impl Runner<'_> {
 
     /// Returns the facts that a host has from earlier plays.
     pub(super) fn earlier_facts(&self, host: &str) -> Variables {
-        let (own, mut variables) = (self.owner(host), Variables::default());
+        let own = self.owner(host);
+        let mut variables = Variables::default();
         for (owner, facts) in &self.facts {
             match owner.covers(&own) {
                 Some(true) => variables.extend(facts),
@@ -111,7 +112,8 @@ impl Runner<'_> {
         let entries = arguments(task, facts);
         for host in &context.hosts {
             // The values of one task do not see each other.
-            let (variables, mut new) = (self.variables(host, context), Variables::default());
+            let variables = self.variables(host, context);
+            let mut new = Variables::default();
             for entry in &entries {
                 let name = entry.key.literal().map(|name| self.fill(name, context));
                 match name.filter(|name| !name.contains('{')) {

@@ -154,7 +154,8 @@ impl Inventory {
 
     /// Returns a group and all groups in it.
     fn descendants<'i>(&'i self, group: &'i str) -> Vec<&'i str> {
-        let (mut found, mut next) = (vec![group], 0);
+        let mut found = vec![group];
+        let mut next = 0;
         while let Some(&name) = found.get(next) {
             for child in self
                 .groups

@@ -217,7 +217,8 @@ impl Runner<'_> {
         self.within(&role.join(tasks), |runner| {
             runner.enter_role(role, given, &mut context);
             let named = |name: &Path| runner.repository.named(&role.join(name), OF_ROLE);
-            let (meta, handlers) = (named("meta/main".as_ref()), named("handlers/main".as_ref()));
+            let meta = named("meta/main".as_ref());
+            let handlers = named("handlers/main".as_ref());
             let tasks = named(&Path::new("tasks").join(tasks));
             for path in meta {
                 let meta = runner.files.yaml(path).ok()?;

@@ -186,7 +186,8 @@ fn follows_secret_name(before: &str) -> bool {
 /// Splits a text into tags and the literal text around them, without the whitespace that the tags remove.
 fn split(text: &SpannedText) -> Option<Vec<(Kind, SpannedText)>> {
     let all = text.text();
-    let (mut pieces, mut done) = (Vec::new(), 0);
+    let mut pieces = Vec::new();
+    let mut done = 0;
     for (start, _) in all.match_indices('{') {
         let (kind, closing) = match all.get(start..start + 2) {
             _ if start < done => continue,

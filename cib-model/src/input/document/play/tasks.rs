@@ -240,7 +240,8 @@ impl Runner<'_> {
     /// Removes the hosts that skip a task, and records the conditions that are unknown.
     pub(super) fn apply_conditions(&self, task: &Node, context: &mut Context) {
         for condition in task.get("when").into_iter().flat_map(Node::literals) {
-            let (mut is_known, mut is_unlikely) = (true, true);
+            let mut is_known = true;
+            let mut is_unlikely = true;
             self.expressions.take_doubts();
             for host in std::mem::take(&mut context.hosts) {
                 let variables = self.variables(&host, context);

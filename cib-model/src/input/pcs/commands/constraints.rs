@@ -213,10 +213,8 @@ fn add_colocation(
     {
         return state.report_unreadable(&with.id, "a score, such as `INFINITY`,");
     }
-    let (resource, with) = (
-        roles::normalize_operand(resource),
-        roles::normalize_operand(with),
-    );
+    let resource = roles::normalize_operand(resource);
+    let with = roles::normalize_operand(with);
     let mut element = Element::new("rsc_colocation", kind.span());
     resource.set(&mut element, "rsc", "rsc-role");
     with.set(&mut element, "with-rsc", "with-rsc-role");

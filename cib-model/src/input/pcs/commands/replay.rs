@@ -284,7 +284,9 @@ fn take_open_words(words: &mut Vec<SpannedText>) -> Option<Span> {
         ["property", "set", ..] | ["resource", "defaults", ..] => (2, None),
         _ => return None,
     };
-    let (mut at, mut is_name, mut is_unowned) = (0, false, false);
+    let mut at = 0;
+    let mut is_name = false;
+    let mut is_unowned = false;
     words.retain(|word| {
         at += 1;
         let is_open = at > first_setting

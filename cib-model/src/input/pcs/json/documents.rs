@@ -3,8 +3,10 @@
 /// Returns the byte offset and text of each top-level JSON object.
 pub(super) fn split(text: &str) -> Vec<(usize, &str)> {
     let mut documents = Vec::new();
-    let (mut start, mut depth) = (0, 0_usize);
-    let (mut is_quoted, mut is_escaped) = (false, false);
+    let mut start = 0;
+    let mut depth = 0_usize;
+    let mut is_quoted = false;
+    let mut is_escaped = false;
     for (at, byte) in text.bytes().enumerate() {
         match byte {
             _ if is_escaped => is_escaped = false,

@@ -70,8 +70,10 @@ impl<'t> Scanner<'t> {
     }
 
     fn read_definitions(&mut self) -> Vec<(String, Function)> {
-        let (mut definitions, mut names) = (Vec::new(), Vec::new());
-        let (mut start, mut at) = (0, 0);
+        let mut definitions = Vec::new();
+        let mut names = Vec::new();
+        let mut start = 0;
+        let mut at = 0;
         while at < self.text.len() {
             let line = self.read_line(at);
             at = line.end;
@@ -95,7 +97,8 @@ impl<'t> Scanner<'t> {
 
     /// Places and applies the next command. `end` is the offset of its separator.
     pub(super) fn follow(&mut self, command: &mut Command, end: u32) {
-        let (names, is_guarded) = (assigned_names(&command.words), self.nesting.is_guarded());
+        let names = assigned_names(&command.words);
+        let is_guarded = self.nesting.is_guarded();
         let keywords = self.nesting.place(command, end);
         if let Some(calls) = &mut self.calls {
             calls.conditions.enter(command, &keywords);
@@ -207,7 +210,8 @@ impl<'t> Scanner<'t> {
         let mut inner = Scanner::new(&function.text, Syntax::Script);
         inner.variables = self.variables.for_call(&command.words[at + 1..]);
         inner.calls = Some(calls);
-        let (mut body, mut offset) = (Vec::new(), 0);
+        let mut body = Vec::new();
+        let mut offset = 0;
         while offset < inner.text.len() {
             let line = inner.read_line(offset);
             offset = line.end;

@@ -56,7 +56,8 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let span = device.resource.agent().map_or(device.span(), Attr::span);
-        let (id, agent) = (quote_value(device.id()), quote_value(device.agent()));
+        let id = quote_value(device.id());
+        let agent = quote_value(device.agent());
         let message = format!(
             "the fence device {id} uses the test agent {agent}: it does not reliably stop a node"
         );

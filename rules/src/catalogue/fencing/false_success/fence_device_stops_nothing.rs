@@ -79,7 +79,8 @@ fn check(cx: &mut Context<'_>) {
         if !is_used || cluster.is_in_topology(device) {
             continue;
         }
-        let (id, name) = (quote_value(device.id()), quote_value(agent.name));
+        let id = quote_value(device.id());
+        let name = quote_value(agent.name);
         let message = if !agent.confirms {
             format!(
                 "the fence device {id} does not stop its target, but the success of its agent {name} counts as fencing"

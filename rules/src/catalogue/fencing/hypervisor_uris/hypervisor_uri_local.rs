@@ -89,7 +89,8 @@ fn check(cx: &mut Context<'_>) {
             .host
             .as_ref()
             .map_or(uri.scheme(), |host| host.range.clone());
-        let (driver, path) = (uri.driver.text, uri.expected_path());
+        let driver = uri.driver.text;
+        let path = uri.expected_path();
         let transport = if uri.direct().is_some() { "" } else { "+ssh" };
         let help =
             format!("write the hypervisor into the URI: `{driver}{transport}://root@HOST{path}`");

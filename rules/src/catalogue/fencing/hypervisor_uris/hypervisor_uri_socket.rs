@@ -58,10 +58,8 @@ fn check(cx: &mut Context<'_>) {
         let Some(socket) = socket.filter(|_| uri.local_socket().is_none()) else {
             continue;
         };
-        let (id, path) = (
-            quote_value(found.device.id()),
-            quote_value(socket.value.text),
-        );
+        let id = quote_value(found.device.id());
+        let path = quote_value(socket.value.text);
         let message = format!(
             "the `hypervisor_uri` of the fence device {id} names the socket {path}: a host without libvirtd may not have it"
         );

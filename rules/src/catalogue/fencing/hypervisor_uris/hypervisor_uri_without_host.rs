@@ -70,7 +70,8 @@ fn check(cx: &mut Context<'_>) {
                 }
                 None => "has no host".to_owned(),
             };
-            let (scheme, path) = (&text[uri.scheme()], uri.expected_path());
+            let scheme = &text[uri.scheme()];
+            let path = uri.expected_path();
             (
                 reason,
                 format!("write the hypervisor into the URI: `{scheme}://HOST{path}`"),

@@ -89,7 +89,8 @@ fn find_conflict<'d>(
 ) -> Option<(&'static str, InFile<&'d DomainText<'d>>, &'d DomainText<'d>)> {
     let in_first = |text| InFile::new(first.file, text);
     let same_uuid = first.same_uuid(domain) == Some(true);
-    let (name, earlier) = (domain.name.as_ref()?, first.name.as_ref()?);
+    let name = domain.name.as_ref()?;
+    let earlier = first.name.as_ref()?;
     if name.text == earlier.text {
         let apart = match (first.drivers(), domain.drivers()) {
             (Some(one), Some(other)) => !one.iter().any(|driver| other.contains(driver)),
@@ -97,6 +98,7 @@ fn find_conflict<'d>(
         };
         return (!same_uuid && !apart).then(|| ("name", in_first(earlier), name));
     }
-    let (uuid, earlier) = (domain.uuid.as_ref()?, first.uuid.as_ref()?);
+    let uuid = domain.uuid.as_ref()?;
+    let earlier = first.uuid.as_ref()?;
     same_uuid.then(|| ("UUID", in_first(earlier), uuid))
 }

@@ -98,11 +98,9 @@ fn check(cx: &mut Context<'_>) {
 /// Creates the finding for a device whose other parts agree on another node than its host list.
 fn host_list_finding(device: &FenceDevice<'_>, wrong: &WrongTarget<'_>) -> Option<Finding> {
     let meant = wrong.meant.filter(|_| !wrong.is_endpoint)?;
-    let (id, node, other) = (
-        quote_value(device.id()),
-        quote_value(wrong.target.name),
-        quote_value(meant),
-    );
+    let id = quote_value(device.id());
+    let node = quote_value(wrong.target.name);
+    let other = quote_value(meant);
     let message = format!(
         "the fence device {id} has the target {node}, but {} {other}: it probably stops the wrong machine",
         wrong.describe_witnesses()
@@ -164,11 +162,9 @@ fn check_machines<'c>(cx: &mut Context<'c>, device: &FenceDevice<'c>, names: &No
 }
 
 fn machine_finding(device: &FenceDevice<'_>, plug: &Plug<'_>, kind: &str, other: &str) -> Finding {
-    let (node, name, other) = (
-        quote_value(plug.node),
-        quote_value(plug.name),
-        quote_value(other),
-    );
+    let node = quote_value(plug.node);
+    let name = quote_value(plug.name);
+    let other = quote_value(other);
     let message = format!(
         "the fence device {} uses the {kind} {name} to fence {node}: this {kind} is named after the node {other}",
         quote_value(device.id())
@@ -249,7 +245,8 @@ fn finding(cx: &Context<'_>, machine: &FencedDomain<'_, '_>, other: &str) -> Opt
 
 /// Creates the finding from the names alone. Without domain definitions it is less certain, and so a warning.
 fn finding_from_names(machine: &FencedDomain<'_, '_>, other: &str) -> Finding {
-    let (node, domain) = (quote_value(machine.node), quote_value(machine.domain));
+    let node = quote_value(machine.node);
+    let domain = quote_value(machine.domain);
     let message = format!(
         "the fence device {} stops the domain {domain} to fence {node}: this domain is named after the node {}",
         quote_value(machine.device.id()),

@@ -70,7 +70,8 @@ fn check(cx: &mut Context<'_>) {
 ///
 /// Source: `set_opt_cli` and `check_fencing_done` in `dlm_controld` 4.
 fn disabling_option(arguments: &str) -> Option<Range<usize>> {
-    let (mut found, mut start) = (None, 0);
+    let mut found = None;
+    let mut start = 0;
     for word in arguments.split(' ') {
         let name = ["--enable_fencing", "-f"]
             .into_iter()

@@ -63,7 +63,8 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
-        let (id, name) = (quote_value(device.id()), quote_value(agent.as_str()));
+        let id = quote_value(device.id());
+        let name = quote_value(agent.as_str());
         let (verb, help) = if device.resource.is_of_cluster_glue() {
             (
                 "cannot",

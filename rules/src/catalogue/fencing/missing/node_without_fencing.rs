@@ -261,7 +261,8 @@ fn unusable_device_help(
     device: &StepDevice<'_, '_>,
     node: &ClusterNode<'_>,
 ) -> String {
-    let (id, name) = (quote_value(device.name), quote_value(&node.name));
+    let id = quote_value(device.name);
+    let name = quote_value(&node.name);
     let missing = device
         .device
         .and_then(|device| missing_agent(cx.cluster, device));

@@ -104,7 +104,8 @@ fn report(
     name: &str,
     severity: Severity,
 ) {
-    let (id, name) = (quote_value(device.id()), quote_value(name));
+    let id = quote_value(device.id());
+    let name = quote_value(name);
     let message = format!(
         "the fence device {id} does not check the identity of its host: {name} disables the check"
     );

@@ -62,7 +62,8 @@ fn check(cx: &mut Context<'_>) {
         if !is_certain || uses_sudo || cluster.sets_libvirt_default_uri(device) {
             continue;
         }
-        let (id, name) = (quote_value(device.id()), quote_value(user.value.as_str()));
+        let id = quote_value(device.id());
+        let name = quote_value(user.value.as_str());
         let message = format!(
             "the fence device {id} runs `virsh` as the user {name} without sudo: it may not find the system domains"
         );

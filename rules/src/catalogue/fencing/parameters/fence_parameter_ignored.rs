@@ -78,7 +78,8 @@ fn check(cx: &mut Context<'_>) {
             cx.report_if(legacy_action_finding(cluster, device, &setting));
             continue;
         }
-        let (id, name) = (quote_value(device.id()), quote_value(setting.name));
+        let id = quote_value(device.id());
+        let name = quote_value(setting.name);
         let message = format!("the parameter {name} of the fence device {id} has no effect");
         let help = format!("remove {name}; instead, {}", ignored.instead);
         // `reboot` is the default anyway, unless `stonith-action` is set.

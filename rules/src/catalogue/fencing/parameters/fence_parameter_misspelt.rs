@@ -67,7 +67,8 @@ fn check(cx: &mut Context<'_>) {
     for (device, setting) in cx.cluster.fence_parameters_named(is_misspelt) {
         let written = setting.name;
         let name = written.to_ascii_lowercase().replace('-', "_");
-        let (id, shown_name) = (quote_value(device.id()), quote_value(written));
+        let id = quote_value(device.id());
+        let shown_name = quote_value(written);
         let message = format!(
             "the fence device {id} has the unknown parameter {shown_name}: it has no effect"
         );

@@ -64,7 +64,8 @@ fn check(cx: &mut Context<'_>) {
         if !names_hosts {
             continue;
         }
-        let (id, name) = (quote_value(device.id()), quote_value(setting.name));
+        let id = quote_value(device.id());
+        let name = quote_value(setting.name);
         let message = format!(
             "the parameter {name} of the fence device {id} contains a `{mark}`, which becomes part of its value"
         );

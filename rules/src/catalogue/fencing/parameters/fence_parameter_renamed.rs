@@ -89,7 +89,8 @@ fn finding(
     let retired = facts::retired_fence_parameter(name.as_str())?;
     let new = retired.to?;
     let kept = value_after_upgrade(pair.value.as_ref()?.as_str(), retired.value_prefix);
-    let (of, old) = (quote_value(&subject.id), quote_value(name.as_str()));
+    let of = quote_value(&subject.id);
+    let old = quote_value(name.as_str());
     let (severity, message) = match (upgrade.fate(retired)?, kept) {
         (UpgradeEffect::Rewritten(_), Some(_)) => (
             Severity::Info,

@@ -162,7 +162,8 @@ fn check_dependent_services(cx: &mut Context<'_>, devices: &HashSet<&str>) {
     }
     let mut reported = HashSet::default();
     for pair in cx.colocations() {
-        let (device, service) = (pair.primary.resource, pair.dependent.resource);
+        let device = pair.primary.resource;
+        let service = pair.dependent.resource;
         let span = pair.primary.name.span();
         if pair.is_together() && is_device(device) && !is_device(service) && reported.insert(span) {
             let id = pair.colocation.id();
@@ -182,7 +183,8 @@ fn dependent_service(
     device: &ClusterResource<'_>,
     service: &ClusterResource<'_>,
 ) -> Finding {
-    let (device, service) = (quote_value(device.id()), quote_value(service.id()));
+    let device = quote_value(device.id());
+    let service = quote_value(service.id());
     let message = format!(
         "{service} depends on the fence device {device}: a failure of the device can stop the service"
     );

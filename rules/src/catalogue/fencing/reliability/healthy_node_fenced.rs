@@ -166,7 +166,8 @@ fn check_simulated_events(cx: &mut Context<'_>) {
                 continue;
             };
             reported.push(id);
-            let (when, name) = (condition(&event), quote_value(id));
+            let when = condition(&event);
+            let name = quote_value(id);
             let finding = |message| {
                 Finding::for_resource(resource, harm.span.unwrap_or(resource.span()), message)
             };

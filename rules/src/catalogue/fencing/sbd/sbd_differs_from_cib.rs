@@ -58,7 +58,8 @@ const CIB: &str = r#"<resources>
 type Config<'c> = OnHost<'c, SbdConfig<'c>>;
 
 fn check(cx: &mut Context<'_>) {
-    let (cluster, hosts) = (cx.cluster, cx.hosts);
+    let cluster = cx.cluster;
+    let hosts = cx.hosts;
     if hosts.sbd.is_empty() || !cluster.uses_sbd(hosts) || cluster.fencing_enabled() == Some(false)
     {
         return;
@@ -85,7 +86,8 @@ fn other_disks<'c>(
     config: &Config<'_>,
     device: &FenceDevice<'c>,
 ) -> Option<Finding> {
-    let (disks, id) = (config.devices(), quote_value(device.id()));
+    let disks = config.devices();
+    let id = quote_value(device.id());
     if disks.is_empty() {
         let message = format!(
             "the fence device {id} writes to a disk, but `SBD_DEVICE` is not set: a node with this file does not read the message"

@@ -75,7 +75,8 @@ fn check(cx: &mut Context<'_>) {
     if disks.is_empty() {
         return;
     }
-    let (needs, used) = (cx.infrastructure_needs(), used_disks(cx));
+    let needs = cx.infrastructure_needs();
+    let used = used_disks(cx);
     let mut findings = Vec::new();
     // `sbd-setting-risky` reports a disk on DRBD, which is wrong even if no resource manages it.
     for disk in disks

@@ -87,7 +87,8 @@ fn check(cx: &mut Context<'_>) {
             );
             continue;
         }
-        let (id, name) = (quote_value(device.id()), quote_value(target.name));
+        let id = quote_value(device.id());
+        let name = quote_value(target.name);
         let message = format!("the fence device {id} {verb} its own target {name}: {effect}");
         let mut help =
             format!("ban {id} from {name} with the score -INFINITY, and allow it on other nodes");

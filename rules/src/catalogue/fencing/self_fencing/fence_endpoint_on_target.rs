@@ -69,7 +69,8 @@ fn check(cx: &mut Context<'_>) {
         let Some(target) = target.filter(|_| is_host) else {
             continue;
         };
-        let (id, name) = (quote_value(device.id()), quote_value(target.name));
+        let id = quote_value(device.id());
+        let name = quote_value(target.name);
         let message = format!(
             "the fence device {id} connects to its own target {name}: a failed node does not answer"
         );

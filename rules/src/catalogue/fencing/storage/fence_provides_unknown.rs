@@ -59,7 +59,8 @@ fn check(cx: &mut Context<'_>) {
         if value.eq_ignore_ascii_case("unfencing") || provides.conditional {
             continue;
         }
-        let (id, value) = (quote_value(device.id()), quote_value(value));
+        let id = quote_value(device.id());
+        let value = quote_value(value);
         let message = format!(
             "the fence device {id} sets `provides` to {value}: Pacemaker knows only `unfencing`"
         );

@@ -72,7 +72,8 @@ fn check(cx: &mut Context<'_>) {
             continue;
         };
         let disk = &unguarded.disk;
-        let (id, path) = (quote_value(device.id()), quote_value(&disk.path));
+        let id = quote_value(device.id());
+        let path = quote_value(&disk.path);
         let message = format!(
             "the fence device {id} does not fence the disk {path} of {}: a fenced node can still write to it",
             quote_value(disk.resource.id())

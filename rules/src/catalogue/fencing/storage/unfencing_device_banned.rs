@@ -81,7 +81,8 @@ fn check(cx: &mut Context<'_>) {
         let Some((node, _)) = banned.next() else {
             continue;
         };
-        let (id, name) = (quote_value(device.id()), quote_value(&node.name));
+        let id = quote_value(device.id());
+        let name = quote_value(&node.name);
         let message = format!(
             "the fence device {id} cannot run on {name}, which must unfence itself with it: the node starts no resources"
         );

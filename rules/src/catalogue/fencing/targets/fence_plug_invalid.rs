@@ -117,7 +117,8 @@ fn form_finding<'c>(
 ) -> Option<Finding> {
     let ((machine, check), others) = invalid.split_first()?;
     let plug = machine.plug()?;
-    let (node, name) = (quote_value(machine.node), quote_value(plug.name));
+    let node = quote_value(machine.node);
+    let name = quote_value(plug.name);
     let (verb, severity) = if check.is_certain {
         ("cannot", Severity::Error)
     } else {

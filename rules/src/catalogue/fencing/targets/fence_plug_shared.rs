@@ -99,7 +99,8 @@ fn check(cx: &mut Context<'_>) {
             if let Some((is_guess, _, taken)) =
                 earlier.min_by_key(|(is_guess, number, _)| (*is_guess, *number))
             {
-                let (node, other) = (quote_value(plug.node), quote_value(taken.node));
+                let node = quote_value(plug.node);
+                let other = quote_value(taken.node);
                 let message = format!(
                     "the nodes {other} and {node} share the plug {}: fencing one can stop the \
                      other",
@@ -149,7 +150,8 @@ fn check_keys(cx: &mut Context<'_>) {
                 }
             }
             if let Some(taken) = taken {
-                let (node, other) = (quote_value(plug.node), quote_value(taken.node));
+                let node = quote_value(plug.node);
+                let other = quote_value(taken.node);
                 let message = format!(
                     "the nodes {other} and {node} share a reservation key: neither can be locked out without the other"
                 );

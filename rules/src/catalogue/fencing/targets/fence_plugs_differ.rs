@@ -91,7 +91,8 @@ fn check(cx: &mut Context<'_>) {
             if let Some((taken, other)) = seen.iter().find(|(taken, id)| {
                 taken.name != plug.name && (agent.libvirt || *id != device.id())
             }) {
-                let (node, name) = (quote_value(plug.node), quote_value(plug.name));
+                let node = quote_value(plug.node);
+                let name = quote_value(plug.name);
                 let message = format!(
                     "{} fences the node {node} as the {machine} {name}, but {} as {}: one of them stops another machine",
                     quote_value(device.id()),

@@ -67,7 +67,8 @@ fn check(cx: &mut Context<'_>) {
             if target.parameter == setting.name {
                 continue;
             }
-            let (id, name) = (quote_value(device.id()), quote_value(target.name));
+            let id = quote_value(device.id());
+            let name = quote_value(target.name);
             let message = format!(
                 "the fence device {id} cannot fence {name}: the node is in `{}`, but not in `{}`",
                 target.parameter, setting.name

@@ -115,7 +115,8 @@ fn endpoint_finding<'c>(
     device: &FenceDevice<'c>,
     wrong: &WrongTarget<'c>,
 ) -> Finding {
-    let (id, list) = (quote_value(device.id()), wrong.target.parameter);
+    let id = quote_value(device.id());
+    let list = wrong.target.parameter;
     let message = format!(
         "the `{list}` of the fence device {id} names {}, the host that it connects to, instead of a node: the device fences nothing",
         quote_value(wrong.target.name)
@@ -148,7 +149,8 @@ fn report_reversed_pairs(cx: &mut Context<'_>) {
         let (domain, node) = list.part().split_once([':', '=']).unwrap_or_default();
         let pair = quote_value(&list.syntax.pair(node, domain));
         let range = list.range.start..list.range.start + domain.len();
-        let (domain, node) = (quote_value(domain), quote_value(node));
+        let domain = quote_value(domain);
+        let node = quote_value(node);
         let message = format!(
             "the `{}` of the fence device {} has a reversed pair: the target {domain} is not a cluster node, but {node} is",
             list.setting.name,

@@ -69,7 +69,8 @@ fn check(cx: &mut Context<'_>) {
         if is_one || quoted {
             continue;
         }
-        let (id, value) = (quote_value(device.id()), quote_value(text));
+        let id = quote_value(device.id());
+        let value = quote_value(text);
         let message = format!(
             "the fence device {id} cannot fence any node: its `pcmk_host_check` {value} is invalid"
         );

@@ -62,10 +62,8 @@ fn check(cx: &mut Context<'_>) {
         if setting.conditional || !device.lacks(action) || is_replaced {
             continue;
         }
-        let (id, check) = (
-            quote_value(device.id()),
-            quote_value(setting.value.as_str()),
-        );
+        let id = quote_value(device.id());
+        let check = quote_value(setting.value.as_str());
         let message = format!(
             "the fence device {id} cannot fence any node: its agent {} does not support {check}",
             quote_value(agent.as_str())

@@ -61,7 +61,8 @@ fn check(cx: &mut Context<'_>) {
         if check.conditional || list.conditional {
             continue;
         }
-        let (id, way) = (quote_value(device.id()), quote_value(check.value.as_str()));
+        let id = quote_value(device.id());
+        let way = quote_value(check.value.as_str());
         let message = format!(
             "the `pcmk_host_list` of the fence device {id} is ignored: with `pcmk_host_check` {way}, {instead}"
         );

@@ -70,11 +70,10 @@ fn check(cx: &mut Context<'_>) {
         else {
             continue;
         };
-        let (id, agent) = (quote_value(device.id()), quote_value(device.agent()));
-        let (host, plug) = (
-            quote_value(entry.host),
-            quote_value(entry.plug.unwrap_or_default()),
-        );
+        let id = quote_value(device.id());
+        let agent = quote_value(device.agent());
+        let host = quote_value(entry.host);
+        let plug = quote_value(entry.plug.unwrap_or_default());
         let message = format!(
             "the `pcmk_host_map` of the fence device {id} maps {host} to {plug}, but the agent {agent} never receives this map"
         );

@@ -61,7 +61,8 @@ fn check(cx: &mut Context<'_>) {
         let Some(map) = cluster.device_parameter(device, "pcmk_host_map") else {
             continue;
         };
-        let (now, then) = (cluster.version, upgrade.target);
+        let now = cluster.version;
+        let then = upgrade.target;
         let span = match entry_read_differently(&map, now, then) {
             _ if backslash_read_differently(&map, now, then) => map.value.span(),
             Some(entry) => map.value.part(&entry.range),

@@ -54,7 +54,8 @@ fn check(cx: &mut Context<'_>) {
         let Some(cut) = cluster.cut_delay(device) else {
             continue;
         };
-        let (limit, longest) = (cut.limit, cut.longest);
+        let limit = cut.limit;
+        let longest = cut.longest;
         let id = quote_value(device.id());
         let message = format!(
             "the fence device {id} waits only {limit} instead of {longest}: `pcmk_delay_max` is smaller than `pcmk_delay_base`"

@@ -66,7 +66,8 @@ fn check(cx: &mut Context<'_>) {
         {
             continue;
         }
-        let (id, value) = (quote_value(device.id()), quote_value(text));
+        let id = quote_value(device.id());
+        let value = quote_value(text);
         let message = format!(
             "the fence device {id} waits less than configured: Pacemaker cannot parse all of its `{}` {value}",
             setting.name

@@ -112,7 +112,8 @@ fn check_minimum_timeout<'c>(
 ) -> Option<(Finding, Setting<'c>)> {
     const MINIMUM: Duration = Duration::from_seconds(5);
     let requested = cluster.uniform_requested_action(device)?;
-    let (timeout, setting) = (requested.timeout?, requested.limit?);
+    let timeout = requested.timeout?;
+    let setting = requested.limit?;
     let is_real = device
         .known
         .is_none_or(|agent| !agent.testing && !agent.heuristic);

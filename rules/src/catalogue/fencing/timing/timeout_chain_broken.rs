@@ -125,7 +125,8 @@ fn location(link: &TimeoutLink<'_>) -> Option<(FileId, Span)> {
 }
 
 fn finding(link: &TimeoutLink<'_>, location: (FileId, Span)) -> Finding {
-    let (longer, bound) = (&link.longer, link.bound());
+    let longer = &link.longer;
+    let bound = link.bound();
     let origin = match longer.origin {
         TimerOrigin::Set => "",
         TimerOrigin::Assumed => " unless a drop-in changes it",

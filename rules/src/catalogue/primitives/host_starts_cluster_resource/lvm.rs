@@ -20,7 +20,9 @@ pub(super) fn volume_groups(cx: &Context<'_>) -> Vec<Finding> {
     if cx.hosts.lvm.is_empty() {
         return found;
     }
-    let (cluster, order, drbd) = (cx.cluster, cx.cluster.start_order(), drbd_resources(cx));
+    let cluster = cx.cluster;
+    let order = cx.cluster.start_order();
+    let drbd = drbd_resources(cx);
     for group in cluster.volume_groups() {
         let below = drbd.iter().filter(|(_, manager)| {
             manager.is_some_and(|(drbd, _)| order.follows(drbd, group.resource))
@@ -62,7 +64,8 @@ fn automatic_activation<'c>(
         return None;
     }
     let name = group.name.value.as_str();
-    let (group_name, id) = (quote_value(name), quote_value(group.resource.id()));
+    let group_name = quote_value(name);
+    let id = quote_value(group.resource.id());
     if let Some((file, list)) = setting("activation", KEY) {
         let entry = list
             .values

@@ -93,7 +93,8 @@ fn mount_conflict<'v, 'c>(
     needed: Option<Manager<'v, 'c>>,
 ) -> Option<(Span, Manager<'v, 'c>, String)> {
     let id = |(resource, _): Manager<'_, '_>| quote_value(resource.id());
-    let (directory, device) = (storage.directory(&mount.path()), mount.device);
+    let directory = storage.directory(&mount.path());
+    let device = mount.device;
     if let Some((manager, true)) = directory {
         return Some((
             mount.directory.span,

@@ -40,7 +40,8 @@ pub(super) fn enabled(cx: &Context<'_>) -> Vec<Finding> {
         // A socket starts its service at the first connection.
         let service = || units.get(&format!("{}.service", name.strip_suffix(".socket")?));
         let manager = *units.get(name).or_else(service)?;
-        let (unit, id) = (quote_value(name), quote_value(manager.0.id()));
+        let unit = quote_value(name);
+let id = quote_value(manager.0.id());
         let message = format!(
             "{unit} is enabled, but {id} manages it: every node that boots starts it outside of the cluster"
         );
@@ -52,7 +53,8 @@ pub(super) fn enabled(cx: &Context<'_>) -> Vec<Finding> {
 
 /// Finds the units that make systemd start a managed unit.
 pub(super) fn required(cx: &Context<'_>) -> Vec<Finding> {
-    let (units, order) = (cx.cluster.managed_units(), cx.cluster.start_order());
+    let units = cx.cluster.managed_units();
+    let order = cx.cluster.start_order();
     let mut found = Vec::new();
     for unit in &cx.hosts.units {
         let instance = || {
@@ -76,7 +78,8 @@ pub(super) fn required(cx: &Context<'_>) -> Vec<Finding> {
                 let Some(&manager) = manager else {
                     continue;
                 };
-                let (name, needed) = (quote_value(&unit.name), quote_value(word.text));
+                let name = quote_value(&unit.name);
+                let needed = quote_value(word.text);
                 let message = format!(
                     "systemd starts {needed} together with {name}, but {} manages it",
                     quote_value(manager.0.id())

@@ -74,8 +74,10 @@ pub(super) fn moved_to_device<'c>(
     pair: &NvPair<'_>,
     message: String,
 ) -> Option<Finding> {
-    let (written, value) = (pair.name.as_ref()?, pair.value.as_ref()?.as_str());
-    let (name, quoted) = (written.as_str(), quote_value(written.as_str()));
+    let written = pair.name.as_ref()?;
+    let value = pair.value.as_ref()?.as_str();
+    let name = written.as_str();
+    let quoted = quote_value(written.as_str());
     let finding = Finding::for_device(device, written.span(), message);
     if let Some(own) = cluster.device_parameter(device, name) {
         if own.value.as_str() == value {

@@ -47,7 +47,8 @@ fn check_pair<'c>(
     if facts::operation_option(name).is_some() {
         return None;
     }
-    let (quoted, id) = (quote_value(name), quote_value(primitive.id()));
+    let quoted = quote_value(name);
+    let id = quote_value(primitive.id());
     let place = || format!("the operation {} of {id}", quote_value(operation.action()));
     let subject = || Subject::new("primitive", primitive.id());
     let device = cluster.fence_device(primitive.id());

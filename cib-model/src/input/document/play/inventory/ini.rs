@@ -37,7 +37,8 @@ pub(super) fn read(text: &SpannedText, inventory: &mut Inventory) -> Option<()> 
 
 /// Removes the text from the first `#` outside of quotes, even within a word.
 fn without_comment(line: &SpannedText) -> SpannedText {
-    let (mut quote, mut end) = (None, 0);
+    let mut quote = None;
+    let mut end = 0;
     for piece in line.text().split_inclusive('#') {
         quote = words::open_quote(piece, quote);
         end += piece.len();

@@ -208,7 +208,8 @@ impl Inventory {
 
 /// Returns the variables in the `group_vars` and `host_vars` below `top`, except for the files in `own`.
 fn possible_files(top: &Path, folder: &Path, own: &[&Path], files: &mut Files<'_>) -> Variables {
-    let (repository, mut variables) = (files.repository, Variables::default());
+    let repository = files.repository;
+    let mut variables = Variables::default();
     let target = repository.resolve(top);
     for path in repository.below(top).filter(|path| !own.contains(path)) {
         // `top` can be a link to a folder with another name.
