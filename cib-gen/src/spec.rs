@@ -180,12 +180,13 @@ impl Spec {
             .guests
             .iter()
             .filter_map(|guest| guest.delay.as_deref());
-        let all = own.chain([self
-            .delay_max
-            .as_deref()
-            .or(self.delay.as_deref())
-            .unwrap_or(DELAY)]);
-        let all = all.filter_map(|delay| Duration::read(delay).ok());
+        let all = own
+            .chain([self
+                .delay_max
+                .as_deref()
+                .or(self.delay.as_deref())
+                .unwrap_or(DELAY)])
+            .filter_map(|delay| Duration::read(delay).ok());
         all.max().unwrap_or(Duration::ZERO)
     }
 
@@ -294,9 +295,10 @@ impl Spec {
     fn share_second_levels(&mut self) {
         for at in 0..self.hypervisors.len() {
             let own = &self.hypervisors[at];
-            let mut same = self.hypervisors.iter();
-            let same =
-                same.find(|other| other.second_level.is_some() && own.is_same_machine_as(other));
+            let same = self
+                .hypervisors
+                .iter()
+                .find(|other| other.second_level.is_some() && own.is_same_machine_as(other));
             let second = same.and_then(|other| other.second_level.clone());
             self.hypervisors[at].second_level = second;
         }
@@ -307,8 +309,10 @@ impl Spec {
         let Some(own) = &hypervisor.second_level else {
             return Ok(());
         };
-        let others = self.hypervisors.iter();
-        let mut others = others.filter_map(|other| Some((other, other.second_level.as_ref()?)));
+        let mut others = self
+            .hypervisors
+            .iter()
+            .filter_map(|other| Some((other, other.second_level.as_ref()?)));
         let wrong = others
             .find(|(other, second)| hypervisor.is_same_machine_as(other) != own.is_same_as(second));
         let Some((other, _)) = wrong else {

@@ -175,11 +175,14 @@ fn sections_in(rule: &'static Rule, language: Language) -> impl Iterator<Item = 
             _ => title(example),
         }
     };
-    let bad = rule.bad.iter().zip(&bad_texts);
-    let bad = bad.map(|(example, text)| Part::Example {
-        title: caption(example, text.as_ref()),
-        texts: example::with_findings(rule, example, text.as_ref()),
-    });
+    let bad = rule
+        .bad
+        .iter()
+        .zip(&bad_texts)
+        .map(|(example, text)| Part::Example {
+            title: caption(example, text.as_ref()),
+            texts: example::with_findings(rule, example, text.as_ref()),
+        });
     let good = rule.good.iter().map(|example| {
         let text = is_expressible.then(|| rewrite(example)).flatten();
         Part::Example {
@@ -190,8 +193,9 @@ fn sections_in(rule: &'static Rule, language: Language) -> impl Iterator<Item = 
     let first = rule.bad.first().zip(bad_texts.first());
     let commands =
         first.map(|(example, text)| example::commands(rule, example, text.as_ref(), language));
-    let commands = commands.filter(|commands| !commands.is_empty());
-    let commands = commands.map(Part::Commands);
+    let commands = commands
+        .filter(|commands| !commands.is_empty())
+        .map(Part::Commands);
     let links = rule.references.iter().copied().map(Part::Link);
     let sections = [
         ("Why", vec![Part::Prose(rule.why)]),

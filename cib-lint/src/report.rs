@@ -162,8 +162,9 @@ fn redact(finding: &mut Finding, secrets: &Secrets<'_>) {
     if secrets.is_empty() {
         return;
     }
-    let labels = std::iter::once(&mut finding.primary).chain(&mut finding.related);
-    let labels = labels.map(|label| &mut label.text);
+    let labels = std::iter::once(&mut finding.primary)
+        .chain(&mut finding.related)
+        .map(|label| &mut label.text);
     let title = finding.fix.iter_mut().map(|fix| &mut fix.title);
     let texts = [&mut finding.message].into_iter().chain(&mut finding.help);
     for text in texts.chain(labels).chain(title) {

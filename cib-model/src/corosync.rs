@@ -260,8 +260,9 @@ impl<'c> CorosyncConf<'c> {
         let own = self
             .sections
             .get(section.0)
-            .map(|section| &section.entry_indices);
-        let own = own.into_iter().flatten();
+            .map(|section| &section.entry_indices)
+            .into_iter()
+            .flatten();
         own.filter_map(|at| self.entries.get(*at))
     }
 

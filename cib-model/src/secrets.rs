@@ -284,11 +284,12 @@ impl<'t> Search<'t> {
         let text = self.text;
         let tags = chunks
             .iter()
-            .filter(|chunk| text[chunk.start..].starts_with('<'));
-        let tags = tags.map(|chunk| Tag::read(text, chunk.clone()));
+            .filter(|chunk| text[chunk.start..].starts_with('<'))
+            .map(|chunk| Tag::read(text, chunk.clone()));
         let secret = tags.filter(|tag| NameCheck::new(text, tag, &self.cache).secret);
-        let ids = secret.flat_map(|tag| tag.attributes);
-        let ids = ids.filter(|attribute| attribute.is_named(text, "id-ref"));
+        let ids = secret
+            .flat_map(|tag| tag.attributes)
+            .filter(|attribute| attribute.is_named(text, "id-ref"));
         ids.filter_map(|id| tag::decode_entities(&text[id.value]))
             .collect()
     }

@@ -125,8 +125,12 @@ impl<'c> MalformedList<'c> {
             .iter()
             .filter_map(|it| it.plug)
             .filter(|_| self.syntax == Syntax::Map);
-        let found = targets.iter().map(|it| it.name).chain(plugs);
-        let found: HashSet<_> = found.map(str::to_ascii_lowercase).collect();
+        let found: HashSet<_> = targets
+            .iter()
+            .map(|it| it.name)
+            .chain(plugs)
+            .map(str::to_ascii_lowercase)
+            .collect();
         let words = self
             .setting
             .value

@@ -72,10 +72,10 @@ impl<'k, 'c> Membership<'k, 'c> {
     /// name.
     fn nodelist(&self) -> Option<Vec<String>> {
         let members = self.corosync?.members();
-        let names = members
+        let names: Vec<_> = members
             .iter()
-            .map(|member| Some(member.name()?.value.to_owned()));
-        let names: Vec<_> = names.collect::<Option<_>>()?;
+            .map(|member| Some(member.name()?.value.to_owned()))
+            .collect::<Option<_>>()?;
         (!names.is_empty()).then_some(names)
     }
 

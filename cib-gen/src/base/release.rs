@@ -18,8 +18,9 @@ pub(crate) fn default_release() -> Version {
 /// Returns the newest schema that the release supports, up to [`SCHEMA`].
 pub(crate) fn newest_schema_for_release(version: Version) -> &'static str {
     let most = default_release();
-    let known = facts::schemas().iter();
-    let mut known = known.filter(|schema| schema.release <= version && schema.release <= most);
+    let mut known = facts::schemas()
+        .iter()
+        .filter(|schema| schema.release <= version && schema.release <= most);
     // Some releases introduced two schemas; the table lists the older one first.
     known
         .next_back()

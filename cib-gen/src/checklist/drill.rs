@@ -117,8 +117,7 @@ fn virsh_tests(device: &Device) -> Vec<Item> {
 /// Tests by listing the domains, because `status` also reports `OFF` for a missing domain (tested with fence-virt
 /// 4.12).
 fn virtd_tests(device: &Device) -> Vec<Item> {
-    let domains = device.targets.iter();
-    let domains: Vec<_> = domains.map(|target| &target.domain).collect();
+    let domains: Vec<_> = device.targets.iter().map(|target| &target.domain).collect();
     let text = format!(
         "`{}` finds the domains. Do not rely on its `status`: it is also `OFF` for a domain that does not exist.",
         device.id

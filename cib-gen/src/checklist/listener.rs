@@ -60,9 +60,9 @@ pub(super) fn transport_items(host: &Host<'_>, input: &ChecklistInput<'_>) -> Ve
 fn ssh_items(host: &Host<'_>) -> Vec<Item> {
     let port = host.port().unwrap_or(22);
     let user = host.user();
-    let ports = facts::libvirt_transports().iter();
-    let ports = ports.filter(|transport| matches!(transport.name, "tls" | "tcp"));
-    let ports: Vec<_> = ports
+    let ports: Vec<_> = facts::libvirt_transports()
+        .iter()
+        .filter(|transport| matches!(transport.name, "tls" | "tcp"))
         .filter_map(|transport| Some(format!("`:{}`", transport.port?)))
         .collect();
     let listens =

@@ -147,8 +147,7 @@ fn certificate_item(host: &Host<'_>) -> Item {
 
 /// Returns the items for corosync, Pacemaker and time synchronization.
 fn cluster_stack_items(input: &ChecklistInput<'_>) -> Vec<Item> {
-    let members = input.members.iter();
-    let members: Vec<_> = members.map(|member| &member.name).collect();
+    let members: Vec<_> = input.members.iter().map(|member| &member.name).collect();
     let mut text = format!(
         "corosync.conf is the same on every node and lists all nodes by name: {}.",
         quoted_list(&members)

@@ -45,8 +45,11 @@ impl<'a> ChecklistInput<'a> {
     pub(super) fn hosts(&self) -> Vec<Host<'a>> {
         let hypervisors = self.spec.hypervisors().iter().enumerate();
         let hosts = hypervisors.filter_map(|(at, hypervisor)| {
-            let guests = self.spec.guests().iter();
-            let guests = guests.filter(|guest| guest.hypervisor == at);
+            let guests = self
+                .spec
+                .guests()
+                .iter()
+                .filter(|guest| guest.hypervisor == at);
             let here: HashSet<_> = guests
                 .map(|guest| guest.node.to_ascii_lowercase())
                 .collect();
@@ -59,8 +62,10 @@ impl<'a> ChecklistInput<'a> {
                 };
                 Some((devices.find(own)?, second.plug.as_deref()))
             });
-            let devices = self.plan.devices.iter();
-            let devices: Vec<_> = devices
+            let devices: Vec<_> = self
+                .plan
+                .devices
+                .iter()
                 .filter(|device| device.hypervisor == Some(at))
                 .collect();
             let targets = devices.iter().flat_map(|device| &device.targets);
@@ -84,8 +89,7 @@ impl<'a> ChecklistInput<'a> {
     /// Returns the nodes with a fence device, followed by the other members.
     pub(super) fn nodes(&self) -> Vec<String> {
         let mut nodes = self.plan.nodes();
-        let known = nodes.iter().map(|node| node.to_ascii_lowercase());
-        let mut known: HashSet<_> = known.collect();
+        let mut known: HashSet<_> = nodes.iter().map(|node| node.to_ascii_lowercase()).collect();
         let members = self.members.iter().map(|member| &member.name);
         let others = members.filter(|name| known.insert(name.to_ascii_lowercase()));
         nodes.extend(others.cloned());
@@ -97,8 +101,9 @@ impl<'a> ChecklistInput<'a> {
         let nodes = self.nodes();
         let addresses: Vec<_> = nodes.iter().flat_map(|node| self.addresses(node)).collect();
         let (six, four): (Vec<_>, Vec<_>) = addresses.into_iter().partition(|a| a.contains(':'));
-        let families = [("ip", four), ("ip6", six)].into_iter();
-        let families = families.filter(|(_, addresses)| !addresses.is_empty());
+        let families = [("ip", four), ("ip6", six)]
+            .into_iter()
+            .filter(|(_, addresses)| !addresses.is_empty());
         let rules = families.map(|(family, addresses)| {
             format!(
                 "{family} saddr {{ {} }} {protocol} dport {port} accept\n",

@@ -47,10 +47,10 @@ pub(super) fn list_domains(
     hypervisors: Vec<Hypervisor>,
 ) -> Result<Vec<HypervisorDomains>, Vec<DiscoveryError>> {
     let answers: Vec<_> = thread::scope(|scope| {
-        let threads = hypervisors
+        let threads: Vec<_> = hypervisors
             .iter()
-            .map(|it| scope.spawn(|| query_hypervisor(&it.uri)));
-        let threads: Vec<_> = threads.collect();
+            .map(|it| scope.spawn(|| query_hypervisor(&it.uri)))
+            .collect();
         let joined = threads.into_iter().map(thread::ScopedJoinHandle::join);
         joined
             .map(|answer| answer.unwrap_or_else(|panicked| panic::resume_unwind(panicked)))
@@ -124,9 +124,12 @@ fn parse_domain_lists(printed: &str) -> Option<Vec<FoundDomain>> {
 /// Joins the error messages of `virsh` into one line.
 fn join_error_lines(stderr: &[u8]) -> String {
     let said = String::from_utf8_lossy(stderr);
-    let lines = said.lines().map(str::trim).filter(|line| !line.is_empty());
-    let lines = lines.map(|line| line.strip_prefix("error: ").unwrap_or(line));
-    let lines: Vec<_> = lines.collect();
+    let lines: Vec<_> = said
+        .lines()
+        .map(str::trim)
+        .filter(|line| !line.is_empty())
+        .map(|line| line.strip_prefix("error: ").unwrap_or(line))
+        .collect();
     if lines.is_empty() {
         "virsh gives no reason".to_owned()
     } else {

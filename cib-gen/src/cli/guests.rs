@@ -87,8 +87,7 @@ impl GuestArguments {
         words: &[OsString],
         context: &ClusterContext<'_>,
     ) -> Result<Option<Spec>, Failure> {
-        let words = words.iter().map(|word| word.to_str());
-        let words: Option<Vec<_>> = words.collect();
+        let words: Option<Vec<_>> = words.iter().map(|word| word.to_str()).collect();
         let words = words.ok_or(Failure::Usage("the name of a guest is not valid UTF-8"))?;
         if !self.discover.is_empty() {
             return self.spec_from_discovery(&words, context).map(Some);
@@ -169,8 +168,8 @@ impl GuestArguments {
         let files = self
             .domains
             .iter()
-            .map(|path| input::read_nonempty_file(path));
-        let files = files.collect::<Result<Vec<_>, _>>()?;
+            .map(|path| input::read_nonempty_file(path))
+            .collect::<Result<Vec<_>, _>>()?;
         let located = |error| Failure::from_domain_file_error(error, &files);
         let inventory = Inventory::of_files(self.hypervisor(uri), &files).map_err(located)?;
         self.spec_from_inventory(&inventory, mapping, context, located)
@@ -181,8 +180,11 @@ impl GuestArguments {
         mapping: &[&str],
         context: &ClusterContext<'_>,
     ) -> Result<Spec, Failure> {
-        let hypervisors = self.discover.iter().map(|uri| self.hypervisor(uri));
-        let hypervisors: Vec<_> = hypervisors.collect();
+        let hypervisors: Vec<_> = self
+            .discover
+            .iter()
+            .map(|uri| self.hypervisor(uri))
+            .collect();
         for hypervisor in &hypervisors {
             hypervisor
                 .check(self.encryption())

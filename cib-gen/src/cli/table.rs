@@ -15,8 +15,7 @@ pub(super) fn render<const N: usize>(head: &[&str; N], rows: &[[String; N]]) -> 
         widths.max().unwrap_or(0)
     };
     let line = |row: &[String; N]| {
-        let cells = row.iter().enumerate();
-        let cells = cells.map(|(column, cell)| {
+        let cells = row.iter().enumerate().map(|(column, cell)| {
             let width = if column + 1 < N { width(column) + 2 } else { 0 };
             format!("{cell:width$}")
         });

@@ -38,9 +38,11 @@ pub(crate) fn build_primitive(device: &Device, ids: &mut Ids) -> Primitive<'stat
 }
 
 fn build_device_attributes(device: &Device, ids: &mut Ids) -> AttributeSet<'static> {
-    let wanted = device.parameters.iter();
-    let wanted = wanted.filter_map(|own| Some((own.name.as_str(), own.value.as_deref()?)));
-    let wanted: Vec<_> = wanted.collect();
+    let wanted: Vec<_> = device
+        .parameters
+        .iter()
+        .filter_map(|own| Some((own.name.as_str(), own.value.as_deref()?)))
+        .collect();
     build_nvset(&device.id, PARAMS, &wanted, ids)
 }
 
@@ -129,8 +131,9 @@ pub(crate) fn property_set(
     options: &[ClusterOption],
     ids: &mut Ids,
 ) -> AttributeSet<'static> {
-    let pairs = options.iter();
-    let pairs = pairs.map(|option| build_nvpair(id, option.name, &option.value, ids));
+    let pairs = options
+        .iter()
+        .map(|option| build_nvpair(id, option.name, &option.value, ids));
     AttributeSet {
         pairs: pairs.collect(),
         id: Some(Attr::new(id.to_owned())),

@@ -241,8 +241,9 @@ fn device_elements<'b>(
         ban::is_generated_ban_of(location, device.id())
             || opt_in::generated_node(location, device.id()).is_some()
     });
-    let places = locations.map(|location| location.place);
-    let places = places.chain([device.resource.primitive.place]);
+    let places = locations
+        .map(|location| location.place)
+        .chain([device.resource.primitive.place]);
     places.map(|place| (device.id(), place))
 }
 
@@ -270,11 +271,12 @@ fn check_unreferenced(gone: &[(&str, ElementSpans)], base: &Base<'_>) -> Result<
 impl Pruned {
     /// Maps the edits of a merge into the pruned text back to the original base, and adds the removals.
     pub(super) fn map_to_base(mut self, generated: &mut Generated) {
-        let later = std::mem::take(&mut generated.edits).into_iter();
-        let later = later.map(|edit| Edit {
-            span: self.original_span(edit.span),
-            text: edit.text,
-        });
+        let later = std::mem::take(&mut generated.edits)
+            .into_iter()
+            .map(|edit| Edit {
+                span: self.original_span(edit.span),
+                text: edit.text,
+            });
         let mut edits: Vec<_> = later.collect();
         // The merge may rewrite a host list that was shortened here.
         self.removals

@@ -26,10 +26,10 @@ pub(crate) fn check_fencing_possible(
         let Some(own) = result.fence_device(&device.id) else {
             continue;
         };
-        let placements = others
+        let placements: Vec<_> = others
             .iter()
-            .map(|node| result.placement(&own.resource, node));
-        let placements: Vec<_> = placements.collect();
+            .map(|node| result.placement(&own.resource, node))
+            .collect();
         let forbidden = |placement: &PlacementScore<'_>| placement.is_allowed() == Some(false);
         if placements.iter().all(forbidden) {
             return Err(no_allowed_node_error(device, &placements, base));
@@ -110,8 +110,11 @@ fn candidate_nodes<'c>(
         (_, bans) => !bans.iter().any(|ban| node.is_named(ban)),
     };
     if let Some(members) = result.members() {
-        let others = members.into_iter().filter(|node| is_other(node));
-        let others: Vec<_> = others.cloned().collect();
+        let others: Vec<_> = members
+            .into_iter()
+            .filter(|node| is_other(node))
+            .cloned()
+            .collect();
         return (!others.is_empty()).then_some(others);
     }
     // In an opt-in cluster without location rules, only nodes named in constraints can run the device.
@@ -122,8 +125,11 @@ fn candidate_nodes<'c>(
     if result.is_symmetric() != Some(false) || !by_name(result) {
         return None;
     }
-    let planned = plan.devices.iter().flat_map(|device| &device.targets);
-    let planned = planned.map(|target| target.node.clone());
+    let planned = plan
+        .devices
+        .iter()
+        .flat_map(|device| &device.targets)
+        .map(|target| target.node.clone());
     let named = result.cib.locations();
     let named = named.filter_map(|location| Some(location.node.as_ref()?.as_str().to_owned()));
     let nodes = planned.chain(named).map(unlisted_member);

@@ -230,8 +230,10 @@ impl<'i> DomainMatcher<'i> {
     }
 
     fn note_unmatched(&self, notes: &mut Vec<Note>) {
-        let others = self.candidates.iter();
-        let others = others.filter(|it| it.node.is_none() && !it.domain.is_transient);
+        let others = self
+            .candidates
+            .iter()
+            .filter(|it| it.node.is_none() && !it.domain.is_transient);
         let domains: Vec<_> = others.map(|it| it.domain.name.clone()).collect();
         if !domains.is_empty() {
             notes.push(Note::DomainsLeftOut { domains });

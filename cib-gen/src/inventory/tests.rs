@@ -54,8 +54,10 @@ fn guests(
         ..Naming::default()
     };
     let spec = inventory.spec(&naming).unwrap();
-    let guests = spec.guests().iter();
-    let guests = guests.map(|guest| format!("{}:{}", guest.node, guest.domain));
+    let guests = spec
+        .guests()
+        .iter()
+        .map(|guest| format!("{}:{}", guest.node, guest.domain));
     (guests.collect(), spec.notes)
 }
 

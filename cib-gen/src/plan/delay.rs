@@ -354,8 +354,9 @@ impl DelayPlanner<'_, '_> {
 fn per_node_delay(device: &Device, node: &str, delay: &str, version: Version) -> String {
     let own = format!("{node}:{delay}");
     let others = device.targets.iter().filter(|target| target.node != node);
-    let alike = others.filter(|target| base_delay(&own, &target.node, version) > Duration::ZERO);
-    let alike = alike.map(|target| format!("{}:0s", target.node));
+    let alike = others
+        .filter(|target| base_delay(&own, &target.node, version) > Duration::ZERO)
+        .map(|target| format!("{}:0s", target.node));
     let entries: Vec<_> = alike.chain([own.clone()]).collect();
     entries.join(";")
 }
@@ -385,8 +386,8 @@ pub(super) fn member_names(membership: &Membership<'_, '_>, devices: &[Device]) 
         .into_iter()
         .flat_map(Cluster::fence_devices)
         // Skip planned devices, whose targets may change.
-        .filter(|device| !is_planned(device, devices));
-    let theirs = theirs.flat_map(FenceDevice::known_targets);
+        .filter(|device| !is_planned(device, devices))
+        .flat_map(FenceDevice::known_targets);
     let names = planned
         .map(|target| target.node.as_str())
         .chain(theirs.map(|target| target.name));

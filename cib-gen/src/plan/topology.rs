@@ -220,10 +220,15 @@ impl<'c> ExistingLevels<'c> {
             levels.find(|(_, level)| names_any(level, devices))
         };
         let mut found: Vec<_> = wanted.iter().map(naming).collect();
-        let spare = self.levels.iter().copied().filter(|(_, level)| {
-            is_generated(level, node) && !wanted.iter().any(|devices| names_any(level, devices))
-        });
-        let mut spare = spare.collect::<Vec<_>>().into_iter();
+        let mut spare = self
+            .levels
+            .iter()
+            .copied()
+            .filter(|(_, level)| {
+                is_generated(level, node) && !wanted.iter().any(|devices| names_any(level, devices))
+            })
+            .collect::<Vec<_>>()
+            .into_iter();
         for slot in found.iter_mut().filter(|slot| slot.is_none()) {
             *slot = spare.next();
         }
@@ -256,8 +261,9 @@ fn is_left_out(cluster: &Cluster<'_>, node: &str, devices: &[&str]) -> bool {
 
 /// Returns the levels with a valid index, sorted by it.
 fn sort_by_index<'c>(levels: impl Iterator<Item = &'c FencingLevel<'c>>) -> Vec<IndexedLevel<'c>> {
-    let levels = levels.filter_map(|level| Some((level.valid_index()?, level)));
-    let mut levels: Vec<_> = levels.collect();
+    let mut levels: Vec<_> = levels
+        .filter_map(|level| Some((level.valid_index()?, level)))
+        .collect();
     levels.sort_by_key(|(index, _)| *index);
     levels
 }
@@ -357,8 +363,9 @@ impl Topology<'_, '_> {
             return !planned.iter().any(|device| device.has_target(node));
         }
         let lowest = |is_meant: &dyn Fn(&str) -> bool| {
-            let own = levels.iter();
-            let own = own.filter(|(_, names)| names.iter().any(|name| is_meant(name)));
+            let own = levels
+                .iter()
+                .filter(|(_, names)| names.iter().any(|name| is_meant(name)));
             own.map(|(index, _)| *index).min()
         };
         let planned = lowest(&|name| planned.iter().any(|device| device.id == name));
@@ -369,18 +376,20 @@ impl Topology<'_, '_> {
     /// Returns the node's levels as index and devices. A planned level replaces an existing one with the same id.
     /// `None` if that cannot be determined offline.
     fn node_levels(&self, node: &str) -> Option<Vec<(u8, Vec<&str>)>> {
-        let own = self.levels.iter();
-        let own = own.filter(|level| level.node.eq_ignore_ascii_case(node));
+        let own = self
+            .levels
+            .iter()
+            .filter(|level| level.node.eq_ignore_ascii_case(node));
         let theirs = self
             .cluster
             .map_or(Some(Vec::new()), |it| effective_levels(it, node))?;
         let theirs = theirs
             .into_iter()
-            .filter(|level| !self.levels.iter().any(|own| own.id == level.id()));
-        let theirs = theirs.filter_map(|level| {
-            let names = level.device_names().map(|(name, _)| name).collect();
-            Some((level.valid_index()?, names))
-        });
+            .filter(|level| !self.levels.iter().any(|own| own.id == level.id()))
+            .filter_map(|level| {
+                let names = level.device_names().map(|(name, _)| name).collect();
+                Some((level.valid_index()?, names))
+            });
         let own = own.map(|level| {
             let names = level.devices.iter().map(String::as_str).collect();
             (level.index, names)

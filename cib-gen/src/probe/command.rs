@@ -31,8 +31,10 @@ impl Call {
 
     /// Returns the bytes to write to the program's stdin.
     pub fn input(&self) -> Vec<u8> {
-        let lines = self.stdin.iter();
-        let lines = lines.map(|(name, value)| format!("{name}={value}\n"));
+        let lines = self
+            .stdin
+            .iter()
+            .map(|(name, value)| format!("{name}={value}\n"));
         lines.collect::<String>().into_bytes()
     }
 
@@ -45,17 +47,22 @@ impl Call {
             return program;
         }
         let variable = |name: &str| name.to_ascii_uppercase();
-        let secrets = self.stdin.iter();
-        let secrets = secrets.filter(|(name, value)| has_secret(name, value));
+        let secrets = self
+            .stdin
+            .iter()
+            .filter(|(name, value)| has_secret(name, value));
         let asked = secrets.map(|(name, _)| format!("read -rsp '{name}: ' {}\n", variable(name)));
-        let words = self.stdin.iter().map(|(name, value)| {
-            if has_secret(name, value) {
-                format!("\"{name}=${}\"", variable(name))
-            } else {
-                quoted(&format!("{name}={value}"))
-            }
-        });
-        let words: Vec<_> = words.collect();
+        let words: Vec<_> = self
+            .stdin
+            .iter()
+            .map(|(name, value)| {
+                if has_secret(name, value) {
+                    format!("\"{name}=${}\"", variable(name))
+                } else {
+                    quoted(&format!("{name}={value}"))
+                }
+            })
+            .collect();
         let asked: String = asked.collect();
         format!("{asked}printf '%s\\n' {} | {program}", words.join(" "))
     }
@@ -92,8 +99,9 @@ pub(crate) fn stonith_list_call(device: &Device) -> Call {
 }
 
 fn stonith_call(device: &Device, action: &str) -> Call {
-    let own = agent_parameters(device).filter(|(name, value)| !has_secret(name, value));
-    let own = own.map(|(name, value)| format!("{name}={value}"));
+    let own = agent_parameters(device)
+        .filter(|(name, value)| !has_secret(name, value))
+        .map(|(name, value)| format!("{name}={value}"));
     let mut args = vec!["-t".to_owned(), device.agent.clone()];
     args.extend(own);
     args.push(action.to_owned());

@@ -81,11 +81,12 @@ impl<'c> Installed<'_, 'c> {
     fn difference(&self, device: &FenceDevice<'c>, node: &str) -> Option<String> {
         let own = Check::new(self.cluster, device, node);
         let id = quote_value(device.id());
-        let tested = self
+        let mut tested: Vec<_> = self
             .tested
             .iter()
-            .filter(|it| it.node.eq_ignore_ascii_case(node));
-        let mut tested: Vec<_> = tested.filter(|it| it.agent == own.agent).collect();
+            .filter(|it| it.node.eq_ignore_ascii_case(node))
+            .filter(|it| it.agent == own.agent)
+            .collect();
         if tested.is_empty() {
             let agent = quote_value(&own.agent);
             return Some(format!(
@@ -114,9 +115,12 @@ impl<'c> Installed<'_, 'c> {
     }
 
     fn second_level_difference(&self, node: &str) -> Option<String> {
-        let devices = self.merge.as_ref()?.devices.iter();
-        let mut devices =
-            devices.filter(|it| it.exists && it.hypervisor.is_none() && it.has_target(node));
+        let mut devices = self
+            .merge
+            .as_ref()?
+            .devices
+            .iter()
+            .filter(|it| it.exists && it.hypervisor.is_none() && it.has_target(node));
         devices.find_map(|planned| {
             self.changed_parameters(planned, self.cluster.fence_device(&planned.id)?)
         })
@@ -149,8 +153,12 @@ impl<'c> Installed<'_, 'c> {
 
     /// Returns the nodes of the cluster that need a fence device, but are not in the specification.
     pub(crate) fn untested_nodes(&self, spec: &Spec) -> Vec<String> {
-        let nodes = self.cluster.nodes().unwrap_or_default().iter();
-        let nodes = nodes.filter(|node| matches!(node.kind, NodeKind::Member | NodeKind::Remote));
+        let nodes = self
+            .cluster
+            .nodes()
+            .unwrap_or_default()
+            .iter()
+            .filter(|node| matches!(node.kind, NodeKind::Member | NodeKind::Remote));
         let untested = nodes.filter(|node| !spec.has_guest(&node.name));
         untested.map(|node| node.name.to_string()).collect()
     }

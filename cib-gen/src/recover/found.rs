@@ -135,8 +135,9 @@ impl ExistingDevice<'_, '_> {
         share_xvm_host(&mut hypervisor, spec);
         let refused = |error: Error| error.to_string();
         let mut spec = spec.clone();
-        let known = spec.hypervisors.iter();
-        let known = known
+        let known = spec
+            .hypervisors
+            .iter()
             .enumerate()
             .find(|(_, own)| can_share_table(own, &hypervisor, is_for_migration));
         let at = match known {
@@ -214,9 +215,10 @@ impl ExistingDevice<'_, '_> {
             setting.is_hidden() || has_secret(setting.name, setting.value.as_str())
         };
         let (secrets, others): (Vec<_>, Vec<_>) = settings.into_iter().partition(is_secret);
-        let others = others.iter();
-        let others = others.map(|own| (own.name.to_owned(), own.value.as_str().to_owned()));
-        let mut others: Vec<_> = others.collect();
+        let mut others: Vec<_> = others
+            .iter()
+            .map(|own| (own.name.to_owned(), own.value.as_str().to_owned()))
+            .collect();
         if self.agent == Agent::Virt && !self.has_transport() {
             let (name, value) = address::CHANNEL;
             others.push((name.to_owned(), value.to_owned()));
@@ -249,8 +251,10 @@ fn node_spelling(name: &str, cluster: &Cluster<'_>) -> String {
     let bans = bans.filter_map(|own| Some(own.node.as_ref()?.as_str()));
     let levels = cluster.cib.fencing_levels();
     let levels = levels.filter_map(|own| Some(own.target.as_ref()?.as_str()));
-    let targets = cluster.fence_devices().iter();
-    let targets = targets.flat_map(FenceDevice::known_targets);
+    let targets = cluster
+        .fence_devices()
+        .iter()
+        .flat_map(FenceDevice::known_targets);
     let listed = targets.filter(|target| target.parameter.starts_with("pcmk_"));
     let mut names = bans.chain(levels).chain(listed.map(|target| target.name));
     let found = names.find(|own| own.eq_ignore_ascii_case(name));

@@ -81,13 +81,15 @@ fn apply(
         name_in_baseline(name, path, scope)
     });
     let review = &checked.review;
-    let unpaired = unpaired.into_iter().filter(|at| {
-        review
-            .origins
-            .get(*at)
-            .is_some_and(|it| it.main_file == *at)
-    });
-    let unpaired = unpaired.filter_map(|at| review.report.files.get(at));
+    let unpaired = unpaired
+        .into_iter()
+        .filter(|at| {
+            review
+                .origins
+                .get(*at)
+                .is_some_and(|it| it.main_file == *at)
+        })
+        .filter_map(|at| review.report.files.get(at));
     for file in unpaired.filter(|file| !file.findings.is_empty()) {
         output::print_message(&format_args!(
             "the baseline {} does not have the cluster of {}: all its findings are new",

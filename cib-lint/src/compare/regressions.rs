@@ -148,11 +148,11 @@ pub(super) fn find(
         .iter()
         .filter_map(|it| Some((it.old_id.as_deref()?, it.id.as_str())));
     let renames: HashMap<_, _> = id_pairs.collect();
-    let changed = diff
+    let changed: HashSet<_> = diff
         .changes
         .iter()
-        .flat_map(|it| it.properties.iter().map(|it| &it.name).chain([&it.id]));
-    let changed: HashSet<_> = changed.collect();
+        .flat_map(|it| it.properties.iter().map(|it| &it.name).chain([&it.id]))
+        .collect();
     // Rules see less in crm and pcs text than in XML. Between these forms, a finding on an unchanged object comes from the form.
     let is_comparable = |finding: &&ReportedFinding| {
         old.is_text == new.is_text
@@ -247,8 +247,11 @@ fn describe_finding(finding: &ReportedFinding) -> Consequence {
 }
 
 fn findings(cib: &SourceFile, related: &[&SourceFile], linter: &Linter) -> Vec<ReportedFinding> {
-    let sources = [&cib].into_iter().chain(related);
-    let sources: Vec<_> = sources.map(|it| it.with_text(it.text())).collect();
+    let sources: Vec<_> = [&cib]
+        .into_iter()
+        .chain(related)
+        .map(|it| it.with_text(it.text()))
+        .collect();
     let findings = linter
         .without_previews()
         .lint_cluster(&sources)
@@ -378,11 +381,13 @@ fn describe_scenarios(scenarios: &[&Scenario]) -> String {
         ] => format!("if {resource} fails on {node}"),
         [Scenario::ColdStart] => "after a cold start".to_owned(),
         _ => {
-            let resources = scenarios.iter().filter_map(|scenario| match scenario {
-                Scenario::ResourceFails { resource, .. } => Some(resource.clone()),
-                _ => None,
-            });
-            let resources: Vec<_> = resources.collect();
+            let resources: Vec<_> = scenarios
+                .iter()
+                .filter_map(|scenario| match scenario {
+                    Scenario::ResourceFails { resource, .. } => Some(resource.clone()),
+                    _ => None,
+                })
+                .collect();
             if resources.len() > MAX_NAMES {
                 return format!("if one of {} fails", short_list(&resources, MAX_NAMES));
             }

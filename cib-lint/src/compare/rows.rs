@@ -267,8 +267,11 @@ fn describe_causes(report: &DiffReport, causes: &[Cause]) -> String {
 
 /// Returns the lines with which the report starts: what is down or unpromoted afterwards.
 pub(super) fn outages(report: &DiffReport) -> Vec<String> {
-    let unasked = report.worse.iter().filter(|it| it.kind == "outage");
-    let unasked = unasked.map(|it| format!("{}, as a side effect", line(&it.message)));
+    let unasked = report
+        .worse
+        .iter()
+        .filter(|it| it.kind == "outage")
+        .map(|it| format!("{}, as a side effect", line(&it.message)));
     unasked
         .chain(
             report

@@ -109,7 +109,10 @@ pub(super) fn programs(project: &Project<'_>) -> (Vec<Program>, Vec<NotChecked>)
 pub(super) fn names(programs: &[Program]) -> String {
     const MAX_NAMES: usize = 20;
     let mut seen = foldhash::HashSet::default();
-    let names = programs.iter().map(|it| it.name.clone());
-    let names: Vec<_> = names.filter(|name| seen.insert(name.clone())).collect();
+    let names: Vec<_> = programs
+        .iter()
+        .map(|it| it.name.clone())
+        .filter(|name| seen.insert(name.clone()))
+        .collect();
     short_comma_list(&names, MAX_NAMES)
 }

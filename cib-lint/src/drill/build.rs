@@ -92,9 +92,10 @@ impl DrillReport {
     pub(crate) fn quick(cluster: &Cluster<'_>, clusters: usize) -> Option<Self> {
         let report = Self::empty(cluster)?;
         let nodes = report.nodes.len();
-        let instances = report.services.iter();
-        let instances =
-            instances.map(|it| it.resources.len() * if it.is_clone { nodes } else { 1 });
+        let instances = report
+            .services
+            .iter()
+            .map(|it| it.resources.len() * if it.is_clone { nodes } else { 1 });
         let events = 3 * nodes + instances.sum::<usize>();
         let work = events.saturating_mul(event_cost(cluster, nodes));
         (work <= MAX_WORK / 50 / clusters.max(1))
@@ -191,8 +192,10 @@ impl DrillReport {
         let redactor = Redactor::new(cluster);
         let name = cluster.option("cluster-name");
         let confined = analysis::confined_services(cluster).into_iter();
-        let disabled = cluster.primitives().iter();
-        let disabled = disabled.filter(|it| cluster.is_stopped(it).is_some());
+        let disabled = cluster
+            .primitives()
+            .iter()
+            .filter(|it| cluster.is_stopped(it).is_some());
         Some(Self {
             cluster: name.map(|it| redactor.name(it.value.as_str())),
             nodes: members
@@ -379,8 +382,11 @@ fn remote_nodes<'v>(cluster: &'v Cluster<'_>) -> impl Iterator<Item = &'v str> {
         .flatten()
         .filter_map(|it| it.node.as_deref())
         .collect();
-    let nodes = cluster.nodes().unwrap_or_default().iter();
-    let nodes = nodes.filter(|it| matches!(it.kind, NodeKind::Remote | NodeKind::Guest));
+    let nodes = cluster
+        .nodes()
+        .unwrap_or_default()
+        .iter()
+        .filter(|it| matches!(it.kind, NodeKind::Remote | NodeKind::Guest));
     nodes
         .map(|it| &*it.name)
         .filter(move |it| !bundled.contains(it))
@@ -388,8 +394,10 @@ fn remote_nodes<'v>(cluster: &'v Cluster<'_>) -> impl Iterator<Item = &'v str> {
 
 /// Returns the top-level primitives and groups of the document.
 fn services(cluster: &Cluster<'_>, redactor: &Redactor<'_>) -> Vec<Service> {
-    let outermost = cluster.resources().iter();
-    let outermost = outermost.filter(|it| cluster.container_of(it).is_none());
+    let outermost = cluster
+        .resources()
+        .iter()
+        .filter(|it| cluster.container_of(it).is_none());
     let services = outermost.map(|top| {
         let mut named: &ClusterResource<'_> = top;
         let mut containers = Vec::new();

@@ -50,12 +50,15 @@ pub(crate) fn check(report: &DrillReport, limit: Limit, known: &[KnownCase]) -> 
         gate.add(label, "", &without_failure(report, event));
     }
     // A resource that is down already does not change in any event.
-    let down = report.running.iter().filter(|it| report.is_gap(it));
-    let down = down.filter(|instance| {
-        report
-            .start()
-            .is_none_or(|start| !start.placement.contains(instance))
-    });
+    let down = report
+        .running
+        .iter()
+        .filter(|it| report.is_gap(it))
+        .filter(|instance| {
+            report
+                .start()
+                .is_none_or(|start| !start.placement.contains(instance))
+        });
     let now = Outcome {
         certain: down
             .map(|instance| Effect {
@@ -88,8 +91,11 @@ fn without_failure<'r>(report: &'r DrillReport, event: &'r PlayedEvent) -> Outco
         place,
         resource,
     };
-    let down = event.placement.iter().filter(|it| report.is_gap(it));
-    let down = down.map(|it| effect(Kind::Nowhere, Place::Unnamed, it.member()));
+    let down = event
+        .placement
+        .iter()
+        .filter(|it| report.is_gap(it))
+        .map(|it| effect(Kind::Nowhere, Place::Unnamed, it.member()));
     let apart = event.apart.iter().map(|separation| {
         effect(
             Kind::Apart,

@@ -85,8 +85,7 @@ fn possible_outcome(end: &PlayedEvent) -> PossibleOutcome<'_> {
 }
 
 fn choices(event: &PlayedEvent) -> Vec<Choice<'_>> {
-    let choices = event.alternatives.iter();
-    let choices = choices.map(|(resource, nodes)| Choice {
+    let choices = event.alternatives.iter().map(|(resource, nodes)| Choice {
         resource,
         nodes,
         stopped: event.stranded_by(resource),

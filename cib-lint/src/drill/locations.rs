@@ -69,8 +69,9 @@ pub(super) fn split_service<'l, 'r>(
     for resource in &service.resources {
         let before = before.get(resource);
         let after = after.get(resource);
-        let same = parts.iter_mut();
-        let mut same = same.filter(|it| it.before == before && it.after == after);
+        let mut same = parts
+            .iter_mut()
+            .filter(|it| it.before == before && it.after == after);
         match same.next() {
             Some(part) => part.resources.push(resource),
             None => parts.push(ServicePart {
@@ -122,8 +123,12 @@ impl DrillReport {
         one: &[PlacedInstance],
         other: &[PlacedInstance],
     ) -> bool {
-        let devices = self.services.iter().filter(|it| it.is_fence_device);
-        let devices: HashSet<_> = devices.flat_map(|it| &it.resources).collect();
+        let devices: HashSet<_> = self
+            .services
+            .iter()
+            .filter(|it| it.is_fence_device)
+            .flat_map(|it| &it.resources)
+            .collect();
         let counts = |it: &&PlacedInstance| !devices.contains(&it.resource);
         one.iter().filter(counts).eq(other.iter().filter(counts))
     }
@@ -132,8 +137,12 @@ impl DrillReport {
     pub(super) fn collapse_to_services(&self, resources: &[&str]) -> Vec<&str> {
         let resources: HashSet<_> = resources.iter().collect();
         let named = self.services.iter().flat_map(|service| {
-            let own = service.resources.iter().map(String::as_str);
-            let own: Vec<_> = own.filter(|it| resources.contains(it)).collect();
+            let own: Vec<_> = service
+                .resources
+                .iter()
+                .map(String::as_str)
+                .filter(|it| resources.contains(it))
+                .collect();
             if own.len() == service.resources.len() && !own.is_empty() {
                 vec![&*service.name]
             } else {
@@ -185,8 +194,7 @@ impl PlayedEvent {
 
     /// Returns the nodes on which a primitive restarts in place.
     pub(super) fn restarted_nodes(&self, resource: &str) -> Vec<&str> {
-        let restarts = self.restarts.iter();
-        let restarts = restarts.filter(|it| it.resource == resource);
+        let restarts = self.restarts.iter().filter(|it| it.resource == resource);
         restarts.map(|it| &*it.node).collect()
     }
 

@@ -140,8 +140,12 @@ impl<'w> Query<'w> {
             _ => 0,
         };
         let at = skip + words.iter().skip(skip).position(is_name)?;
-        let rest = words.iter().enumerate().filter(|(other, _)| *other != at);
-        let rest: Vec<&String> = rest.map(|(_, word)| word).collect();
+        let rest: Vec<&String> = words
+            .iter()
+            .enumerate()
+            .filter(|(other, _)| *other != at)
+            .map(|(_, word)| word)
+            .collect();
         let kind = rest.iter().find_map(|word| event_kind(word));
         let behind_place = rest
             .iter()
@@ -261,11 +265,12 @@ fn resolve_failure<'v>(
     // If the outcome of the start is unknown, it is the only event.
     if found.is_empty() && events.len() > 1 {
         let elsewhere = resource_events(report, events, service, subject, None).into_iter();
-        let nodes = elsewhere.filter_map(|event| match event {
-            Event::ResourceFails { node, .. } => Some(report.machine(node).to_owned()),
-            _ => None,
-        });
-        let nodes: Vec<_> = nodes.collect();
+        let nodes: Vec<_> = elsewhere
+            .filter_map(|event| match event {
+                Event::ResourceFails { node, .. } => Some(report.machine(node).to_owned()),
+                _ => None,
+            })
+            .collect();
         return Err(UnknownEvent::NotThere {
             name: subject.to_owned(),
             place: match nodes[..] {

@@ -252,8 +252,11 @@ fn verdict(report: &DrillReport, rows: &[EventRow<'_>]) -> Line {
         );
     }
     let all = count(rows.iter().map(|it| it.events).sum(), "event");
-    let alike = rows.iter().filter(|it| it.severity == worst);
-    let alike: usize = alike.map(|it| it.events).sum();
+    let alike: usize = rows
+        .iter()
+        .filter(|it| it.severity == worst)
+        .map(|it| it.events)
+        .sum();
     let text = match worst {
         Severity::Outage => format!("an outage in {alike} of {all}"),
         Severity::Risk => format!("the cluster does not recover correctly in {alike} of {all}"),
@@ -288,8 +291,11 @@ fn notes(report: &DrillReport, rows: &[EventRow<'_>]) -> Vec<String> {
         (has_replicas && !rows.is_empty(), "replicas are in sync"),
         (has_event(EventKind::ResourceFails), FAILED_FOR_GOOD),
     ];
-    let assumptions = assumptions.iter().filter(|it| it.0);
-    let mut assumptions: Vec<_> = assumptions.map(|it| it.1).collect();
+    let mut assumptions: Vec<_> = assumptions
+        .iter()
+        .filter(|it| it.0)
+        .map(|it| it.1)
+        .collect();
     assumptions.extend(report.assumed.sets);
     if !assumptions.is_empty() {
         notes.push(format!("Assumed: {}.", prose_list(assumptions, "and")));

@@ -83,8 +83,9 @@ fn add_sections(page: &mut Page, sections: &[Section]) {
                 severity.map_or(Style::Strong, Severity::style),
             );
         }
-        let alike = sections.iter();
-        let alike = alike.filter(|it| it.severity.is_some() == section.severity.is_some());
+        let alike = sections
+            .iter()
+            .filter(|it| it.severity.is_some() == section.severity.is_some());
         let labels = label_width(page, alike.flat_map(|it| &it.rows));
         let indent = if section.heading.is_some() { GAP } else { 0 };
         add_rows(page, &section.rows, indent, labels);
@@ -92,8 +93,9 @@ fn add_sections(page: &mut Page, sections: &[Section]) {
 }
 
 fn label_width<'r>(page: &Page, rows: impl Iterator<Item = &'r Row>) -> usize {
-    let widths = rows.map(|row| row.label.chars().count());
-    let widths = widths.filter(|it| *it <= page.width / 3);
+    let widths = rows
+        .map(|row| row.label.chars().count())
+        .filter(|it| *it <= page.width / 3);
     widths.max().unwrap_or(0).max(GAP)
 }
 

@@ -54,8 +54,10 @@ pub(super) fn with_findings(
     cib: Option<&Rewritten>,
 ) -> Vec<ExampleFile> {
     let report = lint(rule, example, cib, None).report;
-    let marks = report.files.iter().flat_map(Annotation::all);
-    let mut marks: Vec<_> = marks
+    let mut marks: Vec<_> = report
+        .files
+        .iter()
+        .flat_map(Annotation::all)
         .filter_map(|mark| cib.map_or(Some(mark), |cib| mark.in_text(cib)))
         .collect();
     marks.sort_by_key(|mark| (mark.start, mark.sign));
@@ -182,8 +184,10 @@ impl<'r> Annotation<'r> {
         };
         report.findings.iter().flat_map(move |finding| {
             let primary = mark(&finding.primary, '^', &*finding.message);
-            let related = finding.related.iter();
-            let related = related.map(move |place| mark(place, '-', &*place.text));
+            let related = finding
+                .related
+                .iter()
+                .map(move |place| mark(place, '-', &*place.text));
             std::iter::once(primary).chain(related)
         })
     }

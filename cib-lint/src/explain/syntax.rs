@@ -26,8 +26,10 @@ impl Rewritten {
             .rsplit_once("</configuration>")?;
         let has = |text: &str, section| text.contains(&format!("<{section}"));
         let sections = SECTIONS.into_iter();
-        let lost = sections.filter(|it| has(xml, *it) && !has(translated, *it));
-        let lost: Vec<_> = lost.map(|section| format!("<{section}/>")).collect();
+        let lost: Vec<_> = sections
+            .filter(|it| has(xml, *it) && !has(translated, *it))
+            .map(|section| format!("<{section}/>"))
+            .collect();
         let xml = format!("{translated}{}</configuration>", lost.concat());
         Some(Self {
             text,

@@ -261,8 +261,10 @@ fn device<'c>(
     };
     let runners = device.device.into_iter();
     let runners = runners.flat_map(|device| cluster.runners(device));
-    let others = runners.filter(|(runner, _)| !runner.is_named(&target.name));
-    let others: Vec<_> = others.take(most).collect();
+    let others: Vec<_> = runners
+        .filter(|(runner, _)| !runner.is_named(&target.name))
+        .take(most)
+        .collect();
     let names = |wanted: Option<bool>| {
         let runners = others.iter().filter(|(_, may)| *may == wanted);
         runners.map(|(runner, _)| runner.name.to_string()).collect()
@@ -480,8 +482,10 @@ impl Weakness {
 /// Returns the fence devices that no node uses.
 fn unused_devices(cluster: &Cluster<'_>, nodes: &[FencedNode]) -> Vec<IdleDevice> {
     let ways = nodes.iter().flat_map(|node| &node.ways);
-    let used = ways.flat_map(|way| &way.devices);
-    let used: BTreeSet<&str> = used.map(|device| device.name.as_str()).collect();
+    let used: BTreeSet<&str> = ways
+        .flat_map(|way| &way.devices)
+        .map(|device| device.name.as_str())
+        .collect();
     let devices = cluster.fence_devices().iter();
     let idle = devices.filter(|device| !used.contains(device.id()));
     idle.map(|device| IdleDevice {

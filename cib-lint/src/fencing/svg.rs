@@ -196,8 +196,9 @@ impl Picture<'_> {
     fn endpoint(&self, canvas: &mut Canvas, endpoint: &EndpointBox<'_>, span: Span) {
         let count = endpoint.devices.len();
         let start = DEVICES.0 + DEVICES.1;
-        let spans = endpoint.devices.iter();
-        let mut spans: Vec<&Span> = spans
+        let mut spans: Vec<&Span> = endpoint
+            .devices
+            .iter()
             .filter_map(|at| self.layout.devices.get(*at))
             .collect();
         spans.sort_by_key(|span| span.top);
@@ -264,8 +265,10 @@ fn draw_device(canvas: &mut Canvas, device: &DeviceBox<'_>, span: Span) {
 
 fn draw_node(canvas: &mut Canvas, node: &FencedNode, span: Span) {
     let name = labels::name(&node.name);
-    let weak_points = node.weaknesses.iter().take(MAX_WEAK_POINTS);
-    let weak_points: Vec<String> = weak_points
+    let weak_points: Vec<String> = node
+        .weaknesses
+        .iter()
+        .take(MAX_WEAK_POINTS)
         .map(|it| labels::unquoted_line(&it.text))
         .collect();
     let title = match &weak_points[..] {

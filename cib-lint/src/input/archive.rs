@@ -270,8 +270,11 @@ fn configuration(source: &SourceFile) -> Option<String> {
 /// Returns whether two `corosync.conf` files are equal, ignoring comments and whitespace.
 pub(crate) fn has_same_settings(one: &SourceFile, other: &SourceFile) -> bool {
     fn settings(source: &SourceFile) -> impl Iterator<Item = impl Iterator<Item = &str>> {
-        let lines = source.text().lines().map(str::trim);
-        let lines = lines.filter(|line| !line.is_empty() && !line.starts_with('#'));
+        let lines = source
+            .text()
+            .lines()
+            .map(str::trim)
+            .filter(|line| !line.is_empty() && !line.starts_with('#'));
         lines.map(str::split_whitespace)
     }
     settings(one)

@@ -54,10 +54,12 @@ impl<'f> Trials<'f, '_> {
             if causes.is_empty() || by_rule.len() == 1 || trials_left == 0 {
                 continue;
             }
-            let others = by_rule
+            let others: Vec<_> = by_rule
                 .iter()
-                .filter(|it| it[0].rule().id != own[0].rule().id);
-            let others: Vec<_> = others.copied().flatten().collect();
+                .filter(|it| it[0].rule().id != own[0].rule().id)
+                .copied()
+                .flatten()
+                .collect();
             // Most rules have no consequences, so try all their corrections at once first.
             trials_left -= 1;
             let resolved = self.resolved_by(&causes, &others).unwrap_or_default();

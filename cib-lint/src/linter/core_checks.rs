@@ -30,8 +30,11 @@ pub(super) fn selected(linter: &Linter) -> BTreeSet<CoreCheck> {
     if linter.config.target_release().is_some() {
         return BTreeSet::new();
     }
-    let rules = linter.config.rules.iter();
-    let rules = rules.filter(|rule| matches!(rule.area, Area::Fencing | Area::Quorum));
+    let rules = linter
+        .config
+        .rules
+        .iter()
+        .filter(|rule| matches!(rule.area, Area::Fencing | Area::Quorum));
     rules.filter_map(|rule| traits(rule).core_check).collect()
 }
 

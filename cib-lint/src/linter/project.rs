@@ -162,8 +162,10 @@ impl<'l> Loader<'l> {
         let cluster = config.cluster(&parsed, companions).with_hosts(hosts);
 
         let secrets = self.secrets();
-        let errors = translation.into_iter().flat_map(syntax::inexact);
-        let errors = errors.map(|it| syntax::entry_at(source, it.span, &it.message, &secrets));
+        let errors = translation
+            .into_iter()
+            .flat_map(syntax::inexact)
+            .map(|it| syntax::entry_at(source, it.span, &it.message, &secrets));
         let mut unread: Vec<_> = errors.collect();
         unread.extend(syntax::companion_entries(sources, companions, &secrets));
         if self.is_strict && !unread.is_empty() {

@@ -196,8 +196,7 @@ impl CibInfo {
 
     /// Returns the `not_checked` entries, with secrets redacted.
     fn entries(&self, source: &SourceFile, secrets: &Secrets<'_>) -> Vec<NotChecked> {
-        let unread = self.unread.iter();
-        let unread = unread.map(|(cause, span, message)| NotChecked {
+        let unread = self.unread.iter().map(|(cause, span, message)| NotChecked {
             cause: *cause,
             ..syntax::entry_at(source, *span, message, secrets)
         });

@@ -157,10 +157,11 @@ impl Trial<'_, '_, '_> {
     /// Returns whether more resources or nodes are stopped or unmanaged afterwards, as after correcting the name in
     /// `target_role=Stopped`.
     pub(crate) fn suspends_something(&self) -> bool {
-        let rules = cib_rules::ALL.iter().copied();
-        let rules =
-            rules.filter(|rule| rule.category == Category::State && rule.area != Area::Status);
-        let rules: Vec<_> = rules.collect();
+        let rules: Vec<_> = cib_rules::ALL
+            .iter()
+            .copied()
+            .filter(|rule| rule.category == Category::State && rule.area != Area::Status)
+            .collect();
         let after = self.findings(&rules).len();
         after > 0 && after > self.original.findings(&rules).len()
     }

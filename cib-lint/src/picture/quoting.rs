@@ -4,11 +4,13 @@ use std::fmt::Write as _;
 
 /// Quotes lines of text as a DOT label. Escapes `\`, which starts a Graphviz escape, and `&`, which starts an entity.
 pub(crate) fn dot_label(lines: &[&str]) -> String {
-    let escaped = lines.iter().map(|line| {
-        let line = line.replace('&', "&amp;").replace('\\', "\\\\");
-        line.replace('"', "\\\"")
-    });
-    let escaped: Vec<String> = escaped.collect();
+    let escaped: Vec<String> = lines
+        .iter()
+        .map(|line| {
+            let line = line.replace('&', "&amp;").replace('\\', "\\\\");
+            line.replace('"', "\\\"")
+        })
+        .collect();
     format!("\"{}\"", escaped.join("\\n"))
 }
 

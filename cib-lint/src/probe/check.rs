@@ -86,8 +86,10 @@ impl Check {
         let value = |name| Some(cluster.device_parameter(device, name)?.value.as_str());
         let settings = cluster.parameters_of(device);
         let names: BTreeSet<_> = settings.iter().map(|setting| setting.name).collect();
-        let passed = names.into_iter().filter(|name| is_passed_to_agent(name));
-        let passed = passed.filter_map(|name| Some((name.to_owned(), value(name)?.to_owned())));
+        let passed = names
+            .into_iter()
+            .filter(|name| is_passed_to_agent(name))
+            .filter_map(|name| Some((name.to_owned(), value(name)?.to_owned())));
         let undecided = settings.iter().find(|setting| {
             let selects_target = setting.name.starts_with("pcmk_host_");
             (setting.conditional && is_passed_to_agent(setting.name))

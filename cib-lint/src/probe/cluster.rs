@@ -102,8 +102,11 @@ impl<'v, 'c> Probe<'v, 'c> {
                 step.devices
                     .retain(|it| self.own_uuid.is_some() && is_for_libvirt(it));
             }
-            let plans = step.devices.iter().map(|it| self.plan(node, &step, it));
-            let plans: Vec<_> = plans.collect();
+            let plans: Vec<_> = step
+                .devices
+                .iter()
+                .map(|it| self.plan(node, &step, it))
+                .collect();
             if !plans.is_empty() {
                 steps.push((step, plans));
             }

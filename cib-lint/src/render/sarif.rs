@@ -228,8 +228,10 @@ impl<'a> Run<'a> {
 impl Descriptor {
     fn new(rule: &'static Rule) -> Self {
         let links = |open: &str, close: &str| {
-            let links = rule.references.iter();
-            let links = links.map(|link| format!("- {open}{link}{close}"));
+            let links = rule
+                .references
+                .iter()
+                .map(|link| format!("- {open}{link}{close}"));
             links.collect::<Vec<_>>().join("\n")
         };
         // The texts of a team's own check are not Markdown.

@@ -70,13 +70,13 @@ impl Effect {
                 .or_default()
                 .push(action.resource.clone());
         }
-        let deferred = diff
+        let deferred: Vec<_> = diff
             .traps
             .iter()
-            .filter(|it| it.kind == TrapKind::DuringMaintenance);
-        let deferred =
-            deferred.filter_map(|it| diff.changes.get(it.change).map(|it| it.id.clone()));
-        let deferred: Vec<_> = deferred.filter(|id| is_service(id)).collect();
+            .filter(|it| it.kind == TrapKind::DuringMaintenance)
+            .filter_map(|it| diff.changes.get(it.change).map(|it| it.id.clone()))
+            .filter(|id| is_service(id))
+            .collect();
 
         let mut clauses = Vec::from_iter(clause("fences", &effects.fenced, ""));
         clauses.extend(clause(
@@ -196,8 +196,11 @@ fn unintended_outage(outages: &[Outage]) -> Option<String> {
 /// Returns a verb with its objects, each named once. `None` if there are none.
 pub(crate) fn clause(verb: &str, names: &[String], rest: &str) -> Option<String> {
     let mut seen = HashSet::default();
-    let names = names.iter().filter(|it| seen.insert(*it));
-    let names: Vec<_> = names.map(|it| quote_value(it)).collect();
+    let names: Vec<_> = names
+        .iter()
+        .filter(|it| seen.insert(*it))
+        .map(|it| quote_value(it))
+        .collect();
     let rest = if names.len() > 1 {
         rest.replace(" it", " them")
     } else {

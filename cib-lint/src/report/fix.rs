@@ -62,11 +62,13 @@ fn writes_secret(edits: &[Edit], text: &str) -> bool {
     let following = text.get(last.span.range().end..).unwrap_or_default();
     let end = text.len() - following.len() + following.find('<').unwrap_or(following.len());
     let shifted = |at: u32| at.saturating_sub(u32::try_from(start).unwrap_or(u32::MAX));
-    let within = edits.iter().map(|edit| Edit {
-        span: Span::new(shifted(edit.span.start()), shifted(edit.span.end())),
-        text: edit.text.clone(),
-    });
-    let within: Vec<_> = within.collect();
+    let within: Vec<_> = edits
+        .iter()
+        .map(|edit| Edit {
+            span: Span::new(shifted(edit.span.start()), shifted(edit.span.end())),
+            text: edit.text.clone(),
+        })
+        .collect();
     let part = text.get(start..end).unwrap_or_default();
     let after = SourceFile::new("", apply_edits(part, &within));
     let masked = masked_text(&after);

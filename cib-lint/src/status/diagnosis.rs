@@ -234,8 +234,13 @@ impl<'v> Investigator<'_, 'v> {
                 let id = instances[0].resource;
                 let nodes = names(instances.iter().map(|it| it.node));
                 let subject = Subject::Orphan(id.to_owned());
-                let failures = self.snapshot.failures.iter().filter(|it| it.resource == id);
-                let failures: Vec<_> = failures.rev().collect();
+                let failures: Vec<_> = self
+                    .snapshot
+                    .failures
+                    .iter()
+                    .filter(|it| it.resource == id)
+                    .rev()
+                    .collect();
                 let removed = format!("it is active on {nodes}, but no longer configured");
                 let refresh = self.remedies.refresh(id, "stop it by hand, then run");
                 if !failures.is_empty() && instances.iter().any(|it| it.failure.is_some()) {

@@ -48,8 +48,9 @@ fn describe(
         (Subject::Service(index), State::Down | State::Stopped | State::Stopping) => Some(*index),
         _ => None,
     };
-    let still_stopped = stopped.filter(|it| after.nodes_of(*it, false).is_empty());
-    let still_stopped = still_stopped.map(|it| quote_value(snapshot.services[it].id()));
+    let still_stopped = stopped
+        .filter(|it| after.nodes_of(*it, false).is_empty())
+        .map(|it| quote_value(snapshot.services[it].id()));
     Some(match (still_stopped, clauses.join("; ")) {
         (None, actions) if actions.is_empty() => {
             match stopped.filter(|_| root.state == State::Stopping) {

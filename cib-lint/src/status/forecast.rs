@@ -75,19 +75,22 @@ impl<'v> Forecast<'v> {
 
     /// Returns the actions, without a start that a later transition undoes, and without that stop.
     pub(super) fn lasting_actions(&self, snapshot: &Snapshot<'_>) -> Vec<&PlanAction<'v>> {
-        let active = snapshot
+        let active: foldhash::HashSet<_> = snapshot
             .active
             .iter()
-            .map(|it| (it.resource, Some(it.node)));
-        let active: foldhash::HashSet<_> = active.collect();
-        let stops = self.actions.iter().filter(|it| it.kind == ActionKind::Stop);
-        let stops = stops.map(|it| (it.resource, it.from));
+            .map(|it| (it.resource, Some(it.node)))
+            .collect();
+        let stops = self
+            .actions
+            .iter()
+            .filter(|it| it.kind == ActionKind::Stop)
+            .map(|it| (it.resource, it.from));
         let passing: foldhash::HashSet<_> = stops.filter(|it| !active.contains(it)).collect();
         let starts = self
             .actions
             .iter()
-            .filter(|it| it.kind == ActionKind::Start);
-        let starts = starts.map(|it| (it.resource, it.to));
+            .filter(|it| it.kind == ActionKind::Start)
+            .map(|it| (it.resource, it.to));
         let passing: foldhash::HashSet<_> = starts.filter(|it| passing.contains(it)).collect();
         let lasting = self.actions.iter().filter(|action| {
             !matches!(action.kind, ActionKind::Start | ActionKind::Stop)
@@ -103,9 +106,9 @@ impl<'v> Forecast<'v> {
 
     /// Returns the nodes on which a service runs afterwards, or only those on which it is promoted.
     pub(super) fn nodes_of(&self, service: usize, is_promoted: bool) -> Vec<&'v str> {
-        let instances = self.after[service].iter();
-        let instances =
-            instances.filter(|(_, role)| !is_promoted || *role == InstanceRole::Promoted);
+        let instances = self.after[service]
+            .iter()
+            .filter(|(_, role)| !is_promoted || *role == InstanceRole::Promoted);
         instances.map(|(node, _)| *node).collect()
     }
 }

@@ -124,8 +124,11 @@ impl<'v> Remedies<'_, 'v> {
 
     /// Removes the constraints that manual bans and moves have left for the resources of `bans`.
     pub(super) fn clear(&self, bans: &[&Location<'_>]) -> Remedy {
-        let resources = bans.iter().filter_map(|it| it.rsc.as_ref());
-        let mut resources: Vec<_> = resources.map(Attr::as_str).collect();
+        let mut resources: Vec<_> = bans
+            .iter()
+            .filter_map(|it| it.rsc.as_ref())
+            .map(Attr::as_str)
+            .collect();
         resources.sort_unstable();
         resources.dedup();
         let cleared = self.snapshot.cluster.cib.locations().filter(|location| {

@@ -187,9 +187,13 @@ impl Risks {
     ) -> Vec<&'v str> {
         const CONSEQUENCE: &str = "so a failure of that node can block the recovery";
         let cluster = snapshot.cluster;
-        let nodes = snapshot.nodes.iter().map(|(node, _)| *node);
-        let nodes = nodes.filter(|it| it.kind != NodeKind::Guest && !cluster.has_one_node());
-        let nodes: Vec<_> = nodes.map(|it| &*it.name).collect();
+        let nodes: Vec<_> = snapshot
+            .nodes
+            .iter()
+            .map(|(node, _)| *node)
+            .filter(|it| it.kind != NodeKind::Guest && !cluster.has_one_node())
+            .map(|it| &*it.name)
+            .collect();
         let general = if cluster.lacks_fencing() {
             Some("fencing is enabled, but there is no fence device, so Pacemaker recovers nothing")
         } else {
@@ -294,8 +298,10 @@ impl Risks {
             let mut services = resource.into_iter().flat_map(|it| snapshot.services_in(it));
             services.any(|it| snapshot.runs(&snapshot.services[it]))
         });
-        let ids = locations.filter_map(|it| it.id.as_ref());
-        let ids: Vec<_> = ids.map(Attr::as_str).collect();
+        let ids: Vec<_> = locations
+            .filter_map(|it| it.id.as_ref())
+            .map(Attr::as_str)
+            .collect();
         if !ids.is_empty() {
             let message = format!("{} left over from a manual ban or move", names_are(&ids));
             self.messages.push(message);

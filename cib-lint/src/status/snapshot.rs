@@ -81,8 +81,10 @@ impl<'v> Service<'v> {
 
     /// Returns the newest failure that counts.
     pub(super) fn last_failure(&self) -> Option<&RecordedFailure<'v>> {
-        let failures = self.failures.iter();
-        let failures = failures.filter(|it| !it.is_expired && !it.is_masked_probe);
+        let failures = self
+            .failures
+            .iter()
+            .filter(|it| !it.is_expired && !it.is_masked_probe);
         failures.max_by_key(|it| it.failure.operation.time())
     }
 
@@ -224,9 +226,10 @@ impl<'v> Snapshot<'v> {
         for service in &self.services {
             let own = self.cluster.own_meta_of(service.resource, "remote-node");
             let own = own.map(|it| (service.id(), it.value.as_str()));
-            let replicas = service.replicas.iter();
-            let replicas =
-                replicas.filter_map(|it| Some((it.container.as_str(), it.node.as_deref()?)));
+            let replicas = service
+                .replicas
+                .iter()
+                .filter_map(|it| Some((it.container.as_str(), it.node.as_deref()?)));
             for (container, guest) in replicas.chain(own) {
                 let all = service.instances.iter().chain(&service.parts);
                 let mut carriers =

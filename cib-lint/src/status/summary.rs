@@ -191,10 +191,10 @@ pub(super) fn of_resource<'v>(
             _ => format!("{id} is down: {cause}"),
         };
     }
-    let instances = indexes
+    let instances: Vec<_> = indexes
         .iter()
-        .flat_map(|it| snapshot.working(&snapshot.services[*it]));
-    let instances: Vec<_> = instances.collect();
+        .flat_map(|it| snapshot.working(&snapshot.services[*it]))
+        .collect();
     if instances.is_empty() {
         let mut all = groups.iter().flatten();
         return match all.find(|it| matches!(it.state, State::Unmanaged | State::Unprobed)) {
@@ -205,8 +205,11 @@ pub(super) fn of_resource<'v>(
             None => format!("{id} has nothing to run"),
         };
     }
-    let promoted = instances.iter().filter(|it| it.role == Role::Promoted);
-    let promoted: Vec<_> = promoted.map(|it| it.node).collect();
+    let promoted: Vec<_> = instances
+        .iter()
+        .filter(|it| it.role == Role::Promoted)
+        .map(|it| it.node)
+        .collect();
     let mut state = format!("{id} runs on {}", names(instances.iter().map(|it| it.node)));
     if !promoted.is_empty() {
         state = format!("{state}, and is promoted on {}", names(promoted));
@@ -225,8 +228,11 @@ pub(super) fn placement(investigator: &Investigator<'_, '_>, index: usize) -> Ve
         .working(service)
         .map(|it| it.node)
         .collect();
-    let scores = investigator.scores(service).unwrap_or_default().into_iter();
-    let scores = scores.filter(|it| !nodes.is_empty() && !it.parts.is_empty());
+    let scores = investigator
+        .scores(service)
+        .unwrap_or_default()
+        .into_iter()
+        .filter(|it| !nodes.is_empty() && !it.parts.is_empty());
     let lines = scores.map(|score| {
         let parts: Vec<_> = score.parts.iter().map(|it| &*it.words).collect();
         let total = cib_model::value::Score::new(score.score.into());

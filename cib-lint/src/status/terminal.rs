@@ -37,8 +37,10 @@ pub fn text(
     // Scripts and pagers show the first line alone, so it is not wrapped.
     page.line(0, &unquoted(&report.headline()), style);
     let rows = report.problems.iter().flat_map(|problem| {
-        let others = problem.consequences.iter();
-        let others = others.map(|it| (&*it.resource, it.state));
+        let others = problem
+            .consequences
+            .iter()
+            .map(|it| (&*it.resource, it.state));
         others.chain([(problem.subject(), problem.state)])
     });
     let mut names = 0;

@@ -12,8 +12,11 @@ const MAX_FAILURES: usize = 3;
 /// Formats names as "`a`, `b` and 3 more", without repetitions.
 pub(super) fn names(names: impl IntoIterator<Item = impl AsRef<str>>) -> String {
     let mut seen = foldhash::HashSet::default();
-    let quoted = names.into_iter().map(|it| quote_value(it.as_ref()));
-    let quoted: Vec<_> = quoted.filter(|it| seen.insert(it.clone())).collect();
+    let quoted: Vec<_> = names
+        .into_iter()
+        .map(|it| quote_value(it.as_ref()))
+        .filter(|it| seen.insert(it.clone()))
+        .collect();
     if quoted.len() <= MAX_NAMES + 1 {
         prose_list(quoted, "and")
     } else {

@@ -65,9 +65,12 @@ fn subcommand(command: &Command, whole: &Command, page: &mut Vec<u8>) -> io::Res
         others.any(|it| it.get_id() == arg.get_id() && it.get_help() == arg.get_help())
     };
     let is_known = |arg: &Arg| arg.get_id() == "help" || described(arg);
-    let known = command.get_opts().filter(|arg| !arg.is_global_set());
-    let known = known.filter(|arg| described(arg)).filter_map(Arg::get_long);
-    let known: Vec<_> = known.collect();
+    let known: Vec<_> = command
+        .get_opts()
+        .filter(|arg| !arg.is_global_set())
+        .filter(|arg| described(arg))
+        .filter_map(Arg::get_long)
+        .collect();
     let mut command = command.clone().mut_args(|arg| {
         let is_hidden = is_known(&arg);
         arg.hide(is_hidden)

@@ -21,10 +21,10 @@ const TERMINATION_SIGNALS: [Signal; 4] = [
 /// existing thread would still let a signal end the process at once.
 pub fn prepare() {
     let ignored = ignored();
-    let requests = TERMINATION_SIGNALS
+    let requests: SigSet = TERMINATION_SIGNALS
         .into_iter()
-        .filter(|request| !ignored(*request));
-    let requests: SigSet = requests.collect();
+        .filter(|request| !ignored(*request))
+        .collect();
     let mut held = requests;
     // Exceeding the file size limit should be a reported error, not the end of the process.
     held.add(Signal::SIGXFSZ);

@@ -124,8 +124,11 @@ impl<'c> TimeoutChain<'c> {
             })
         };
         let links = facts::inequalities().iter().flat_map(|inequality| {
-            let values = self.values.iter().chain(further);
-            let values = values.filter(|it| it.timer == inequality.longer);
+            let values = self
+                .values
+                .iter()
+                .chain(further)
+                .filter(|it| it.timer == inequality.longer);
             values.filter_map(move |longer| link(inequality, longer))
         });
         links.collect()

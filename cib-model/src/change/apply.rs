@@ -156,8 +156,13 @@ impl Editor<'_, '_, '_> {
     /// Sets or removes a pair in a set without a rule.
     fn set_value(&mut self, among: &ChangeTarget, name: &str, value: Option<&str>) -> Option<()> {
         let value = value.map(|it| if it == placeholder(name) { MASKED } else { it });
-        let sets = self.commands.index().sets(among).iter().map(|it| it.set);
-        let sets = sets.filter(|set| set.rules.is_empty() && set.id_ref.is_none());
+        let sets = self
+            .commands
+            .index()
+            .sets(among)
+            .iter()
+            .map(|it| it.set)
+            .filter(|set| set.rules.is_empty() && set.id_ref.is_none());
         match (sets.clone().find_map(|set| set.pair(name)), value) {
             (Some(pair), None) => self.edits.remove(pair.place),
             (Some(pair), Some(value)) => {
@@ -332,8 +337,10 @@ impl Editor<'_, '_, '_> {
 
     fn set(&mut self, tag: &str, id: &str, pairs: &[(&str, &str)]) -> String {
         let id = self.new_id(id);
-        let pairs = pairs.iter().map(|(name, it)| self.pair(&id, name, it));
-        let pairs: Vec<_> = pairs.collect();
+        let pairs: Vec<_> = pairs
+            .iter()
+            .map(|(name, it)| self.pair(&id, name, it))
+            .collect();
         new_element::<&str>(tag, &id, &[], &pairs)
     }
 

@@ -296,8 +296,10 @@ impl<'v, 'c> Commands<'v, 'c> {
         let inner = self
             .cluster
             .resource(id)
-            .map(|it| self.cluster.primitives_within(it));
-        let inner = inner.into_iter().flatten().filter(|it| it.id() != id);
+            .map(|it| self.cluster.primitives_within(it))
+            .into_iter()
+            .flatten()
+            .filter(|it| it.id() != id);
         inner
             .flat_map(ClusterResource::meta_attributes)
             .any(|set| set.pair(name).is_some())
@@ -381,8 +383,10 @@ fn xml_snippet(change: &Change) -> Option<CommandLine> {
             ..
         } => {
             let role = role.map_or(String::new(), |role| format!(" role=\"{role}\""));
-            let timeout = timeout.iter().map(|it| format!(" timeout=\"{it}\""));
-            let timeout: String = timeout.collect();
+            let timeout: String = timeout
+                .iter()
+                .map(|it| format!(" timeout=\"{it}\""))
+                .collect();
             format!("<op name=\"monitor\" interval=\"{interval}\"{timeout}{role} .../>")
         }
         Change::AddConstraint {
@@ -395,8 +399,10 @@ fn xml_snippet(change: &Change) -> Option<CommandLine> {
             attributes,
             ..
         } => {
-            let pairs = attributes.iter();
-            let pairs: Vec<_> = pairs.map(|(name, it)| format!("{name}=\"{it}\"")).collect();
+            let pairs: Vec<_> = attributes
+                .iter()
+                .map(|(name, it)| format!("{name}=\"{it}\""))
+                .collect();
             pairs.join(" ")
         }
         _ => return None,

@@ -72,8 +72,11 @@ pub(super) fn cibadmin_replace(pair: ElementPair<'_>) -> Option<String> {
         return cibadmin_modify(new.tag(), new.id()?, &attributes);
     }
     new.allow_children(&[]).ok()?;
-    let attributes = new.attributes().filter(|(name, _)| *name != "id");
-    let attributes: Vec<_> = attributes.map(|(name, it)| (name, it.to_owned())).collect();
+    let attributes: Vec<_> = new
+        .attributes()
+        .filter(|(name, _)| *name != "id")
+        .map(|(name, it)| (name, it.to_owned()))
+        .collect();
     let element = quote_element(new.tag(), new.id()?, &attributes)?;
     Some(format!("cibadmin --replace --xml-text {element}"))
 }

@@ -228,8 +228,10 @@ pub(super) fn copy_subtree(
     let nodes = element.subtree();
     let own = nodes.first().map_or(0, |node| node.depth);
     nodes.iter().map(move |inner| {
-        let attributes = inner.attributes.iter();
-        let attributes = attributes.map(|pair| (&*pair.name, pair.value.as_str()));
+        let attributes = inner
+            .attributes
+            .iter()
+            .map(|pair| (&*pair.name, pair.value.as_str()));
         raw_node(depth + inner.depth - own, &inner.tag, attributes)
     })
 }

@@ -167,8 +167,10 @@ fn add_monitor(
 }
 
 fn release(commands: &Commands<'_, '_>, primitives: &[String]) -> Option<String> {
-    let ids = primitives.iter().map(|id| quote_word(id));
-    let ids: Vec<_> = ids.collect::<Option<_>>()?;
+    let ids: Vec<_> = primitives
+        .iter()
+        .map(|id| quote_word(id))
+        .collect::<Option<_>>()?;
     Some(match commands.container(primitives.first()?)? {
         Container::Group(group, _) => {
             let group = quote_word(group)?;

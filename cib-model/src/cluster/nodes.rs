@@ -134,8 +134,11 @@ impl<'c> Nodes<'c> {
             nodes.add(node);
             nodes.replicas.extend(nodes.index_of(&name));
         }
-        let members = nodes.all.iter().enumerate();
-        let members = members.filter(|(_, node)| node.kind == NodeKind::Member);
+        let members = nodes
+            .all
+            .iter()
+            .enumerate()
+            .filter(|(_, node)| node.kind == NodeKind::Member);
         nodes.members = members.map(|(index, _)| index).collect();
         nodes.defined = nodes.all.len();
         nodes

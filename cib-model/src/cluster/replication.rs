@@ -43,8 +43,10 @@ pub fn doubtful_drbd_score(cluster: &Cluster<'_>, id: &str, node: &str) -> Optio
     }
     let scale = cluster.parameter(primitive, "adjust_master_score");
     let scale = scale.map_or(default_drbd_scores(), |setting| setting.value.as_str());
-    let scale = scale.split_whitespace().map(|word| Score::read(word).ok());
-    let scale: Vec<_> = scale.collect::<Option<_>>()?;
+    let scale: Vec<_> = scale
+        .split_whitespace()
+        .map(|word| Score::read(word).ok())
+        .collect::<Option<_>>()?;
     // A connected diskless client gets one less than the best score, so the limit is the next step of the scale.
     let best = scale.last()?;
     let limit = *scale.iter().filter(|score| *score < best).max()?;

@@ -452,8 +452,10 @@ impl<'c> Cluster<'c> {
         let default = self.default_operation_meta("timeout");
         let default = default.filter(|setting| !setting.conditional);
         let default = default.and_then(|setting| Duration::read(setting.value.as_str()).ok());
-        let resources = self.primitives().iter();
-        let resources = resources.filter(|resource| resource.class() != "stonith");
+        let resources = self
+            .primitives()
+            .iter()
+            .filter(|resource| resource.class() != "stonith");
         let operations = resources.flat_map(|resource| self.operations(resource));
         let timed = operations.filter_map(|operation| {
             let timeout = operation.timeout.as_ref()?.get().ok()?;

@@ -248,11 +248,10 @@ impl<'d, 'c> Explainer<'d, 'c> {
             .filter(|it| placed.contains_key(it))
             .collect();
         // A changed resource can move others without moving itself, for example if it stays stopped.
-        let unmoved = self
+        let mut unmoved: Vec<_> = self
             .relations
             .changed_resources()
-            .filter(|it| !placed.contains_key(it));
-        let mut unmoved: Vec<_> = unmoved
+            .filter(|it| !placed.contains_key(it))
             .filter_map(|it| Some((it, self.placement_cause(it)?)))
             .collect();
         // A resource without an action explains only what no other one does.

@@ -217,12 +217,15 @@ fn comparable<'v>(
     let new_names = names(new);
     let is_from_pcs = is_pcs_output(old.parsed()) || is_pcs_output(new.parsed());
     // `pcs config` lists only the nodes that run corosync.
-    let remotes = old.cib.nodes().chain(new.cib.nodes()).filter(|node| {
-        node.kind
-            .as_ref()
-            .is_some_and(|kind| kind.as_str() == "remote")
-    });
-    let remotes: HashSet<_> = remotes
+    let remotes: HashSet<_> = old
+        .cib
+        .nodes()
+        .chain(new.cib.nodes())
+        .filter(|node| {
+            node.kind
+                .as_ref()
+                .is_some_and(|kind| kind.as_str() == "remote")
+        })
         .filter_map(|node| Some(node.uname.as_ref()?.as_str().to_owned()))
         .collect();
     move |object| match object.kind {
@@ -280,12 +283,16 @@ fn find_renames(
 }
 
 fn signature(object: &Object) -> String {
-    let properties = object.properties.iter().filter(|((kind, name), value)| {
-        matches!(kind, PropertyKind::Definition | PropertyKind::Parameter)
-            && !name.starts_with("description")
-            && !value.is_secret
-    });
-    let properties: Vec<_> = properties.map(|(key, value)| (key, &value.text)).collect();
+    let properties: Vec<_> = object
+        .properties
+        .iter()
+        .filter(|((kind, name), value)| {
+            matches!(kind, PropertyKind::Definition | PropertyKind::Parameter)
+                && !name.starts_with("description")
+                && !value.is_secret
+        })
+        .map(|(key, value)| (key, &value.text))
+        .collect();
     format!("{:?} {properties:?}", object.kind)
 }
 

@@ -428,10 +428,9 @@ impl Builder<'_, '_> {
 /// Returns the sorted attributes of an element, as in `kind=read xpath=/cib`. An id counts only where it is a reference.
 fn describe_element(node: Node<'_, '_>) -> String {
     let is_reference = matches!(node.tag(), "role" | "role_ref");
-    let attributes = node
+    let mut attributes: Vec<_> = node
         .attributes()
-        .filter(|it| is_reference || it.name != "id");
-    let mut attributes: Vec<_> = attributes
+        .filter(|it| is_reference || it.name != "id")
         .map(|it| format!("{}={}", it.name, it.value))
         .collect();
     attributes.sort();

@@ -214,9 +214,11 @@ impl<'v> Side<'_, 'v, '_> {
             Some((scenario, event))
         });
         // Unlike after the failure of its connection, a remote node stays down.
-        let remotes = self.drill.remote_nodes().into_iter();
-        let remotes =
-            remotes.map(|node| (Scenario::NodeFails(node.to_owned()), Event::NodeFails(node)));
+        let remotes = self
+            .drill
+            .remote_nodes()
+            .into_iter()
+            .map(|node| (Scenario::NodeFails(node.to_owned()), Event::NodeFails(node)));
         events.chain(remotes).collect()
     }
 

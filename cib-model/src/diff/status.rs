@@ -12,8 +12,11 @@ pub(super) fn update<'a>(cib: &mut Cib<'a>, changes: &Status<'a>) {
             let Some(new) = set.pairs.first() else {
                 continue;
             };
-            let states = cib.status.iter_mut().flat_map(|it| &mut it.node_states);
-            let states = states.filter(|it| it.uname == changed.uname);
+            let states = cib
+                .status
+                .iter_mut()
+                .flat_map(|it| &mut it.node_states)
+                .filter(|it| it.uname == changed.uname);
             for known in states
                 .flat_map(|it| &mut it.transient_attributes)
                 .flat_map(|it| &mut it.instance_attributes)

@@ -481,10 +481,11 @@ impl<'v> Model<'v> {
 fn history_ids<'v>(cluster: &'v Cluster<'_>) -> Vec<&'v str> {
     let statuses = cluster.cib.status.iter().flat_map(|it| &it.node_states);
     let lists = statuses.flat_map(|it| &it.lrm).flat_map(|it| &it.resources);
-    let ids = lists
+    let ids: BTreeSet<_> = lists
         .flat_map(|it| &it.resources)
-        .filter_map(|it| it.id.as_ref());
-    let ids: BTreeSet<_> = ids.map(Attr::as_str).collect();
+        .filter_map(|it| it.id.as_ref())
+        .map(Attr::as_str)
+        .collect();
     ids.into_iter().collect()
 }
 

@@ -230,8 +230,8 @@ impl<'v> Scheduler<'_, 'v> {
             let idle = dynamic_location
                 .setters
                 .iter()
-                .filter(|it| !it.iter().any(runs));
-            let idle = idle.filter_map(|units| units.first());
+                .filter(|it| !it.iter().any(runs))
+                .filter_map(|units| units.first());
             // For the explanation, prefer a setter that is allowed on the node to one that never runs there.
             let is_free = |unit: &&UnitId| self.model.units[**unit].base.allows(node);
             let idle = idle.clone().find(is_free).or_else(|| idle.clone().next());

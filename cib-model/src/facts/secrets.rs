@@ -104,8 +104,9 @@ pub(crate) struct PasswordOption {
 /// Returns the password options of a program. An empty name returns only the options common to all programs.
 pub(crate) fn password_options(program: &str) -> impl Iterator<Item = PasswordOption> {
     let alone = PASSWORD_OPTIONS.iter().map(|(own, name)| (own, name, None));
-    let logins = LOGIN_OPTIONS.iter();
-    let logins = logins.map(|(own, name, sign)| (own, name, Some(*sign)));
+    let logins = LOGIN_OPTIONS
+        .iter()
+        .map(|(own, name, sign)| (own, name, Some(*sign)));
     let own = alone
         .chain(logins)
         .filter(move |(own, ..)| program.starts_with(**own));
@@ -290,8 +291,9 @@ mod tests {
     #[test]
     fn catalogue_has_exactly_the_expected_secret_parameters() {
         let agents = facts::agent_names().filter_map(facts::agent);
-        let names = agents.flat_map(|agent| agent.parameters);
-        let names = names.map(|parameter| parameter.name.into_owned());
+        let names = agents
+            .flat_map(|agent| agent.parameters)
+            .map(|parameter| parameter.name.into_owned());
         let secret: BTreeSet<_> = names.filter(|name| is_secret(name)).collect();
         let expected = "RI_PASSWORD access_key admin_password api_key api_token apikey check_passwd community db_passwd \
                         erlang_cookie hexadecimal_kg ilo_password incoming_password key monitor_password monpassword passwd \

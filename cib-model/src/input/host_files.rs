@@ -237,11 +237,11 @@ impl<'c> HostFiles<'c> {
 
     /// Returns the DRBD resources of all files. A resource appears once for each copy.
     pub fn drbd_resources(&self) -> Vec<DrbdResource<'_, 'c>> {
-        let commons = self
+        let commons: Vec<_> = self
             .drbd
             .iter()
-            .filter_map(|conf| Some((conf, conf.sections("common").next()?)));
-        let commons: Vec<_> = commons.collect();
+            .filter_map(|conf| Some((conf, conf.sections("common").next()?)))
+            .collect();
         let resources = self.drbd.iter().flat_map(|conf| {
             let closest = commons
                 .iter()

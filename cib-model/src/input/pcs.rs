@@ -131,8 +131,9 @@ fn read_output(
     let is_cut = lines.iter().any(|line| is_omission(line.text.text()));
     let first = lines.first().map(|line| line.text.clone());
     let shortened = shortened_resources(&lines);
-    let sections = outputs.into_iter().flat_map(split_sections);
-    let sections: Vec<_> = sections
+    let sections: Vec<_> = outputs
+        .into_iter()
+        .flat_map(split_sections)
         .map(|(heading, lines)| (heading, lex::outline::build_tree(indent_parts(lines))))
         .collect();
     let start = span.unwrap_or(Span::new(0, 0));

@@ -101,8 +101,10 @@ impl Node {
 
     /// Returns whether this value or one inside is unknown. The values of the key `except` do not count.
     pub(super) fn has_unknown(&self, except: Option<&str>) -> bool {
-        let entries = self.entries().iter();
-        let entries = entries.filter(|it| Some(it.key.as_str()) != except);
+        let entries = self
+            .entries()
+            .iter()
+            .filter(|it| Some(it.key.as_str()) != except);
         let mut inner = entries.map(|it| &it.value).chain(self.items());
         self.is_unknown() || inner.any(|it| it.has_unknown(except))
     }

@@ -111,8 +111,11 @@ fn copy_pairs(set: &mut Tree, wanted: &Tree, names: &HashSet<&str>) {
 
 /// Returns a note for each new object that refers to another element, because the plan copies that element.
 pub(super) fn copy_notes(new: &Tree, changes: &[Change]) -> Vec<String> {
-    let added = changes.iter().filter(|it| it.kind == ChangeKind::Added);
-    let added: HashSet<_> = added.map(|it| it.id.as_str()).collect();
+    let added: HashSet<_> = changes
+        .iter()
+        .filter(|it| it.kind == ChangeKind::Added)
+        .map(|it| it.id.as_str())
+        .collect();
     let mut notes = Vec::new();
     for object in new.descendants().filter(|it| added.contains(it.id())) {
         let parts = object.elements().filter(|it| !it.is_resource());

@@ -34,8 +34,11 @@ impl<'c> Resolver<'c> {
             "parent",
             object.parents.first().copied().unwrap_or_default(),
         );
-        let within = cluster.primitives_within(resource).into_iter();
-        let within: Vec<_> = within.filter_map(|it| cluster.resolved(it)).collect();
+        let within: Vec<_> = cluster
+            .primitives_within(resource)
+            .into_iter()
+            .filter_map(|it| cluster.resolved(it))
+            .collect();
         object.agents = within.iter().map(|it| it.agent_name()).collect();
         object.meta = self.meta(&chain);
         let Some(primitive) = cluster.resolved(resource) else {

@@ -185,12 +185,14 @@ impl<'c> Values<'c> {
         for alternative in values.into_values().flatten() {
             let setting = alternative.setting;
             let rules = alternative.rules;
-            let results = rules.iter().map(|rule| {
-                cluster
-                    .evaluate(cluster.resolved_rule(rule), environment)
-                    .ok()
-            });
-            let results: Vec<_> = results.collect();
+            let results: Vec<_> = rules
+                .iter()
+                .map(|rule| {
+                    cluster
+                        .evaluate(cluster.resolved_rule(rule), environment)
+                        .ok()
+                })
+                .collect();
             let applies = rules.is_empty() || results.contains(&Some(true));
             if setting.is_unset() || (!applies && !results.contains(&None)) {
                 continue;
@@ -211,8 +213,12 @@ impl<'c> Values<'c> {
 
     /// Lists the values of a renamed setting under both names. The new name has precedence, unless it has only a default.
     pub(super) fn join(&mut self, old: &'c str, new: &'c str) {
-        let values = [new, old].map(|name| self.by_name.remove(name));
-        let mut values: Vec<_> = values.into_iter().flatten().flatten().collect();
+        let mut values: Vec<_> = [new, old]
+            .map(|name| self.by_name.remove(name))
+            .into_iter()
+            .flatten()
+            .flatten()
+            .collect();
         values.sort_by_key(|value| !value.is_configured());
         for value in values {
             self.add(old, value.clone());

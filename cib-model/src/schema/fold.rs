@@ -142,10 +142,11 @@ fn merge_dangling_references<'a>(
 
 /// Returns the spans of the outermost repeated elements, sorted by position.
 fn repeated_element_spans(violations: &[Violation<'_>]) -> Vec<Span> {
-    let copies = violations
+    let mut copies: Vec<Span> = violations
         .iter()
-        .filter(|violation| matches!(violation.problem, Problem::RepeatedElement { .. }));
-    let mut copies: Vec<Span> = copies.map(|copy| copy.element).collect();
+        .filter(|violation| matches!(violation.problem, Problem::RepeatedElement { .. }))
+        .map(|copy| copy.element)
+        .collect();
     copies.sort_unstable();
     let mut end = 0;
     copies.retain(|copy| {

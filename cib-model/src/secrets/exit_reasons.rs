@@ -23,17 +23,20 @@ pub(super) fn repeated_secrets(text: &str, secrets: &[Range<usize>]) -> Vec<Rang
     if reasons.is_empty() {
         return Vec::new();
     }
-    let values = secrets.iter().map(|it| &text[it.clone()]);
-    let values: BTreeSet<_> = values
+    let values: BTreeSet<_> = secrets
+        .iter()
+        .map(|it| &text[it.clone()])
         .filter(|it| !it.trim_matches(['*', ' ']).is_empty())
         .collect();
     let mut found = Vec::new();
     for secret in values {
-        let repeats = reasons.iter().flat_map(|reason| {
-            let within = occurrences(&text[reason.clone()], secret).into_iter();
-            within.map(|it| reason.start + it.start..reason.start + it.end)
-        });
-        let repeats: Vec<_> = repeats.collect();
+        let repeats: Vec<_> = reasons
+            .iter()
+            .flat_map(|reason| {
+                let within = occurrences(&text[reason.clone()], secret).into_iter();
+                within.map(|it| reason.start + it.start..reason.start + it.end)
+            })
+            .collect();
         let is_visible = || {
             text.match_indices(secret).any(|(at, _)| {
                 is_word(text, at, secret) && !contains(secrets, at) && !contains(&reasons, at)
@@ -124,8 +127,10 @@ fn attribute_values(text: &str, attribute: &str) -> Vec<Range<usize>> {
 }
 
 fn occurrences(message: &str, secret: &str) -> Vec<Range<usize>> {
-    let whole = message.match_indices(secret).map(|(at, _)| at);
-    let whole = whole.filter(|at| secret.len() >= MIN_PART_LENGTH || is_word(message, *at, secret));
+    let whole = message
+        .match_indices(secret)
+        .map(|(at, _)| at)
+        .filter(|at| secret.len() >= MIN_PART_LENGTH || is_word(message, *at, secret));
     // Pacemaker truncates long messages.
     let mut starts = message.char_indices().map(|(at, _)| at);
     let cut = starts

@@ -19,8 +19,11 @@ pub(super) fn hidden_ranges(
         has_secret(&value.name, &value.text) || has_secret(&value.name, written)
     });
     // The translation also has the exact range of a password in a URI.
-    let parts = translation.source().secrets().iter();
-    let parts = parts.filter_map(|it| translation.original(Span::from_range(it)));
+    let parts = translation
+        .source()
+        .secrets()
+        .iter()
+        .filter_map(|it| translation.original(Span::from_range(it)));
     let secrets = values.map(|it| it.span).chain(parts).map(Span::range);
     let shown = merge_ranges(role.shown.iter().map(|it| it.range()).collect());
     HiddenRanges {

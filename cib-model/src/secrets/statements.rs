@@ -9,8 +9,12 @@ use crate::text::Span;
 
 /// Returns the byte ranges of the secrets. In a rejected command, everything after a secret name is included.
 pub(super) fn secrets(text: &str, translation: &Translation) -> Vec<Range<usize>> {
-    let errors = translation.unread().iter().chain(translation.ignored());
-    let mut errors: Vec<_> = errors.map(|error| error.span.start()).collect();
+    let mut errors: Vec<_> = translation
+        .unread()
+        .iter()
+        .chain(translation.ignored())
+        .map(|error| error.span.start())
+        .collect();
     errors.sort_unstable();
     let is_rejected = |statement: Span| {
         let next = errors.get(errors.partition_point(|at| *at < statement.start()));

@@ -39,12 +39,13 @@ pub fn suggest<'c>(word: &str, candidates: impl Iterator<Item = &'c str>) -> Opt
 /// ```
 pub fn suggest_name<'c>(name: &str, candidates: impl Iterator<Item = &'c str>) -> Option<&'c str> {
     let name = name.to_lowercase();
-    let close = candidates.filter_map(|candidate| {
-        let lower = candidate.to_lowercase();
-        suggest(&name, std::iter::once(&*lower)).filter(|_| !are_siblings(&name, &lower))?;
-        Some((bounded_edit_distance(MAX_TYPOS, &name, &lower)?, candidate))
-    });
-    let mut close: Vec<_> = close.collect();
+    let mut close: Vec<_> = candidates
+        .filter_map(|candidate| {
+            let lower = candidate.to_lowercase();
+            suggest(&name, std::iter::once(&*lower)).filter(|_| !are_siblings(&name, &lower))?;
+            Some((bounded_edit_distance(MAX_TYPOS, &name, &lower)?, candidate))
+        })
+        .collect();
     close.sort_unstable();
     close.dedup();
     match close[..] {

@@ -194,8 +194,11 @@ impl<'c> Context<'c> {
             if !self.cluster.has_parameter(&is_old) {
                 return Arc::default();
             }
-            let all = self.cluster.primitives().iter();
-            let all = all.map(|primitive| (primitive, self.cluster.known_parameters(primitive)));
+            let all = self
+                .cluster
+                .primitives()
+                .iter()
+                .map(|primitive| (primitive, self.cluster.known_parameters(primitive)));
             let with_old_names = all.filter(|(_, known)| known.iter().any(has_old));
             with_old_names.collect::<Vec<_>>().into()
         };

@@ -29,11 +29,13 @@ fn first_agent_if_all<'a, 'c>(
     predicate: impl Fn(&ResolvedPrimitive<'c>, &Agent) -> bool,
 ) -> Option<&'a Agent> {
     let within = cluster.primitives_within(clone);
-    let agents = within.iter().map(|member| {
-        let primitive = cluster.resolved(member)?;
-        let agent = primitive.known_agent()?;
-        predicate(primitive, agent).then_some(agent)
-    });
-    let agents: Option<Vec<_>> = agents.collect();
+    let agents: Option<Vec<_>> = within
+        .iter()
+        .map(|member| {
+            let primitive = cluster.resolved(member)?;
+            let agent = primitive.known_agent()?;
+            predicate(primitive, agent).then_some(agent)
+        })
+        .collect();
     agents?.first().copied()
 }

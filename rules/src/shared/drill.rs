@@ -90,10 +90,13 @@ pub(crate) fn running_instances<'c>(
     placement: &Placement<'c>,
     resource: &str,
 ) -> Vec<(&'c str, InstanceRole)> {
-    let instances = placement.instances.iter();
-    let instances = instances.filter(|it| it.resource == resource);
-    let nodes = instances.filter_map(|it| Some((it.host.or(it.node)?, it.role)));
-    let mut nodes: Vec<_> = nodes.collect();
+    let instances = placement
+        .instances
+        .iter()
+        .filter(|it| it.resource == resource);
+    let mut nodes: Vec<_> = instances
+        .filter_map(|it| Some((it.host.or(it.node)?, it.role)))
+        .collect();
     nodes.sort_by_key(|(_, role)| std::cmp::Reverse(*role));
     nodes
 }

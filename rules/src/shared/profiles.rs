@@ -106,8 +106,9 @@ impl<'c> Recommendations<'c> {
         &self,
         kind: facts::ConstraintKind,
     ) -> Vec<Recommendation<AdvisedConstraint>> {
-        let rows = facts::advised_constraints().iter();
-        let rows = rows.filter(|row| row.kind == kind);
+        let rows = facts::advised_constraints()
+            .iter()
+            .filter(|row| row.kind == kind);
         let holding = rows.filter_map(|row| {
             let (_, profile) = self.precedence(&row.given)?;
             let selector = "";

@@ -16,8 +16,10 @@ impl<'c> Context<'c> {
             let violations = self.judgement.violations.iter();
             let refused: HashSet<_> = violations.map(|it| it.span).collect();
             let settings = self.cluster.option_settings().into_iter();
-            let hidden = settings.filter(|it| it.hidden_by.is_some());
-            let hidden: HashSet<_> = hidden.map(|it| it.setting.pair.place.tag).collect();
+            let hidden: HashSet<_> = settings
+                .filter(|it| it.hidden_by.is_some())
+                .map(|it| it.setting.pair.place.tag)
+                .collect();
             options.retain(|option| {
                 !refused.contains(&option.name.span()) && !hidden.contains(&option.pair.place.tag)
             });

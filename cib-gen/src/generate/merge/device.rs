@@ -41,8 +41,10 @@ impl<'c> Merge<'_, 'c> {
         let Some(own) = cluster.fence_device(&device.id) else {
             return Vec::new();
         };
-        let parameters = device.parameters.iter();
-        let parameters = parameters.filter(|it| !self.has_parameter(own, device, it));
+        let parameters = device
+            .parameters
+            .iter()
+            .filter(|it| !self.has_parameter(own, device, it));
         let mut lacking: Vec<_> = parameters.map(|it| format!("`{}`", it.name)).collect();
         let monitor = primitive_monitor(own.resource.primitive);
         if !monitor.is_some_and(|operation| {
@@ -51,8 +53,10 @@ impl<'c> Merge<'_, 'c> {
         }) {
             lacking.push("the monitor".to_owned());
         }
-        let bans = device.bans.iter();
-        let bans = bans.filter(|node| !ban::is_banned(cluster, device, node));
+        let bans = device
+            .bans
+            .iter()
+            .filter(|node| !ban::is_banned(cluster, device, node));
         lacking.extend(bans.map(|node| format!("the ban from `{node}`")));
         let opt_ins = device.opt_ins.iter();
         lacking.extend(opt_ins.map(|node| format!("a location constraint for `{node}`")));

@@ -29,8 +29,11 @@ impl Additions {
         let Some(configuration) = &cib.configuration else {
             let absent = Configuration::default();
             let sections = self.sections(&absent);
-            let sections = sections.iter().filter(|section| section.is_needed());
-            let sections: Vec<_> = sections.map(Section::element).collect();
+            let sections: Vec<_> = sections
+                .iter()
+                .filter(|section| section.is_needed())
+                .map(Section::element)
+                .collect();
             let configuration = wrap_in_element("configuration", &sections);
             match &cib.status {
                 Some(status) => edits.insert_before(status.place, configuration),

@@ -8,9 +8,11 @@ use crate::plan::device::Device;
 /// Returns an error for the first parameter with which a device is certain to fail.
 pub(in crate::plan) fn check_connection_parameters(devices: &[Device]) -> Result<(), Error> {
     for device in devices {
-        let parameters = device.parameters.iter();
-        let parameters = parameters.filter_map(|it| Some((it.name.as_str(), it.value.as_deref()?)));
-        let parameters: Vec<_> = parameters.collect();
+        let parameters: Vec<_> = device
+            .parameters
+            .iter()
+            .filter_map(|it| Some((it.name.as_str(), it.value.as_deref()?)))
+            .collect();
         let mut defects = defects(&device.agent, &parameters).into_iter();
         if let Some(defect) = defects.find(|defect| defect.is_fatal) {
             let problem = Problem::Connection {

@@ -72,10 +72,13 @@ fn hypervisor_device<'s>(
     second: &'s SecondLevel,
     membership: &Membership<'_, '_>,
 ) -> Result<WantedDevice<'s>, Error> {
-    let guests = spec.guests.iter();
-    let guests = guests.filter(|guest| spec.hypervisor_of(guest).is_same_machine_as(hypervisor));
-    let targets = guests.map(|guest| target_from_guest(guest, membership));
-    let targets = targets.collect::<Result<Vec<_>, _>>()?;
+    let guests = spec
+        .guests
+        .iter()
+        .filter(|guest| spec.hypervisor_of(guest).is_same_machine_as(hypervisor));
+    let targets = guests
+        .map(|guest| target_from_guest(guest, membership))
+        .collect::<Result<Vec<_>, _>>()?;
     let own = second.parameters.iter();
     let parameters: Vec<_> = own
         .map(|(name, value)| Parameter::new(name, value))
@@ -99,8 +102,8 @@ fn sbd_device<'s>(
 ) -> Result<WantedDevice<'s>, Error> {
     let targets = spec
         .distinct_guests()
-        .map(|guest| target_from_guest(guest, membership));
-    let targets = targets.collect::<Result<Vec<_>, _>>()?;
+        .map(|guest| target_from_guest(guest, membership))
+        .collect::<Result<Vec<_>, _>>()?;
     let parameters = vec![Parameter::new("devices", disks.join(","))];
     Ok(WantedDevice {
         agent: SBD_AGENT,

@@ -66,8 +66,11 @@ pub(in crate::plan) fn note_uncovered_nodes(
         let cluster = membership.cluster;
         planned || cluster.is_some_and(|cluster| is_fenced_by_any(node, cluster, topology))
     };
-    let nodes = membership.nodes_needing_device()?.into_iter();
-    let nodes: Vec<_> = nodes.filter(|node| !is_fenced(node)).collect();
+    let nodes: Vec<_> = membership
+        .nodes_needing_device()?
+        .into_iter()
+        .filter(|node| !is_fenced(node))
+        .collect();
     (!nodes.is_empty()).then_some(Note::Uncovered { nodes })
 }
 

@@ -62,18 +62,20 @@ impl<'w, 'c> DeviceMatcher<'w, 'c> {
     fn candidates(&self) -> Vec<&'w FenceDevice<'c>> {
         let agent = self.hypervisor.agent.name();
         let devices = self.cluster.fence_devices().iter();
-        let same = devices.filter(|device| device.agent() == agent && self.is_match(device));
-        let same = same.filter(|device| {
-            !self.is_named_for_other_host(device) && !is_planned(device, self.planned)
-        });
+        let same = devices
+            .filter(|device| device.agent() == agent && self.is_match(device))
+            .filter(|device| {
+                !self.is_named_for_other_host(device) && !is_planned(device, self.planned)
+            });
         let (other_layout, named): (Vec<_>, Vec<_>) =
             same.partition(|device| self.is_of_other_layout(device));
         if named.is_empty() {
             return other_layout.into_iter().take(1).collect();
         }
         // Prefer a device that fences one of the guests over one that only has a matching id.
-        let fencing = named.iter().copied();
-        let fencing: Vec<_> = fencing
+        let fencing: Vec<_> = named
+            .iter()
+            .copied()
             .filter(|device| self.shares_target(device))
             .collect();
         if fencing.is_empty() { named } else { fencing }

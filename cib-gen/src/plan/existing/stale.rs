@@ -115,9 +115,10 @@ pub(crate) fn reported_ids(
     opt_ins: &[&Location<'_>],
 ) -> Vec<String> {
     let is_stale = |name: &str| devices.iter().any(|device| device.id() == name);
-    let own = levels.iter();
-    let own = own.filter(|level| !topology::level_devices(level).any(is_stale));
-    let own = own.map(|level| level.id());
+    let own = levels
+        .iter()
+        .filter(|level| !topology::level_devices(level).any(is_stale))
+        .map(|level| level.id());
     let opt_ins = opt_ins
         .iter()
         .filter_map(|it| it.id.as_ref().map(Attr::as_str));

@@ -40,8 +40,9 @@ pub(in crate::plan) fn plan_options(
             let mut names = vec!["pcmk_off_timeout", "pcmk_reboot_timeout"];
             // Keep a timeout that the specification sets explicitly.
             names.retain(|name| device.parameter(name).is_none());
-            let limits = names.iter();
-            let limits = limits.map(|name| Parameter::new(name, seconds.as_str()));
+            let limits = names
+                .iter()
+                .map(|name| Parameter::new(name, seconds.as_str()));
             device.parameters.extend(limits.collect::<Vec<_>>());
         }
     }

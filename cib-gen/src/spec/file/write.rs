@@ -38,8 +38,11 @@ fn render_spec(spec: &Spec) -> String {
         hypervisor_table(hypervisor, &guests.collect::<Vec<_>>(), &usual)
     });
     let sbd = spec.sbd.as_ref().map(sbd_table).unwrap_or_default();
-    let parts = [top, sbd].into_iter().chain(tables);
-    let parts: Vec<_> = parts.filter(|part| !part.is_empty()).collect();
+    let parts: Vec<_> = [top, sbd]
+        .into_iter()
+        .chain(tables)
+        .filter(|part| !part.is_empty())
+        .collect();
     parts.join("\n")
 }
 
@@ -130,8 +133,8 @@ fn sbd_table(sbd: &Sbd) -> String {
 }
 
 fn inline_table(parameters: &[(String, String)]) -> String {
-    let pairs = parameters.iter();
-    let pairs: Vec<_> = pairs
+    let pairs: Vec<_> = parameters
+        .iter()
         .map(|(name, value)| format!("{} = {}", toml_key(name), toml_string(value)))
         .collect();
     format!("{{ {} }}", pairs.join(", "))
@@ -154,8 +157,8 @@ fn guest_entry(guest: &Guest, usual: &Monitor) -> String {
         keys.insert(0, ("domain", &guest.domain));
     }
     keys.insert(0, ("node", &guest.node));
-    let keys = keys.iter();
     let keys: Vec<_> = keys
+        .iter()
         .map(|(name, value)| format!("{name} = {}", toml_string(value)))
         .collect();
     format!("{{ {} }}", keys.join(", "))

@@ -36,13 +36,16 @@ impl Spec {
         if !self.hypervisors.iter().any(several) {
             return;
         }
-        let ways = self.hypervisors.iter();
-        let ways = ways.filter_map(|own| Some((own.host(), own.local_transport()?)));
-        let notes = ways.map(|(host, name)| Note::OwnHostOnly {
-            host: host.to_owned(),
-            name,
-        });
-        let notes: Vec<_> = notes.collect();
+        let ways = self
+            .hypervisors
+            .iter()
+            .filter_map(|own| Some((own.host(), own.local_transport()?)));
+        let notes: Vec<_> = ways
+            .map(|(host, name)| Note::OwnHostOnly {
+                host: host.to_owned(),
+                name,
+            })
+            .collect();
         self.notes.extend(notes);
     }
 }

@@ -77,8 +77,10 @@ pub(in crate::spec) fn check_known(agent: &str, name: &str) -> Result<Option<Not
         })
     };
     let agent_metadata = facts::agent(&format!("stonith:{agent}"));
-    let parameters = agent_metadata.iter().flat_map(|agent| &agent.parameters);
-    let parameters = parameters.map(|parameter| parameter.name.as_ref());
+    let parameters = agent_metadata
+        .iter()
+        .flat_map(|agent| &agent.parameters)
+        .map(|parameter| parameter.name.as_ref());
     let all: Vec<_> = parameters
         .chain(facts::fence_parameters().iter().copied())
         .collect();

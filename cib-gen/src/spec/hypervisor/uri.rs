@@ -96,9 +96,9 @@ pub(crate) fn same_hypervisor(one: &str, other: &str) -> bool {
 fn check_driver(uri: &LibvirtUri<'_>) -> Result<(), UriRejection> {
     let name = uri.driver.text;
     let known = || {
-        let drivers = facts::libvirt_drivers().iter();
-        let drivers =
-            drivers.filter(|driver| driver.supported && driver.hypervisor && !driver.pseudo);
+        let drivers = facts::libvirt_drivers()
+            .iter()
+            .filter(|driver| driver.supported && driver.hypervisor && !driver.pseudo);
         let names: Vec<_> = drivers.map(|driver| driver.name).collect();
         format!("use one of the drivers of libvirt: {}", quoted_list(&names))
     };
@@ -152,8 +152,10 @@ fn check_ssh(uri: &LibvirtUri<'_>) -> Result<Vec<Note>, UriRejection> {
     }
     let key = |parameter: &&UriParameter<'_>| parameter.name.text == "keyfile";
     let keys: Vec<_> = uri.parameters.iter().filter(key).collect();
-    let words = keys.iter().map(|key| key.value.text);
-    let mut words = words.chain(uri.user.as_ref().map(|user| user.text));
+    let mut words = keys
+        .iter()
+        .map(|key| key.value.text)
+        .chain(uri.user.as_ref().map(|user| user.text));
     if words.any(|word| word.is_empty() || word.contains('%')) {
         return refuse("has a user or a `keyfile` that cannot be part of a command");
     }
@@ -165,8 +167,11 @@ fn check_ssh(uri: &LibvirtUri<'_>) -> Result<Vec<Note>, UriRejection> {
         return refuse("has a path that cannot be part of a command");
     }
     // `no_tty` needs no note: the agent always has a terminal.
-    let lost = uri.parameters.iter().map(|parameter| parameter.name.text);
-    let lost = lost.filter(|name| !["keyfile", "no_tty"].contains(name));
+    let lost = uri
+        .parameters
+        .iter()
+        .map(|parameter| parameter.name.text)
+        .filter(|name| !["keyfile", "no_tty"].contains(name));
     let note = |name: &str| Note::UriParameterLost {
         agent: Agent::Virsh.name(),
         name: name.to_owned(),

@@ -48,8 +48,7 @@ fn note_secrets(hypervisor: &Hypervisor) -> Vec<Note> {
     let second = second.map(|second| (second.agent.as_str(), &second.parameters));
     let mut notes = Vec::new();
     for (agent, parameters) in [own].into_iter().chain(second) {
-        let secrets = parameters.iter();
-        let secrets = secrets.filter(|(name, value)| {
+        let secrets = parameters.iter().filter(|(name, value)| {
             has_secret(name, value) && !is_kept_password(agent, name, value)
         });
         notes.extend(secrets.map(|(name, _)| Note::Secret {

@@ -49,8 +49,10 @@ impl Coverage {
             ignored.any(|it| matches!(it, RuleSelector::Rule(rule) if rule.covers(reading::COMMAND_NOT_CHECKED)))
         };
         let files = checked.sources.iter().zip(&checked.scopes);
-        let ignoring = files.filter(|(_, scope)| is_ignored(&scopes[**scope]));
-        let ignoring: HashSet<_> = ignoring.map(|(source, _)| source.name()).collect();
+        let ignoring: HashSet<_> = files
+            .filter(|(_, scope)| is_ignored(&scopes[**scope]))
+            .map(|(source, _)| source.name())
+            .collect();
         for entry in &mut checked.review.not_checked {
             if entry.cause != Cause::Command {
                 continue;
@@ -66,8 +68,9 @@ impl Coverage {
     /// Returns the numbers of files that were checked fully, in part and not at all. Named files, and one cluster that
     /// was read completely, need no summary.
     pub(super) fn summary(&self, review: &Review) -> Option<String> {
-        let entries = review.not_checked.iter();
-        let entries = entries
+        let entries = review
+            .not_checked
+            .iter()
             .filter(|it| matches!(it.cause, Cause::Syntax | Cause::Command | Cause::Partial));
         let has_passed = entries.clone().any(|it| it.cause == Cause::Partial);
         if self.found.is_empty() || (self.clusters < 2 && !has_passed) {

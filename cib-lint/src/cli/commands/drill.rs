@@ -31,8 +31,11 @@ impl IncompleteCib {
             ("resources", !cluster.knows_resources()),
             ("constraints", !cluster.knows_constraints()),
         ];
-        let missing = missing.iter().filter(|(_, is_missing)| *is_missing);
-        let missing: Vec<_> = missing.map(|(name, _)| (*name).to_owned()).collect();
+        let missing: Vec<_> = missing
+            .iter()
+            .filter(|(_, is_missing)| *is_missing)
+            .map(|(name, _)| (*name).to_owned())
+            .collect();
         Self {
             name: plain(name).into_owned(),
             missing: list(&missing),

@@ -32,8 +32,9 @@ fn with_rule_completions(command: Command) -> Command {
     let ids = cib_rules::ALL
         .iter()
         .map(|rule| PossibleValue::new(rule.id).help(rule.summary));
-    let categories = cib_rules::Category::ALL.iter();
-    let categories = categories.map(|it| PossibleValue::new(it.name()).help(it.description()));
+    let categories = cib_rules::Category::ALL
+        .iter()
+        .map(|it| PossibleValue::new(it.name()).help(it.description()));
     let ids = PossibleValuesParser::new(ids.chain(categories));
     command.mut_subcommand("explain", |explain| {
         explain.mut_arg("rule", |rule| rule.value_parser(ids))

@@ -105,8 +105,10 @@ fn read_paths(
     if live {
         let cib = Input::Live.read_named();
         // Named files replace those of this machine: the user may check them before installing them.
-        let node = cib.as_ref().ok().filter(|_| paths.is_empty());
-        let node = node
+        let node = cib
+            .as_ref()
+            .ok()
+            .filter(|_| paths.is_empty())
             .map(|it| this_node::read(&it.source))
             .unwrap_or_default();
         parts.push(InputItem::from_result(&Input::Live.name(), cib));
@@ -248,11 +250,13 @@ fn add_contents(folder: Folder, part: fn(Vec<InputFile>) -> InputItem, parts: &m
 
 /// Reads the archives in parallel, and groups all parts into clusters.
 fn group_into_clusters(parts: Vec<InputItem>, limit_gib: u64, extent: Extent) -> Inputs {
-    let archives = parts.iter().filter_map(|part| match part {
-        InputItem::Archive(archive, _) => Some(archive),
-        _ => None,
-    });
-    let archives: Vec<_> = archives.collect();
+    let archives: Vec<_> = parts
+        .iter()
+        .filter_map(|part| match part {
+            InputItem::Archive(archive, _) => Some(archive),
+            _ => None,
+        })
+        .collect();
     let read = |archive: &&Archive| archive.read(limit_gib);
     let mut unpacked = parallel::map(&archives, "archives read", read).into_iter();
     let mut inputs = Inputs::default();

@@ -119,8 +119,12 @@ impl fmt::Display for Copies {
         /// The maximum number of names in the note.
         const MAX_NAMES: usize = 5;
         let original_name = plain(&self.original_name);
-        let shown = self.names.iter().take(MAX_NAMES);
-        let shown: Vec<_> = shown.map(|name| format!("`{}`", plain(name))).collect();
+        let shown: Vec<_> = self
+            .names
+            .iter()
+            .take(MAX_NAMES)
+            .map(|name| format!("`{}`", plain(name)))
+            .collect();
         write!(f, "not checked: {}", shown.join(", "))?;
         let more = self.names.len() - shown.len();
         if more > 0 {

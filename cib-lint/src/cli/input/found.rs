@@ -139,8 +139,12 @@ fn ascii_prefix(bytes: &[u8]) -> String {
     const START: usize = 1 << 16;
     let unpacked = Compression::of(bytes).map(|it| it.unpack_start(START, bytes));
     let bytes = unpacked.as_deref().unwrap_or(bytes);
-    let start = bytes.iter().take(START).filter(|byte| **byte != 0);
-    let start: Vec<u8> = start.copied().collect();
+    let start: Vec<u8> = bytes
+        .iter()
+        .take(START)
+        .filter(|byte| **byte != 0)
+        .copied()
+        .collect();
     String::from_utf8_lossy(&start).into_owned()
 }
 

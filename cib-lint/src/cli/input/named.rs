@@ -99,11 +99,16 @@ fn split_by_nodes(files: Vec<InputFile>) -> Vec<Vec<InputFile>> {
 
 /// Returns the names and addresses of the nodes. Without a node list, the name of the cluster stands for them.
 fn nodes(conf: &CorosyncConf<'_>) -> BTreeSet<String> {
-    let names = conf.entries().iter().filter(|entry| {
-        entry.key.ends_with("_addr")
-            || (entry.key == "name" && conf.section_of(entry).is_some_and(|it| it.name == "node"))
-    });
-    let mut names: BTreeSet<_> = names.map(|it| it.value.to_owned()).collect();
+    let mut names: BTreeSet<_> = conf
+        .entries()
+        .iter()
+        .filter(|entry| {
+            entry.key.ends_with("_addr")
+                || (entry.key == "name"
+                    && conf.section_of(entry).is_some_and(|it| it.name == "node"))
+        })
+        .map(|it| it.value.to_owned())
+        .collect();
     if names.is_empty() {
         names.insert(
             conf.value("totem.cluster_name")

@@ -66,14 +66,15 @@ pub(super) fn notes_for_unsearched(top: &Path) -> Vec<Note> {
     const MAX_ENTRIES: usize = 10_000;
     let entries = walker(top).build().take(MAX_ENTRIES).flatten();
     let cibs = entries.filter(|entry| entry.depth() > 1 && may_have_cib(entry.path()));
-    let folders = cibs.filter_map(|entry| {
-        entry
-            .path()
-            .ancestors()
-            .nth(entry.depth() - 1)
-            .map(Path::to_owned)
-    });
-    let mut folders: Vec<_> = folders.collect();
+    let mut folders: Vec<_> = cibs
+        .filter_map(|entry| {
+            entry
+                .path()
+                .ancestors()
+                .nth(entry.depth() - 1)
+                .map(Path::to_owned)
+        })
+        .collect();
     folders.dedup();
     let notes = folders.iter().map(|folder| {
         let name = folder.to_string_lossy();

@@ -101,8 +101,10 @@ fn read_below(root: &Path, cib: &SourceFile, run: Run<'_>) -> NodeFiles {
         .files
         .iter()
         .filter(|it| it.source.name().ends_with("/sbd") && cluster.has_watchdog());
-    let disks = configs.flat_map(|it| SbdConfig::parse(&it.source).devices());
-    let disks: Vec<_> = disks.map(|it| it.text.to_owned()).collect();
+    let disks: Vec<_> = configs
+        .flat_map(|it| SbdConfig::parse(&it.source).devices())
+        .map(|it| it.text.to_owned())
+        .collect();
     if !disks.is_empty() {
         let arguments: Vec<_> = disks
             .iter()

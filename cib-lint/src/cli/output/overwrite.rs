@@ -11,8 +11,12 @@ use crate::text::sanitize::plain;
 /// Fails if an `--output` path would overwrite an input, the baseline or the settings file.
 pub(in crate::cli) fn check(args: &LintArgs, settings: Option<&Path>) -> Result<(), OutputError> {
     check_distinct(&args.report.output)?;
-    let named = args.paths.iter().chain(&args.baseline);
-    let named = named.map(PathBuf::as_path).chain(settings);
+    let named = args
+        .paths
+        .iter()
+        .chain(&args.baseline)
+        .map(PathBuf::as_path)
+        .chain(settings);
     let mut reports = args.report.output.iter();
     reports.try_for_each(|(_, path)| check_file(path, named.clone(), &args.settings))
 }

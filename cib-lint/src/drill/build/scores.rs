@@ -78,10 +78,10 @@ impl DrillReport {
                     resources.push(name);
                 }
             }
-            let nodes = scores
+            let mut nodes: Vec<_> = scores
                 .iter()
-                .map(|it| self.node_scores(&redactor, &resource, it, played));
-            let mut nodes: Vec<_> = nodes.collect();
+                .map(|it| self.node_scores(&redactor, &resource, it, played))
+                .collect();
             nodes.sort_by_key(|it| (Reverse(it.role), Reverse(it.score)));
             all.push(Scores {
                 is_down: self.is_down(&resource, played),
@@ -107,8 +107,10 @@ impl DrillReport {
         };
         let gaps: BTreeSet<_> = self.gaps().collect();
         let services = self.services.iter();
-        let names = services.filter_map(|service| service.first_matching(|it| gaps.contains(it)));
-        let names: Vec<_> = names.take(MAX_UNSTARTED).collect();
+        let names: Vec<_> = services
+            .filter_map(|service| service.first_matching(|it| gaps.contains(it)))
+            .take(MAX_UNSTARTED)
+            .collect();
         let count = names.len();
         self.explain_placements(names, count, cluster, drill, (&Event::Start, start))
     }
@@ -167,9 +169,11 @@ impl DrillReport {
             // For a clone, only the promoted instances and the failing one matter.
             let counts = |role| !service.is_clone || role == Role::Promoted;
             let places = |all: &[PlacedInstance], resource: &str| {
-                let there = all.iter().filter(|it| it.resource == resource);
-                let there = there.filter(|it| it.node.is_some() && counts(it.role));
-                let there = there.map(|it| (it.node.clone(), it.role));
+                let there = all
+                    .iter()
+                    .filter(|it| it.resource == resource)
+                    .filter(|it| it.node.is_some() && counts(it.role))
+                    .map(|it| (it.node.clone(), it.role));
                 there.collect::<BTreeSet<_>>()
             };
             service.first_matching(|resource| {

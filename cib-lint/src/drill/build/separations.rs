@@ -12,15 +12,16 @@ type Pair = (String, String, bool);
 
 /// Sets [`PlayedEvent::apart`] for all events and their possible outcomes.
 pub(super) fn add(cluster: &Cluster<'_>, redactor: &Redactor<'_>, events: &mut [PlayedEvent]) {
-    let pairs = analysis::partners(cluster).into_iter();
-    let pairs = pairs.map(|pair| {
-        (
-            redactor.name(pair.dependent.id()),
-            redactor.name(pair.provider.id()),
-            pair.is_promoted,
-        )
-    });
-    let mut pairs: Vec<Pair> = pairs.collect();
+    let mut pairs: Vec<Pair> = analysis::partners(cluster)
+        .into_iter()
+        .map(|pair| {
+            (
+                redactor.name(pair.dependent.id()),
+                redactor.name(pair.provider.id()),
+                pair.is_promoted,
+            )
+        })
+        .collect();
     pairs.sort_unstable();
     pairs.dedup();
     if pairs.is_empty() {
@@ -57,8 +58,9 @@ fn node_without_provider<'r>(
     (dependent, provider, promoted): &Pair,
     locations: &Locations<'r>,
 ) -> Option<&'r str> {
-    let providers = locations.get(provider).iter();
-    let providers: Vec<_> = providers
+    let providers: Vec<_> = locations
+        .get(provider)
+        .iter()
         .filter(|it| !promoted || it.1 == Role::Promoted)
         .map(|it| it.0)
         .collect();

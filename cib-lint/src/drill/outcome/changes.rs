@@ -199,9 +199,11 @@ impl<'r> Context<'r> {
             }
         }
         let only_in = |one: &[Location<'r>], other: &[Location<'r>], is_expected_here: bool| {
-            let nodes = one.iter().map(|it| it.0);
-            let nodes = nodes.filter(|node| other.iter().all(|it| it.0 != *node));
-            let nodes = nodes.filter(|node| !(is_expected_here && *node == here));
+            let nodes = one
+                .iter()
+                .map(|it| it.0)
+                .filter(|node| other.iter().all(|it| it.0 != *node))
+                .filter(|node| !(is_expected_here && *node == here));
             nodes.collect::<Vec<_>>()
         };
         let is_lost = matches!(event.event, EventKind::NodeFails | EventKind::NodeStandby)
@@ -229,8 +231,7 @@ impl<'r> Context<'r> {
         if nodes.is_empty() || (!part.service.is_clone && part.before != part.after) {
             return Vec::new();
         }
-        let restarts = result.restarts.iter();
-        let mut restarts = restarts.filter(|it| it.resource == resource);
+        let mut restarts = result.restarts.iter().filter(|it| it.resource == resource);
         match restarts.find_map(|it| it.via.as_deref()) {
             Some(via) => vec![(Kind::Detours, self.place(via))],
             None if part.service.is_clone => self.on_nodes(Kind::Restarts, nodes),

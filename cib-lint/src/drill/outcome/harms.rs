@@ -65,16 +65,19 @@ pub(in crate::drill) fn without_failure<'r>(
     report: &'r DrillReport,
     result: &'r PlayedEvent,
 ) -> Vec<Effect<'r>> {
-    let unpromoted = result
+    let unpromoted: Vec<_> = result
         .harms
         .iter()
-        .filter(|it| it.kind == HarmKind::NotPromoted);
-    let unpromoted: Vec<_> = unpromoted.map(|it| &*it.subject).collect();
-    let unpromoted = report.collapse_to_services(&unpromoted).into_iter();
-    let unpromoted = unpromoted.map(|resource| Effect {
-        kind: Kind::NonePromoted,
-        place: Place::Unnamed,
-        resource,
-    });
+        .filter(|it| it.kind == HarmKind::NotPromoted)
+        .map(|it| &*it.subject)
+        .collect();
+    let unpromoted = report
+        .collapse_to_services(&unpromoted)
+        .into_iter()
+        .map(|resource| Effect {
+            kind: Kind::NonePromoted,
+            place: Place::Unnamed,
+            resource,
+        });
     unpromoted.chain(effects(report, result)).collect()
 }

@@ -43,8 +43,7 @@ pub enum UnknownEvent {
 
 impl DrillReport {
     pub(in crate::drill) fn unknown_name(&self, name: &str) -> UnknownEvent {
-        let services = self.services.iter();
-        let services = services.flat_map(|service| {
+        let services = self.services.iter().flat_map(|service| {
             let names = service.resources.iter().chain(&service.containers);
             std::iter::once(&service.name).chain(names)
         });

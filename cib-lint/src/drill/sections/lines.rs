@@ -114,8 +114,10 @@ pub(super) fn of_effects(
             places = vec![(Place::Unnamed, alike)];
         }
         for (place, effects) in places {
-            let names = group_by(effects, |it| it.resource).into_iter();
-            let names: Vec<_> = names.map(|(name, _)| name.to_owned()).collect();
+            let names: Vec<_> = group_by(effects, |it| it.resource)
+                .into_iter()
+                .map(|(name, _)| name.to_owned())
+                .collect();
             let subject = Subject {
                 is_plural: names.len() > 1,
                 text: match detail {

@@ -172,11 +172,13 @@ impl ServicesByNode<'_> {
     /// promoted, unless it is promoted everywhere.
     fn add_running(&mut self, report: &DrillReport, part: &ServicePart<'_, '_>) {
         let promoted = |it: &str| format!("{it} (promoted)");
-        let roles = report.all_nodes().map(|node| {
-            let there = part.after.iter().filter(|(at, _)| at == node);
-            there.map(|(_, role)| *role).max()
-        });
-        let roles: Vec<_> = roles.collect();
+        let roles: Vec<_> = report
+            .all_nodes()
+            .map(|node| {
+                let there = part.after.iter().filter(|(at, _)| at == node);
+                there.map(|(_, role)| *role).max()
+            })
+            .collect();
         let names = || part.names.iter().copied();
         let is_everywhere = part.service.is_clone && roles.len() > 2 && !roles.contains(&None);
         if is_everywhere && roles.iter().all(|it| *it == Some(Role::Promoted)) {

@@ -22,8 +22,12 @@ const MAX_REASONS: usize = 2;
 /// Returns the rows for events of one severity. Events are similar if they differ only in harmless changes and names.
 pub(super) fn rows(rows: &[EventRow<'_>]) -> Vec<Row> {
     let groups = group_by(rows, |row| {
-        let kinds = row.outcome.certain.iter().map(|it| it.kind);
-        let kinds = kinds.filter(|it| !it.is_change() || it.severity() != Severity::Handled);
+        let kinds = row
+            .outcome
+            .certain
+            .iter()
+            .map(|it| it.kind)
+            .filter(|it| !it.is_change() || it.severity() != Severity::Handled);
         (row.kind, kinds.collect::<BTreeSet<_>>())
     });
     let rows = groups.into_iter().flat_map(|(_, similar)| {
@@ -52,8 +56,9 @@ fn summarize(rows: &[&EventRow<'_>]) -> Row {
     let kinds: BTreeSet<_> = effects.map(|it| it.kind).collect();
     let kinds = kinds.into_iter().filter(|it| *it != Kind::OutageCause);
     let mut lines: Vec<_> = kinds.map(|it| effect_line(rows, it)).collect();
-    let doubts = group_by(rows, |it| it.outcome.doubt).into_iter();
-    let doubts = doubts.filter_map(|(_, rows)| lines::doubt(&rows[0].outcome));
+    let doubts = group_by(rows, |it| it.outcome.doubt)
+        .into_iter()
+        .filter_map(|(_, rows)| lines::doubt(&rows[0].outcome));
     lines.extend(doubts.take(MAX_REASONS));
     if lines.is_empty() {
         lines.push(lines::nothing_moves());

@@ -114,10 +114,11 @@ fn describe_placement(nodes: &[NodeScores]) -> String {
 /// Returns the score of a node and its components. An infinite score hides the finite components.
 fn explain_score(node: &NodeScores) -> Vec<String> {
     let is_infinite = |score: i32| score.abs() >= INFINITY;
-    let parts = node.parts.iter();
-    let parts =
-        parts.filter(|(_, score)| !is_infinite(node.score) || is_infinite(*score) || *score == 0);
-    let parts: Vec<_> = parts.collect();
+    let parts: Vec<_> = node
+        .parts
+        .iter()
+        .filter(|(_, score)| !is_infinite(node.score) || is_infinite(*score) || *score == 0)
+        .collect();
     let score = format_score(node.score);
     if parts.is_empty() {
         return vec![score];

@@ -47,8 +47,10 @@ impl FencingReport {
             visit(&mut node.name);
             let devices = node.ways.iter_mut().flat_map(|way| &mut way.devices);
             devices.flat_map(device_strings).for_each(&mut *visit);
-            let endpoints = node.weaknesses.iter_mut();
-            let endpoints = endpoints.filter_map(|weakness| weakness.endpoint.as_mut());
+            let endpoints = node
+                .weaknesses
+                .iter_mut()
+                .filter_map(|weakness| weakness.endpoint.as_mut());
             endpoints.filter_map(endpoint_host).for_each(&mut *visit);
         }
         self.idle
@@ -63,8 +65,11 @@ impl FencingReport {
 }
 
 fn device_strings(device: &mut Device) -> impl Iterator<Item = &mut String> {
-    let names = [&mut device.name].into_iter().chain(&mut device.agent);
-    let names = names.chain(&mut device.plug).chain(&mut device.action);
+    let names = [&mut device.name]
+        .into_iter()
+        .chain(&mut device.agent)
+        .chain(&mut device.plug)
+        .chain(&mut device.action);
     let runners = device.runs_on.iter_mut().chain(&mut device.may_run_on);
     let host = device.endpoint.iter_mut().filter_map(endpoint_host);
     names.chain(runners).chain(host)

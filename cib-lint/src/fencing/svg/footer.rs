@@ -30,8 +30,10 @@ impl Footer {
     pub(super) fn new(report: &FencingReport, graph: &Graph<'_>, max_width: i64) -> Self {
         let split = report.split.iter();
         let split = split.map(|split| (String::new(), split.describe()));
-        let idle = report.idle.iter();
-        let idle = idle.map(|device| (labels::name(&device.name), device.describe()));
+        let idle = report
+            .idle
+            .iter()
+            .map(|device| (labels::name(&device.name), device.describe()));
         let sections = [
             ("UNUSED FENCE DEVICES", wrap(idle.collect(), max_width)),
             ("WEAK POINTS", wrap(weaknesses(report), max_width)),

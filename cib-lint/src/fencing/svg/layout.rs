@@ -101,10 +101,14 @@ impl Layout {
         let devices = || graph.devices.iter().enumerate();
         let shared = devices().filter(|(_, device)| device.nodes.len() != 1);
         // A node without devices uses the device column for its explanation.
-        let empty = graph.nodes.iter().zip(&self.nodes);
-        let empty = empty.filter(|(node, _)| node.is_without_device());
-        let own = devices().zip(&self.devices);
-        let own = own.filter(|((_, device), _)| device.nodes.len() == 1);
+        let empty = graph
+            .nodes
+            .iter()
+            .zip(&self.nodes)
+            .filter(|(node, _)| node.is_without_device());
+        let own = devices()
+            .zip(&self.devices)
+            .filter(|((_, device), _)| device.nodes.len() == 1);
         let taken = empty.map(|(_, span)| span).chain(own.map(|(_, span)| span));
         let beneath = taken.map(|span| span.bottom() + GAP).max();
         let wanted = shared.map(|(at, device)| {

@@ -76,8 +76,10 @@ impl Widths {
             (columns[last], minimums[last]) = (0, 0);
         }
         while total(&columns) > width {
-            let shrinkable = columns.iter_mut().zip(&minimums);
-            let shrinkable = shrinkable.filter(|(column, minimum)| **column > **minimum);
+            let shrinkable = columns
+                .iter_mut()
+                .zip(&minimums)
+                .filter(|(column, minimum)| **column > **minimum);
             match shrinkable.map(|(column, _)| column).max() {
                 Some(widest) => *widest -= 1,
                 None => break,

@@ -54,10 +54,15 @@ pub(super) struct CibSummary {
 impl<'t> Candidate<'t> {
     /// Returns the CIBs among the texts.
     pub(super) fn all(texts: &'t [DecodedFile], marks: &NodeMarkers) -> Vec<Self> {
-        let live = texts.iter().filter(|text| text.role == Role::LiveCib);
-        let live: Vec<_> = live.map(|text| folder(&text.path)).collect();
-        let cibs = texts.iter().enumerate();
-        let cibs = cibs.filter(|(_, text)| !matches!(text.role, Role::Corosync | Role::Host));
+        let live: Vec<_> = texts
+            .iter()
+            .filter(|text| text.role == Role::LiveCib)
+            .map(|text| folder(&text.path))
+            .collect();
+        let cibs = texts
+            .iter()
+            .enumerate()
+            .filter(|(_, text)| !matches!(text.role, Role::Corosync | Role::Host));
         cibs.map(|(at, text)| Self::new(at, text, marks, &live))
             .collect()
     }

@@ -70,8 +70,10 @@ pub(super) fn closest(choices: &[ChosenCib], path: &str) -> Option<usize> {
         let steps = folder.split(['/', '!']).zip(path.split(['/', '!']));
         steps.take_while(|(one, other)| one == other).count()
     };
-    let closeness = choices.iter().map(|it| it.folders.iter().map(common).max());
-    let closeness: Vec<_> = closeness.collect();
+    let closeness: Vec<_> = choices
+        .iter()
+        .map(|it| it.folders.iter().map(common).max())
+        .collect();
     let best = closeness.iter().flatten().max()?;
     let mut closest = (0..choices.len()).filter(|at| closeness[*at] == Some(*best));
     closest.next().filter(|_| closest.next().is_none())

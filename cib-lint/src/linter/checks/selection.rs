@@ -48,8 +48,10 @@ impl Selection {
     /// Selects all primitives, nodes or constraints.
     pub(crate) fn of(family: &'static str) -> Self {
         let own = FAMILIES.iter().filter(|(name, _)| *name == family);
-        let kinds = own.flat_map(|(_, kinds)| *kinds).copied();
-        let kinds = kinds.filter(|kind| family != "resource" || *kind == "primitive");
+        let kinds = own
+            .flat_map(|(_, kinds)| *kinds)
+            .copied()
+            .filter(|kind| family != "resource" || *kind == "primitive");
         Self {
             family,
             kinds: kinds.collect(),

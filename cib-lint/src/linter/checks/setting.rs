@@ -133,12 +133,13 @@ impl Setting {
             _ => {
                 // A constraint can have the attribute in its sets or rules instead.
                 let has_name = |values: &&Values<'_>| !values.get(name).is_empty();
-                let parts = object
+                let parts: Vec<_> = object
                     .parts
                     .iter()
                     .map(|it| &it.definition)
-                    .filter(has_name);
-                let parts: Vec<_> = parts.map(read).collect();
+                    .filter(has_name)
+                    .map(read)
+                    .collect();
                 if parts.is_empty() || has_name(&&object.definition) {
                     vec![read(&object.definition)]
                 } else {

@@ -168,14 +168,15 @@ impl Review {
             return;
         }
         let files = self.report.files.iter();
-        let open = files.flat_map(|file| {
-            let findings = file
-                .findings
-                .iter()
-                .filter(|it| reading::LINE_UNREADABLE.covers(it.rule));
-            findings.map(|it| (&*file.name, Some(it.primary.start.line)))
-        });
-        let open: HashSet<_> = open.collect();
+        let open: HashSet<_> = files
+            .flat_map(|file| {
+                let findings = file
+                    .findings
+                    .iter()
+                    .filter(|it| reading::LINE_UNREADABLE.covers(it.rule));
+                findings.map(|it| (&*file.name, Some(it.primary.start.line)))
+            })
+            .collect();
         for entry in self
             .not_checked
             .iter_mut()
@@ -231,13 +232,15 @@ impl Review {
 
         let allows = self.unused.iter();
         let allows = allows.filter_map(|at| linter.config().allows.get(*at));
-        let findings = allows.filter_map(|allow| {
-            let finding = allow.unused_finding(subjects.get(allow.rule.id))?;
-            let mut finding = ReportedFinding::new(rule, finding, &secrets, settings, |_| None);
-            linter.override_severity(&mut finding);
-            Some(finding)
-        });
-        let findings: Vec<_> = findings.filter(|_| linter.is_enabled(rule.id)).collect();
+        let findings: Vec<_> = allows
+            .filter_map(|allow| {
+                let finding = allow.unused_finding(subjects.get(allow.rule.id))?;
+                let mut finding = ReportedFinding::new(rule, finding, &secrets, settings, |_| None);
+                linter.override_severity(&mut finding);
+                Some(finding)
+            })
+            .filter(|_| linter.is_enabled(rule.id))
+            .collect();
         if !findings.is_empty() {
             self.report.files.push(FileReport {
                 name: settings.name().to_owned(),
@@ -271,8 +274,13 @@ impl Linter {
             }
         }
         let runs = |allow: &Allow| self.is_enabled(allow.rule.id);
-        let unused = self.config().allows.iter().zip(&filter.used).enumerate();
-        let unused = unused.filter(|(_, (allow, used))| !**used && runs(allow));
+        let unused = self
+            .config()
+            .allows
+            .iter()
+            .zip(&filter.used)
+            .enumerate()
+            .filter(|(_, (allow, used))| !**used && runs(allow));
         review.unused = unused.map(|(at, _)| at).collect();
         review.allowed = filter.allowed;
         review.pass_accepted_commands();
@@ -341,8 +349,10 @@ impl<'c> AllowFilter<'c> {
             });
             report.findings = to_do.collect();
         }
-        let unused = allows.iter().zip(used);
-        let unused = unused.filter(|(allow, used)| !used && linter.is_enabled(allow.rule.id));
+        let unused = allows
+            .iter()
+            .zip(used)
+            .filter(|(allow, used)| !used && linter.is_enabled(allow.rule.id));
         let mistakes: Vec<Finding> = mistakes
             .into_iter()
             .chain(unused.map(|(allow, _)| allow.unused_finding()))

@@ -25,8 +25,10 @@ pub(crate) struct LineHashes(Vec<Option<String>>);
 impl LineHashes {
     pub(crate) fn new(source: &SourceFile) -> Self {
         let units = units(source.text(), &masked_text(source));
-        let after = units.iter().zip(1..);
-        let after = after.filter(|(unit, _)| unit.value == u16::from(b'\n'));
+        let after = units
+            .iter()
+            .zip(1..)
+            .filter(|(unit, _)| unit.value == u16::from(b'\n'));
         let starts = std::iter::once(0).chain(after.map(|(_, after)| after));
         let mut before = HashMap::<u64, u32>::new();
         let hashes = starts.map(|start| {
@@ -81,8 +83,11 @@ fn units(text: &str, masked: &str) -> Vec<CodeUnit> {
 
 /// Computes a polynomial hash of the window, modulo 2^64.
 fn hash(window: &[CodeUnit]) -> u64 {
-    let values = window.iter().map(|unit| u64::from(unit.value));
-    let values = values.chain(std::iter::repeat(0)).take(WINDOW);
+    let values = window
+        .iter()
+        .map(|unit| u64::from(unit.value))
+        .chain(std::iter::repeat(0))
+        .take(WINDOW);
     values.fold(0, |hash, value| hash.wrapping_mul(BASE).wrapping_add(value))
 }
 

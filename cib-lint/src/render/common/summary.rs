@@ -142,8 +142,9 @@ pub(crate) fn suppressed_note(review: &Review) -> Option<String> {
         (allowed, "allowed"),
         (review.known, "known from the baseline"),
     ];
-    let counted = counted.iter().filter(|(count, _)| *count > 0);
     let counted: Vec<String> = counted
+        .iter()
+        .filter(|(count, _)| *count > 0)
         .map(|(count, what)| format!("{count} {what}"))
         .collect();
     (!counted.is_empty()).then(|| format!("not shown: {}", counted.join(", ")))

@@ -41,8 +41,12 @@ struct File<'r> {
 
 impl<'r> Files<'r> {
     pub(super) fn new(report: &'r Report, sources: &'r [SourceFile]) -> Self {
-        let files = report.files.iter().zip(sources).enumerate();
-        let files = files.map(|(at, (report, source))| File::new(at, report, source));
+        let files = report
+            .files
+            .iter()
+            .zip(sources)
+            .enumerate()
+            .map(|(at, (report, source))| File::new(at, report, source));
         let mut files = Self {
             files: files.collect(),
         };

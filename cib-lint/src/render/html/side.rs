@@ -73,8 +73,8 @@ fn rules(problems: &[Problem<'_>]) -> Vec<(Reverse<Severity>, &'static str, usiz
         *worst = problem.severity.max(*worst);
         *count += 1;
     }
-    let rules = rules.into_iter();
     let mut rules: Vec<_> = rules
+        .into_iter()
         .map(|(rule, (worst, count))| (Reverse(worst), rule, count))
         .collect();
     rules.sort_unstable();

@@ -33,11 +33,12 @@ pub(crate) fn companion_entries(
     companions: &Companions<'_>,
     secrets: &Secrets<'_>,
 ) -> Vec<NotChecked> {
-    let domains = companions.malformed.iter();
-    let domains = domains.map(|error| (error.file, error.span, error.message.clone()));
+    let domains = companions
+        .malformed
+        .iter()
+        .map(|error| (error.file, error.span, error.message.clone()));
     let corosync = companions.corosync.iter().filter_map(|conf| {
-        let problems = conf.problems().iter();
-        let mut problems = problems.filter(|it| it.kind.is_structural());
+        let mut problems = conf.problems().iter().filter(|it| it.kind.is_structural());
         // A missing brace also leaves the outer sections open: the innermost one has the mistake.
         let other = problems.clone().find(|it| it.kind != ProblemKind::Unclosed);
         let problem = other.or_else(|| problems.next_back())?;

@@ -255,8 +255,11 @@ pub(crate) fn templates(
         "how the settings of corosync fit together, because some are left out or computed";
     const HOST: &str = "the settings of a template with conditions or loops are not checked";
     const QUOTED: &str = "the libvirt, DRBD or SBD settings in it are not checked";
-    let excerpts = companions.corosync.iter().filter(|conf| conf.is_excerpt());
-    let excerpts = excerpts.map(|conf| (conf.file, Cause::Excerpt, Topic::Template, COROSYNC));
+    let excerpts = companions
+        .corosync
+        .iter()
+        .filter(|conf| conf.is_excerpt())
+        .map(|conf| (conf.file, Cause::Excerpt, Topic::Template, COROSYNC));
     let templates = hosts
         .templates
         .iter()
@@ -324,8 +327,11 @@ pub(crate) fn status(
     });
     let nodes = cluster.node_statuses().into_iter();
     let lost = nodes.filter(|node| matches!(cluster.membership(node), Membership::Unclean(_)));
-    let names = failed.map(|it| it.id).chain(lost.map(|node| node.name));
-    let names: BTreeSet<_> = names.map(str::to_owned).collect();
+    let names: BTreeSet<_> = failed
+        .map(|it| it.id)
+        .chain(lost.map(|node| node.name))
+        .map(str::to_owned)
+        .collect();
     (!names.is_empty()).then(|| {
         let message = format!("the status section, with failures of {}", list(&names));
         let help = "see what is down and why with `cib-lint status`";

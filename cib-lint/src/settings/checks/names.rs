@@ -167,13 +167,14 @@ fn look_up_corosync(name: &str) -> Result<(Option<ValueType>, Vec<&'static str>)
             Some(CorosyncValue::Text) => (None, Vec::new()),
             None => {
                 let sections = facts::corosync_sections().iter();
-                let all = sections.flat_map(|section| {
-                    section
-                        .keys
-                        .iter()
-                        .map(|key| format!("{}.{}", section.path, key.name))
-                });
-                let all: Vec<_> = all.collect();
+                let all: Vec<_> = sections
+                    .flat_map(|section| {
+                        section
+                            .keys
+                            .iter()
+                            .map(|key| format!("{}.{}", section.path, key.name))
+                    })
+                    .collect();
                 return Err(unknown_name(
                     "corosync setting",
                     name,

@@ -50,8 +50,10 @@ impl<'v> Dependencies<'v> {
         }
         let orderings = snapshot.cluster.orderings().into_iter();
         for ordering in orderings.filter(|it| it.kind == OrderKind::Mandatory) {
-            let first = ordering.first.iter().filter(|it| it.action.is_upward());
-            let first: Vec<_> = first
+            let first: Vec<_> = ordering
+                .first
+                .iter()
+                .filter(|it| it.action.is_upward())
                 .map(|it| (it.resource, it.action == OrderAction::Promote))
                 .collect();
             let size = if ordering.needs_all {

@@ -151,8 +151,10 @@ impl<'v> Investigator<'_, 'v> {
 
     /// Explains a service for which the status section shows an obstacle on every node.
     pub(super) fn excluded_everywhere(&self, service: &Service<'v>) -> Option<Explanation<'v>> {
-        let obstacles = self.obstacles(service).into_iter();
-        let obstacles = obstacles.map(|(node, obstacle)| Some((node, obstacle?)));
+        let obstacles = self
+            .obstacles(service)
+            .into_iter()
+            .map(|(node, obstacle)| Some((node, obstacle?)));
         self.combine(service, obstacles.collect::<Option<_>>()?)
     }
 

@@ -89,14 +89,15 @@ impl<'v> Investigator<'_, 'v> {
         let snapshot = self.snapshot;
         // In a cloned group, the score of any member counts.
         let outermost = snapshot.cluster.outermost(service.resource);
-        let members = snapshot.services_in(&outermost).into_iter();
-        let mut members = members.map(|it| &snapshot.services[it]);
+        let mut members = snapshot
+            .services_in(&outermost)
+            .into_iter()
+            .map(|it| &snapshot.services[it]);
         let is_preferred = snapshot.cluster.cib.locations().any(|location| {
-            let roles = location
+            let mut roles = location
                 .rules
                 .iter()
-                .map(|it| it.role.as_ref().map(Attr::as_str));
-            let mut roles = roles
+                .map(|it| it.role.as_ref().map(Attr::as_str))
                 .chain([location.role.as_ref().map(Attr::as_str)])
                 .flatten();
             location

@@ -198,8 +198,9 @@ impl<'v> Investigator<'_, 'v> {
     /// Describes the failures of a service that runs.
     pub(super) fn recovered(&self, index: usize) -> Option<(State, Explanation<'v>)> {
         let service = &self.snapshot.services[index];
-        let failures = service.failures.iter();
-        let mut failures: Vec<_> = failures
+        let mut failures: Vec<_> = service
+            .failures
+            .iter()
             .filter(|it| !it.is_expired && !it.is_masked_probe)
             .collect();
         failures.sort_by_key(|it| std::cmp::Reverse(it.failure.operation.time()));

@@ -17,14 +17,19 @@ impl<'v> Investigator<'_, 'v> {
         if !self.snapshot.lacks_quorum() {
             return None;
         }
-        let missing = self.snapshot.nodes.iter().filter(|(node, condition)| {
-            node.kind == NodeKind::Member
-                && matches!(
-                    condition,
-                    NodeCondition::Offline | NodeCondition::Unclean(_)
-                )
-        });
-        let missing: Vec<_> = missing.map(|(node, _)| &*node.name).collect();
+        let missing: Vec<_> = self
+            .snapshot
+            .nodes
+            .iter()
+            .filter(|(node, condition)| {
+                node.kind == NodeKind::Member
+                    && matches!(
+                        condition,
+                        NodeCondition::Offline | NodeCondition::Unclean(_)
+                    )
+            })
+            .map(|(node, _)| &*node.name)
+            .collect();
         let consequence = "without quorum, Pacemaker starts no resource";
         let check = "check the network and the votes with `corosync-quorumtool -s`";
         let (message, remedy) = if missing.is_empty() {

@@ -59,13 +59,16 @@ fn describe(change: &Change) -> Option<String> {
     if !change.id.is_empty() {
         object = format!("{object} {}", quote_value(&change.id));
     }
-    let summary = Some(&change.summary).filter(|it| !it.is_empty());
-    let summary = summary.map(|it| format!(": {it}")).unwrap_or_default();
-    let properties = change
+    let summary = Some(&change.summary)
+        .filter(|it| !it.is_empty())
+        .map(|it| format!(": {it}"))
+        .unwrap_or_default();
+    let properties: Vec<_> = change
         .properties
         .iter()
-        .filter(|it| !BOOKKEEPING.contains(&&*it.name));
-    let properties: Vec<_> = properties.map(describe_property).collect();
+        .filter(|it| !BOOKKEEPING.contains(&&*it.name))
+        .map(describe_property)
+        .collect();
     Some(match (change.kind, &change.old_id) {
         (ChangeKind::Added, _) if !change.id.is_empty() => format!("{object} was added{summary}"),
         (ChangeKind::Removed, _) if !change.id.is_empty() => format!("{object} was removed"),

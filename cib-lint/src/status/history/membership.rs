@@ -91,10 +91,11 @@ pub(super) fn add_logged_losses(steps: &mut [Step], logs: &Logs, members: &[Memb
         {
             continue;
         }
-        let lost = members
+        let lost: Vec<_> = members
             .iter()
-            .filter(|member| loss.ids.contains(&&*member.id));
-        let lost: Vec<_> = lost.map(|member| member.name.clone()).collect();
+            .filter(|member| loss.ids.contains(&&*member.id))
+            .map(|member| member.name.clone())
+            .collect();
         // Corosync also loses a node that is fenced for another reason.
         let before = (loss.time - FENCING_TIME, loss.time - 1);
         if lost.iter().any(|node| logs.has_fencing_of(node, before)) {

@@ -246,8 +246,10 @@ fn failure<'v>(snapshot: &Snapshot<'v>, recorded: &RecordedFailure<'v>) -> Failu
 fn nodes(snapshot: &Snapshot<'_>, forecast: &Forecast<'_>) -> BTreeMap<String, Node> {
     let cluster = snapshot.cluster;
     let statuses = cluster.node_statuses();
-    let rules = cluster.cib.locations().flat_map(|location| &location.rules);
-    let rules: String = rules
+    let rules: String = cluster
+        .cib
+        .locations()
+        .flat_map(|location| &location.rules)
         .map(|rule| cluster.resolved_rule(rule).to_xml("rule"))
         .collect();
     let is_relevant = |name: &str| {

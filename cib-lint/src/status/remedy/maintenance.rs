@@ -18,8 +18,11 @@ impl<'v> Remedies<'_, 'v> {
         node: &str,
         setting: Setting<'_>,
     ) -> Remedy {
-        let stranded = self.snapshot.stranded.iter().copied();
-        let stranded: Vec<_> = stranded
+        let stranded: Vec<_> = self
+            .snapshot
+            .stranded
+            .iter()
+            .copied()
             .filter(|it| it.eq_ignore_ascii_case(node))
             .collect();
         self.after_return(&stranded, self.resume_nodes(&[(node, setting)]))

@@ -149,18 +149,25 @@ impl<'v, 'c> DependencyChecker<'v, 'c> {
 /// resource.
 pub(super) fn unclear_constraints(cluster: &Cluster<'_>) -> HashMap<usize, HashSet<usize>> {
     let orders = cluster.cib.orders().map(|order| {
-        let names = cluster.ordered_names(order).into_iter();
-        let names: Vec<_> = names.map(|it| it.name.as_str()).collect();
+        let names: Vec<_> = cluster
+            .ordered_names(order)
+            .into_iter()
+            .map(|it| it.name.as_str())
+            .collect();
         (names, order.lifetime.is_some())
     });
     let colocations = cluster.cib.colocations().map(|colocation| {
         let ends = [&colocation.rsc, &colocation.with_rsc]
             .into_iter()
             .flatten();
-        let sets = colocation.resource_sets.iter();
-        let sets = sets.flat_map(|set| &cluster.resource_set(set).references);
-        let names = ends.chain(sets.filter_map(|it| it.id.as_ref()));
-        let names: Vec<_> = names.map(crate::cib::Attr::as_str).collect();
+        let sets = colocation
+            .resource_sets
+            .iter()
+            .flat_map(|set| &cluster.resource_set(set).references);
+        let names: Vec<_> = ends
+            .chain(sets.filter_map(|it| it.id.as_ref()))
+            .map(crate::cib::Attr::as_str)
+            .collect();
         (names, colocation.lifetime.is_some())
     });
     let mut unclear: HashMap<usize, HashSet<usize>> = HashMap::default();

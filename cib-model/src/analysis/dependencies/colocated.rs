@@ -24,8 +24,11 @@ impl<'v, 'c> ColocationGraph<'v, 'c> {
     /// Indexes all positive colocations. An optional one counts like a mandatory one, because it shows that the author
     /// knows of the dependency.
     pub(super) fn new(cluster: &'v Cluster<'c>) -> Self {
-        let pairs = cluster.colocations().into_iter();
-        let pairs: Vec<_> = pairs.filter(|it| it.score > Some(Score::ZERO)).collect();
+        let pairs: Vec<_> = cluster
+            .colocations()
+            .into_iter()
+            .filter(|it| it.score > Some(Score::ZERO))
+            .collect();
         let mut by_resource: HashMap<usize, Vec<usize>> = HashMap::default();
         for (number, pair) in pairs.iter().enumerate() {
             for end in [pair.dependent.resource.at, pair.primary.resource.at] {

@@ -33,10 +33,11 @@ pub(super) fn inferred_requirements<'v, 'c>(
     cluster: &'v Cluster<'c>,
     supplies: &[Supply<'v, 'c>],
 ) -> Vec<Requirement<'v, 'c>> {
-    let addresses = supplies
+    let addresses: HashSet<_> = supplies
         .iter()
-        .filter(|it| it.thing == facts::ADDRESS && !it.value.is_empty());
-    let addresses: HashSet<_> = addresses.map(|it| it.value.as_str()).collect();
+        .filter(|it| it.thing == facts::ADDRESS && !it.value.is_empty())
+        .map(|it| it.value.as_str())
+        .collect();
     let mut requirements = data_directories(cluster, supplies);
     for dependent in cluster.resources() {
         let Some(primitive) = cluster.resolved(dependent) else {
@@ -117,17 +118,18 @@ pub(super) fn requirements_from_constraints<'s, 'v, 'c>(
     cluster: &'v Cluster<'c>,
     supplies: &'s [Supply<'v, 'c>],
 ) -> Vec<(Requirement<'v, 'c>, &'s Supply<'v, 'c>)> {
-    let replicated = supplies
+    let replicated: HashMap<_, _> = supplies
         .iter()
-        .filter(|it| it.is_promoted && cluster.is_promotable(it.provider) == Some(true));
-    let replicated: HashMap<_, _> = replicated
+        .filter(|it| it.is_promoted && cluster.is_promotable(it.provider) == Some(true))
         .map(|it| (cluster.outermost(it.provider).at, it))
         .collect();
     if replicated.is_empty() {
         return Vec::new();
     }
-    let pairs = cluster.colocations().into_iter();
-    let pairs = pairs.filter(|it| it.is_together() && it.primary.role != Some(Role::Unpromoted));
+    let pairs = cluster
+        .colocations()
+        .into_iter()
+        .filter(|it| it.is_together() && it.primary.role != Some(Role::Unpromoted));
     let mut links: Vec<_> = pairs
         .map(|it| (it.dependent.resource, it.primary.resource.at, false))
         .collect();

@@ -40,8 +40,9 @@ impl Search {
 
 impl<'v, 'c> OrderGraph<'v, 'c> {
     pub(super) fn new(cluster: &'v Cluster<'c>) -> Self {
-        let orderings = cluster.orderings().into_iter();
-        let orderings: Vec<_> = orderings
+        let orderings: Vec<_> = cluster
+            .orderings()
+            .into_iter()
             .filter(|it| it.kind != OrderKind::Serialize)
             .collect();
         let mut before: HashMap<ResourceAction, Vec<usize>> = HashMap::default();
@@ -108,8 +109,7 @@ impl<'v, 'c> OrderGraph<'v, 'c> {
             for ordering in
                 orderings.filter(|it| !mandatory_only || it.kind == OrderKind::Mandatory)
             {
-                let first = ordering.first.iter();
-                let first = first.map(|it| (it.resource.at, it.action));
+                let first = ordering.first.iter().map(|it| (it.resource.at, it.action));
                 self.mark_completed(first, &mut search);
             }
             if searched.is_some_and(|it| search.completed.contains(&it)) {

@@ -261,19 +261,22 @@ fn drbd_by_number<'s, 'v, 'c>(
     supplies: &'s [Supply<'v, 'c>],
     requirements: &[Requirement<'v, 'c>],
 ) -> Vec<&'s Supply<'v, 'c>> {
-    let devices = supplies.iter().filter(|it| it.thing.nested);
-    let devices: Vec<_> = devices
+    let devices: Vec<_> = supplies
+        .iter()
+        .filter(|it| it.thing.nested)
         .filter(|it| paths::is_named_drbd(&it.value))
         .collect();
     let wanted = || requirements.iter().filter(|it| it.thing.nested);
-    let names = wanted().filter_map(|it| paths::drbd_resource(&it.value));
-    let names: HashSet<_> = names.collect();
+    let names: HashSet<_> = wanted()
+        .filter_map(|it| paths::drbd_resource(&it.value))
+        .collect();
     let is_free = |supply: &&&Supply<'_, '_>| {
         paths::drbd_resource(&supply.value).is_some_and(|name| !names.contains(name))
     };
     // The volumes of one DRBD resource have consecutive numbers.
-    let numbers = wanted().filter_map(|it| paths::drbd_number(&it.value));
-    let numbers: HashSet<_> = numbers.collect();
+    let numbers: HashSet<_> = wanted()
+        .filter_map(|it| paths::drbd_number(&it.value))
+        .collect();
     let is_first = |number: &&u32| {
         let before = number.checked_sub(1);
         before.is_none_or(|before| !numbers.contains(&before))

@@ -75,11 +75,10 @@ pub fn uncolocated<'v, 'c>(
     let reported = addresses_apart(cluster)
         .into_iter()
         .map(|it| [it.address, it.promotion.resource]);
-    let known = needs
+    let mut known: HashSet<_> = needs
         .chain(kept_apart)
         .chain(reported)
-        .map(|it| it.map(top));
-    let mut known: HashSet<_> = known
+        .map(|it| it.map(top))
         .flat_map(|[one, other]| [(one, other), (other, one)])
         .collect();
     let unclear = unclear_constraints(cluster);
@@ -116,8 +115,8 @@ fn helpers_apart<'v, 'c>(
     let (Some(first), false) = (addresses.first(), helpers.is_empty()) else {
         return Vec::new();
     };
-    let unaided = single().filter(|it| !it.has(ResourceKind::Helper));
-    let unaided: Vec<_> = unaided
+    let unaided: Vec<_> = single()
+        .filter(|it| !it.has(ResourceKind::Helper))
         .filter_map(|it| it.of(ResourceKind::Address).first())
         .collect();
     let supplies = supplies(cluster)
@@ -262,8 +261,10 @@ fn lone_addresses<'v, 'c>(
     let (Some(server), None) = (servers.next(), servers.next()) else {
         return Vec::new();
     };
-    let lone = partition.sets.iter().filter(|it| is_unused(it));
-    let lone: Vec<&Member<'_, '_>> = lone
+    let lone: Vec<&Member<'_, '_>> = partition
+        .sets
+        .iter()
+        .filter(|it| is_unused(it))
         .filter_map(|it| it.of(ResourceKind::Address).first())
         .collect();
     let [address] = lone[..] else {

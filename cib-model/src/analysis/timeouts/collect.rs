@@ -88,8 +88,11 @@ impl<'c> Collector<'_, 'c> {
     }
 
     fn corosync(&mut self, companions: &Companions<'_>) {
-        let confs = companions.corosync.iter().filter(|it| it.is_whole());
-        let confs = confs.filter(|it| !it.value("totem.token").is_some_and(Entry::is_hidden));
+        let confs = companions
+            .corosync
+            .iter()
+            .filter(|it| it.is_whole())
+            .filter(|it| !it.value("totem.token").is_some_and(Entry::is_hidden));
         let Some(conf) = confs.max_by_key(|it| it.token()) else {
             return self.chain.missing.push("corosync.conf");
         };

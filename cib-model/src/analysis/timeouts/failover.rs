@@ -34,8 +34,8 @@ pub fn worst_failover<'c>(
         .iter()
         .filter(|it| it.kind == NodeKind::Member);
     let watchdog = time(Timer::WatchdogWait);
-    let fencing = members.map(|node| fencing_time(cluster, node, watchdog, companions));
-    let fencing = fencing
+    let fencing = members
+        .map(|node| fencing_time(cluster, node, watchdog, companions))
         .collect::<Option<Vec<_>>>()
         .and_then(|it| it.into_iter().max())
         .filter(|_| !gives_up_before_delivery(chain));
@@ -74,8 +74,11 @@ fn fencing_time<'c>(
         FencingVerdict::Uncovered | FencingVerdict::OnlyByItself => return None,
         _ => {}
     }
-    let devices = fencing.steps.iter().flat_map(|step| &step.devices);
-    let mut devices = devices.filter(|it| it.is_usable() != Some(false));
+    let mut devices = fencing
+        .steps
+        .iter()
+        .flat_map(|step| &step.devices)
+        .filter(|it| it.is_usable() != Some(false));
     devices.try_fold(cluster.priority_fencing_delay(), |sum, device| {
         let time = if device.is_watchdog {
             watchdog?
@@ -93,12 +96,11 @@ fn recovery_time<'c>(cluster: &Cluster<'c>, resource: &ClusterResource<'c>) -> O
         (true, Some(false)) => return Some(Duration::ZERO),
         (true, _) => "promote",
     };
-    let primitives = cluster
+    let mut primitives = cluster
         .primitives_within(resource)
         .into_iter()
-        .filter_map(|it| cluster.resolved(it));
-    let mut primitives =
-        primitives.filter(|it| it.class() != "stonith" && cluster.is_stopped(it).is_none());
+        .filter_map(|it| cluster.resolved(it))
+        .filter(|it| it.class() != "stonith" && cluster.is_stopped(it).is_none());
     primitives.try_fold(Duration::ZERO, |sum, primitive| {
         Some(sum.plus(cluster.action_timeout(primitive, action)?.0))
     })

@@ -152,8 +152,10 @@ fn selection(kind: Element<'_>) -> Result<String> {
     if name != "attributes" {
         return Crm.quote(kind, name);
     }
-    let names = kind.children().map(|attribute| Crm.word(attribute, "name"));
-    let names = names.collect::<Result<Vec<_>>>()?;
+    let names = kind
+        .children()
+        .map(|attribute| Crm.word(attribute, "name"))
+        .collect::<Result<Vec<_>>>()?;
     Ok(format!("attributes {{ {} }}", names.join(" ")))
 }
 

@@ -204,8 +204,11 @@ impl Tool {
 
     /// Returns the devices of a fencing level.
     pub(in crate::change) fn level_devices(self, level: Element<'_>) -> Result<Vec<String>> {
-        let devices = level.required("devices")?.split(',').map(str::trim);
-        let devices = devices.filter(|device| !device.is_empty());
+        let devices = level
+            .required("devices")?
+            .split(',')
+            .map(str::trim)
+            .filter(|device| !device.is_empty());
         devices.map(|device| self.quote(level, device)).collect()
     }
 }

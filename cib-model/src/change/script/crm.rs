@@ -48,7 +48,7 @@ fn changed_options(pair: ElementPair<'_>, set: Element<'_>) -> Result<String> {
     let id = id.ok_or_else(|| set.inexpressible("the id"))?;
     let options = pair
         .changed_children()
-        .map(|option| Crm.nvpair(set, option.after.ok_or_else(|| option.inexpressible())?));
-    let options = options.collect::<Result<_>>()?;
+        .map(|option| Crm.nvpair(set, option.after.ok_or_else(|| option.inexpressible())?))
+        .collect::<Result<_>>()?;
     Ok(wrap(&vec![clause(&format!("property {id}:"), options)]))
 }

@@ -176,8 +176,9 @@ impl<'c> ScopedRule<'c> {
 pub(crate) fn metas_in<'c>(
     sets: impl Iterator<Item = ScopedSet<'c>>,
 ) -> impl Iterator<Item = ScopedMeta<'c>> {
-    let sets = sets.filter(|held| held.kind == SetKind::Meta);
-    let sets = sets.filter_map(|held| Some((held, held.holder.meta_kind()?)));
+    let sets = sets
+        .filter(|held| held.kind == SetKind::Meta)
+        .filter_map(|held| Some((held, held.holder.meta_kind()?)));
     sets.flat_map(|(held, kind)| {
         let settings = held.set.pairs.iter().filter_map(move |pair| {
             Setting::of_pair(pair, held.set).filter(|setting| !setting.is_unset())

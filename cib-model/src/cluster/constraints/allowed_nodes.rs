@@ -327,8 +327,12 @@ impl<'c> Cluster<'c> {
             NodeKind::Guest => needs == NodeRequirement::Any && !self.nodes.is_replica(*index),
             NodeKind::Leftover => false,
         };
-        let indexes = nodes.iter().enumerate().filter(fits);
-        let indexes: Vec<_> = indexes.map(|(index, _)| index).collect();
+        let indexes: Vec<_> = nodes
+            .iter()
+            .enumerate()
+            .filter(fits)
+            .map(|(index, _)| index)
+            .collect();
         let mut all = NodeSet::empty(nodes.len());
         for index in &indexes {
             all.insert(*index);

@@ -140,8 +140,10 @@ impl<'c> Cluster<'c> {
         if matches!(pattern, Pattern::Unsupported) {
             return None;
         }
-        let tops = self.resources().iter();
-        let tops = tops.filter(|resource| self.container_of(resource).is_none());
+        let tops = self
+            .resources()
+            .iter()
+            .filter(|resource| self.container_of(resource).is_none());
         Some(
             tops.filter(|resource| pattern.matches(resource.id()) == Some(true))
                 .collect(),

@@ -322,13 +322,16 @@ impl<'c> Cluster<'c> {
     /// so the effect of the order varies (tested with `crm_simulate`).
     fn resolve_actions(&self, name: &OrderedName<'c>) -> Option<Vec<OrderedAction<'_, 'c>>> {
         let target = self.resolve_constraint_target(name.name.as_str())?;
-        let actions = target.resources().iter().map(|resource| OrderedAction {
-            resource,
-            action: name.action,
-            named: name.name.span(),
-            said: name.action_span.unwrap_or(name.name.span()),
-        });
-        let actions: Vec<_> = actions.collect();
+        let actions: Vec<_> = target
+            .resources()
+            .iter()
+            .map(|resource| OrderedAction {
+                resource,
+                action: name.action,
+                named: name.name.span(),
+                said: name.action_span.unwrap_or(name.name.span()),
+            })
+            .collect();
         let is_whole = |it: &OrderedAction<'_, 'c>| !self.is_instance(it.resource);
         actions.iter().all(is_whole).then_some(actions)
     }

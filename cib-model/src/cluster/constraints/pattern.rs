@@ -125,8 +125,10 @@ impl Patterns {
         if let Some(known) = cache.get(name) {
             return known.clone();
         }
-        let others = self.others.iter();
-        let others = others.filter(|(_, pattern)| pattern.matches(name) == Some(true));
+        let others = self
+            .others
+            .iter()
+            .filter(|(_, pattern)| pattern.matches(name) == Some(true));
         let found: PatternNumbers = by_literal_name
             .chain(others.map(|(number, _)| *number))
             .collect();

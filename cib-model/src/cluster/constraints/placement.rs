@@ -65,8 +65,12 @@ impl<'c> ResourceConstraints<'c> {
             by_node
         });
         let keys = [None, Some(lowercase_key(&node.name))];
-        let indexes = keys.iter().filter_map(|key| by_node.get(key)).flatten();
-        let mut indexes: Vec<_> = indexes.copied().collect();
+        let mut indexes: Vec<_> = keys
+            .iter()
+            .filter_map(|key| by_node.get(key))
+            .flatten()
+            .copied()
+            .collect();
         indexes.sort_unstable();
         indexes.into_iter().map(|at| self.locations[at]).collect()
     }
@@ -209,8 +213,10 @@ impl<'c> Cluster<'c> {
             return self.indexed_members().map(|(_, node)| node).collect();
         };
         let alike = self.indexed_members();
-        let alike = alike.filter(|(at, _)| !named_nodes.contains(at));
-        let alike = alike.map(|(at, _)| at).take(SAMPLE_SIZE);
+        let alike = alike
+            .filter(|(at, _)| !named_nodes.contains(at))
+            .map(|(at, _)| at)
+            .take(SAMPLE_SIZE);
         let mut sample: Vec<_> = alike.chain(named_nodes.iter().copied()).collect();
         sample.sort_unstable();
         let nodes = self.nodes.listed_or_named().unwrap_or_default();
@@ -296,8 +302,11 @@ impl<'c> Cluster<'c> {
     /// Returns all ids by which a constraint can refer to the resource, including tags.
     fn referring_ids(&self, primitive: &ResolvedPrimitive<'c>) -> Vec<&'c str> {
         let mut names: Vec<_> = primitive.constraint_ids().collect();
-        let tags = names.iter().flat_map(|id| self.references.tags_of(id));
-        let tags: Vec<_> = tags.copied().collect();
+        let tags: Vec<_> = names
+            .iter()
+            .flat_map(|id| self.references.tags_of(id))
+            .copied()
+            .collect();
         names.extend(tags);
         names
     }

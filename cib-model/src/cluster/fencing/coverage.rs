@@ -73,8 +73,11 @@ impl<'v, 'c> NodeFencing<'v, 'c> {
 
     /// Like [`NodeFencing::tried_first`], but assumes that devices with unknown targets can fence the node.
     pub(crate) fn assumed_first_devices(&self) -> Vec<&StepDevice<'v, 'c>> {
-        let devices = self.first_step().into_iter().flat_map(|step| &step.devices);
-        let devices = devices.filter(|device| device.is_usable() != Some(false));
+        let devices = self
+            .first_step()
+            .into_iter()
+            .flat_map(|step| &step.devices)
+            .filter(|device| device.is_usable() != Some(false));
         devices.collect()
     }
 }

@@ -104,8 +104,11 @@ impl<'c> Cluster<'c> {
         &self,
         node: &str,
     ) -> impl Iterator<Item = &FenceDevice<'c>> {
-        let unknown = self.device_index.unknown.iter();
-        let unknown = unknown.filter_map(|index| self.devices.get(*index));
+        let unknown = self
+            .device_index
+            .unknown
+            .iter()
+            .filter_map(|index| self.devices.get(*index));
         self.devices_known_to_target(node).chain(unknown)
     }
 

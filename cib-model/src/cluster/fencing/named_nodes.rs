@@ -37,10 +37,11 @@ pub(in crate::cluster) fn find<'c>(
     if devices.is_empty() {
         return Vec::new();
     }
-    let located = cib
+    let located: Vec<_> = cib
         .locations()
-        .filter_map(|location| location.node.as_ref());
-    let located: Vec<_> = located.map(|node| (node.as_str(), node.span())).collect();
+        .filter_map(|location| location.node.as_ref())
+        .map(|node| (node.as_str(), node.span()))
+        .collect();
     let located_names = located.iter().map(|(name, _)| *name).collect();
     for device in devices.iter_mut() {
         if let Some(targets) = placeholder_targets(device, &located_names) {

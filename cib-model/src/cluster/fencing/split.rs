@@ -89,10 +89,10 @@ impl<'c> Cluster<'c> {
             _ => self.may_act(own.len(), total),
         };
         let member_subset = self.member_subset(own);
-        let shots = other
+        let shots: Vec<_> = other
             .iter()
-            .map(|target| self.fencing_ability_and_delay(&member_subset, target));
-        let shots: Vec<_> = shots.collect();
+            .map(|target| self.fencing_ability_and_delay(&member_subset, target))
+            .collect();
         Partition {
             nodes: own.to_vec(),
             has_quorum: is_majority(own.len(), total),

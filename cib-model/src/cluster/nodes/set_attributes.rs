@@ -123,10 +123,14 @@ impl<'c> Cluster<'c> {
         if in_rules.is_empty() || !self.knows_resources() {
             return Vec::new();
         }
-        let setters = self.primitives().iter();
-        let setters = setters.filter_map(|it| Some((self.published_attribute(it)?, it)));
-        let unused = setters.filter(|(name, _)| !in_rules.contains(name.as_str()));
-        let unused: Vec<_> = unused.take(MAX_UNUSED).collect();
+        let setters = self
+            .primitives()
+            .iter()
+            .filter_map(|it| Some((self.published_attribute(it)?, it)));
+        let unused: Vec<_> = setters
+            .filter(|(name, _)| !in_rules.contains(name.as_str()))
+            .take(MAX_UNUSED)
+            .collect();
         if unused.is_empty() {
             return Vec::new();
         }

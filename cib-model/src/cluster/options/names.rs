@@ -58,8 +58,9 @@ impl Cluster<'_> {
         {
             return None;
         }
-        let known = facts::meta_attributes().iter();
-        let known = known.filter(|meta| !meta.by_cluster && meta.is_read_by(self.version));
+        let known = facts::meta_attributes()
+            .iter()
+            .filter(|meta| !meta.by_cluster && meta.is_read_by(self.version));
         let closest = || suggest(&name.replace('_', "-"), known.map(|meta| meta.name));
         facts::meta_attribute(facts::former_meta_attribute(name).or_else(closest)?)
     }

@@ -70,8 +70,9 @@ impl<'c> Cluster<'c> {
 
     /// Returns the `promoted-max` of a clone if it is above 1.
     pub fn several_promoted(&self, of: &ClusterResource<'c>) -> Option<Setting<'c>> {
-        let limits = ["promoted-max", "master-max"].into_iter();
-        let mut limits = limits.filter_map(|name| self.clone_number(of, name));
+        let mut limits = ["promoted-max", "master-max"]
+            .into_iter()
+            .filter_map(|name| self.clone_number(of, name));
         limits.find(|(number, _)| *number > 1).map(|(_, it)| it)
     }
 

@@ -264,8 +264,13 @@ impl<'c> Cluster<'c> {
 
     /// Returns all resources with this id, in document order.
     pub(in crate::cluster) fn resources_with_id(&self, id: &str) -> Vec<&ClusterResource<'c>> {
-        let repeated = self.tree.duplicates_by_id.get(id).into_iter().flatten();
-        let repeated = repeated.filter_map(|at| self.tree.all.get(*at));
+        let repeated = self
+            .tree
+            .duplicates_by_id
+            .get(id)
+            .into_iter()
+            .flatten()
+            .filter_map(|at| self.tree.all.get(*at));
         self.resource(id).into_iter().chain(repeated).collect()
     }
 

@@ -103,8 +103,10 @@ impl<'c> Cluster<'c> {
     fn remove_disconnected(&self, active: &mut Vec<ActiveInstance<'c>>) {
         let running: HashSet<_> = active.iter().map(|it| it.resource).collect();
         let statuses = self.node_statuses().into_iter();
-        let disconnected = statuses.filter(|it| !it.is_member() && !running.contains(it.name));
-        let disconnected: HashSet<_> = disconnected.map(|it| it.name).collect();
+        let disconnected: HashSet<_> = statuses
+            .filter(|it| !it.is_member() && !running.contains(it.name))
+            .map(|it| it.name)
+            .collect();
         active.retain(|it| !disconnected.contains(it.node));
     }
 

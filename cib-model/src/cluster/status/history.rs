@@ -105,8 +105,9 @@ pub(super) fn latest_time(now: Option<DateTime>) -> i64 {
 impl<'c> Cluster<'c> {
     /// Returns the operation history of each resource on each node, in document order.
     pub fn histories(&self) -> Vec<History<'_, 'c>> {
-        let counts = self.fail_counts().into_iter();
-        let counts: HashMap<_, _> = counts
+        let counts: HashMap<_, _> = self
+            .fail_counts()
+            .into_iter()
             .filter(|it| it.total > Score::ZERO)
             .map(|it| ((it.resource, it.node.name), it.last.unwrap_or(i64::MAX)))
             .collect();

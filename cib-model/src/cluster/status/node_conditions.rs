@@ -34,21 +34,29 @@ impl<'c> Cluster<'c> {
         &self,
         active: &[ActiveInstance<'c>],
     ) -> Vec<(&ClusterNode<'c>, NodeCondition<'c>)> {
-        let statuses = self.node_statuses().into_iter();
-        let statuses: HashMap<_, _> = statuses
+        let statuses: HashMap<_, _> = self
+            .node_statuses()
+            .into_iter()
             .map(|it| (it.name.to_ascii_lowercase(), it))
             .collect();
-        let working = active.iter().filter(|it| it.failure.is_none());
-        let working: HashSet<_> = working.map(|it| it.resource).collect();
+        let working: HashSet<_> = active
+            .iter()
+            .filter(|it| it.failure.is_none())
+            .map(|it| it.resource)
+            .collect();
         let in_use: HashSet<_> = active.iter().map(|it| it.node).collect();
         let is_fenced = self.fencing_enabled() == Some(true);
-        let left_running = self.memberships().into_iter();
-        let left_running: HashSet<_> = left_running
+        let left_running: HashSet<_> = self
+            .memberships()
+            .into_iter()
             .filter(|(_, it)| *it == Membership::Unclean(UncleanReason::LeftRunning))
             .map(|(status, _)| status.name)
             .collect();
-        let nodes = self.nodes().unwrap_or_default().iter();
-        let nodes = nodes.filter(|it| it.kind != NodeKind::Leftover);
+        let nodes = self
+            .nodes()
+            .unwrap_or_default()
+            .iter()
+            .filter(|it| it.kind != NodeKind::Leftover);
         let conditions = nodes.map(|node| {
             let status = statuses.get(&node.name.to_ascii_lowercase());
             let name = &*node.name;

@@ -80,8 +80,8 @@ impl<'c> Cluster<'c> {
         let value = self.on_fail_text(operation)?.or_else(|| {
             let monitors = self
                 .operations(of.filter(|_| task == "demote")?)
-                .into_iter();
-            let monitors = monitors.filter(|it| watches_promoted(it) && !it.is_off());
+                .into_iter()
+                .filter(|it| watches_promoted(it) && !it.is_off());
             let mut values = monitors.filter_map(|it| Some(it.on_fail.as_ref()?.as_str()));
             values.find(|it| !it.eq_ignore_ascii_case("demote"))
         });
@@ -139,8 +139,10 @@ impl<'c> History<'_, 'c> {
     pub(crate) fn settings(&self) -> FailureSettings<'c> {
         let cluster = self.cluster;
         let node = cluster.node(self.id).map(|it| it.kind);
-        let container = self.meta("container").map(|it| it.value.as_str());
-        let container = container.filter(|it| *it != strip_instance_number(self.id));
+        let container = self
+            .meta("container")
+            .map(|it| it.value.as_str())
+            .filter(|it| *it != strip_instance_number(self.id));
         let reconnect = self.of.and_then(reconnect_interval);
         let operations = self.of.map(|of| cluster.operations(of)).unwrap_or_default();
         // The first of two equal operations counts.

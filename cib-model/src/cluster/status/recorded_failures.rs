@@ -54,10 +54,11 @@ impl<'c> Cluster<'c> {
     /// `on-fail="ignore"` are omitted.
     pub fn recorded_failures(&self, now: DateTime) -> Vec<RecordedFailure<'c>> {
         let counts = self.fail_counts();
-        let at_threshold = counts
+        let at_threshold: HashSet<_> = counts
             .iter()
-            .filter(|it| self.reached_threshold(it, Some(now)).is_some());
-        let at_threshold: HashSet<_> = at_threshold.map(|it| (it.resource, it.node.name)).collect();
+            .filter(|it| self.reached_threshold(it, Some(now)).is_some())
+            .map(|it| (it.resource, it.node.name))
+            .collect();
         let mut recorded = Vec::new();
         for history in self.histories() {
             let is_at_threshold =

@@ -68,8 +68,12 @@ impl<'c> Builder<'_, 'c> {
             Some(attribute) => format!("the score in {}", attribute.as_str()),
             None => format!("score {}", normalize_score(text(rule.score.as_ref()))),
         };
-        let in_role = rule.role.as_ref().map(|it| normalize_role(it.as_str()));
-        let in_role = in_role.filter(|it| it != "Started").unwrap_or_default();
+        let in_role = rule
+            .role
+            .as_ref()
+            .map(|it| normalize_role(it.as_str()))
+            .filter(|it| it != "Started")
+            .unwrap_or_default();
         format!(
             "{} if {}",
             with_role(score, &in_role),

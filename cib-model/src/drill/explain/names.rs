@@ -8,9 +8,12 @@ use crate::drill::outcome::InstanceRole;
 impl<'v> ReasonFormatter<'_, 'v> {
     /// Returns the nodes assigned to a resource, or only those of its promoted instances.
     pub(super) fn nodes_of(&self, unit: UnitId, is_promoted: bool) -> Vec<&'v str> {
-        let leaves = self.model.leaves(unit).iter().copied();
-        let leaves =
-            leaves.filter(|it| !is_promoted || self.decision.roles[*it] == InstanceRole::Promoted);
+        let leaves = self
+            .model
+            .leaves(unit)
+            .iter()
+            .copied()
+            .filter(|it| !is_promoted || self.decision.roles[*it] == InstanceRole::Promoted);
         let mut nodes: Vec<_> = leaves.filter_map(|it| self.decision.nodes[it]).collect();
         nodes.sort_unstable();
         nodes.dedup();
@@ -26,8 +29,10 @@ impl<'v> ReasonFormatter<'_, 'v> {
             .colocations(reason)
             .filter(|colocation| colocation.constraint.is_some())
             .last();
-        let ends = last.map(|colocation| [colocation.dependent, colocation.primary]);
-        let mut ends = ends.into_iter().flatten();
+        let mut ends = last
+            .map(|colocation| [colocation.dependent, colocation.primary])
+            .into_iter()
+            .flatten();
         let named = ends.find(|end| self.is_within(reason.unit, *end));
         self.name(named.unwrap_or(reason.unit))
     }

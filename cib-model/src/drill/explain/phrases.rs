@@ -29,8 +29,7 @@ impl<'v> ReasonFormatter<'_, 'v> {
         let colocations = self
             .colocations(reason)
             .filter_map(|colocation| colocation.constraint);
-        let constraints = colocations.map(|it| it.id.as_ref());
-        let mut constraints: Vec<_> = constraints.flatten().collect();
+        let mut constraints: Vec<_> = colocations.map(|it| it.id.as_ref()).flatten().collect();
         let is_own = constraints.is_empty();
         if let Cause::Location(Some(location)) | Cause::Attribute(Some(location), _) = reason.cause
         {
@@ -40,8 +39,11 @@ impl<'v> ReasonFormatter<'_, 'v> {
             Cause::Ticket(ticket) => ticket.ticket.as_ref().map(Attr::span),
             _ => constraints.first().map(|id| id.span()),
         };
-        let names = constraints.iter().map(|id| id.as_str());
-        let names: Vec<_> = names.chain(self.setting_name(reason)).collect();
+        let names: Vec<_> = constraints
+            .iter()
+            .map(|id| id.as_str())
+            .chain(self.setting_name(reason))
+            .collect();
         let words = match reason.cause {
             Cause::Location(_) if is_own => match names.first() {
                 Some(id) => format!("the constraint `{id}`"),

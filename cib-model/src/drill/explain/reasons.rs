@@ -147,8 +147,11 @@ impl<'d, 'v> Reasons<'d, 'v> {
             Cause::Colocation(_) => 2,
             _ => 0,
         };
-        let bans = changes.iter().filter(|(score, _)| score.is_ban());
-        let mut bans: Vec<_> = bans.copied().collect();
+        let mut bans: Vec<_> = changes
+            .iter()
+            .filter(|(score, _)| score.is_ban())
+            .copied()
+            .collect();
         let nearest = bans.iter().map(|(_, cause)| distance(cause)).min();
         bans.retain(|(_, cause)| Some(distance(cause)) == nearest);
         self.expand_changes(&bans, unit, node)
@@ -195,13 +198,15 @@ impl<'d, 'v> Reasons<'d, 'v> {
             score,
         };
         let changes = self.changes_for(propagated.from, node).iter();
-        let direct = changes.filter(|(own, cause)| {
-            *own != Score::ZERO && !matches!(cause, Cause::Propagated(_) | Cause::Colocation(_))
-        });
-        let direct: Vec<_> = direct.collect();
+        let direct: Vec<_> = changes
+            .filter(|(own, cause)| {
+                *own != Score::ZERO && !matches!(cause, Cause::Propagated(_) | Cause::Colocation(_))
+            })
+            .collect();
         if propagated.own.is_ban() {
-            let bans = direct.iter().filter(|(own, _)| own.is_ban());
-            let mut bans: Vec<_> = bans
+            let mut bans: Vec<_> = direct
+                .iter()
+                .filter(|(own, _)| own.is_ban())
                 .map(|(own, cause)| reason(*own, *cause, score))
                 .collect();
             if bans.is_empty() {
@@ -223,8 +228,9 @@ impl<'d, 'v> Reasons<'d, 'v> {
                 let has_opposite_sign = (score < Score::ZERO) != (propagated.own < Score::ZERO);
                 let sign = if has_opposite_sign { -1 } else { 1 };
                 let share = |own: Score| Score::new(sign * i64::from(own.number()));
-                let reasons = direct.iter();
-                let reasons = reasons.map(|(own, cause)| reason(*own, *cause, share(*own)));
+                let reasons = direct
+                    .iter()
+                    .map(|(own, cause)| reason(*own, *cause, share(*own)));
                 reasons.collect()
             }
             _ => vec![reason(
@@ -272,10 +278,10 @@ impl<'d, 'v> Reasons<'d, 'v> {
         let UnitKind::Clone { instances, .. } = &self.model.units[clone].kind else {
             return Vec::new();
         };
-        let firsts = instances
+        let mut firsts: Vec<_> = instances
             .iter()
-            .filter_map(|it| self.model.leaves(*it).first().copied());
-        let mut firsts: Vec<_> = firsts.collect();
+            .filter_map(|it| self.model.leaves(*it).first().copied())
+            .collect();
         // Prefer an unassigned instance: its bans are the most informative.
         firsts.sort_by_key(|it| self.decision.nodes[*it].is_some());
         let is_banned = |it: &UnitId| !self.decision.scores[*it].allows(node);

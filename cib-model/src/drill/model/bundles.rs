@@ -85,8 +85,10 @@ impl<'v, 'c> ResourceReader<'_, 'v, 'c> {
             .unwrap_or(false);
 
         let primitive = cluster.members_of(resource).next();
-        let inner = primitive.map(|_| self.model.units[at].clone());
-        let inner = inner.map(|unit| self.push(unit)).transpose()?;
+        let inner = primitive
+            .map(|_| self.model.units[at].clone())
+            .map(|unit| self.push(unit))
+            .transpose()?;
         let mut replicas = Vec::new();
         for (number, ids) in (0..).zip(ids) {
             let mut replica = self.add_replica(ids, at, number)?;

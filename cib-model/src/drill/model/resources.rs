@@ -19,8 +19,11 @@ use crate::value::{Boolean, Integer, Role, Scalar as _, Score};
 pub(super) type UnitMap = HashMap<usize, Vec<UnitId>>;
 
 pub(super) fn add_nodes<'v>(model: &mut Model<'v>, cluster: &'v Cluster<'_>) {
-    let nodes = cluster.nodes().unwrap_or_default().iter();
-    let nodes = nodes.filter(|it| it.kind != NodeKind::Leftover);
+    let nodes = cluster
+        .nodes()
+        .unwrap_or_default()
+        .iter()
+        .filter(|it| it.kind != NodeKind::Leftover);
     let statuses = cluster.node_statuses();
     let mut names: Vec<&str> = nodes.clone().map(|node| &*node.name).collect();
     names.sort_unstable();

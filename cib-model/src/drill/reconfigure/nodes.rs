@@ -92,8 +92,10 @@ pub(super) fn end_transient_standby(
     state: &mut ClusterState,
 ) {
     let in_standby = |cluster: &Cluster<'_>| {
-        let statuses = cluster.node_statuses().into_iter();
-        let statuses = statuses.filter(|it| cluster.transient_attribute(it, "standby").is_some());
+        let statuses = cluster
+            .node_statuses()
+            .into_iter()
+            .filter(|it| cluster.transient_attribute(it, "standby").is_some());
         statuses
             .filter_map(|it| model.node_index(it.name))
             .collect::<Vec<_>>()

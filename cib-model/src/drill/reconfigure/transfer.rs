@@ -33,10 +33,10 @@ pub(super) fn carry_over<'v>(
 
     // Pacemaker hands out instances in the order of the status section, so that decides which ones a smaller clone loses.
     for instances in old_model.primitives.values() {
-        let running = instances
+        let mut running: Vec<_> = instances
             .iter()
-            .filter_map(|it| Some((&old_model.units[*it], old_state.running[*it]?)));
-        let mut running: Vec<_> = running.collect();
+            .filter_map(|it| Some((&old_model.units[*it], old_state.running[*it]?)))
+            .collect();
         running.sort_by_key(|(_, it)| old_model.nodes[it.node].status_position);
         let mut orphans = Vec::new();
         for (unit, old) in &running {

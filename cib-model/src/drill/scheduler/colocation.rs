@@ -191,12 +191,11 @@ impl Scheduler<'_, '_> {
         role: Role,
         colocation: &ModelColocation<'_>,
     ) {
-        let instances = self
+        let instances: Vec<_> = self
             .model
             .children(clone)
             .iter()
-            .filter(|it| self.has_role(**it, role));
-        let instances: Vec<_> = instances
+            .filter(|it| self.has_role(**it, role))
             .filter_map(|it| Some((*it, self.nodes[*it]?)))
             .collect();
         // Between two promoted roles, the promotion priority decides later.
@@ -254,11 +253,12 @@ impl Scheduler<'_, '_> {
         colocation: &ModelColocation<'_>,
     ) {
         let instances = self.sorted[clone].iter();
-        let candidates = instances.filter_map(|it| Some((*it, self.nodes[*it]?)));
-        let candidates = candidates.filter(|(_, node)| match self.nodes[unit] {
-            Some(own) => own == *node,
-            None => self.scores[unit][*node].is_some(),
-        });
+        let candidates = instances
+            .filter_map(|it| Some((*it, self.nodes[*it]?)))
+            .filter(|(_, node)| match self.nodes[unit] {
+                Some(own) => own == *node,
+                None => self.scores[unit][*node].is_some(),
+            });
         let score = |node: NodeId| {
             let own = self.scores[unit][node].filter(|_| self.is_up(node));
             own.unwrap_or(Score::MINUS_INFINITY)

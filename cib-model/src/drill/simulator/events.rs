@@ -38,8 +38,10 @@ impl<'v> Drill<'v, '_> {
             ]);
         }
         events.extend(self.hypervisor_events(model));
-        let running = placement(model, initial_state).instances.into_iter();
-        let running = running.filter(|it| !model.instances_of(it.resource).is_empty());
+        let running = placement(model, initial_state)
+            .instances
+            .into_iter()
+            .filter(|it| !model.instances_of(it.resource).is_empty());
         events.extend(running.filter_map(|active| {
             Some(Event::ResourceFails {
                 resource: active.resource,

@@ -32,8 +32,8 @@ impl<'v> Drill<'v, '_> {
         let hosts = self
             .hypervisors()
             .iter()
-            .filter(|it| self.cluster.node(it.host).is_none());
-        let hosts = hosts.filter(|host| (1..members).contains(&host.guests.len()));
+            .filter(|it| self.cluster.node(it.host).is_none())
+            .filter(|host| (1..members).contains(&host.guests.len()));
         hosts.map(|it| Event::HypervisorFails(it.host)).collect()
     }
 

@@ -101,10 +101,13 @@ impl<'v> TransitionLog<'v> {
         model: &Model<'v>,
         state: &ClusterState,
     ) -> Vec<(&'v str, NodeId, Option<&RestartCause>)> {
-        let again = self.stopped.iter().filter(|(at, _)| {
-            runs_at(model, &self.first, **at) && runs_at(model, &state.running, **at)
-        });
-        let again = again.map(|((id, _, node), cause)| (*id, *node, cause.as_ref()));
+        let again = self
+            .stopped
+            .iter()
+            .filter(|(at, _)| {
+                runs_at(model, &self.first, **at) && runs_at(model, &state.running, **at)
+            })
+            .map(|((id, _, node), cause)| (*id, *node, cause.as_ref()));
         again.collect()
     }
 

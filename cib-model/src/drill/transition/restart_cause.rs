@@ -133,8 +133,10 @@ impl RestartCause {
                 return format!("Pacemaker first moves it to {node}, and then back");
             }
         };
-        let ids = self.orderings.iter();
-        let ids = ids.filter_map(|it| model.orderings[*it].order.id.as_ref());
+        let ids = self
+            .orderings
+            .iter()
+            .filter_map(|it| model.orderings[*it].order.id.as_ref());
         let names: Vec<_> = ids.map(Attr::as_str).collect();
         let node = model.nodes[self.node].name;
         let also = self.not_interleaved.map_or_else(String::new, |clone| {

@@ -125,8 +125,12 @@ impl Actions<'_, '_> {
                     changed = true;
                 }
             }
-            let orderings = self.model.orderings.iter().enumerate();
-            let orderings = orderings.filter(|(_, it)| self.propagates_restarts(it));
+            let orderings = self
+                .model
+                .orderings
+                .iter()
+                .enumerate()
+                .filter(|(_, it)| self.propagates_restarts(it));
             for (at, order) in orderings {
                 for &leaf in self.model.leaves(order.then) {
                     if !stays(leaf) || restarts[leaf].is_some() {

@@ -25,14 +25,15 @@ impl<'v> Drill<'v, '_> {
             .units
             .ids()
             .filter(|unit| model.clone_of(*unit).is_none());
-        let moved = single.filter(|unit| {
-            let could_stay = old(*unit).is_some_and(|old_node| {
-                after.state.is_up(old_node) && !after.state.failed.contains(&(*unit, old_node))
-            });
-            let new = node(&after.state, *unit);
-            could_stay && new.is_some() && old(*unit) != new
-        });
-        let mut moved: Vec<_> = moved.collect();
+        let mut moved: Vec<_> = single
+            .filter(|unit| {
+                let could_stay = old(*unit).is_some_and(|old_node| {
+                    after.state.is_up(old_node) && !after.state.failed.contains(&(*unit, old_node))
+                });
+                let new = node(&after.state, *unit);
+                could_stay && new.is_some() && old(*unit) != new
+            })
+            .collect();
         // `Event::Now` only completes moves that the cluster has already decided on.
         let is_sticky = || model.units.iter().all(|it| it.stickiness > Score::ZERO);
         if moved.is_empty() || is_sticky() || *event == Event::Now {

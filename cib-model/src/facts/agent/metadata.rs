@@ -150,8 +150,9 @@ fn parse_parameter(node: Node<'_, '_>, name: String) -> AgentParameter {
     let content = children(node, "content").next();
     let deprecated = children(node, "deprecated").next();
     let replaced = deprecated.into_iter();
-    let replaced = replaced.flat_map(|node| children(node, "replaced-with"));
-    let replaced = replaced.filter_map(|node| attribute(node, "name"));
+    let replaced = replaced
+        .flat_map(|node| children(node, "replaced-with"))
+        .filter_map(|node| attribute(node, "name"));
     AgentParameter {
         name: Cow::Owned(name),
         kind: content.map(parse_kind).unwrap_or_default(),
@@ -168,8 +169,10 @@ fn parse_parameter(node: Node<'_, '_>, name: String) -> AgentParameter {
 }
 
 fn parse_kind(content: Node<'_, '_>) -> ParameterKind {
-    let options = children(content, "option").filter_map(|option| attribute(option, "value"));
-    let options: Vec<_> = options.map(Cow::Owned).collect();
+    let options: Vec<_> = children(content, "option")
+        .filter_map(|option| attribute(option, "value"))
+        .map(Cow::Owned)
+        .collect();
     match attribute(content, "type").as_deref() {
         Some("integer") => ParameterKind::Integer,
         Some("boolean") => ParameterKind::Boolean,

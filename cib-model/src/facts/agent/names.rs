@@ -76,12 +76,15 @@ impl Agent {
         let is_missing = |name: &str| !is_given(name) && !renamed.contains(&name);
         // Skip old names: if the metadata requires one, it also requires the new name.
         let required = self.parameters.iter();
-        let required = required.filter(|it| it.required && it.replaced_by.is_empty());
-        let required = required.filter(|it| is_missing(&it.name));
-        let required = required.map(|parameter| vec![parameter.name.as_ref()]);
-        let groups = self.one_of.iter();
-        let groups = groups.filter(|group| group.iter().all(|name| is_missing(name)));
-        let groups = groups.map(|group| group.iter().map(AsRef::as_ref).collect());
+        let required = required
+            .filter(|it| it.required && it.replaced_by.is_empty())
+            .filter(|it| is_missing(&it.name))
+            .map(|parameter| vec![parameter.name.as_ref()]);
+        let groups = self
+            .one_of
+            .iter()
+            .filter(|group| group.iter().all(|name| is_missing(name)))
+            .map(|group| group.iter().map(AsRef::as_ref).collect());
         required.chain(groups).collect()
     }
 
@@ -135,8 +138,8 @@ impl Agent {
         if let Some((same, _)) = of_cluster().find(|(_, end)| is_same(end)) {
             return Some(same);
         }
-        let lower = own().map(str::to_lowercase);
-        let lower: Vec<_> = lower
+        let lower: Vec<_> = own()
+            .map(str::to_lowercase)
             .filter(|own| is_likely_typo(&lower_name, own))
             .collect();
         let current = |near| self.current_name(own().find(|own| own.to_lowercase() == near)?);

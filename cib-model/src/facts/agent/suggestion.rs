@@ -51,8 +51,10 @@ impl AgentSuggestion {
         let written = AgentName::new(name);
         let known = || facts::agent_names().map(|name| (name, AgentName::new(name)));
         let all = |is_meant: &dyn Fn(AgentName<'_>) -> bool| -> Option<Vec<_>> {
-            let meant = known().filter(|(_, known)| is_meant(*known));
-            let meant: Vec<_> = meant.map(|(name, _)| name).collect();
+            let meant: Vec<_> = known()
+                .filter(|(_, known)| is_meant(*known))
+                .map(|(name, _)| name)
+                .collect();
             (!meant.is_empty()).then_some(meant)
         };
         let is_packaged =

@@ -20,10 +20,11 @@ pub(super) fn invalid_hosts(resource: &Statement<'_>) -> Option<SyntaxError> {
         .addresses()
         .map(|it| it.1)
         .filter(|it| !it.text.starts_with("127.") && !it.text.starts_with("0."));
-    let meshes = resource
+    let meshes: Vec<_> = resource
         .sections("connection-mesh")
-        .filter_map(|it| it.option("hosts"));
-    let meshes: Vec<_> = meshes.map(|it| it.values.clone()).collect();
+        .filter_map(|it| it.option("hosts"))
+        .map(|it| it.values.clone())
+        .collect();
     let lists = [hosts.clone(), ids.collect(), addresses.collect()];
     for list in lists.iter().chain(&meshes) {
         let mut seen = HashSet::new();

@@ -118,11 +118,12 @@ fn move_help(name: &str, is_version_9: bool) -> Option<String> {
 }
 
 fn invalid_value(statement: &Statement<'_>, known: &DrbdKeyword) -> Option<SyntaxError> {
-    let words = statement
+    let words: Vec<_> = statement
         .values
         .iter()
-        .take_while(|it| !matches!(it.text, "via" | "_is_default"));
-    let words: Vec<_> = words.copied().collect();
+        .take_while(|it| !matches!(it.text, "via" | "_is_default"))
+        .copied()
+        .collect();
     let value = *words
         .first()
         .filter(|_| !words.iter().any(|it| it.is_unknown()))?;

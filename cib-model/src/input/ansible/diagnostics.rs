@@ -28,10 +28,13 @@ pub(in crate::input) struct Diagnostics {
 
 impl Diagnostics {
     pub(super) fn new(text: &str) -> Self {
-        let expressions = text.split("{{").skip(1);
-        let expressions = expressions.filter_map(|rest| rest.split("}}").next());
-        let words = expressions.flat_map(|it| it.split(|c: char| !c.is_alphanumeric() && c != '_'));
-        let words = words.filter(|word| word.contains("cluster"));
+        let expressions = text
+            .split("{{")
+            .skip(1)
+            .filter_map(|rest| rest.split("}}").next());
+        let words = expressions
+            .flat_map(|it| it.split(|c: char| !c.is_alphanumeric() && c != '_'))
+            .filter(|word| word.contains("cluster"));
         Self {
             referenced: words.map(str::to_owned).collect(),
             ..Self::default()

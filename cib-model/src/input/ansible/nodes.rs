@@ -104,9 +104,9 @@ impl<'s> Nodes<'s> {
                 ("attributes", "instance_attributes"),
                 ("utilization", "utilization"),
             ] {
-                let pairs = first_set(member.options.map_or(&[][..], |it| it.list(key))).iter();
-                let pairs = pairs.filter_map(|it| name_and_value(it));
-                let pairs: Vec<_> = pairs
+                let pairs: Vec<_> = first_set(member.options.map_or(&[][..], |it| it.list(key)))
+                    .iter()
+                    .filter_map(|it| name_and_value(it))
                     .map(|(name, value)| (name.text(), value.text()))
                     .collect();
                 update_nvset(&mut node, tag, span, &pairs);
@@ -125,8 +125,10 @@ fn lists_all_nodes(scope: &Scope, members: &[Member<'_>]) -> bool {
         .pattern
         .iter()
         .flat_map(|it| it.items().iter().chain([it]));
-    let hosts = pattern.flat_map(|it| it.as_str().split([' ', ',', ':']));
-    let hosts: HashSet<_> = hosts.filter(|it| !it.is_empty()).collect();
+    let hosts: HashSet<_> = pattern
+        .flat_map(|it| it.as_str().split([' ', ',', ':']))
+        .filter(|it| !it.is_empty())
+        .collect();
     let all_have = |key| members.iter().all(|it| it.get(key).is_some());
     (!names.is_empty() && names == hosts)
         || (names.len() > 1 && (all_have("corosync_addresses") || all_have("sbd_devices")))

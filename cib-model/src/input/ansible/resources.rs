@@ -134,8 +134,8 @@ fn report_empty_parameters(primitive: &Node, diagnostics: &mut Diagnostics) {
 /// Reports the members of groups, clones and bundles that the variables do not define.
 fn report_undefined_members(scope: &Scope, diagnostics: &mut Diagnostics) {
     let items = |name| scope.list(name).iter();
-    let defined = items("resource_primitives").chain(items("resource_groups"));
-    let defined: HashSet<_> = defined
+    let defined: HashSet<_> = items("resource_primitives")
+        .chain(items("resource_groups"))
         .filter_map(|it| it.get("id"))
         .map(Node::as_str)
         .collect();

@@ -42,11 +42,11 @@ impl Repairs {
     pub(crate) fn into_error(mut self, save: &str) -> Option<SyntaxError> {
         self.0.sort_unstable_by_key(|(repair, ..)| *repair);
         let span = self.0.iter().map(|(.., span)| *span).min()?;
-        let descriptions = self
+        let descriptions: Vec<_> = self
             .0
             .iter()
-            .map(|(repair, count, _)| repair.describe(*count));
-        let descriptions: Vec<_> = descriptions.collect();
+            .map(|(repair, count, _)| repair.describe(*count))
+            .collect();
         Some(SyntaxError::new(
             span,
             format!(

@@ -240,8 +240,9 @@ impl SourceMap {
         let mut spans = (first..=last).filter_map(|at| self.map_piece(at, span));
         // An empty value has no bytes of its own, so use the span of its name.
         let start = spans.next().or_else(|| {
-            let before = (0..first).rev();
-            let mut before = before.filter_map(|at| self.map_piece(at, Span::new(0, u32::MAX - 1)));
+            let mut before = (0..first)
+                .rev()
+                .filter_map(|at| self.map_piece(at, Span::new(0, u32::MAX - 1)));
             before.find(|it| it.is_none() || !it.is_empty())
         });
         let start = start.filter(|start| !start.is_none())?;

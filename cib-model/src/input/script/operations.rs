@@ -47,10 +47,11 @@ impl Run<'_> {
         match (nodes, &self.host) {
             ([all], _) if all.text() == "--all" => {
                 let store = self.store();
-                let remotes = store
+                let remotes: Vec<_> = store
                     .elements("nodes")
-                    .filter(|it| it.text("type") == Some("remote"));
-                let remotes: Vec<_> = remotes.filter_map(|it| it.text("uname")).collect();
+                    .filter(|it| it.text("type") == Some("remote"))
+                    .filter_map(|it| it.text("uname"))
+                    .collect();
                 Ok(store
                     .node_names(all)
                     .into_iter()

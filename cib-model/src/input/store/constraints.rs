@@ -77,8 +77,10 @@ impl Constraints {
 pub(in crate::input) fn resources(constraint: &Element) -> impl Iterator<Item = &str> {
     let attributes = REFERENCES.into_iter().chain(["rsc-pattern"]);
     let named = attributes.filter_map(|name| constraint.value(name).map(SpannedText::text));
-    let members = constraint.elements().flat_map(Element::elements);
-    let members = members.filter(|it| it.tag() == "resource_ref");
+    let members = constraint
+        .elements()
+        .flat_map(Element::elements)
+        .filter(|it| it.tag() == "resource_ref");
     named.chain(members.map(Element::effective_id))
 }
 

@@ -49,10 +49,10 @@ pub(super) fn translate(source: &SourceFile, variants: Vec<Contents>) -> Transla
         notes.take_notes(draft);
     }
     let mut known = HashSet::default();
-    let translations = drafts
+    let mut translations = drafts
         .into_iter()
-        .map(|(language, draft)| Translation::new(source, language, draft));
-    let mut translations = translations.filter(|it| known.insert(it.source.text().to_owned()));
+        .map(|(language, draft)| Translation::new(source, language, draft))
+        .filter(|it| known.insert(it.source.text().to_owned()));
     let main = translations.next();
     let alternatives: Vec<_> = translations.by_ref().take(MAX_CONFIGURATIONS - 1).collect();
     if translations.next().is_some() {
@@ -324,8 +324,9 @@ fn has_own_constraints(draft: &Draft) -> bool {
 /// Returns the spans of the secret values in calls, including those that a later call replaces.
 fn secret_values(contents: &Contents) -> impl Iterator<Item = Span> {
     let words = contents.calls().flat_map(|call| &call.arguments);
-    let pairs = words.filter_map(|word| word.split_once('='));
-    let pairs = pairs.filter(|(name, _)| facts::is_secret(name.text()));
+    let pairs = words
+        .filter_map(|word| word.split_once('='))
+        .filter(|(name, _)| facts::is_secret(name.text()));
     let variables = contents
         .role_variables
         .iter()

@@ -4,8 +4,9 @@ use crate::text::SourceFile;
 fn parse_problems(text: &str) -> (SourceFile, Vec<(DaemonProblemKind, String)>) {
     let source = SourceFile::new("libvirtd.conf", text);
     let conf = LibvirtdConf::parse(&source);
-    let problems = conf.problems.iter();
-    let problems = problems
+    let problems = conf
+        .problems
+        .iter()
         .map(|problem| (problem.kind, source.slice(problem.span).to_owned()))
         .collect();
     (source, problems)
@@ -18,8 +19,9 @@ fn parses_values_with_spans() {
     let source = SourceFile::new("libvirtd.conf", text);
     let conf = LibvirtdConf::parse(&source);
     assert!(conf.problems.is_empty());
-    let places = conf.settings.iter();
-    let places: Vec<_> = places
+    let places: Vec<_> = conf
+        .settings
+        .iter()
         .map(|setting| (setting.name, source.slice(setting.span)))
         .collect();
     let list = "[\n 1,\n \"a\",\n]";

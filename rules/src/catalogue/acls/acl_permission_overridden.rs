@@ -60,8 +60,10 @@ fn check(cx: &mut Context<'_>) {
     for role in &acls.roles {
         let kind = |it: &AclPermission<'_>| it.kind.as_ref().map(|kind| kind.as_str().to_owned());
         let permissions = role.permissions.iter();
-        let denials = permissions.filter(|it| kind(it).as_deref() == Some("deny"));
-        let denials: HashMap<_, _> = denials.map(|it| (selecting_attributes(it), it)).collect();
+        let denials: HashMap<_, _> = permissions
+            .filter(|it| kind(it).as_deref() == Some("deny"))
+            .map(|it| (selecting_attributes(it), it))
+            .collect();
         let allowing = role
             .permissions
             .iter()

@@ -64,13 +64,16 @@ pub(crate) const TRAITS: Traits = Traits {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let mut reported = HashSet::new();
-    let before_interleaved = cluster.cib.orders().filter_map(|order| {
-        let then = cluster.resource(order.then.as_ref()?.as_str())?;
-        let (is_interleaved, _) = cluster.meta_flag(then, "interleave")?;
-        (is_interleaved && then.is_clone() && waits_for_all_instances(order))
-            .then_some(order.first.as_ref()?.as_str())
-    });
-    let before_interleaved: HashSet<_> = before_interleaved.collect();
+    let before_interleaved: HashSet<_> = cluster
+        .cib
+        .orders()
+        .filter_map(|order| {
+            let then = cluster.resource(order.then.as_ref()?.as_str())?;
+            let (is_interleaved, _) = cluster.meta_flag(then, "interleave")?;
+            (is_interleaved && then.is_clone() && waits_for_all_instances(order))
+                .then_some(order.first.as_ref()?.as_str())
+        })
+        .collect();
     for order in cluster.cib.orders() {
         let (Some(first), Some(then)) = (&order.first, &order.then) else {
             continue;

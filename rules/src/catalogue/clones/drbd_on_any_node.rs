@@ -97,8 +97,8 @@ fn check(cx: &mut Context<'_>) {
         };
         let allowed = members
             .iter()
-            .filter(|node| cluster.placement(drbd, node).is_allowed() == Some(true));
-        let allowed = allowed.count();
+            .filter(|node| cluster.placement(drbd, node).is_allowed() == Some(true))
+            .count();
         let is_limited = i64::try_from(allowed).is_ok_and(|nodes| nodes <= instances);
         // A single instance is meant to move: a stacked resource, or one with a floating address.
         if instances < 2 || is_limited || placed_otherwise.contains(&clone.number()) {
@@ -126,8 +126,9 @@ fn is_in_standby(cluster: &Cluster<'_>, node: &ClusterNode<'_>) -> bool {
 /// of the resource (tested with `crm_simulate`).
 fn indirectly_placed_resources(cluster: &Cluster<'_>) -> HashSet<usize> {
     let names = cluster.cib.constraint_refs().into_iter();
-    let located = names.filter(|named| named.tag == "rsc_location");
-    let located = located.filter_map(|named| cluster.resource(named.name.as_str()));
+    let located = names
+        .filter(|named| named.tag == "rsc_location")
+        .filter_map(|named| cluster.resource(named.name.as_str()));
     let members = located.filter(|it| cluster.is_instance(it));
     let dependents = cluster
         .colocations()

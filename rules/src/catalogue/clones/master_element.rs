@@ -172,8 +172,11 @@ fn first_child(master: &CloneResource<'_>) -> Option<ElementSpans> {
         .meta_attributes
         .iter()
         .chain(&master.instance_attributes);
-    let members = master.primitives.iter().map(|primitive| primitive.place);
-    let members = members.chain(master.groups.iter().map(|group| group.place));
+    let members = master
+        .primitives
+        .iter()
+        .map(|primitive| primitive.place)
+        .chain(master.groups.iter().map(|group| group.place));
     let places = sets.map(|set| set.place).chain(members);
     places.min_by_key(|place| place.whole)
 }

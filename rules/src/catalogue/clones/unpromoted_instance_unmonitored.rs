@@ -70,10 +70,10 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let operations = cluster.operations(primitive);
-        let monitors = operations
+        let monitors: Vec<_> = operations
             .into_iter()
-            .filter(|it| it.is_recurring_monitor());
-        let monitors: Vec<_> = monitors.collect();
+            .filter(|it| it.is_recurring_monitor())
+            .collect();
         let [first, ..] = monitors[..] else {
             continue;
         };

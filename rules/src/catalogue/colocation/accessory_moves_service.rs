@@ -72,14 +72,16 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     // Filter first: most clusters have no such colocation, and need no simulation.
-    let pairs = cx.colocations().filter(|pair| {
-        pair.is_together()
-            && !all_agents_match(cluster, pair.dependent.resource, facts::is_reporter)
-            && non_essential_primitives(cluster, pair.dependent.resource)
-                .next()
-                .is_some()
-    });
-    let pairs: Vec<ColocatedPair<'_, '_>> = pairs.collect();
+    let pairs: Vec<ColocatedPair<'_, '_>> = cx
+        .colocations()
+        .filter(|pair| {
+            pair.is_together()
+                && !all_agents_match(cluster, pair.dependent.resource, facts::is_reporter)
+                && non_essential_primitives(cluster, pair.dependent.resource)
+                    .next()
+                    .is_some()
+        })
+        .collect();
     if pairs.is_empty() {
         return;
     }

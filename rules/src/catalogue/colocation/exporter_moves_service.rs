@@ -77,8 +77,10 @@ fn check(cx: &mut Context<'_>) {
 /// Returns whether all primitives in the resource are metrics exporters or similar reporters.
 fn is_exporter<'c>(cluster: &Cluster<'c>, resource: &ClusterResource<'c>) -> bool {
     let within = cluster.primitives_within(resource);
-    let agents = within.iter().filter_map(|it| cluster.resolved(it)?.agent());
-    let agents: Vec<_> = agents.collect();
+    let agents: Vec<_> = within
+        .iter()
+        .filter_map(|it| cluster.resolved(it)?.agent())
+        .collect();
     !agents.is_empty() && agents.iter().all(|it| facts::is_reporter(it.as_str()))
 }
 

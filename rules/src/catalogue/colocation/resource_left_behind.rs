@@ -85,8 +85,9 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let pairs = cx.colocations();
     // Only a ban can strand the dependent, and only if some node could run both.
-    let pairs = pairs.filter(|pair| pair.is_together() && can_strand_dependent(cluster, pair));
-    let pairs: Vec<ColocatedPair<'_, '_>> = pairs.collect();
+    let pairs: Vec<ColocatedPair<'_, '_>> = pairs
+        .filter(|pair| pair.is_together() && can_strand_dependent(cluster, pair))
+        .collect();
     if pairs.is_empty() {
         return;
     }

@@ -79,8 +79,11 @@ fn check(cx: &mut Context<'_>) {
                 let Ok(own) = address.value.parse::<IpAddr>() else {
                     continue;
                 };
-                let before = members.iter().take(at).flat_map(Member::links);
-                let mut before = before.filter(|other| other.number == link.number);
+                let mut before = members
+                    .iter()
+                    .take(at)
+                    .flat_map(Member::links)
+                    .filter(|other| other.number == link.number);
                 let Some((first, known)) = before.find_map(|other| {
                     Some((other.address, other.address.value.parse::<IpAddr>().ok()?))
                 }) else {

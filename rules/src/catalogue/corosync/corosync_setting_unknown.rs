@@ -152,8 +152,9 @@ fn unknown_key(conf: &ConfFile<'_>, entry: &Entry<'_>) -> Option<Finding> {
 /// Returns the section that the key belongs in, if exactly one other section defines it.
 fn expected_section(conf: &CorosyncConf<'_>, entry: &Entry<'_>) -> Option<&'static str> {
     let here = conf.known_section(entry)?.path;
-    let homes = facts::corosync_sections().iter();
-    let mut homes = homes.filter(|known| known.path != here && known.key(entry.key).is_some());
+    let mut homes = facts::corosync_sections()
+        .iter()
+        .filter(|known| known.path != here && known.key(entry.key).is_some());
     let home = homes.next()?;
     homes.next().is_none().then_some(home.path)
 }

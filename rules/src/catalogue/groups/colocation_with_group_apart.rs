@@ -93,11 +93,12 @@ fn mandatory_primaries<'c>(colocation: &'c Colocation<'c>) -> Vec<(&'c str, Span
     }
     for set in &colocation.resource_sets {
         // Within a set, each member runs with the one before it.
-        let members = set
+        let mut members: Vec<_> = set
             .references
             .iter()
-            .filter_map(|member| member.id.as_ref());
-        let mut members: Vec<_> = members.map(|id| (id.as_str(), id.span())).collect();
+            .filter_map(|member| member.id.as_ref())
+            .map(|id| (id.as_str(), id.span()))
+            .collect();
         let sequential = set.sequential.as_ref();
         let is_chain = sequential.is_none_or(|it| Boolean::read(it.as_str()) != Ok(false));
         members.pop();

@@ -64,8 +64,10 @@ fn check(cx: &mut Context<'_>) {
     if !all.iter().any(|named| is_member(named.name.as_str())) {
         return;
     }
-    let names = all.iter().map(|it| (it.constraint, it.name.as_str()));
-    let names: HashSet<_> = names.collect();
+    let names: HashSet<_> = all
+        .iter()
+        .map(|it| (it.constraint, it.name.as_str()))
+        .collect();
     let mut excused = conflicting_constraints(cx);
     excused.extend(attribute_based_locations(cluster));
     let mut reported = HashSet::new();
@@ -116,8 +118,9 @@ fn conflicting_constraints<'c>(cx: &Context<'c>) -> HashSet<&'c str> {
         }
     });
     let stranded = cx.resources_without_node().into_iter();
-    let reasons = stranded.flat_map(|stranded| stranded.reasons);
-    let reasons = reasons.map(|location| location.id.as_ref());
+    let reasons = stranded
+        .flat_map(|stranded| stranded.reasons)
+        .map(|location| location.id.as_ref());
     conflicts
         .chain(reasons)
         .flatten()

@@ -79,8 +79,9 @@ fn check(cx: &mut Context<'_>) {
             .iter()
             .map(|name| (name, "Pacemaker ignores the constraint"));
         let expressions = location.rules.iter().flat_map(Conditions::node_expressions);
-        let compared = expressions.filter_map(compared_name);
-        let compared = compared.map(|name| (name, "the comparison is the same on every node"));
+        let compared = expressions
+            .filter_map(compared_name)
+            .map(|name| (name, "the comparison is the same on every node"));
         for (name, then) in named.chain(compared) {
             if cluster.node(name.as_str()).is_some() {
                 continue;

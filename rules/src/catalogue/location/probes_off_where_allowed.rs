@@ -57,11 +57,12 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
-    let exclusive = cluster
+    let exclusive: HashSet<_> = cluster
         .cib
         .locations()
-        .filter(|it| has_discovery(it, "exclusive"));
-    let exclusive: HashSet<_> = exclusive.filter_map(resource_and_node).collect();
+        .filter(|it| has_discovery(it, "exclusive"))
+        .filter_map(resource_and_node)
+        .collect();
     for location in cluster.cib.locations() {
         let Some(discovery) = &location.resource_discovery else {
             continue;

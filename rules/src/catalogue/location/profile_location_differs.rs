@@ -74,15 +74,18 @@ fn check(cx: &mut Context<'_>) {
     };
     for advice in recommendations.constraints(ConstraintKind::Location) {
         let row = advice.row;
-        let whose = row.rsc.iter().flat_map(|of| recommendations.resources(of));
-        let whose: Vec<_> = whose.collect();
+        let whose: Vec<_> = row
+            .rsc
+            .iter()
+            .flat_map(|of| recommendations.resources(of))
+            .collect();
         if whose.is_empty() && !row.rsc.is_empty() {
             continue;
         }
-        let names = whose
+        let names: HashSet<_> = whose
             .iter()
-            .flat_map(|it| [it.id(), cluster.outermost(it).id()]);
-        let names: HashSet<_> = names.collect();
+            .flat_map(|it| [it.id(), cluster.outermost(it).id()])
+            .collect();
         let attribute = row.with.first().copied().unwrap_or_default();
         let found = cluster.cib.locations().find_map(|location| {
             let rsc = location.rsc.as_ref();

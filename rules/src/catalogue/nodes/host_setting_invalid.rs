@@ -145,8 +145,8 @@ fn drbd_conflicts(cx: &Context<'_>) -> Vec<Finding> {
             .section
             .volumes()
             .into_iter()
-            .filter_map(|it| it.minor);
-        let minors = minors.map(|(minor, word)| (hosts.clone(), format!("/dev/drbd{minor}"), word));
+            .filter_map(|it| it.minor)
+            .map(|(minor, word)| (hosts.clone(), format!("/dev/drbd{minor}"), word));
         let addresses = resource
             .section
             .addresses()

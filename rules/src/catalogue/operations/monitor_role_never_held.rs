@@ -75,8 +75,10 @@ fn check(cx: &mut Context<'_>) {
             *entry = None;
         }
     }
-    let places = order.iter().filter_map(|key| never.get(key)?.as_ref());
-    let places: Vec<_> = places.collect();
+    let places: Vec<_> = order
+        .iter()
+        .filter_map(|key| never.get(key)?.as_ref())
+        .collect();
     // Several such monitors of one resource are reported once.
     for places in places.chunk_by(|one, other| std::ptr::eq(one.primitive, other.primitive)) {
         if let [first, others @ ..] = places {

@@ -171,8 +171,10 @@ fn move_to_meta_fix(
     set: &AttributeSet<'_>,
 ) -> Option<Fix> {
     let name = pair.name.as_ref()?;
-    let known = operation.meta_attributes.iter();
-    let known = known.filter_map(|set| set.pair(name.as_str()));
+    let known = operation
+        .meta_attributes
+        .iter()
+        .filter_map(|set| set.pair(name.as_str()));
     let agents = operation.instance_attributes.iter();
     let first = known
         .chain(agents.filter_map(|set| set.pair(name.as_str())))

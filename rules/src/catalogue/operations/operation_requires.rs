@@ -79,8 +79,10 @@ fn check(cx: &mut Context<'_>) {
             let finding = place.finding(requires.name_span());
             cx.report(finding.fix(place.fix(cluster, requires.as_str(), edits)));
         }
-        let sets = operation.meta_attributes.iter();
-        let sets = sets.chain(&operation.instance_attributes);
+        let sets = operation
+            .meta_attributes
+            .iter()
+            .chain(&operation.instance_attributes);
         for pair in sets.flat_map(|set| &set.pairs) {
             let name = pair.name.as_ref();
             let Some(name) = name.filter(|name| name.as_str() == "requires") else {

@@ -80,10 +80,9 @@ fn check(cx: &mut Context<'_>) {
         return;
     }
     let orderings = cluster.orderings();
-    let right = orderings
+    let right: HashSet<_> = orderings
         .iter()
-        .filter_map(|it| ascs_ers_actions(cluster, it, OrderAction::Stop));
-    let right: HashSet<_> = right
+        .filter_map(|it| ascs_ers_actions(cluster, it, OrderAction::Stop))
         .map(|(ascs, ers)| (ascs.resource.number(), ers.resource.number()))
         .collect();
     for ordering in &orderings {

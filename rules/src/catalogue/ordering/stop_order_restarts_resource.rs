@@ -69,8 +69,10 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let mut running = None;
     for (order, orderings) in cx.orders().iter() {
-        let orderings = orderings.as_deref().unwrap_or_default().iter();
         let mut orderings = orderings
+            .as_deref()
+            .unwrap_or_default()
+            .iter()
             .filter(|it| it.kind == OrderKind::Mandatory && !it.is_inverse)
             .filter(|it| it.then.iter().any(|it| it.action == OrderAction::Stop))
             .peekable();

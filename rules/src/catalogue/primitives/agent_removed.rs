@@ -103,8 +103,11 @@ fn finding(upgrade: Upgrade, primitive: &ResolvedPrimitive<'_>) -> Option<Findin
 }
 
 fn help(resource: &str, former: Option<&FormerAgent>, platform: Option<&Platform>) -> String {
-    let instead = former.into_iter().flat_map(|it| it.instead_on(platform));
-    let instead: Vec<_> = instead.map(|name| format!("`{name}`")).collect();
+    let instead: Vec<_> = former
+        .into_iter()
+        .flat_map(|it| it.instead_on(platform))
+        .map(|name| format!("`{name}`"))
+        .collect();
     if instead.is_empty() {
         format!("replace or remove {resource} before the upgrade")
     } else {

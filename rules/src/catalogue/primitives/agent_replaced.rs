@@ -72,8 +72,9 @@ fn finding(
     let platform = upgrade.and_then(|upgrade| upgrade.platform);
     // `agent-removed` reports agents that the platform does not ship.
     let stays = |it: &&FormerAgent| !platform.is_some_and(|platform| it.is_gone_from(platform));
-    let former = facts::former_agent(&name).filter(|it| it.is_replaced);
-    let former = former.filter(stays)?;
+    let former = facts::former_agent(&name)
+        .filter(|it| it.is_replaced)
+        .filter(stays)?;
     let release = upgrade.map_or(cluster.version, |upgrade| upgrade.target);
     if former
         .successor_since()

@@ -121,9 +121,8 @@ fn never_activated<'c>(cx: &Context<'c>, conf: &'c Conf<'c>) -> Vec<Finding> {
     let mounts = cluster
         .primitives()
         .iter()
-        .filter(|it| it.is_agent("ocf", None, "Filesystem") && !is_unclear);
-    let mounts =
-        mounts.filter_map(|it| Some(cluster.literal_parameter(it, "device")?.value.as_str()));
+        .filter(|it| it.is_agent("ocf", None, "Filesystem") && !is_unclear)
+        .filter_map(|it| Some(cluster.literal_parameter(it, "device")?.value.as_str()));
     let drbd = drbd_resources(cx)
         .into_iter()
         .filter(|it| it.1.is_some() && !is_unclear)

@@ -65,10 +65,10 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let sets = resource.primitive.instance_attributes.iter();
-        let names = sets
+        let mut names = sets
             .flat_map(|set| &set.pairs)
-            .filter_map(|pair| pair.name.as_ref());
-        let mut names = names.filter(|name| facts::meta_attribute(name.as_str()).is_none());
+            .filter_map(|pair| pair.name.as_ref())
+            .filter(|name| facts::meta_attribute(name.as_str()).is_none());
         let Some(first) = names.next() else { continue };
         let more = names.count();
         let asked = asked.get_or_insert_with(|| cluster.parameters_in_rules());

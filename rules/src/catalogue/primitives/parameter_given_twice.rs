@@ -98,8 +98,11 @@ fn check(cx: &mut Context<'_>) {
 
 /// Returns the setting under a deprecated name and the one under another name, if both exist.
 fn duplicate_settings<'c>(known: &KnownParameter<'_, 'c>) -> Option<(Setting<'c>, Setting<'c>)> {
-    let certain = known.settings.iter().filter(|(it, _)| !it.conditional);
-    let certain: Vec<_> = certain.collect();
+    let certain: Vec<_> = known
+        .settings
+        .iter()
+        .filter(|(it, _)| !it.conditional)
+        .collect();
     let (old, name) = certain.iter().find_map(|(setting, written)| {
         let is_old = written.name != known.parameter.name;
         is_old.then_some((*setting, &written.name))

@@ -94,8 +94,9 @@ fn check(cx: &mut Context<'_>) {
     } else {
         Vec::new()
     };
-    let of_resources = of_resources.iter();
-    let of_resources = of_resources.filter_map(|given| validate(&given.to, given.setting));
+    let of_resources = of_resources
+        .iter()
+        .filter_map(|given| validate(&given.to, given.setting));
     let mut found: Vec<_> = of_resources.collect();
     let mut reported = HashSet::new();
     for primitive in cluster.primitives() {

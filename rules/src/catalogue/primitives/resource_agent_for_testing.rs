@@ -46,8 +46,11 @@ fn check(cx: &mut Context<'_>) {
         let requires = cx.cluster.meta(primitive, "requires");
         requires.is_some_and(|requires| requires.value.as_str() == "unfencing")
     };
-    let pretending = primitives.iter().filter(|it| has_test_agent(it));
-    let pretending: Vec<_> = pretending.filter(|it| !unfences(it)).collect();
+    let pretending: Vec<_> = primitives
+        .iter()
+        .filter(|it| has_test_agent(it))
+        .filter(|it| !unfences(it))
+        .collect();
     let Some((first, others)) = pretending.split_first() else {
         return;
     };

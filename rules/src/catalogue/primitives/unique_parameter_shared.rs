@@ -118,8 +118,8 @@ fn check_system_services(cx: &mut Context<'_>) {
         );
         let primitive = cluster
             .resolved(resource)
-            .filter(|it| matches!(it.class(), "systemd" | "lsb" | "service"));
-        let primitive = primitive.filter(|it| !is_bundled && cluster.is_stopped(it).is_none());
+            .filter(|it| matches!(it.class(), "systemd" | "lsb" | "service"))
+            .filter(|it| !is_bundled && cluster.is_stopped(it).is_none());
         let Some(unit) = primitive.and_then(ResolvedPrimitive::agent) else {
             continue;
         };
@@ -184,8 +184,11 @@ fn finding(
     let id = quote_value(resource.id());
     let place = setting.value.span();
     let value = quote_masked(setting.name, setting.value.as_str());
-    let others = group.iter().filter(|name| *name != setting.name);
-    let others: Vec<_> = others.map(|name| quote_value(name)).collect();
+    let others: Vec<_> = group
+        .iter()
+        .filter(|name| *name != setting.name)
+        .map(|name| quote_value(name))
+        .collect();
     let others = match &others[..] {
         [] => String::new(),
         others => format!(" (and the same {})", others.join(", ")),

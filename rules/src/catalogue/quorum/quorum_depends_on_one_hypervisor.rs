@@ -90,11 +90,12 @@ fn check(cx: &mut Context<'_>) {
         return;
     };
     for host in cluster.hypervisors() {
-        let guests = host
+        let guests: Vec<_> = host
             .guests
             .iter()
-            .filter(|guest| guest.kind == NodeKind::Member);
-        let guests: Vec<_> = guests.map(|guest| quote_value(&guest.name)).collect();
+            .filter(|guest| guest.kind == NodeKind::Member)
+            .map(|guest| quote_value(&guest.name))
+            .collect();
         // If all nodes fail, there is no partition that quorum could keep running.
         if guests.is_empty() || guests.len() == members.len() {
             continue;

@@ -70,8 +70,9 @@ fn check(cx: &mut Context<'_>) {
             kind.is_none_or(|kind| kind.as_str() == "member")
         };
         let members = cluster.cib.nodes().filter(is_member);
-        let names = members.filter_map(|node| node.uname.as_ref());
-        let names = names.map(|name| (name.as_str().to_ascii_lowercase(), name.span()));
+        let names = members
+            .filter_map(|node| node.uname.as_ref())
+            .map(|name| (name.as_str().to_ascii_lowercase(), name.span()));
         names.collect()
     });
     let mut guests: HashMap<&str, Span> = HashMap::new();

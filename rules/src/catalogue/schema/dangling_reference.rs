@@ -55,13 +55,17 @@ fn check(cx: &mut Context<'_>) {
         .chain(tags)
         .map(Attr::as_str)
         .collect();
-    let templates = cib.templates().filter_map(|it| it.id.as_ref());
-    let templates: Vec<&str> = templates.map(Attr::as_str).collect();
+    let templates: Vec<&str> = cib
+        .templates()
+        .filter_map(|it| it.id.as_ref())
+        .map(Attr::as_str)
+        .collect();
     let acls = cib.configuration.iter().filter_map(|it| it.acls.as_ref());
-    let roles = acls
+    let roles: Vec<&str> = acls
         .flat_map(|it| &it.roles)
-        .filter_map(|it| it.id.as_ref());
-    let roles: Vec<&str> = roles.map(Attr::as_str).collect();
+        .filter_map(|it| it.id.as_ref())
+        .map(Attr::as_str)
+        .collect();
     let mut suggestions = SuggestionBudget::new();
     for violation in &cx.judgement.violations {
         let Problem::DanglingReference { id, name } = &violation.problem else {

@@ -205,20 +205,24 @@ fn broken_references<'c>(
     let parameters = pairs().filter(|pair| is_dropped_parameter(pair, upgrade));
     let ids = parameters.filter_map(|pair| pair.id.as_ref());
     gone.extend(ids.map(|id| (id.as_str(), "the upgrade removes it")));
-    let shared = pairs().filter_map(|pair| pair.id_ref.as_ref());
-    let shared = shared.map(|to| (to.as_str(), to.span()));
+    let shared = pairs()
+        .filter_map(|pair| pair.id_ref.as_ref())
+        .map(|to| (to.as_str(), to.span()));
     let roles = || acls.into_iter().flat_map(|acls| &acls.roles);
     let users = acls.into_iter().flat_map(|acls| &acls.users);
     let rights = roles()
         .flat_map(|role| [&role.read, &role.write, &role.deny])
-        .chain(users.flat_map(|user| [&user.read, &user.write, &user.deny]));
-    let rights = rights
+        .chain(users.flat_map(|user| [&user.read, &user.write, &user.deny]))
         .flatten()
         .filter_map(|right| right.reference.as_ref());
-    let permissions = roles().flat_map(|role| &role.permissions);
-    let permissions = permissions.filter_map(|it| it.reference.as_ref());
-    let members = cluster.cib.tags().flat_map(|tag| &tag.references);
-    let members = members.filter_map(|member| member.id.as_ref());
+    let permissions = roles()
+        .flat_map(|role| &role.permissions)
+        .filter_map(|it| it.reference.as_ref());
+    let members = cluster
+        .cib
+        .tags()
+        .flat_map(|tag| &tag.references)
+        .filter_map(|member| member.id.as_ref());
     let references = rights.chain(permissions).map(|to| (to.as_str(), to.span()));
     references
         .chain(members.map(|to| (to.as_str(), to.span())))

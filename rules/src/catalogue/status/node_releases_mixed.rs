@@ -56,11 +56,12 @@ fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let statuses = cluster.node_statuses().into_iter();
     let present = statuses.filter(|status| status.state.is_in_cluster() == Some(true));
-    let sets = present.filter_map(|status| {
-        let setting = cluster.transient_attribute(&status, "#feature-set")?;
-        Some((status, setting, Version::read(setting.value.as_str()).ok()?))
-    });
-    let sets: Vec<_> = sets.collect();
+    let sets: Vec<_> = present
+        .filter_map(|status| {
+            let setting = cluster.transient_attribute(&status, "#feature-set")?;
+            Some((status, setting, Version::read(setting.value.as_str()).ok()?))
+        })
+        .collect();
     let (Some(oldest), Some(newest)) = (
         sets.iter().min_by_key(|(_, _, version)| *version),
         sets.iter().max_by_key(|(_, _, version)| *version),

@@ -47,8 +47,10 @@ pub(crate) const RULE: Rule = Rule {
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     let lists = cluster.cib.primitives().flat_map(|it| &it.operations);
-    let shared = lists.filter_map(|list| list.id_ref.as_ref());
-    let shared: HashSet<&str> = shared.map(Attr::as_str).collect();
+    let shared: HashSet<&str> = lists
+        .filter_map(|list| list.id_ref.as_ref())
+        .map(Attr::as_str)
+        .collect();
     // Another rule reports constraints that name an unused template.
     let constrained = LazyCell::new(|| cluster.named_in_constraints());
     for template in cluster.cib.templates() {
@@ -75,8 +77,9 @@ fn has_referenced_parts(
     template: &Template<'_>,
     shared: &HashSet<&str>,
 ) -> bool {
-    let sets = template.meta_attributes.iter();
-    let sets = sets
+    let sets = template
+        .meta_attributes
+        .iter()
         .chain(&template.instance_attributes)
         .chain(&template.utilization);
     let pairs = sets.clone().flat_map(|set| &set.pairs);

@@ -89,8 +89,9 @@ fn direct_drivers_reject_transport_and_need_login() {
 /// Following the help text must not lead to another error.
 #[test]
 fn accepts_every_suggested_uri() {
-    let drivers = facts::libvirt_drivers().iter();
-    let drivers = drivers.filter(|own| own.supported && own.hypervisor && !own.pseudo);
+    let drivers = facts::libvirt_drivers()
+        .iter()
+        .filter(|own| own.supported && own.hypervisor && !own.pseudo);
     let rests = [
         ":///system",
         ":///",

@@ -40,8 +40,10 @@ pub(super) fn pair(
     });
     let mut paired: Vec<_> = named.collect();
 
-    let main_files = (0..paired.len()).filter(|at| wanted(*at)).map(main_file_of);
-    let main_files: BTreeSet<_> = main_files.collect();
+    let main_files: BTreeSet<_> = (0..paired.len())
+        .filter(|at| wanted(*at))
+        .map(main_file_of)
+        .collect();
     // A saved report of several clusters records their paths. A cluster at another path is a different one, such as a
     // copy.
     if baseline.is_fresh || baseline.clusters.len() == 1 {
@@ -73,7 +75,9 @@ fn single_item<T>(mut items: impl Iterator<Item = T>) -> Option<T> {
 
 /// Splits a path into its components, ignoring `./` and repeated slashes.
 fn normalized(name: &str) -> Vec<String> {
-    let steps = name.split(['/', '\\']).enumerate();
-    let steps = steps.filter(|(at, step)| *step != "." && (*at == 0 || !step.is_empty()));
+    let steps = name
+        .split(['/', '\\'])
+        .enumerate()
+        .filter(|(at, step)| *step != "." && (*at == 0 || !step.is_empty()));
     steps.map(|(_, step)| step.to_owned()).collect()
 }

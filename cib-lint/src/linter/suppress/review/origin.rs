@@ -62,8 +62,10 @@ impl Origin {
             let span = finding.primary.span;
             let value = text.get(span.range()).unwrap_or_default();
             let value = value.char_indices();
-            let value = value.take_while(|(at, _)| *at < MAX_VALUE_BYTES);
-            let mut value: String = value.map(|(_, character)| character).collect();
+            let mut value: String = value
+                .take_while(|(at, _)| *at < MAX_VALUE_BYTES)
+                .map(|(_, character)| character)
+                .collect();
             secrets.hide_in_value(&mut value);
             // Ignore whitespace, and the length of masked secrets.
             let words = value.split(|c: char| c.is_whitespace() || c == '*');

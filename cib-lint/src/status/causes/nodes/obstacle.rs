@@ -231,11 +231,13 @@ impl<'v> Investigator<'_, 'v> {
         group: &[(&'v str, Obstacle<'v>)],
         nodes: &str,
     ) -> Explanation<'v> {
-        let locations = group.iter().filter_map(|(_, obstacle)| match obstacle {
-            Obstacle::Ban(location) | Obstacle::Constraint(location) => Some(*location),
-            _ => None,
-        });
-        let locations: Vec<_> = locations.collect();
+        let locations: Vec<_> = group
+            .iter()
+            .filter_map(|(_, obstacle)| match obstacle {
+                Obstacle::Ban(location) | Obstacle::Constraint(location) => Some(*location),
+                _ => None,
+            })
+            .collect();
         let (source, line) = self.locations_source(&locations);
         let resource = quote_value(service.id());
         let explanation = if matches!(group[0].1, Obstacle::Ban(_)) {

@@ -132,8 +132,9 @@ fn sets(constraint: Element<'_>, suffix: &str) -> Result<String> {
             .unwrap_or_default();
         let members = set
             .children()
-            .map(|member| Crm.quote(set, &format!("{}{qualifier}", member.required("id")?)));
-        let members = members.collect::<Result<Vec<_>>>()?.join(" ");
+            .map(|member| Crm.quote(set, &format!("{}{qualifier}", member.required("id")?)))
+            .collect::<Result<Vec<_>>>()?
+            .join(" ");
         let is_on = |name| {
             set.attribute(name)
                 .is_none_or(|it| Boolean::read(it) != Ok(false))

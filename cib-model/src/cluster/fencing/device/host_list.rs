@@ -40,8 +40,10 @@ pub fn host_list_entries(text: &str) -> Vec<HostEntry<'_>> {
 
 /// Like [`host_list_entries`], but returns an iterator.
 pub(in crate::cluster) fn iter_host_list(text: &str) -> impl Iterator<Item = HostEntry<'_>> {
-    let lines = text.split('\n').flat_map(|line| line.split("\\n"));
-    let lines = lines.filter(|line| !line.contains("invalid") && !line.contains("variable"));
+    let lines = text
+        .split('\n')
+        .flat_map(|line| line.split("\\n"))
+        .filter(|line| !line.contains("invalid") && !line.contains("variable"));
     lines.flat_map(split_words).filter_map(move |(word, host)| {
         let skipped =
             host.is_empty() || host.eq_ignore_ascii_case("on") || host.eq_ignore_ascii_case("off");

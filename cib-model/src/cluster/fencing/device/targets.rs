@@ -72,8 +72,9 @@ impl<'c> TargetResolver<'_, 'c> {
         let mut targets: Vec<Target<'c>> = list.map_or_else(Vec::new, in_list);
         if let Some(map) = map {
             let entries = host_list::host_map_entries(map.value.as_str(), self.version);
-            let listed = targets.iter().enumerate();
-            let listed: HashMap<_, _> = listed
+            let listed: HashMap<_, _> = targets
+                .iter()
+                .enumerate()
                 .map(|(at, target)| (target.name.to_ascii_lowercase(), at))
                 .collect();
             for entry in &entries {

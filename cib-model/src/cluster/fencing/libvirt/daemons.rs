@@ -156,8 +156,11 @@ mod tests {
                 "lxc:///",
                 "lxc+tcp://127.0.0.1/",
             ];
-            let devices = uris.iter().enumerate();
-            let devices: String = devices.map(|(at, uri)| device(at, uri)).collect();
+            let devices: String = uris
+                .iter()
+                .enumerate()
+                .map(|(at, uri)| device(at, uri))
+                .collect();
             let source = SourceFile::new("cib.xml", format!("<resources>{devices}</resources>"));
             let parsed = parse(&source).unwrap();
             let cluster = Cluster::new(&parsed, None);

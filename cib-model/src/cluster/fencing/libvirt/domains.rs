@@ -69,8 +69,7 @@ impl<'c> Cluster<'c> {
                 machines.filter_map(move |entry| domain_from_host_entry(device, setting, &entry))
             })
             .collect();
-        let others = self.fence_devices().iter();
-        let others = others.filter(|device| {
+        let others = self.fence_devices().iter().filter(|device| {
             let is_listed = |agent: &&crate::facts::FenceAgent| agent.targets.is_none();
             device
                 .known
@@ -166,8 +165,7 @@ mod tests {
         let source = SourceFile::new("cib.xml", text);
         let parsed = parse(&source).unwrap();
         let cluster = Cluster::new(&parsed, None);
-        let machines = cluster.fenced_machines().into_iter();
-        let machines = machines.map(|machine| {
+        let machines = cluster.fenced_machines().into_iter().map(|machine| {
             let place = source.slice(machine.span).to_owned();
             (machine.node.to_owned(), machine.domain.to_owned(), place)
         });

@@ -43,10 +43,10 @@ impl Cluster<'_> {
     fn connection_key(&self, device: &FenceDevice<'_>) -> String {
         let of_target = ["domain", "plug", "port"];
         let settings = self.parameters_of(device).into_iter();
-        let passed = settings.filter(|setting| {
-            !setting.name.starts_with("pcmk_") && !of_target.contains(&setting.name)
-        });
-        let mut passed: Vec<_> = passed
+        let mut passed: Vec<_> = settings
+            .filter(|setting| {
+                !setting.name.starts_with("pcmk_") && !of_target.contains(&setting.name)
+            })
             .map(|setting| format!("{}={}", setting.name, setting.value.as_str()))
             .collect();
         passed.sort();

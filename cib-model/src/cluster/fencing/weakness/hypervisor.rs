@@ -98,11 +98,14 @@ impl<'c> Cluster<'c> {
 
     /// Returns the targets of the devices whose agent can name a hypervisor.
     fn guest_targets(&self) -> Vec<ClusterNode<'c>> {
-        let devices = self.devices.iter();
-        let devices = devices.filter(|device| hypervisor_parameters(device.agent()).is_some());
+        let devices = self
+            .devices
+            .iter()
+            .filter(|device| hypervisor_parameters(device.agent()).is_some());
         let mut seen = HashSet::default();
-        let targets = devices.flat_map(FenceDevice::known_targets);
-        let targets = targets.filter(|target| seen.insert(target.name.to_ascii_lowercase()));
+        let targets = devices
+            .flat_map(FenceDevice::known_targets)
+            .filter(|target| seen.insert(target.name.to_ascii_lowercase()));
         let nodes = targets.filter_map(|target| self.target_node(target));
         nodes
             .filter(|node| matches!(node.kind, NodeKind::Member | NodeKind::Remote))
@@ -113,8 +116,10 @@ impl<'c> Cluster<'c> {
     /// ignore it. Returns `None` if the nodes are unknown, or if exactly half survive and `corosync.conf` is not given.
     pub fn has_quorum_without(&self, hypervisor: &Hypervisor<'_>) -> Option<bool> {
         let total = self.nodes().and(Some(self.nodes.members().len()))?;
-        let lost = hypervisor.guests.iter().chain(self.node(hypervisor.host));
-        let mut lost: Vec<_> = lost
+        let mut lost: Vec<_> = hypervisor
+            .guests
+            .iter()
+            .chain(self.node(hypervisor.host))
             .filter(|node| node.kind == NodeKind::Member)
             .map(|node| &*node.name)
             .collect();

@@ -233,8 +233,10 @@ impl Expressions {
         {
             return self.doubt(doubt);
         }
-        let assumptions = self.assumptions.iter();
-        let assumptions = assumptions.filter(|(highest, _)| level <= *highest);
+        let assumptions = self
+            .assumptions
+            .iter()
+            .filter(|(highest, _)| level <= *highest);
         self.doubts
             .borrow_mut()
             .extend(assumptions.map(|(_, doubt)| Rc::clone(doubt)));

@@ -80,8 +80,10 @@ impl<'r> Runner<'r> {
         // `vars/Debian.yml` of a role comes before `tasks/Debian.yml`.
         let (late, early): (Vec<_>, Vec<_>) =
             folders.partition(|folder| subfolder == "vars" && is_task_folder(folder, &self.folder));
-        let paths = early.into_iter().chain(late);
-        let paths = paths.flat_map(|folder| [folder.join(subfolder).join(name), folder.join(name)]);
+        let paths = early
+            .into_iter()
+            .chain(late)
+            .flat_map(|folder| [folder.join(subfolder).join(name), folder.join(name)]);
         (paths.collect(), name.to_owned())
     }
 }

@@ -46,8 +46,10 @@ impl Settings {
         let doubt = Some(Doubt::new(name, DoubtCause::Setting));
         match name {
             "inventory" => {
-                let paths = value.split(',').map(str::trim);
-                let paths = paths.filter(|path| !path.is_empty());
+                let paths = value
+                    .split(',')
+                    .map(str::trim)
+                    .filter(|path| !path.is_empty());
                 self.inventory = paths
                     .map(|path| folder.join(path.trim_start_matches("./")))
                     .collect();

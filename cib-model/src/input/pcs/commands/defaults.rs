@@ -23,8 +23,11 @@ pub(super) fn apply(
                 rest => rest,
             };
             let pairs = state.parse_pairs(rest);
-            let sets = state.store.existing_section(section).into_iter();
-            let mut sets = sets.flat_map(Element::elements_mut);
+            let mut sets = state
+                .store
+                .existing_section(section)
+                .into_iter()
+                .flat_map(Element::elements_mut);
             if let Some(set) = sets.find(|set| set.effective_id() == id.text()) {
                 nvsets::replace_pairs(set, &pairs);
             }

@@ -115,8 +115,9 @@ pub(super) fn remove_levels(words: &[SpannedText], state: &mut DraftBuilder) {
         [index, rest @ ..] if index.text().parse::<u32>().is_ok() => (Some(index.text()), rest),
         rest => (None, rest),
     };
-    let names = rest.iter().map(SpannedText::text);
-    let names: Vec<_> = names
+    let names: Vec<_> = rest
+        .iter()
+        .map(SpannedText::text)
         .filter(|it| !matches!(*it, "target" | "stonith"))
         .collect();
     topology.extract_if(|level| {

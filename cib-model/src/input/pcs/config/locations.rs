@@ -34,8 +34,10 @@ fn read_by_resource(
         return builder.add_gap(Gap::Constraints);
     }
     let name = if is_pattern { "rsc-pattern" } else { "rsc" };
-    let rules = entry.walk().into_iter().filter(|part| rules::is_rule(part));
-    let rules: Vec<_> = rules
+    let rules: Vec<_> = entry
+        .walk()
+        .into_iter()
+        .filter(|part| rules::is_rule(part))
         .map(|rule| Annotations::split_off(&rule.text).1)
         .collect();
     for part in &entry.children {

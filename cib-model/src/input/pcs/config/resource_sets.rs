@@ -30,8 +30,10 @@ pub(in crate::input::pcs) fn read_single_line(
         None => (line.clone(), SpannedText::default()),
     };
     pairs::set_attributes_from_line(&mut constraint, &options, builder);
-    let starts = sets.text().match_indices("set ").map(|(at, _)| at);
-    let starts: Vec<_> = starts
+    let starts: Vec<_> = sets
+        .text()
+        .match_indices("set ")
+        .map(|(at, _)| at)
         .filter(|at| *at == 0 || sets.text()[..*at].ends_with(' '))
         .collect();
     if starts.first() != Some(&0) {

@@ -36,8 +36,10 @@ pub(super) fn has_operation_options(set: &Object<'_, '_>) -> bool {
         "start-delay",
         "timeout",
     ];
-    let names = set.objects("nvpairs").into_iter();
-    let mut names = names.filter_map(|pair| pair.text("name"));
+    let mut names = set
+        .objects("nvpairs")
+        .into_iter()
+        .filter_map(|pair| pair.text("name"));
     names.any(|name| NAMES.contains(&name.text()))
 }
 

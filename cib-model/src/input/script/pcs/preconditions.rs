@@ -162,11 +162,11 @@ fn check_operation_change(store: &Store, call: &Arguments, words: &[&str]) -> Ou
         ["op", "delete" | "remove", _, name, ref options @ ..] => {
             // pcs requires all attributes of the operation, or none.
             let is_match = |operation: &Element| {
-                let own = operation
+                let mut own = operation
                     .attributes
                     .iter()
-                    .filter(|it| !matches!(&*it.name, "id" | "name"));
-                let mut own = own.map(|it| format!("{}={}", it.name, it.value.text()));
+                    .filter(|it| !matches!(&*it.name, "id" | "name"))
+                    .map(|it| format!("{}={}", it.name, it.value.text()));
                 operation.text("name") == Some(name)
                     && (options.is_empty() || own.all(|it| options.contains(&&*it)))
             };

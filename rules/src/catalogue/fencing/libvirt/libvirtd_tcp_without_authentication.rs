@@ -58,8 +58,10 @@ fn check(cx: &mut Context<'_>) {
             continue;
         }
         let uris = cluster.uris_to(daemon);
-        let over_tcp = uris.iter().flat_map(UrisTo::all);
-        let mut over_tcp = over_tcp.filter(|uri| uri.goes_over("tcp"));
+        let mut over_tcp = uris
+            .iter()
+            .flat_map(UrisTo::all)
+            .filter(|uri| uri.goes_over("tcp"));
         let used = over_tcp.next();
         let (severity, who) = severity_and_who_gets_access(daemon, used.is_some());
         let message = format!("`auth_tcp` is `none`: {who} is root on this hypervisor");

@@ -62,14 +62,20 @@ pub(crate) const TRAITS: Traits = Traits::core(CoreCheck::Connections, FencingEf
 fn check(cx: &mut Context<'_>) {
     let cluster = cx.cluster;
     check_needs(cx);
-    let orders = cluster.cib.orders().filter(|order| is_mandatory(order));
-    let orders = orders.map(|order| (&order.id, &order.then, &order.first));
+    let orders = cluster
+        .cib
+        .orders()
+        .filter(|order| is_mandatory(order))
+        .map(|order| (&order.id, &order.then, &order.first));
     let drawn = |colocation: &&Colocation<'_>| {
         let score = colocation.score.as_ref().and_then(|score| score.get().ok());
         score.is_some_and(|score| score > Score::ZERO)
     };
-    let colocations = cluster.cib.colocations().filter(drawn);
-    let colocations = colocations.map(|it| (&it.id, &it.rsc, &it.with_rsc));
+    let colocations = cluster
+        .cib
+        .colocations()
+        .filter(drawn)
+        .map(|it| (&it.id, &it.rsc, &it.with_rsc));
     let devices = device_ids(cluster);
     for (id, device, resource) in orders.chain(colocations) {
         if let (Some(place), Some(resource)) = (device, resource)

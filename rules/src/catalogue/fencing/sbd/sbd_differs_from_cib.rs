@@ -108,10 +108,11 @@ fn other_disks<'c>(
         .split([',', ';', ' '])
         .filter(|it| !it.is_empty())
         .collect();
-    let watched = disks
+    let watched: BTreeSet<_> = disks
         .iter()
-        .flat_map(|it| it.split(|c| c == ',' || c == ' '));
-    let watched: BTreeSet<_> = watched.map(|it| it.text).collect();
+        .flat_map(|it| it.split(|c| c == ',' || c == ' '))
+        .map(|it| it.text)
+        .collect();
     if written == watched || disks.iter().any(|it| it.is_unknown()) {
         return None;
     }

@@ -173,11 +173,13 @@ fn watchdog_rivals(hosts: &HostFiles<'_>) -> Vec<Finding> {
             "disable `watchdog.service`",
         )
     });
-    let manager = hosts.units_named("system.conf").filter_map(|unit| {
-        unit.settings("[Manager]", &["RuntimeWatchdogSec"])
-            .next_back()
-    });
-    let manager = manager.filter(|it| matches!(it.1.timeout(), Some(UnitTimeout::After(_))));
+    let manager = hosts
+        .units_named("system.conf")
+        .filter_map(|unit| {
+            unit.settings("[Manager]", &["RuntimeWatchdogSec"])
+                .next_back()
+        })
+        .filter(|it| matches!(it.1.timeout(), Some(UnitTimeout::After(_))));
     let manager = manager.map(|(file, setting)| {
         (
             file.file,

@@ -169,10 +169,11 @@ fn contradicting_target<'d, 'c>(
 
 /// Returns whether only one node of a two-node cluster may use the device, which then fences only its peer.
 fn fences_only_peer(cluster: &Cluster<'_>, device: &FenceDevice<'_>, plug: &str) -> bool {
-    let may = cluster
+    let may: Vec<_> = cluster
         .runners(device)
-        .filter(|(_, may)| *may != Some(false));
-    let may: Vec<_> = may.map(|(node, _)| node).collect();
+        .filter(|(_, may)| *may != Some(false))
+        .map(|(node, _)| node)
+        .collect();
     let is_pair = fencing_members(cluster).is_some_and(|members| members.len() == 2);
     is_pair && matches!(may[..], [only] if !only.is_named(plug))
 }

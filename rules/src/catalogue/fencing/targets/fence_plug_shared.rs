@@ -255,9 +255,8 @@ fn plug_namespaces<'c>(cluster: &Cluster<'c>, device: &FenceDevice<'c>) -> Vec<P
     // A cloud endpoint is a region, which several accounts may share.
     let endpoint = cluster
         .endpoint(device)
-        .filter(|it| it.through != Through::Cloud);
-    let endpoint =
-        endpoint.map(|it| PlugNamespace::Endpoint(it.through, it.host, selectors(cluster, device)));
+        .filter(|it| it.through != Through::Cloud)
+        .map(|it| PlugNamespace::Endpoint(it.through, it.host, selectors(cluster, device)));
     let account = cloud_account(cluster, device).map(PlugNamespace::Account);
     let own = PlugNamespace::Device(device.id());
     // Each host of a Proxmox cluster switches the machines of all.

@@ -193,8 +193,10 @@ fn is_unrelated(inventory: &Inventory) -> bool {
 /// Returns whether two files fill one group with different hosts, as those of two environments do.
 fn are_alternatives(one: &Inventory, other: &Inventory) -> bool {
     let filled = |inventory: &Inventory| -> BTreeSet<String> {
-        let groups = inventory.groups.iter();
-        let groups = groups.filter(|(name, group)| *name != "all" && !group.hosts.is_empty());
+        let groups = inventory
+            .groups
+            .iter()
+            .filter(|(name, group)| *name != "all" && !group.hosts.is_empty());
         groups.map(|(name, _)| name.clone()).collect()
     };
     let mut hosts = one.host_variables.keys();
